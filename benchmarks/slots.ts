@@ -1,11 +1,12 @@
-import { type LayoutOptions, layoutTimeline } from '../src/diagrams/timeline/layout/layout';
-import type { TimelineSource } from '../src/diagrams/timeline/model/buildTimelineModel';
+import type { LayoutOptions } from '../src/diagrams/timeline/layout/axis/layoutOptions';
+import { layoutTimeline } from '../src/diagrams/timeline/layout/layout';
+import type { TimelineSource } from '../src/diagrams/timeline/model/arrows/timelineSource';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../src/diagrams/timeline/model/columnTimeline';
+} from '../src/diagrams/timeline/model/columns/columnTimeline';
 import { buildFocusedTimeline } from '../src/diagrams/timeline/model/focusedTimeline';
-import type { TimelineModel } from '../src/diagrams/timeline/types';
+import type { TimelineModel } from '../src/diagrams/timeline/types/timelineModel';
 import { choosePicture } from '../src/narration/facts/choosePicture';
 import type { ProtocolName } from '../src/protocol-api/settings';
 import { PROTOCOL_NAMES } from '../src/protocols/registry';

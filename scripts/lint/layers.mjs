@@ -113,6 +113,50 @@ function restrictLayer([folder = '', ...subfolders]) {
   return [ownFiles, ...ordered];
 }
 
+/** The timeline's stages have subfolders, each of which may import only from those before it. */
+const TIMELINE_FOLDERS = {
+  model: ['arrows', 'columns', 'bands'],
+  layout: ['geometry', 'labels', 'phases', 'axis', 'bands', 'columns'],
+};
+
+/** @param {string[]} stages */
+const anyOf = (stages) => stages.map((stage) => `**/${stage}/**`);
+
+/**
+ * What each stage of a diagram must not import. Only a model reads a run, and only a view uses
+ * React. A diagram's types and sizes serve all three stages, so they import none.
+ */
+const FORBIDDEN_IN_STAGE = {
+  types: [...climbingInto(RUN_FOLDERS), ...REACT, ...anyOf(['model', 'layout', 'view'])],
+  model: [...REACT, ...anyOf(['layout', 'view'])],
+  layout: [...climbingInto(RUN_FOLDERS), ...REACT, ...anyOf(['model', 'view'])],
+  view: [...climbingInto(RUN_FOLDERS), ...anyOf(['model'])],
+};
+
+/** @param {string[]} includes @param {string[]} forbidden */
+const restrictDiagram = (includes, forbidden) =>
+  restrict(includes, [higherLayers('diagrams', forbidden), ONE_PROTOCOL, RUNNING_MACHINES]);
+
+/** @param {'model' | 'layout'} stage */
+function restrictTimelineFolders(stage) {
+  const folders = TIMELINE_FOLDERS[stage];
+  return folders.map((folder, index) => {
+    const laterFolders = folders.slice(index + 1).map((later) => `../${later}/**`);
+    // The files directly in the stage assemble its folders.
+    const forbidden = [...FORBIDDEN_IN_STAGE[stage], ...laterFolders, '../*'];
+    return restrictDiagram([`src/diagrams/timeline/${stage}/${folder}/**`], forbidden);
+  });
+}
+
+const DIAGRAM_RULES = [
+  restrictDiagram(['src/diagrams/**'], FORBIDDEN_IN_STAGE.view),
+  restrictDiagram(['src/diagrams/*/*', 'src/diagrams/*/types/**'], FORBIDDEN_IN_STAGE.types),
+  restrictDiagram(['src/diagrams/*/model/**'], FORBIDDEN_IN_STAGE.model),
+  restrictDiagram(['src/diagrams/*/layout/**'], FORBIDDEN_IN_STAGE.layout),
+  ...restrictTimelineFolders('model'),
+  ...restrictTimelineFolders('layout'),
+];
+
 /** Of several overrides that match a file, the last one counts. */
 export const LAYER_RULES = {
   overrides: [
@@ -136,14 +180,6 @@ export const LAYER_RULES = {
     ),
     // Components in src/ui take only props.
     restrict(['src/ui/**'], [higherLayers('ui', climbingInto(RUN_FOLDERS))]),
-    // So do a diagram's layout and view. Only the builders in its `model` folder read a run.
-    restrict(
-      ['src/diagrams/**'],
-      [higherLayers('diagrams', [...climbingInto(RUN_FOLDERS), '**/model/**']), RUNNING_MACHINES],
-    ),
-    restrict(
-      ['src/diagrams/**/model/**'],
-      [higherLayers('diagrams', [...REACT, '**/view/**']), ONE_PROTOCOL, RUNNING_MACHINES],
-    ),
+    ...DIAGRAM_RULES,
   ],
 };

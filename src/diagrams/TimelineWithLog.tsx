@@ -1,6 +1,6 @@
 import { type CSSProperties, type ReactElement, type ReactNode, useMemo } from 'react';
 import { useElementSize } from '../ui/useElementSize';
-import type { LogMeasures } from './log/layout/sizes';
+import type { LogMeasures } from './log/sizes';
 import { getMinRowsHeight, layoutSharedRows, type SharedRows, type TimelineRoom } from './rowScale';
 import './timelineWithLog.css';
 

@@ -7,14 +7,14 @@ import {
   LABELLED_ROW,
   type LogMeasures,
   TWO_LINE_ROW,
-} from './log/layout/sizes';
+} from './log/sizes';
 import { getPanelPadding } from './panelSizes';
 import {
   AXIS_HEIGHT,
   getClientsHeight,
   LANE_MARGIN,
   type LaneScale,
-} from './timeline/layout/geometry';
+} from './timeline/layout/geometry/geometry';
 
 /** Where each server's row is when the timeline's lanes run into the log. Both diagrams are given the same one. */
 export interface SharedRows {

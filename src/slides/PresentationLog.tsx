@@ -1,5 +1,5 @@
 import { type ReactNode, useContext } from 'react';
-import { measureLog } from '../diagrams/log/layout/sizes';
+import { measureLog } from '../diagrams/log/sizes';
 import { getCellText, type LogGridModel } from '../diagrams/log/types';
 import { LogGrid } from '../diagrams/log/view/LogGrid';
 import type { SharedRows } from '../diagrams/rowScale';

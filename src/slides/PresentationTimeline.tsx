@@ -1,7 +1,9 @@
 import { type ReactElement, useMemo } from 'react';
 import { getAcceptorsAt } from '../cluster/members';
 import type { SharedRows } from '../diagrams/rowScale';
-import type { TimelineTarget } from '../diagrams/timeline/layout/findTarget';
+import type { FitToPage } from '../diagrams/timeline/layout/axis/layoutOptions';
+import type { TimelineTarget } from '../diagrams/timeline/types/targets';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import { Timeline } from '../diagrams/timeline/view/Timeline';
 import type { SlideHighlight } from '../narration/facts/slideHighlight';
 import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
@@ -21,6 +23,7 @@ import type { SlideDisplay } from './useSlideDisplay';
 import { useSlidePlan } from './useSlidePlan';
 
 export interface SlideTimelineView extends ShownTimeline {
+  readonly fitToPage?: FitToPage | undefined;
   /** The quorums to frame among the arrows. */
   readonly quorums?: SlideHighlight['quorums'] | undefined;
   readonly acceptors?: readonly Address[];
@@ -36,20 +39,20 @@ export function useSlideTimeline({ options, spotlight, seq }: SlideDisplay): Sli
   const plan = useSlidePlan(source, options, isPhone);
   const slide = useSession(({ lesson }) => lesson.slide);
   const question = useSession(({ lesson }) => lesson.question);
-  const own = useMemo(() => {
+  const { own, page } = useMemo((): { own: TimelineModel; page?: FitToPage | undefined } => {
     const model = buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone);
     // Columns keep their places without a plan.
-    if (model.hasOnlyColumns || plan?.hasOnlyColumns) return model;
-    if (plan) return { ...model, plan };
-    if (leftAtEvent !== null) return model;
+    if (model.hasOnlyColumns || plan?.hasOnlyColumns) return { own: model };
+    if (plan) return { own: { ...model, plan } };
+    if (leftAtEvent !== null) return { own: model };
     const frame = { source, focusStep, options, highlight: spotlight };
-    return { ...model, fitToPage: findPage({ slide, question }, frame, isPhone) };
+    return { own: model, page: findPage({ slide, question }, frame, isPhone) };
   }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan, slide, question]);
   const shown = useSlideColumnClicks(source, own, options);
   const framesQuorums = options.isGrowing && !shown.model.hasOnlyColumns;
   const quorums = framesQuorums ? spotlight?.quorums : undefined;
   const acceptors = getAcceptorsAt(source.snapshot.world, seq);
-  return { ...shown, quorums, acceptors, hasAnswers: options.hasAnswers };
+  return { ...shown, fitToPage: page, quorums, acceptors, hasAnswers: options.hasAnswers };
 }
 
 interface PresentationTimelineProps extends SlideTimelineView {
@@ -74,6 +77,7 @@ export function PresentationTimeline(props: PresentationTimelineProps): ReactEle
     <section className="slide-timeline" aria-label="Timeline" data-region="Timeline">
       <Timeline
         model={model}
+        fitToPage={props.fitToPage}
         rows={rows}
         density="presentation"
         name={`Space-time diagram of ${snapshot.world.nodes.length} servers`}

@@ -1,6 +1,6 @@
 import { greatest } from 'd3-array';
 import type { ReactElement, ReactNode } from 'react';
-import { getArrowLook } from '../diagrams/timeline/types';
+import { getArrowLook } from '../diagrams/timeline/types/marks';
 import { createToPixels } from '../diagrams/timeline/view/LabelText';
 import type { TimelineDrawing } from '../diagrams/timeline/view/Timeline';
 import { boxesOverlap } from '../lib/geometry';

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
 import { getMinLogHeight } from '../diagrams/log/layout/minHeight';
-import { measureLog } from '../diagrams/log/layout/sizes';
+import { measureLog } from '../diagrams/log/sizes';
 import { SLIDE_ROUNDS_ROOM, withRoomForColumns } from '../diagrams/rowScale';
 import { TimelineWithLog } from '../diagrams/TimelineWithLog';
 import { useSession } from '../page/hooks/useSession';

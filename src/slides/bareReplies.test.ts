@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { toPlainText } from '../diagrams/cluster/layout/textLayout';
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import { getPendingMessages } from '../diagrams/cluster/model/messageModels';
-import { getText } from '../diagrams/timeline/types';
+import { toPlainText } from '../diagrams/cluster/types';
+import { getText } from '../diagrams/timeline/types/marks';
 import {
   createThumbnailSession,
   getSlideState,

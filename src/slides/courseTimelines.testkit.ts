@@ -1,7 +1,7 @@
-import { measureLog } from '../diagrams/log/layout/sizes';
 import { buildLessonLog } from '../diagrams/log/model/buildLessonLog';
+import { measureLog } from '../diagrams/log/sizes';
 import { layoutSharedRows, SLIDE_ROUNDS_ROOM } from '../diagrams/rowScale';
-import { measurePlot } from '../diagrams/timeline/layout/geometry';
+import { measurePlot } from '../diagrams/timeline/layout/geometry/geometry';
 import { layoutTimeline } from '../diagrams/timeline/layout/layout';
 import { getQuestionsToAsk } from '../run/history/questions';
 import { getSlides } from '../run/history/slides';
@@ -35,9 +35,10 @@ function layoutFrame(frame) {
   const { scenario, snapshot } = source;
   if (!options.diagrams.includes('timeline')) return [];
   const model = buildSlideTimeline(source, focusStep, options, highlight);
-  const positions = options.isGrowing
-    ? { plan: buildSlidePlan(scenario, findLastSlideOfPlan(scenario, slide), 'papers', false) }
-    : { fitToPage: findPage(frame, frame, false) };
+  const plan = options.isGrowing
+    ? buildSlidePlan(scenario, findLastSlideOfPlan(scenario, slide), 'papers', false)
+    : undefined;
+  const fitToPage = options.isGrowing ? undefined : findPage(frame, frame, false);
 
   const labels = getProtocolLabels(snapshot.protocol);
   const log = buildLessonLog({
@@ -63,7 +64,7 @@ function layoutFrame(frame) {
   const box = { ...card, width: card.width * (1 - (shared?.logShare ?? 0)) };
   const { fontSize, plotWidth } = measurePlot(box, model.lanes, 'presentation', shared?.fontSize);
   const layout = layoutTimeline(
-    { ...model, ...positions },
+    { ...model, plan },
     {
       width: plotWidth,
       height: box.height / fontSize,
@@ -71,6 +72,7 @@ function layoutFrame(frame) {
       spacing: 'even',
       zoom: 1,
       maxStretch: 4,
+      fitToPage,
     },
   );
   return [

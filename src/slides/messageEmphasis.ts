@@ -1,6 +1,6 @@
 import { describeMessage } from '../cluster/presenters';
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
-import type { Emphasis } from '../diagrams/timeline/model/timelineStyle';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
+import type { Emphasis } from '../diagrams/timeline/model/arrows/timelineStyle';
 import { isRoutine } from '../narration/facts/traceSelections';
 import { isClerk } from '../protocol-api/clerkCalls';
 import { getMessageFateAt, type TracedMessage } from '../run/history/runTrace';

@@ -4,13 +4,14 @@
  */
 
 import { min } from 'd3-array';
-import type { Fit } from '../diagrams/timeline/labels/fitToLabels';
-import { getLabelRequests, type LabelForm } from '../diagrams/timeline/labels/labelRequests';
-import type { LaneLayout } from '../diagrams/timeline/layout/geometry';
-import type { LayoutOptions } from '../diagrams/timeline/layout/layout';
-import { packTimeline } from '../diagrams/timeline/layout/packSteps';
-import { cutBefore, getMoments } from '../diagrams/timeline/layout/window';
-import type { TimelineModel, TimelineWait } from '../diagrams/timeline/types';
+import type { LayoutOptions } from '../diagrams/timeline/layout/axis/layoutOptions';
+import { packTimeline } from '../diagrams/timeline/layout/axis/packSteps';
+import type { LaneLayout } from '../diagrams/timeline/layout/geometry/geometry';
+import { cutBefore, getMoments } from '../diagrams/timeline/layout/geometry/window';
+import type { Fit } from '../diagrams/timeline/layout/labels/fit';
+import { getLabelRequests, type LabelForm } from '../diagrams/timeline/layout/labels/labelRequests';
+import type { TimelineWait } from '../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 
 /** Arrows may stand this much closer together than they were packed. */
 const MIN_STRETCH = 0.95;

@@ -1,5 +1,6 @@
-import { omitParts } from '../diagrams/timeline/labels/labelRequests';
-import type { Label, TimelineArrow, TimelineModel, TimelineNote } from '../diagrams/timeline/types';
+import type { Label, TimelineArrow, TimelineNote } from '../diagrams/timeline/types/marks';
+import { omitParts } from '../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 
 /**
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its

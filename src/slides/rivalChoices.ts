@@ -1,8 +1,9 @@
 /* Where two values are chosen in one slot, a slide's timeline marks both choices, however long ago the first was. */
 
 import { getSlotFacts } from '../check/recordFacts';
-import { createLabel, getValuePart } from '../diagrams/timeline/model/labelParts';
-import type { TimelineModel, TimelineNote } from '../diagrams/timeline/types';
+import { createLabel, getValuePart } from '../diagrams/timeline/model/arrows/labelParts';
+import type { TimelineNote } from '../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import { binarySearchFirst } from '../lib/binarySearch';
 import { getHighestSlot } from '../run/snapshot/logCells';
 import type { Snapshot } from '../scenario/run';

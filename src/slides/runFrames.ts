@@ -1,4 +1,4 @@
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
 import { resolveSlideHighlight, type SlideHighlight } from '../narration/facts/slideHighlight';
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';

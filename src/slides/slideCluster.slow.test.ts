@@ -2,13 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { pathCrossesBox } from '../diagrams/cluster/layout/geometry';
 import { layoutNodes } from '../diagrams/cluster/layout/layoutNodes';
 import { layoutScene } from '../diagrams/cluster/layout/layoutScene';
-import {
-  createCardShape,
-  fitCardContent,
-  toPlainText,
-} from '../diagrams/cluster/layout/textLayout';
+import { createCardShape, fitCardContent } from '../diagrams/cluster/layout/textLayout';
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import { explainServer } from '../diagrams/cluster/model/serverReason';
+import { toPlainText } from '../diagrams/cluster/types';
 import { emphasizeOverlap, resolveSlideHighlight } from '../narration/facts/slideHighlight';
 import { getSlides } from '../run/history/slides';
 import { getProtocolLabels } from '../run/snapshot/protocolLabels';

@@ -1,11 +1,11 @@
 import { describeMessage } from '../cluster/presenters';
-import { type Column, type ColumnMark, LOST_MARK } from '../diagrams/timeline/columns/types';
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../diagrams/timeline/model/columnTimeline';
-import type { TimelineModel } from '../diagrams/timeline/types';
+} from '../diagrams/timeline/model/columns/columnTimeline';
+import { type Column, type ColumnMark, LOST_MARK } from '../diagrams/timeline/types/columns';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import { choosePicture } from '../narration/facts/choosePicture';
 import { findLatestContest, findReply } from '../narration/facts/contest';
 import type { SlideHighlight } from '../narration/facts/slideHighlight';

@@ -1,6 +1,6 @@
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
-import { getPhaseSpans, getTitleSpans } from '../diagrams/timeline/rounds/roundSpans';
-import type { TimelineModel } from '../diagrams/timeline/types';
+import { getPhaseSpans, getTitleSpans } from '../diagrams/timeline/layout/bands/roundSpans';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import { resolveSlideHighlight, type SlideHighlight } from '../narration/facts/slideHighlight';
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Branch } from '../run/history/branch';

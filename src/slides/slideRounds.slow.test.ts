@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getText } from '../diagrams/timeline/types';
+import { getText } from '../diagrams/timeline/types/marks';
 import { boxesOverlap } from '../lib/geometry';
 import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
 import { layoutRun, RUNS } from './courseTimelines.testkit';

@@ -1,26 +1,26 @@
 /* Names the rounds on a slide as the sandbox names its bands, but tells no more than the slide does. */
 
 import { sort } from 'd3-array';
-import { hasSucceeded, isMessageOf } from '../diagrams/timeline/bands/model/activities';
-import { concludePhase, describeBand } from '../diagrams/timeline/bands/model/bandTexts';
+import { concludePhase, describeBand } from '../diagrams/timeline/model/bands/bandTexts';
+import { getRoundPhases } from '../diagrams/timeline/model/bands/roundPhases';
+import { toColumnSource } from '../diagrams/timeline/model/columns/columnTimeline';
+
+import type { TimelineBand } from '../diagrams/timeline/types/bands';
+import type {
+  Label,
+  TimelineArrow,
+  TimelineNote,
+  TimelinePhase,
+} from '../diagrams/timeline/types/marks';
+import { omitParts } from '../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
+import { hasSucceeded, isMessageOf } from '../narration/facts/activities';
 import {
   type Band,
   countTries,
   divideIntoBands,
   getBandSlot,
-} from '../diagrams/timeline/bands/model/divideIntoBands';
-
-import type { TimelineBand } from '../diagrams/timeline/bands/types';
-import { omitParts } from '../diagrams/timeline/labels/labelRequests';
-import { toColumnSource } from '../diagrams/timeline/model/columnTimeline';
-import { getRoundPhases } from '../diagrams/timeline/model/roundPhases';
-import type {
-  Label,
-  TimelineArrow,
-  TimelineModel,
-  TimelineNote,
-  TimelinePhase,
-} from '../diagrams/timeline/types';
+} from '../narration/facts/divideIntoBands';
 import { getMessageSlot } from '../run/snapshot/messageTitles';
 import { showsChosen } from '../session/lesson/slideOptions';
 import type { TimelineSlide } from './messageEmphasis';

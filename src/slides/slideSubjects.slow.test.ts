@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { buildLessonLog } from '../diagrams/log/model/buildLessonLog';
 import { withSlideFocus } from '../diagrams/log/model/slideFocus';
 import { layoutTimeline } from '../diagrams/timeline/layout/layout';
-import { getText } from '../diagrams/timeline/types';
+import { getText } from '../diagrams/timeline/types/marks';
 import { getProtocolLabels } from '../run/snapshot/protocolLabels';
 import { loadBundled } from '../testing/scenario/catalogue.testkit';
 import { getRunFrames } from './runFrames';

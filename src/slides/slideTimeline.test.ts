@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getText } from '../diagrams/timeline/types';
+import { getText } from '../diagrams/timeline/types/marks';
 import { resolveSlideHighlight } from '../narration/facts/slideHighlight';
 import { decodeScenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';

@@ -4,18 +4,14 @@ import { getLogRow } from '../diagrams/log/model/logRow';
 import {
   buildTimelineModel,
   type TimelineOptions,
-  type TimelineSource,
-} from '../diagrams/timeline/model/buildTimelineModel';
-import { toColumnSource } from '../diagrams/timeline/model/columnTimeline';
-import { getRoundPhases } from '../diagrams/timeline/model/roundPhases';
-import type { Emphasis, TimelineStyle } from '../diagrams/timeline/model/timelineStyle';
-import { findStepAfterMessages } from '../diagrams/timeline/model/visibleEvents';
-import type {
-  NoteKind,
-  TimelineModel,
-  TimelineNote,
-  TimelineSpan,
-} from '../diagrams/timeline/types';
+} from '../diagrams/timeline/model/arrows/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
+import type { Emphasis, TimelineStyle } from '../diagrams/timeline/model/arrows/timelineStyle';
+import { findStepAfterMessages } from '../diagrams/timeline/model/arrows/visibleEvents';
+import { getRoundPhases } from '../diagrams/timeline/model/bands/roundPhases';
+import { toColumnSource } from '../diagrams/timeline/model/columns/columnTimeline';
+import type { NoteKind, TimelineNote, TimelineSpan } from '../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import { isJsonEqual } from '../lib/json';
 import type { SlideHighlight } from '../narration/facts/slideHighlight';
 import { isRoutine } from '../narration/facts/traceSelections';

@@ -10,25 +10,22 @@
  */
 
 import { cross, min } from 'd3-array';
-import type { Fit } from '../diagrams/timeline/labels/fitToLabels';
-import type { LabelRequest } from '../diagrams/timeline/labels/labelRequests';
-import { STRONG_ARROW_COST } from '../diagrams/timeline/labels/placement';
-import { followPlan } from '../diagrams/timeline/layout/fitToPlan';
-import { type LaneLayout, segmentCrossesBox } from '../diagrams/timeline/layout/geometry';
-import {
-  type LayoutOptions,
-  layoutTimeline,
-  type TimelineLayout,
-} from '../diagrams/timeline/layout/layout';
-import { findChoosingPhase } from '../diagrams/timeline/layout/placePhases';
-import { cutBefore } from '../diagrams/timeline/layout/window';
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import { followPlan } from '../diagrams/timeline/layout/axis/fitToPlan';
+import type { FitToPage, LayoutOptions } from '../diagrams/timeline/layout/axis/layoutOptions';
 import {
   getPhaseSpans,
   getTitleSpans,
   listRoundsInView,
-} from '../diagrams/timeline/rounds/roundSpans';
-import type { TimelineModel } from '../diagrams/timeline/types';
+} from '../diagrams/timeline/layout/bands/roundSpans';
+import { type LaneLayout, segmentCrossesBox } from '../diagrams/timeline/layout/geometry/geometry';
+import { cutBefore } from '../diagrams/timeline/layout/geometry/window';
+import type { Fit } from '../diagrams/timeline/layout/labels/fit';
+import type { LabelRequest } from '../diagrams/timeline/layout/labels/labelRequests';
+import { STRONG_ARROW_COST } from '../diagrams/timeline/layout/labels/placement';
+import { layoutTimeline, type TimelineLayout } from '../diagrams/timeline/layout/layout';
+import { findChoosingPhase } from '../diagrams/timeline/layout/phases/placePhases';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import type { Scenario } from '../scenario/format';
 import type { SlideStop } from '../session/lesson/slideOptions';
 import { packPage } from './packPage';
@@ -88,13 +85,15 @@ export function findPage(
   { slide, question = null }: SlideStop,
   shown: Frame,
   isPhone: boolean,
-): TimelineModel['fitToPage'] {
+): FitToPage | undefined {
   const { frames, plansBySize } = getRun(shown.source, isPhone);
   const frame = frames.find((one) => one.slide === slide && one.question === question);
   if (frame?.source.eventIndex !== shown.source.eventIndex) return undefined;
   // A slide that only the user has switched to a timeline says nothing about its past, so it shows all that fits.
   if (!frame.options.diagrams.includes('timeline')) return undefined;
-  return (own, lanes, room) => {
+  return (own, lanes, options) => {
+    // Planning lays out the page's frames, which must not ask for their page in turn.
+    const room = { ...options, fitToPage: undefined };
     const size = [room.width, room.height, lanes.gap, lanes.bottom].join();
     const plans = plansBySize.get(size) ?? new Map<Frame, Fit | null>();
     if (plansBySize.size > MAX_SIZES) plansBySize.clear();
@@ -229,7 +228,7 @@ function planPage(
   const keepsLabels = (plan: Fit, i: number): boolean => {
     const { model, labels, coveringCount, headingCount } = members[i] as Member;
     const fitToPage = () => followPlan({ ...model, plan: plan.model }, plan, lanes, room.width);
-    const placed = layoutTimeline({ ...model, fitToPage }, room);
+    const placed = layoutTimeline(model, { ...room, fitToPage });
     const phases = placed.phases.map(({ phase }) => phase);
     const isShown = ({ key, note }: LabelRequest): boolean =>
       placed.labels.some(({ request }) => request.key === key) ||

@@ -1,7 +1,7 @@
 import { useContext, useMemo, useState } from 'react';
-import type { TimelineTarget } from '../diagrams/timeline/layout/findTarget';
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
-import type { TimelineModel } from '../diagrams/timeline/types';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineTarget } from '../diagrams/timeline/types/targets';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import type { TimelineAction } from '../diagrams/timeline/view/useTimelinePointer';
 import { findRoundEnd } from '../narration/facts/openRound';
 import { ClickActionsContext } from '../page/clicks/clickActions';

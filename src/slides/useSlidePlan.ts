@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
-import type { TimelineModel } from '../diagrams/timeline/types';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
 import {
   isPageSession,
   useDiagramSession,

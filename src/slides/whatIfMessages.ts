@@ -1,4 +1,4 @@
-import type { TimelineSource } from '../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
 import type { SlideHighlight } from '../narration/facts/slideHighlight';
 import type { TracedMessage } from '../run/history/runTrace';
 import { listFaults } from '../run/history/whatIf';

@@ -170,3 +170,15 @@ export interface MessageMotion {
   getProgress(id: number, rest: number): number;
   subscribe(onFrame: () => void): () => void;
 }
+
+/** What a box around rows adds to their height, in lines. */
+export const BOX_LINES = 0.5;
+
+/** The last line of a message that is not on its way. */
+export const FATE_LINES = {
+  dropped: [{ text: '× dropped', kind: 'strong' }],
+  held: [{ text: '(held)', kind: 'strong' }],
+} as const;
+
+export const toPlainText = (lines: readonly TextLine[]): string =>
+  lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');

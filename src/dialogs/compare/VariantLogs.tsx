@@ -1,4 +1,4 @@
-import { getChipWidth } from '../../diagrams/log/layout/fitCell';
+import { getChipWidth } from '../../diagrams/log/sizes';
 import type { LogCell, LogGridModel } from '../../diagrams/log/types';
 import { LogGrid } from '../../diagrams/log/view/LogGrid';
 import { getValueBadge } from '../../narration/facts/valueBadges';

@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { ClusterDiagram } from '../../diagrams/cluster/view/ClusterDiagram';
-import { measureLog } from '../../diagrams/log/layout/sizes';
+import { measureLog } from '../../diagrams/log/sizes';
 import type { LogGridModel } from '../../diagrams/log/types';
 import { LogGrid } from '../../diagrams/log/view/LogGrid';
 import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';

@@ -6,14 +6,9 @@ import type {
   LogGridModel,
   LogRow,
 } from '../../diagrams/log/types';
-import type { TimelineStory } from '../../diagrams/timeline/bands/types';
-import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/columns/types';
-import type {
-  Label,
-  TimelineArrow,
-  TimelineLane,
-  TimelineModel,
-} from '../../diagrams/timeline/types';
+import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns';
+import type { Label, TimelineArrow, TimelineLane } from '../../diagrams/timeline/types/marks';
+import type { TimelineModel, TimelineStory } from '../../diagrams/timeline/types/timelineModel';
 import type { VoteCell, VotesModel } from '../../diagrams/votes/types';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 

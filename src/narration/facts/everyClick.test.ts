@@ -1,8 +1,8 @@
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
-import { placeStars } from '../../diagrams/timeline/layout/placeStars';
-import { getText } from '../../diagrams/timeline/types';
+import { placeStars } from '../../diagrams/timeline/layout/phases/placeStars';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { findNextChange } from '../../run/history/visibleChanges';
 import { formatAddress } from '../../sim/address';

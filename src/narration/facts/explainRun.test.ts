@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findBandEnd } from '../../diagrams/timeline/bands/model/divideIntoBands';
 import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { blendLayouts } from '../../diagrams/timeline/view/useSlidingLayout';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import { renderPhrase } from '../../paxos/phrase';
@@ -11,6 +10,7 @@ import { getForecast } from '../../session/views/forecast';
 import { FILTER, layOut, listBandNames, openRun } from '../../testing/narration/clicks.testkit';
 import { findHoldUp, findWipedServers } from '../sentences/holdUp';
 import { summarizeViolation } from '../sentences/violationSummaries';
+import { findBandEnd } from './divideIntoBands';
 
 const getLabels = (run) => run.layout().labels.map(({ request }) => getText(request.rows));
 const getWires = (run, kind) =>

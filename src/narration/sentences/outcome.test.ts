@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getLeaders } from '../../run/snapshot/requestOutlook';

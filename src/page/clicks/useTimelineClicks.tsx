@@ -1,5 +1,5 @@
 import { useContext } from 'react';
-import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
 import type { TimelineClickProps } from '../../diagrams/timeline/view/Timeline';
 import { clamp } from '../../lib/geometry';
 import { explainEvent, explainMessage } from '../../narration/sentences/pointingReasons';

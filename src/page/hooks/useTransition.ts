@@ -2,7 +2,7 @@ import { easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { TimelineMotion } from '../../diagrams/timeline/layout/motion';
+import type { TimelineMotion } from '../../diagrams/timeline/layout/geometry/motion';
 import type { Snapshot } from '../../scenario/run';
 import {
   getCurrentPhase,

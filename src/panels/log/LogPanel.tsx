@@ -1,6 +1,5 @@
 import { type ReactNode, useContext, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { LogMeasures } from '../../diagrams/log/layout/sizes';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
 import type { LogHighlights, LogSource } from '../../diagrams/log/model/logSource';
 import {
@@ -9,6 +8,7 @@ import {
   measureRunningLog,
 } from '../../diagrams/log/model/runningLog';
 import { inviteFirstRequest, SANDBOX_NOTES } from '../../diagrams/log/model/sandboxNotes';
+import type { LogMeasures } from '../../diagrams/log/sizes';
 import type { LogHighlight, LogTarget } from '../../diagrams/log/types';
 import { LogGrid, type LogGridActions } from '../../diagrams/log/view/LogGrid';
 import { getPace } from '../../diagrams/pace';

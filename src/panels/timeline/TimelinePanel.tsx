@@ -11,7 +11,7 @@ import {
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
 import type { SharedRows } from '../../diagrams/rowScale';
-import { getTargetKey, type TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import { getTargetKey, type TimelineTarget } from '../../diagrams/timeline/types/targets';
 import { Timeline } from '../../diagrams/timeline/view/Timeline';
 import {
   findArrowId,

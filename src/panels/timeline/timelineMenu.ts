@@ -1,4 +1,4 @@
-import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
 import { clamp } from '../../lib/geometry';
 import { findReply } from '../../narration/facts/contest';
 import type { ClickAction } from '../../page/clicks/clickActions';

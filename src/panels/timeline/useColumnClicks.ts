@@ -1,4 +1,4 @@
-import type { TimelineTarget } from '../../diagrams/timeline/layout/findTarget';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
 import type { TimelineAction } from '../../diagrams/timeline/view/useTimelinePointer';
 import type { PictureName } from '../../narration/facts/pictures';
 import { useHasDetails, usePageSession } from '../../page/hooks/useSession';

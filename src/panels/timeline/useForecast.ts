@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { isExperiment } from '../../run/history/slides';
 import { SANDBOX_SPEED } from '../../session/state/speed';

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import { isRoutineMessage } from '../../cluster/presenters';
-import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
 import {
   buildCaptionedColumns,
   type CaptionedOptions,
-} from '../../diagrams/timeline/model/captionedColumns';
+} from '../../diagrams/timeline/model/columns/captionedColumns';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagrams/timeline/model/focusedTimeline';
-import type { TimelineModel } from '../../diagrams/timeline/types';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
 import type { PictureName } from '../../narration/facts/pictures';
 import { useForecast } from './useForecast';
 import { useTimelinePlan } from './useTimelinePlan';

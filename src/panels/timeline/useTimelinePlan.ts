@@ -1,12 +1,12 @@
 import { range } from 'd3-array';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
-import { findBandEnd } from '../../diagrams/timeline/bands/model/divideIntoBands';
-import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagrams/timeline/model/focusedTimeline';
-import type { TimelineModel } from '../../diagrams/timeline/types';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import { findBandEnd } from '../../narration/facts/divideIntoBands';
 import { useSession } from '../../page/hooks/useSession';
 import { comparesRequests, getSlides } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';

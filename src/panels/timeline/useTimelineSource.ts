@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { TimelineSource } from '../../diagrams/timeline/model/buildTimelineModel';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 
 /** The session's current branch, up to the cursor. */

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { Spacing } from '../../diagrams/timeline/layout/layout';
-import { findStepAfterMessages } from '../../diagrams/timeline/model/visibleEvents';
+import type { Spacing } from '../../diagrams/timeline/layout/axis/layoutOptions';
+import { findStepAfterMessages } from '../../diagrams/timeline/model/arrows/visibleEvents';
 import type { TimelineFilter } from '../../narration/facts/traceSelections';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';

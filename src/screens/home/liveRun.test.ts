@@ -4,7 +4,7 @@ import { getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory } from '../../cluster/messages';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
 import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { keyedHash } from '../../lib/random';
 import { getLogCell } from '../../run/snapshot/logCells';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';

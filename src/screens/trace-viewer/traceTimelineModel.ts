@@ -1,13 +1,13 @@
-import { createLabel, getSlotPart } from '../../diagrams/timeline/model/labelParts';
+import { createLabel, getSlotPart } from '../../diagrams/timeline/model/arrows/labelParts';
 import type {
   Label,
   Moment,
   TimelineArrow,
   TimelineLane,
   TimelineMarker,
-  TimelineModel,
   TimelineNote,
-} from '../../diagrams/timeline/types';
+} from '../../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
 import { renderPhrase } from '../../paxos/phrase';
 import type { MessageCategory } from '../../paxos/viewModels';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { isForgottenByAll } from '../../narration/facts/slotFacts';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { PROTOCOL_NAMES } from '../../protocols/registry';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { findConnectedLeader } from '../../narration/facts/busyRunQueries';
 import { listCatchUps } from '../../narration/facts/catchUps';
 import { PROTOCOL_NAMES } from '../../protocols/registry';

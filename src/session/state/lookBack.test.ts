@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildCaptionedColumns } from '../../diagrams/timeline/model/captionedColumns';
+import { buildCaptionedColumns } from '../../diagrams/timeline/model/columns/captionedColumns';
 import { findRoundEnd } from '../../narration/facts/openRound';
 import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/pictures';
 import { openRun } from '../../testing/narration/clicks.testkit';

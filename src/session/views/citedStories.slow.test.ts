@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { choosePicture } from '../../narration/facts/choosePicture';
 import {
   findUnlabelled,

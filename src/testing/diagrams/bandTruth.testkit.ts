@@ -3,9 +3,9 @@
 import { pairs, range, sort } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
 import { isHole, isLeading } from '../../cluster/serverQueries';
-import { getBandName } from '../../diagrams/timeline/bands/types';
-import { getValuePart } from '../../diagrams/timeline/model/labelParts';
-import { getText } from '../../diagrams/timeline/types';
+import { getValuePart } from '../../diagrams/timeline/model/arrows/labelParts';
+import { getBandName } from '../../diagrams/timeline/types/bands';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { listMessagesSentAt } from '../../narration/facts/traceSelections';
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';

@@ -1,5 +1,5 @@
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { resolveCaption } from '../../session/views/caption';
 import { layOut } from '../narration/clicks.testkit';
 

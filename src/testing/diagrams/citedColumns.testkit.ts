@@ -1,6 +1,6 @@
-import { listMessageIds } from '../../diagrams/timeline/columns/model/columnParts';
-import { buildCaptionedColumns } from '../../diagrams/timeline/model/captionedColumns';
-import { getText } from '../../diagrams/timeline/types';
+import { buildCaptionedColumns } from '../../diagrams/timeline/model/columns/captionedColumns';
+import { listMessageIds } from '../../diagrams/timeline/model/columns/columnParts';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getMessageSlot } from '../../run/snapshot/messageTitles';
 import { getShownPicture } from '../../session/state/lookBack';

@@ -2,7 +2,7 @@ import { centeredBoxesOverlap } from '../../diagrams/cluster/layout/geometry';
 import { layoutNodes } from '../../diagrams/cluster/layout/layoutNodes';
 import { layoutScene } from '../../diagrams/cluster/layout/layoutScene';
 import { getHeadBox } from '../../diagrams/cluster/layout/routeArrows';
-import { toPlainText } from '../../diagrams/cluster/layout/textLayout';
+import { toPlainText } from '../../diagrams/cluster/types';
 import { memoize } from '../../lib/memoize';
 
 /** As on the page, the nodes are laid out once for a run. */

@@ -1,7 +1,7 @@
 import { least } from 'd3-array';
 import { expect } from 'vitest';
 import { getTokenBox, placeTokens } from '../../diagrams/timeline/layout/placeTokens';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { boxesOverlap } from '../../lib/geometry';
 import { formatBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';

@@ -4,9 +4,9 @@ import {
   getPointDistance,
   measurePlot,
   segmentCrossesBox,
-} from '../../diagrams/timeline/layout/geometry';
+} from '../../diagrams/timeline/layout/geometry/geometry';
 import { layoutTimeline } from '../../diagrams/timeline/layout/layout';
-import { getText } from '../../diagrams/timeline/types';
+import { getText } from '../../diagrams/timeline/types/marks';
 import { buildPicture, layOut } from '../narration/clicks.testkit';
 
 /** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */

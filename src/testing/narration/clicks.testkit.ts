@@ -1,14 +1,14 @@
 import { describeMessage } from '../../cluster/presenters';
 import { measureRunningLog, RUNNING_LOG_OPTIONS } from '../../diagrams/log/model/runningLog';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../diagrams/rowScale';
-import { getBandName } from '../../diagrams/timeline/bands/types';
-import { measurePlot } from '../../diagrams/timeline/layout/geometry';
+import { measurePlot } from '../../diagrams/timeline/layout/geometry/geometry';
 import { layoutTimeline } from '../../diagrams/timeline/layout/layout';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../../diagrams/timeline/model/columnTimeline';
+} from '../../diagrams/timeline/model/columns/columnTimeline';
 import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
+import { getBandName } from '../../diagrams/timeline/types/bands';
 import { choosePicture } from '../../narration/facts/choosePicture';
 import { findStopToPlay } from '../../narration/stops/rest';
 import { getHighestSlot } from '../../run/snapshot/logCells';

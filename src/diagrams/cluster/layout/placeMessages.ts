@@ -2,10 +2,10 @@
 
 import { groups, least, sort } from 'd3-array';
 import type { Size } from '../../../lib/geometry';
+import { toPlainText } from '../types';
 import { findPill, findPlainLabel, type Pill, POSITIONS } from './findPill';
 import { type CenteredBox, centeredBoxesOverlap, findCrossing, getPointOnPath } from './geometry';
 import type { Arrow, Drawing } from './routeArrows';
-import { toPlainText } from './textLayout';
 
 export interface PlacedMessage
   extends Readonly<Arrow>,

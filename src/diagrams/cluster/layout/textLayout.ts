@@ -1,6 +1,7 @@
 import type { Size } from '../../../lib/geometry';
 import { countLines, getTextWidth } from '../../textWidth';
 import type { CardRow, ServerModel, TextLine, TextPart } from '../types';
+import { BOX_LINES, toPlainText } from '../types';
 import type { CenteredBox } from './geometry';
 
 // Text is estimated instead of measured, so that the layout is a pure function of the model. The
@@ -11,19 +12,13 @@ export const PART_GAP = 0.35;
 const BADGE_PADDING = 0.7;
 const MAX_BADGE_WIDTH = 8;
 const CARD_PADDING = 1.3;
-/** What a box around rows adds to their width in em, and to their height in lines. */
+/** What a box around rows adds to their width, in em. */
 const BOX_PADDING = 0.8;
-export const BOX_LINES = 0.5;
 const DOT_WIDTH = 0.74;
 /** The server's name, and an icon beside it. */
 const NAME_WIDTH = 1.4;
 export const ICON_WIDTH = 1.1;
 const TIMEOUT = 'timeout';
-/** The last line of a message that is not on its way. */
-export const FATE_LINES = {
-  dropped: [{ text: '× dropped', kind: 'strong' }],
-  held: [{ text: '(held)', kind: 'strong' }],
-} as const;
 
 function getPartWidth({ text, kind }: TextPart): number {
   if (kind === 'dots') return text.length * DOT_WIDTH;
@@ -246,6 +241,3 @@ export function fitRow(row: CardRow, width: number): CardRow {
   const parts = forms.find((one) => getLineWidth(one) <= width) ?? (forms.at(-1) as TextLine);
   return { ...row, parts };
 }
-
-export const toPlainText = (lines: readonly TextLine[]): string =>
-  lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');

@@ -32,9 +32,9 @@ import {
   formatAddress,
   parseAddress,
 } from '../../../sim/address';
-import { getLaneState } from '../../timeline/model/laneState';
-import { BOX_LINES, FATE_LINES, toPlainText } from '../layout/textLayout';
+import { getLaneState } from '../../timeline/model/arrows/laneState';
 import type { ClientModel, ClusterModel, MessageModel, TextLine, TextPart } from '../types';
+import { BOX_LINES, FATE_LINES, toPlainText } from '../types';
 import type { DrawnMessage } from './messageModels';
 import { getQuorumMarks, type QuorumOptions } from './quorumMarks';
 import { getRoleGroups } from './roleGroups';

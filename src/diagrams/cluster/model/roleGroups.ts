@@ -4,8 +4,8 @@ import { capitalize } from '../../../paxos/protocolLabels';
 import type { ServerRole } from '../../../paxos/viewModels';
 import type { Scenario } from '../../../scenario/format';
 import { formatAddress } from '../../../sim/address';
-import { BOX_LINES } from '../layout/textLayout';
 import type { ServerGroup } from '../types';
+import { BOX_LINES } from '../types';
 
 export interface RoleGroup extends ServerGroup {
   readonly roles: readonly ServerRole[];

@@ -13,7 +13,7 @@ import { createFaults, createPicker } from '../../../testing/run/randomFaults.te
 import { SIGN_GAP } from '../../keySigns';
 import { formatClusterKey } from '../layout/clusterKey';
 import { isInHull } from '../layout/geometry';
-import { toPlainText } from '../layout/textLayout';
+import { toPlainText } from '../types';
 import { buildSandboxCluster, getClusterSource } from './sandboxCluster';
 
 /** The cluster's panel in em, by the window's size. */

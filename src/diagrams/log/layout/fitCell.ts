@@ -1,17 +1,8 @@
 import { sum } from 'd3-array';
 import { fitEntryLabel } from '../../fitEntryLabel';
 import { countLines, getTextWidth } from '../../textWidth';
+import { SPACE, splitAfterKey } from '../sizes';
 import type { LogCell, LogCellKind, LogField, LogFieldEntry, LogFieldValue } from '../types';
-import { SPACE } from './sizes';
-
-/** With its padding. */
-export const getChipWidth = (text: string): number => getTextWidth(text) + 0.75;
-
-/** An entry that needs two lines breaks after its first "=". */
-export function splitAfterKey(text: string): readonly string[] {
-  const end = text.indexOf('=') + 1;
-  return end > 0 ? [text.slice(0, end), text.slice(end)] : [text];
-}
 
 export interface CellPart {
   readonly role: 'value' | 'detail' | 'status' | 'replaced';

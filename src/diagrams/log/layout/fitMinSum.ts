@@ -3,9 +3,9 @@
 import { sum } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
 import { getTextWidth } from '../../textWidth';
+import { LINE } from '../sizes';
 import type { LogNote, MinSum, MinTerm } from '../types';
 import type { LogPanels } from './layoutPanels';
-import { LINE } from './sizes';
 
 export interface SumForm {
   /** Precedes the terms. */

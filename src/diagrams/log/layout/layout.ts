@@ -1,8 +1,6 @@
 import { greatest, max, sort } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
 import { countLines, getTextWidth } from '../../textWidth';
-import type { LogDensity, LogField, LogGridModel } from '../types';
-import type { CellRoom } from './fitCell';
 import {
   FOLD_WIDTH,
   GAP,
@@ -19,8 +17,12 @@ import {
   type RowForm,
   SPACE,
   SPARE_WIDTH,
-} from './sizes';
-import { limitKeys, narrowEmptyStore } from './storeField';
+  USUAL_COLUMNS,
+  USUAL_KEYS,
+} from '../sizes';
+import { limitKeys, narrowEmptyStore } from '../storeField';
+import type { LogDensity, LogField, LogGridModel } from '../types';
+import type { CellRoom } from './fitCell';
 
 /** Lengths are in em. */
 export interface LogLayout extends CellRoom {
@@ -76,8 +78,6 @@ const MIN_ONE_LINE_GAIN = 1.12;
 const PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.6, compact: 0.22 };
 /** A panel's text grows only once this many slots fit. */
 const AMPLE_COLUMNS = 7;
-export const USUAL_COLUMNS = 4;
-export const USUAL_KEYS = 3;
 /** A hole shows only beside the slot that it blocks. */
 const MIN_COLUMNS = 2;
 /** The store and Done go last: a panel would rather show fewer slots. */

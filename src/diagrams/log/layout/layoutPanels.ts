@@ -12,8 +12,6 @@ import { sum } from 'd3-array';
 import { clamp, type Size } from '../../../lib/geometry';
 import { getTitleTop, PANEL_GAP } from '../../panelSizes';
 import type { SharedRows } from '../../rowScale';
-import type { LogDensity, LogGridModel } from '../types';
-import { type LogLayout, layoutSharedLog } from './layout';
 import {
   GAP,
   getHeadHeight,
@@ -25,7 +23,9 @@ import {
   LABELLED_ROW,
   LINE,
   TWO_LINE_ROW,
-} from './sizes';
+} from '../sizes';
+import type { LogDensity, LogGridModel } from '../types';
+import { type LogLayout, layoutSharedLog } from './layout';
 
 /** Lengths are in em. */
 export interface LogPanels {

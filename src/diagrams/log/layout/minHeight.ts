@@ -1,6 +1,6 @@
+import { LINE } from '../sizes';
 import type { LogGridModel } from '../types';
 import { layoutLogGrid } from './layout';
-import { LINE } from './sizes';
 
 /** The log is this much narrower than its stack, in em, which can decide whether its fields go below the cells. */
 const FRAME_WIDTH = 0.5;

@@ -2,11 +2,10 @@
 
 import { sort, sum } from 'd3-array';
 import { getTextWidth } from '../../textWidth';
+import { getChipWidth, hasSecondHeadRow } from '../sizes';
 import type { LogColumn, LogGridModel, LogRow, LogValue } from '../types';
-import { getChipWidth } from './fitCell';
 import type { LogLayout } from './layout';
 import type { Track } from './selectColumns';
-import { hasSecondHeadRow } from './sizes';
 import type { SlotScale } from './slotScale';
 
 /** A track with its column. A fold has the last of its columns. */

@@ -7,9 +7,9 @@
  */
 
 import { range, sort, sum } from 'd3-array';
+import { FOLD_WIDTH, getForgottenWidth, NARROW_CELL_WIDTH, SPARE_WIDTH } from '../sizes';
 import type { LogGridModel } from '../types';
 import type { LogLayout } from './layout';
-import { FOLD_WIDTH, getForgottenWidth, NARROW_CELL_WIDTH, SPARE_WIDTH } from './sizes';
 
 /** A column in view, or a fold. It stands for the columns from `first` to `last`. */
 export interface Track {

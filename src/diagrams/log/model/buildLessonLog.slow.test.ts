@@ -11,7 +11,7 @@ import {
   type SlideOptions,
 } from '../../../session/lesson/slideOptions';
 import { COURSE_IDS, loadBundled } from '../../../testing/scenario/catalogue.testkit';
-import { measureLog } from '../layout/sizes';
+import { measureLog } from '../sizes';
 import { getCellText } from '../types';
 import { buildLessonLog } from './buildLessonLog';
 

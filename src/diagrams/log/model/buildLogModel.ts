@@ -19,7 +19,7 @@ import type { Scenario } from '../../../scenario/format';
 import { formatAddress, parseAddress } from '../../../sim/address';
 import { findServer } from '../../../sim/world';
 import { getTextWidth } from '../../textWidth';
-import { getChipWidth, splitAfterKey } from '../layout/fitCell';
+import { getChipWidth, splitAfterKey } from '../sizes';
 import type { LogColumn, LogGridModel, LogNote, LogRow, LogShape } from '../types';
 import { buildLogColumn } from './logColumns';
 import { type FieldReader, getFieldReaders, getProgressMarker } from './logFields';

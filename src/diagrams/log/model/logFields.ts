@@ -10,8 +10,8 @@ import {
 } from '../../../run/snapshot/logMarkers';
 import { formatAddress } from '../../../sim/address';
 import { getTextWidth } from '../../textWidth';
-import { SPACE } from '../layout/sizes';
-import { createStoreField } from '../layout/storeField';
+import { SPACE } from '../sizes';
+import { createStoreField } from '../storeField';
 import type { LogField, LogFieldValue } from '../types';
 import type { LogFieldId, LogSource } from './logSource';
 import { countListed, listStoreKeys, readStore, shorten } from './logStore';

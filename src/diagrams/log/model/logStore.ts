@@ -14,7 +14,7 @@ import type { LogRowView } from '../../../paxos/viewModels';
 import type { ClerkCall } from '../../../protocol-api/clerkCalls';
 import { getLogProgress } from '../../../run/snapshot/logMarkers';
 import { formatAddress } from '../../../sim/address';
-import { getKeyWidth } from '../layout/storeField';
+import { getKeyWidth } from '../storeField';
 import type { LogFieldEntry, LogFieldValue, LogSubcolumn } from '../types';
 import type { LogSource } from './logSource';
 import { shortenKey } from './shortenKey';

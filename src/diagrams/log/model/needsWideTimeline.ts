@@ -1,3 +1,4 @@
+import { divideIntoBands, isRecovering } from '../../../narration/facts/divideIntoBands';
 import type { Attempt } from '../../../run/history/attemptTrace';
 import { listLagsBetween } from '../../../run/history/lagTrace';
 import {
@@ -9,7 +10,6 @@ import {
   type Position,
   sliceBetween,
 } from '../../../run/history/traceQueries';
-import { divideIntoBands, isRecovering } from '../../timeline/bands/model/divideIntoBands';
 
 /** Bounds the work for a request that never ends. */
 const MAX_ATTEMPTS = 100;

@@ -2,6 +2,11 @@
 
 import { min } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
+import {
+  divideIntoBands,
+  getBandSlot,
+  isRecovering,
+} from '../../../narration/facts/divideIntoBands';
 import { getRequestedAt } from '../../../narration/facts/openRound';
 import type { HistorySource } from '../../../narration/facts/slotHistory';
 import { comparesRequests } from '../../../run/history/slides';
@@ -11,20 +16,16 @@ import { countSlotEvents, getStanding } from '../../../run/history/traceQueries'
 import { getHighestSlot } from '../../../run/snapshot/logCells';
 import type { SessionState } from '../../../session/state/state';
 import {
-  divideIntoBands,
-  getBandSlot,
-  isRecovering,
-} from '../../timeline/bands/model/divideIntoBands';
-import { USUAL_COLUMNS, USUAL_KEYS } from '../layout/layout';
-import {
   FOLD_WIDTH,
   GAP,
   getForgottenWidth,
   type LogMeasures,
   measureLog,
   SPARE_WIDTH,
-} from '../layout/sizes';
-import { createStoreField, getKeyWidth, limitKeys, narrowEmptyStore } from '../layout/storeField';
+  USUAL_COLUMNS,
+  USUAL_KEYS,
+} from '../sizes';
+import { createStoreField, getKeyWidth, limitKeys, narrowEmptyStore } from '../storeField';
 import type { LogField, LogGridModel, LogShape } from '../types';
 import { getLogShape, MIN_VALUE_WIDTH } from './buildLogModel';
 import { chooseNote, describeHoles, describeKeptDecisions } from './logNotes';

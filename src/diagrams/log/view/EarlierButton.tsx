@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import type { LabelSource } from '../layout/placeLabels';
-import { LINE } from '../layout/sizes';
+import { LINE } from '../sizes';
 
 interface EarlierButtonProps {
   readonly source: LabelSource;

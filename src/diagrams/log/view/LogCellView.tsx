@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
 import { memoByValue } from '../../../ui/memoByValue';
 import { getReasonProps } from '../../../ui/reasonProps';
-import { type CellPart, type CellRoom, fitCell, splitAfterKey } from '../layout/fitCell';
+import { type CellPart, type CellRoom, fitCell } from '../layout/fitCell';
+import { splitAfterKey } from '../sizes';
 import type { LogCell } from '../types';
 import type { GridCellProps } from './useGridFocus';
 

@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { memoByValue } from '../../../ui/memoByValue';
 import { getReasonProps } from '../../../ui/reasonProps';
-import { isNarrowedStore, MORE_KEYS_WIDTH } from '../layout/storeField';
+import { isNarrowedStore, MORE_KEYS_WIDTH } from '../storeField';
 import type { LogField, LogFieldEntry, LogFieldValue } from '../types';
 import type { GridCellProps } from './useGridFocus';
 

@@ -20,8 +20,8 @@ import {
   NOTE_LINES_IN_PANEL,
 } from '../layout/layoutPanels';
 import { type LabelSource, placeLabels } from '../layout/placeLabels';
-import { hasSecondHeadRow } from '../layout/sizes';
 import { createSlotScale } from '../layout/slotScale';
+import { hasSecondHeadRow } from '../sizes';
 import type { LogDensity, LogField, LogGridModel, LogTarget } from '../types';
 import { EarlierButton } from './EarlierButton';
 import type { FieldPlace } from './LogFieldView';

@@ -4,7 +4,7 @@ import { ValueChip } from '../../../ui/ValueChip';
 import { getTextWidth } from '../../textWidth';
 import { getValuesToName } from '../layout/placeLabels';
 import { isSpare } from '../layout/selectColumns';
-import { hasSecondHeadRow } from '../layout/sizes';
+import { hasSecondHeadRow } from '../sizes';
 import type { LogColumn, LogField } from '../types';
 import { getSubcolumnStyle } from './LogFieldView';
 import { getRowProps, named, type RowContext } from './LogRows';

@@ -8,7 +8,7 @@ import {
   toSumNote,
 } from '../layout/fitMinSum';
 import type { LogPanels } from '../layout/layoutPanels';
-import { LINE } from '../layout/sizes';
+import { LINE } from '../sizes';
 import type { LogGridModel, MinSum } from '../types';
 
 interface LogHeaderProps {

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { openRun } from '../../../testing/narration/clicks.testkit';
 import { layoutTimeline } from '../../timeline/layout/layout';
 import { buildFocusedTimeline } from '../../timeline/model/focusedTimeline';
-import { getText } from '../../timeline/types';
+import { getText } from '../../timeline/types/marks';
 import { describeSegment, placeMapLabels } from './mapLabels';
 import { findCurrentRequest, findSegment, listOutages, listSegments } from './segments';
 

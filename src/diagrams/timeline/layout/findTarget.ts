@@ -2,38 +2,16 @@ import { least } from 'd3-array';
 import type { Point } from '../../../lib/geometry';
 import { boxesOverlap, clamp } from '../../../lib/geometry';
 import { isJsonEqual } from '../../../lib/json';
-import type { PlacedBand } from '../bands/layout/placeBands';
+import type { Pointer, TimelineTarget } from '../types/targets';
+import type { PlacedBand } from './bands/placeBands';
 import {
   findColumnTarget,
   getColumnTargetPoint,
   listColumnTargets,
-} from '../columns/layout/findColumnTarget';
-import type { Segment } from './geometry';
-import { getLoopHeight } from './geometry';
+} from './columns/findColumnTarget';
+import type { Segment } from './geometry/geometry';
+import { getLoopHeight } from './geometry/geometry';
 import type { TimelineLayout } from './layout';
-
-/**
- * A message, the moment just after a step on a lane, a closed band's title, a slot's column, a fold, or the
- * mark of what a proposer did without a message.
- */
-export type TimelineTarget =
-  | { readonly kind: 'arrow'; readonly id: number }
-  | { readonly kind: 'lane'; readonly lane: number; readonly step: number }
-  | { readonly kind: 'band'; readonly step: number }
-  | { readonly kind: 'ownMark'; readonly lane: number; readonly step: number }
-  | {
-      readonly kind: 'column';
-      readonly slot: number;
-      readonly step: number;
-      /** It stands for the slot's decision, and not for an attempt, a phase or a catch-up. */
-      readonly isDecision?: boolean;
-    }
-  | { readonly kind: 'fold'; readonly direction: -1 | 1; readonly pannedBy: number };
-
-/** A place in the plot, and how close to an arrow or a lane it has to be. All in em. */
-export interface Pointer extends Point {
-  readonly reach: number;
-}
 
 /** In em. An arrow's tip touches a lane, where a click that just misses it would crash the server. */
 const TIP_REACH = 0.9;
@@ -102,9 +80,6 @@ export function getTargetPoint(
   if (title) return { x: title.x + title.width / 2, y: title.y + title.height };
   return columns && getColumnTargetPoint(columns, target);
 }
-
-/** Tells targets apart. The element of a target that takes the focus has it as `data-target`. */
-export const getTargetKey = (target: TimelineTarget): string => Object.values(target).join(' ');
 
 /** The targets that the keyboard goes through: the columns with their marks, or the bands and then the arrows. */
 export function listTargets({ columns, bands, model }: TimelineLayout): readonly TimelineTarget[] {

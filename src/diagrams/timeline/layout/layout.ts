@@ -2,7 +2,7 @@
  * Turns a timeline's model into positions, all in em. First each step gets its place, and then each label:
  *
  *   names | closed bands             | the open band, or all arrows of a slide
- *         | bands/packClosedBands.ts | fitToPlan.ts, fitToLabels.ts, placement.ts
+ *         | bands/packClosedBands.ts | axis/fitToPlan.ts, labels/placement.ts
  *
  * Ballots and Instances have columns instead, which `columns/layoutColumns.ts` places.
  */
@@ -10,21 +10,34 @@
 import { bisectLeft, sort } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { getTextWidth } from '../../textWidth';
-import { fitStory, type StoryFit } from '../bands/layout/fitStory';
-import { openCitedBandIfNarrow } from '../bands/layout/packClosedBands';
+import type { TimelineModel } from '../types/timelineModel';
+import { fitToPlan } from './axis/fitToPlan';
+import type { LayoutOptions } from './axis/layoutOptions';
+import { moveCrosses } from './axis/moveCrosses';
+import { fitStory, type StoryFit } from './bands/fitStory';
+import { openCitedBandIfNarrow } from './bands/packClosedBands';
 import {
   getBoxLeftOf,
   type PlacedBand,
   placeBands,
   placeClosedLabels,
   TITLE_ROW,
-} from '../bands/layout/placeBands';
-import { createColumnLaneScale } from '../columns/layout/columnLanes';
-import { findColumnStepAt } from '../columns/layout/findColumnTarget';
-import { type ColumnsLayout, layoutColumns } from '../columns/layout/layoutColumns';
-import type { StepScale } from '../labels/labelCandidates';
-import { getArrowRequest, getLabelRequests, type LabelRequest } from '../labels/labelRequests';
-import { placeLeftovers } from '../labels/placeLeftovers';
+} from './bands/placeBands';
+import { placeRounds } from './bands/placeRounds';
+import { createColumnLaneScale } from './columns/columnLanes';
+import { findColumnStepAt } from './columns/findColumnTarget';
+import { type ColumnsLayout, layoutColumns } from './columns/layoutColumns';
+import {
+  createLaneScale,
+  type LaneLayout,
+  type LaneScale,
+  layoutLanes,
+  toLaneScale,
+} from './geometry/geometry';
+import { cutBefore, getAllMoments, getMoments } from './geometry/window';
+import type { StepScale } from './labels/labelCandidates';
+import { getArrowRequest, getLabelRequests, type LabelRequest } from './labels/labelRequests';
+import { placeLeftovers } from './labels/placeLeftovers';
 import {
   findPosition,
   type PlacedArrow,
@@ -32,43 +45,11 @@ import {
   placeArrow,
   placeLabels,
   widen,
-} from '../labels/placement';
-import { placeRounds } from '../rounds/placeRounds';
-import type { TimelineModel } from '../types';
-import { fitToPlan } from './fitToPlan';
-import {
-  createLaneScale,
-  type LaneLayout,
-  type LaneScale,
-  layoutLanes,
-  toLaneScale,
-} from './geometry';
-import { moveCrosses } from './moveCrosses';
-import { getBracketBox, type PlacedBracket } from './placeBrackets';
-import { omitRepeatedLabels, type PlacedPhase } from './placePhases';
-import { getStarBox, placeStars } from './placeStars';
-import { placeStub } from './placeStubs';
-import { cutBefore, getAllMoments, getMoments } from './window';
-
-/** `even` gives each event the room that its labels need; `time` is to scale. */
-export type Spacing = 'even' | 'time';
-
-export interface LayoutOptions {
-  /** The size of the plot, in em. */
-  readonly width: number;
-  readonly height: number;
-  readonly spacing: Spacing;
-  /** Below 1, more events fit than have room for their labels. */
-  readonly zoom: number;
-  /** How far a few events may be spread to fill the width. */
-  readonly maxStretch: number;
-  /** Puts the lanes where another diagram has its rows. */
-  readonly laneScale?: LaneScale | undefined;
-  /** The room left of the plot, where the lanes have their names. */
-  readonly nameWidth?: number;
-  /** Fixes the axis of `time` spacing. */
-  readonly timeRange?: readonly [from: number, to: number] | undefined;
-}
+} from './labels/placement';
+import { getBracketBox, type PlacedBracket } from './phases/placeBrackets';
+import { omitRepeatedLabels, type PlacedPhase } from './phases/placePhases';
+import { getStarBox, placeStars } from './phases/placeStars';
+import { placeStub } from './phases/placeStubs';
 
 export interface TimelineLayout {
   /** The part of the model that is in view. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap } from '../../../lib/geometry';
 import { openRun } from '../../../testing/narration/clicks.testkit';
-import { getBoxDistance } from './geometry';
+import { getBoxDistance } from './geometry/geometry';
 import { placeInvitation } from './placeInvitation';
 import { placeTokens } from './placeTokens';
 

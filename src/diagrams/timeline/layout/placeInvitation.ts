@@ -1,7 +1,7 @@
 import { type Box, boxesOverlap, type Size } from '../../../lib/geometry';
-import type { PlacedArrow } from '../labels/placement';
-import type { TimelineArrow } from '../types';
-import { getBoxDistance } from './geometry';
+import type { TimelineArrow } from '../types/marks';
+import { getBoxDistance } from './geometry/geometry';
+import type { PlacedArrow } from './labels/placement';
 import type { TimelineLayout } from './layout';
 import { getPointOnRoute, getTokenBox, type Tokens } from './placeTokens';
 

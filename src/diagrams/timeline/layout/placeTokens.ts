@@ -1,9 +1,9 @@
 import { type Box, boxesOverlap, getBoxAround, type Point } from '../../../lib/geometry';
-import type { PlacedLabel } from '../labels/placement';
-import type { Journey, LabelPart } from '../types';
-import { getLabelWidth, getPartWidth, type Segment, segmentCrossesBox } from './geometry';
+import type { Journey, LabelPart } from '../types/marks';
+import { getLabelWidth, getPartWidth, type Segment, segmentCrossesBox } from './geometry/geometry';
+import { getTravelState, type Hop } from './geometry/motion';
+import type { PlacedLabel } from './labels/placement';
 import type { TimelineLayout } from './layout';
-import { getTravelState, type Hop } from './motion';
 
 /** A message's way through the picture, from its sender to its receiver or its cross. */
 export interface Route extends Segment {

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { findFalseMilestoneSentences } from '../../../testing/claims/milestones.testkit';
 import { observeRun } from '../../../testing/claims/outcome.testkit';
 import { buildPicture, openRun } from '../../../testing/narration/clicks.testkit';
-import { placeStubLabel } from '../layout/placeStubs';
-import { getText } from '../types';
+import { placeStubLabel } from '../layout/placeStubLabel';
+import { getText } from '../types/marks';
 
 describe.each([
   ['basic', [1], [2, 3]],

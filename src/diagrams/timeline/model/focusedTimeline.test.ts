@@ -12,10 +12,10 @@ import { createSandboxScenario, openNewRun } from '../../../session/sandbox/newR
 import { resolveCaption } from '../../../session/views/caption';
 import { formatAddress } from '../../../sim/address';
 import { createTestSession } from '../../../testing/session/session.testkit';
-import { measurePlot } from '../layout/geometry';
+import { measurePlot } from '../layout/geometry/geometry';
 import { layoutTimeline } from '../layout/layout';
-import { getText } from '../types';
-import { buildBallotsTimeline, buildInstancesTimeline } from './columnTimeline';
+import { getText } from '../types/marks';
+import { buildBallotsTimeline, buildInstancesTimeline } from './columns/columnTimeline';
 import { buildFocusedTimeline, ROUND_OPTIONS } from './focusedTimeline';
 
 const filter = { slot: null, showsRoutine: false, showsPolls: false };

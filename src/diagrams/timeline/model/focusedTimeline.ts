@@ -1,4 +1,5 @@
 import { listDelayedMessages } from '../../../narration/facts/delayedMessages';
+import { divideIntoBands } from '../../../narration/facts/divideIntoBands';
 import { type Evidence, NO_EVIDENCE } from '../../../narration/facts/evidence';
 import { explainRun, type RunExplanation } from '../../../narration/facts/explainRun';
 import { findLaterSlot } from '../../../narration/facts/openRound';
@@ -19,22 +20,17 @@ import { getHighestSlot } from '../../../run/snapshot/logCells';
 import { isHeartbeat } from '../../../run/snapshot/messageTitles';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
 import type { Address } from '../../../sim/address';
-import { divideIntoBands } from '../bands/model/divideIntoBands';
-import { buildStoryTimeline } from '../bands/model/storyTimeline';
-import type { Label, NoteKind, TimelineModel } from '../types';
-import {
-  buildTimelineModel,
-  getAllLanes,
-  type TimelineOptions,
-  type TimelineSource,
-} from './buildTimelineModel';
-import { findCitation, markIfCited } from './citedArrows';
-import { findDoneCarriers } from './doneCarriers';
-import { getAccepts } from './focusLabels';
-
-import type { TimelineStyle } from './timelineStyle';
-import { findAwaitedTimeout } from './timelineWaits';
-import { countMessages } from './visibleEvents';
+import type { Label, NoteKind } from '../types/marks';
+import type { TimelineModel } from '../types/timelineModel';
+import { buildTimelineModel, getAllLanes, type TimelineOptions } from './arrows/buildTimelineModel';
+import { findCitation, markIfCited } from './arrows/citedArrows';
+import { findDoneCarriers } from './arrows/doneCarriers';
+import { getAccepts } from './arrows/focusLabels';
+import type { TimelineSource } from './arrows/timelineSource';
+import type { TimelineStyle } from './arrows/timelineStyle';
+import { findAwaitedTimeout } from './arrows/timelineWaits';
+import { countMessages } from './arrows/visibleEvents';
+import { buildStoryTimeline } from './bands/storyTimeline';
 
 export interface FocusedTimelineOptions {
   readonly filter: TimelineFilter;

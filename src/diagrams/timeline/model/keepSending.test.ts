@@ -4,7 +4,7 @@ import { getMessageSlot } from '../../../run/snapshot/messageTitles';
 import { sampleCases } from '../../../testing/lib/scale.testkit';
 import { layOut, listBandNames } from '../../../testing/narration/clicks.testkit';
 import { openBusySandbox } from '../../../testing/session/busySandbox.testkit';
-import { getText } from '../types';
+import { getText } from '../types/marks';
 import { buildFocusedTimeline, ROUND_OPTIONS } from './focusedTimeline';
 
 const build = ({ state, session }) =>

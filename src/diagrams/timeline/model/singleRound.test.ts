@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
 import { checkRoundLabels, LAPTOP } from '../../../testing/diagrams/singleRound.testkit';
 import { buildPicture, layOut, openRun } from '../../../testing/narration/clicks.testkit';
-import { getText } from '../types';
+import { getText } from '../types/marks';
 
 test.each([3, 5])('among rivals on %i servers, each label of a phase keeps its ballot', (peers) => {
   const run = openRun({ protocol: 'basic', peers });

@@ -1,8 +1,8 @@
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
 import type { TimelineLayout } from '../layout/layout';
-import { getArrowPoints } from '../layout/paths';
-import { getArrowLook, getArrowTone } from '../types';
+import { getArrowLook, getArrowTone } from '../types/marks';
 import type { ToPixels } from './LabelText';
+import { getArrowPoints } from './paths';
 
 interface ClosingRoundProps {
   readonly layout: TimelineLayout;

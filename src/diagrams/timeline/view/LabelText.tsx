@@ -6,9 +6,9 @@ import {
   LABEL_PADDING,
   LINE_HEIGHT,
   PART_GAP,
-} from '../layout/geometry';
-import type { Label } from '../types';
-import { getLook } from '../types';
+} from '../layout/geometry/geometry';
+import type { Label } from '../types/marks';
+import { getLook } from '../types/marks';
 
 /** Converts em to pixels. */
 export type ToPixels = (em: number) => number;

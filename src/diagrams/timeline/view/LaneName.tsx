@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { memoByValue } from '../../../ui/memoByValue';
 import { getTextWidth } from '../../textWidth';
-import type { TimelineLane } from '../types';
+import type { TimelineLane } from '../types/marks';
 import { BASELINE, createToPixels } from './LabelText';
 
 interface LaneNameProps {

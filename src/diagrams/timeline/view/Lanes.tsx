@@ -1,12 +1,13 @@
 import { SLIDE_KEY_WIDTH, USUAL_KEY_WIDTH } from '../../panelSizes';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from '../layout/layout';
-import { getCrossPoints, POWER_SIGN } from '../layout/paths';
-import { placeStub, placeStubLabel } from '../layout/placeStubs';
+import { placeStub } from '../layout/phases/placeStubs';
+import { placeStubLabel } from '../layout/placeStubLabel';
 import { formatTimelineKey } from '../layout/timelineKey';
-import type { TimelineLane, TimelineSpan, TimelineWait } from '../types';
+import type { TimelineLane, TimelineSpan, TimelineWait } from '../types/marks';
 import { BASELINE, createToPixels } from './LabelText';
 import { LaneName } from './LaneName';
+import { getCrossPoints, POWER_SIGN } from './paths';
 
 interface LanesProps {
   readonly layout: TimelineLayout;

@@ -1,14 +1,14 @@
 import type { ReactElement } from 'react';
-import { LINE_HEIGHT } from '../layout/geometry';
-import { getTallyNameWidth, type PlacedPhase, TALLY_GAP } from '../layout/placePhases';
+import { LINE_HEIGHT } from '../layout/geometry/geometry';
+import { getTallyNameWidth, type PlacedPhase, TALLY_GAP } from '../layout/phases/placePhases';
+import { getText } from '../types/marks';
 import {
   countMissing,
   DOT_SPACING,
   describeBriefShortfall,
   describeShortfall,
   getTallyAt,
-} from '../layout/tally';
-import { getText } from '../types';
+} from '../types/tally';
 import { createToPixels, LabelText } from './LabelText';
 import { TallyDots } from './TallyDots';
 

@@ -11,12 +11,8 @@ import { isJsonEqual } from '../../../lib/json';
 import { reasonSubjects } from '../../../ui/reasonSubjects';
 import { usePressOutside } from '../../../ui/usePressOutside';
 import { getTextWidth } from '../../textWidth';
-import {
-  getTargetKey,
-  getTargetPoint,
-  type Pointer,
-  type TimelineTarget,
-} from '../layout/findTarget';
+import { getTargetPoint } from '../layout/findTarget';
+import { getTargetKey, type Pointer, type TimelineTarget } from '../types/targets';
 import type { Aim, Plot, TimelinePointerProps } from './useTimelinePointer';
 import '../../../ui/clickLabel.css';
 

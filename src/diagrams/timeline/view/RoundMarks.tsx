@@ -1,10 +1,10 @@
 import type { ReactElement } from 'react';
 import { STAR_REASON } from '../../../ui/reasonProps';
-import { liesOnNothing } from '../labels/placement';
+import { liesOnNothing } from '../layout/labels/placement';
 import type { TimelineLayout } from '../layout/layout';
-import { BRACKET_HEIGHT, type PlacedBracket } from '../layout/placeBrackets';
-import { type PlacedStar, STAR_RADIUS } from '../layout/placeStars';
-import { getLook } from '../types';
+import { BRACKET_HEIGHT, type PlacedBracket } from '../layout/phases/placeBrackets';
+import { type PlacedStar, STAR_RADIUS } from '../layout/phases/placeStars';
+import { getLook } from '../types/marks';
 import { createToPixels, LabelText, type ToPixels } from './LabelText';
 import { PhaseView } from './PhaseView';
 

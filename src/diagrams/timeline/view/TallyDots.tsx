@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import type { ReactElement } from 'react';
-import { getLook, type Tally } from '../types';
+import { getLook, type Tally } from '../types/marks';
 import type { ToPixels } from './LabelText';
 
 interface TallyDotsProps {

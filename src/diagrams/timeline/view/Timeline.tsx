@@ -6,31 +6,33 @@ import { getPace } from '../../pace';
 import { PANEL_RADIUS } from '../../panelSizes';
 import type { SharedRows } from '../../rowScale';
 import { useDiagramSize } from '../../useDiagramSize';
-import { getPanelHeight } from '../bands/layout/placeBands';
-import { BandView } from '../bands/view/BandView';
-import { holdBackColumns } from '../columns/layout/holdBackColumns';
-import { ColumnPanels } from '../columns/view/ColumnPanels';
-import { Columns, type GetTargetProps } from '../columns/view/Columns';
-import type { LabelRequest } from '../labels/labelRequests';
-import { liesOnNothing } from '../labels/placement';
-import { getTargetKey, listTargets, type TimelineTarget } from '../layout/findTarget';
-import { measurePlot } from '../layout/geometry';
-import { layoutTimeline, type Spacing, type TimelineLayout } from '../layout/layout';
-import { getShownStep, getTravelState, type Hop, type TimelineMotion } from '../layout/motion';
-import { getArrowPoints } from '../layout/paths';
-import { placeStars, STAR_RADIUS } from '../layout/placeStars';
-import { type Tokens as PlacedTokens, placeTokens } from '../layout/placeTokens';
+import type { FitToPage, Spacing } from '../layout/axis/layoutOptions';
+import { getPanelHeight } from '../layout/bands/placeBands';
+import { holdBackColumns } from '../layout/columns/holdBackColumns';
+import { listTargets } from '../layout/findTarget';
+import { measurePlot } from '../layout/geometry/geometry';
 import {
-  getArrowLook,
-  getArrowTone,
-  getText,
-  type TimelineArrow,
-  type TimelineModel,
-} from '../types';
+  getShownStep,
+  getTravelState,
+  type Hop,
+  type TimelineMotion,
+} from '../layout/geometry/motion';
+import type { LabelRequest } from '../layout/labels/labelRequests';
+import { liesOnNothing } from '../layout/labels/placement';
+import { layoutTimeline, type TimelineLayout } from '../layout/layout';
+import { placeStars, STAR_RADIUS } from '../layout/phases/placeStars';
+import { type Tokens as PlacedTokens, placeTokens } from '../layout/placeTokens';
+import { getArrowLook, getArrowTone, getText, type TimelineArrow } from '../types/marks';
+import { getTargetKey, type TimelineTarget } from '../types/targets';
+import type { TimelineModel } from '../types/timelineModel';
 import { ArrowView } from './ArrowView';
+import { BandView } from './BandView';
 import { ClosingRound } from './ClosingRound';
+import { ColumnPanels } from './columns/ColumnPanels';
+import { Columns, type GetTargetProps } from './columns/Columns';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
+import { getArrowPoints } from './paths';
 import { RoundMarks } from './RoundMarks';
 import { TimerProgress } from './TimerProgress';
 import { Tokens, type TokensHandle } from './Tokens';
@@ -75,6 +77,7 @@ interface TimelineProps extends TimelineClickProps {
   /** 0 fits the whole model. */
   readonly zoom?: number;
   readonly timeRange?: readonly [from: number, to: number];
+  readonly fitToPage?: FitToPage | undefined;
   /** The ids of the arrows to draw with more weight, and with a label even if they are past. */
   readonly emphasized?: ReadonlySet<number>;
 }
@@ -101,7 +104,7 @@ function isWaiting({ kind, arrow, wait, step }: LabelRequest, hop: Hop | null): 
 
 /** A sequence diagram that fills its container: a lane per server, with arrows or columns. */
 export const Timeline = memo(function Timeline(props: TimelineProps) {
-  const { model, density, spacing = 'even', zoom = 1, timeRange, emphasized } = props;
+  const { model, density, spacing = 'even', zoom = 1, timeRange, fitToPage, emphasized } = props;
   const [containerRef, measured] = useDiagramSize('timeline', props.rows);
   const [probeRef, probe] = useElementSize<HTMLSpanElement>();
   const svgRef = useRef<SVGSVGElement>(null);
@@ -131,8 +134,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         timeRange,
         laneScale,
         nameWidth,
+        fitToPage,
       }),
-    [model, plotWidth, nameWidth, height, fontSize, spacing, zoom, timeRange, laneScale],
+    [model, plotWidth, nameWidth, height, fontSize, spacing, zoom, timeRange, laneScale, fitToPage],
   );
   const { motion, hidesTokens } = props;
   const hop = motion?.hop ?? null;

@@ -1,8 +1,8 @@
 import { scaleLinear } from 'd3-scale';
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
+import type { TimelineMotion } from '../layout/geometry/motion';
 import type { TimelineLayout } from '../layout/layout';
-import type { TimelineMotion } from '../layout/motion';
-import type { TimelineWait } from '../types';
+import type { TimelineWait } from '../types/marks';
 import type { ToPixels } from './LabelText';
 
 interface TimerProgressProps {

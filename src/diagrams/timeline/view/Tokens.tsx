@@ -7,9 +7,9 @@ import {
   useRef,
 } from 'react';
 import { boxesOverlap, type Point } from '../../../lib/geometry';
-import { getPartWidth } from '../layout/geometry';
+import { getPartWidth } from '../layout/geometry/geometry';
+import { advanceShare, getHopLeg, type Hop, type TimelineMotion } from '../layout/geometry/motion';
 import type { TimelineLayout } from '../layout/layout';
-import { advanceShare, getHopLeg, type Hop, type TimelineMotion } from '../layout/motion';
 import {
   CHIP_HEIGHT,
   getPointOnRoute,
@@ -17,7 +17,7 @@ import {
   listRoutes,
   type PlacedToken,
 } from '../layout/placeTokens';
-import { getArrowLook, getArrowTone, getLook } from '../types';
+import { getArrowLook, getArrowTone, getLook } from '../types/marks';
 import { BASELINE, type ToPixels } from './LabelText';
 import './tokens.css';
 

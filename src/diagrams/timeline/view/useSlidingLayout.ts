@@ -6,13 +6,14 @@ import { timer } from 'd3-timer';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { clamp } from '../../../lib/geometry';
 import { SLIDE_MS } from '../../useSlidingColumns';
-import { moveBand, type PlacedBand } from '../bands/layout/placeBands';
-import type { LabelRequest } from '../labels/labelRequests';
+import { moveBand, type PlacedBand } from '../layout/bands/placeBands';
+import type { Hop } from '../layout/geometry/motion';
+import type { LabelRequest } from '../layout/labels/labelRequests';
 import type { TimelineLayout } from '../layout/layout';
-import type { Hop } from '../layout/motion';
-import { moveBracket } from '../layout/placeBrackets';
-import { movePhase } from '../layout/placePhases';
-import { getText, type TimelineModel } from '../types';
+import { moveBracket } from '../layout/phases/placeBrackets';
+import { movePhase } from '../layout/phases/placePhases';
+import { getText } from '../types/marks';
+import type { TimelineModel } from '../types/timelineModel';
 
 /** An arrow that is nearer than this to its old place, in em, has not moved. */
 const TOLERANCE = 0.3;

@@ -11,9 +11,10 @@ import { createStore } from 'zustand';
 import { isJsonEqual } from '../../../lib/json';
 import { isTouch } from '../../../ui/isTouch';
 import { useWindowKeys } from '../../../ui/useWindowKeys';
-import type { Pointer, TimelineTarget } from '../layout/findTarget';
-import { findTarget, getTargetKey } from '../layout/findTarget';
+import { findTarget } from '../layout/findTarget';
 import type { TimelineLayout } from '../layout/layout';
+import type { Pointer, TimelineTarget } from '../types/targets';
+import { getTargetKey } from '../types/targets';
 import { PointerLabel } from './PointerLabel';
 import type { TokensHandle } from './Tokens';
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { buildTimelineModel } from '../../../diagrams/timeline/model/buildTimelineModel';
-import type { TimelineMarker } from '../../../diagrams/timeline/types';
+import { buildTimelineModel } from '../../../diagrams/timeline/model/arrows/buildTimelineModel';
+import type { TimelineMarker } from '../../../diagrams/timeline/types/marks';
 import { Timeline } from '../../../diagrams/timeline/view/Timeline';
 import { useSession } from '../../../page/hooks/useSession';
 import type { TracedMessage } from '../../../run/history/runTrace';

@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import { getTextWidth } from '../../../diagrams/textWidth';
-import { getTravelState } from '../../../diagrams/timeline/layout/motion';
+import { getTravelState } from '../../../diagrams/timeline/layout/geometry/motion';
 import { placeInvitation } from '../../../diagrams/timeline/layout/placeInvitation';
 import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import type { ClusterModel } from '../../../../diagrams/cluster/types';
 import { ClusterDiagram } from '../../../../diagrams/cluster/view/ClusterDiagram';
-import { measureLog } from '../../../../diagrams/log/layout/sizes';
+import { measureLog } from '../../../../diagrams/log/sizes';
 import type { LogGridModel } from '../../../../diagrams/log/types';
 import { LogGrid } from '../../../../diagrams/log/view/LogGrid';
 import type { SharedRows } from '../../../../diagrams/rowScale';
 import { TimelineWithLog } from '../../../../diagrams/TimelineWithLog';
-import type { TimelineModel } from '../../../../diagrams/timeline/types';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
 import { Timeline } from '../../../../diagrams/timeline/view/Timeline';
 import { useElementSize } from '../../../../ui/useElementSize';
 import '../../../../slides/slideLayout.css';

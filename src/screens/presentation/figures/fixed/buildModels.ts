@@ -1,4 +1,3 @@
-import { FATE_LINES } from '../../../../diagrams/cluster/layout/textLayout';
 import type {
   CardRow,
   ClusterModel,
@@ -6,17 +5,18 @@ import type {
   ServerModel,
   TextLine,
 } from '../../../../diagrams/cluster/types';
-import { createStoreField } from '../../../../diagrams/log/layout/storeField';
+import { FATE_LINES } from '../../../../diagrams/cluster/types';
+import { createStoreField } from '../../../../diagrams/log/storeField';
 import type { LogCell, LogGridModel, LogValue } from '../../../../diagrams/log/types';
 import { getTextWidth } from '../../../../diagrams/textWidth';
 import type {
   Label,
   Moment,
   TimelineArrow,
-  TimelineModel,
   TimelineNote,
   Tone,
-} from '../../../../diagrams/timeline/types';
+} from '../../../../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
 import type { MessageCategory } from '../../../../paxos/viewModels';
 import { formatAddress } from '../../../../sim/address';
 

@@ -1,5 +1,5 @@
 import type { LogGridModel, LogValue } from '../../../../diagrams/log/types';
-import type { TimelineModel } from '../../../../diagrams/timeline/types';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
 import { CLERK_ADDRESS_BASE, formatAddress } from '../../../../sim/address';
 import {
   applied,

@@ -1,0 +1,59 @@
+import { sort, sum } from 'd3-array';
+import { getTextWidth } from '../textWidth';
+import type { LogField, LogSubcolumn } from './types';
+
+/** The column that counts further keys, in em. */
+export const MORE_KEYS_WIDTH = 2.2;
+/** These hold the word "empty", with and without a box around it. */
+const MIN_STORE_WIDTH = 4;
+const BARE_STORE_WIDTH = 3;
+const MIN_KEY_WIDTH = 2.1;
+const KEY_PADDING = 1;
+
+/** The width of a key's column, for its heading and its values. */
+export const getKeyWidth = (texts: readonly string[]): number =>
+  Math.max(MIN_KEY_WIDTH, ...texts.map((text) => getTextWidth(text) + KEY_PADDING));
+
+/** The store as a table, with a column for each of these keys. */
+export function createStoreField(
+  subcolumns: readonly LogSubcolumn[],
+  hasMoreKeys = false,
+): Omit<LogField, 'priority'> & { readonly id: 'store' } {
+  const keysWidth = sum(subcolumns, ({ width }) => width) + (hasMoreKeys ? MORE_KEYS_WIDTH : 0);
+  const width = Math.max(MIN_STORE_WIDTH, keysWidth);
+  return {
+    id: 'store',
+    role: 'store',
+    heading: 'Store',
+    shortHeading: 'store',
+    accessibleName: 'key/value store',
+    description: 'The key/value store: the result of applying the log so far',
+    subcolumns,
+    hasMoreKeys,
+    width,
+    inlineWidth: keysWidth + sum(subcolumns, ({ heading }) => getTextWidth(heading)),
+  };
+}
+
+/** Leaves a store the key in use and its first others, in their places. Other fields stay as they are. */
+export function limitKeys(field: LogField, count: number): LogField {
+  const { role, subcolumns = [] } = field;
+  if (role !== 'store' || subcolumns.length <= count) return field;
+  const kept = sort(subcolumns, ({ isInUse }) => !isInUse).slice(0, count);
+  const limited = createStoreField(
+    subcolumns.filter((one) => kept.includes(one)),
+    true,
+  );
+  // The count of a single short key would take as much room as that key.
+  return limited.width < field.width ? { ...field, ...limited } : field;
+}
+
+const isEmptyStore = ({ role, subcolumns }: LogField): boolean =>
+  role === 'store' && subcolumns?.length === 0;
+
+/** A store in which no request has named a key can do without its box. Other fields stay as they are. */
+export const narrowEmptyStore = (field: LogField): LogField =>
+  isEmptyStore(field) ? { ...field, width: BARE_STORE_WIDTH } : field;
+
+export const isNarrowedStore = (field: LogField): boolean =>
+  isEmptyStore(field) && field.width < MIN_STORE_WIDTH;

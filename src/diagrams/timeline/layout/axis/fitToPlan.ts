@@ -1,0 +1,98 @@
+/*
+ * Keeps arrows still while a run plays. Fitting each frame by itself would move all arrows whenever
+ * one is added. So the plan, which is the picture that the run will grow into, is fitted once, and
+ * each frame takes its positions from it:
+ *
+ *   plan     request   prepare   promise   accept   accepted
+ *   frame    request   prepare   promise
+ */
+
+import { scaleLinear } from 'd3-scale';
+import type { TimelineModel } from '../../types/timelineModel';
+import type { LaneLayout } from '../geometry/geometry';
+import { cutBefore, getMoments } from '../geometry/window';
+import type { Fit } from '../labels/fit';
+import { getLabelRequests } from '../labels/labelRequests';
+import { fitToLabels, type Room } from './fitToLabels';
+import type { LayoutOptions } from './layoutOptions';
+
+/** The width in em of a message or timer that has no place in the plan. */
+const UNPLANNED_WIDTH = 3;
+
+/** A plan is fitted once for each size of the picture. */
+const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
+
+/** Puts each step where it will be in the model's plan, or fits the model itself if it is not in that view yet. */
+export function fitToPlan(
+  whole: TimelineModel,
+  lanes: LaneLayout,
+  room: Room & LayoutOptions,
+): Fit {
+  const plan = whole.plan && fitOnce(whole.plan, lanes, room);
+  if (!plan || !hasPlacesFor(plan, whole))
+    return room.fitToPage?.(whole, lanes, room) ?? fitToLabels(whole, lanes, room);
+  return followPlan(whole, plan, lanes, room.width);
+}
+
+/** A cited message that the plan lacks would be squeezed between two others, or cut off. */
+function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineModel): boolean {
+  if (getMoments(plan).length < 2 || currentStep < plan.firstStep) return false;
+  return arrows.every(
+    ({ isCited, sent }) => !isCited || plan.arrows.some((one) => one.sent.step === sent.step),
+  );
+}
+
+/** Puts each step where it is in a plan that has been fitted. */
+export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
+  const steps = getMoments(plan.model).map(({ step }) => step);
+  const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
+  const scale = scaleLinear(
+    [plan.model.firstStep - 1, ...steps],
+    [0, ...steps.map(plan.xOf)],
+  ).clamp(true);
+  const getEnd = (start: number, planned: number | undefined): number =>
+    planned === undefined ? Math.min(width, scale(start) + UNPLANNED_WIDTH) : scale(planned);
+  const ends = new Map<number, number>();
+  for (const { id, sent, end, status } of model.arrows) {
+    const planned = plan.model.arrows.find((one) => one.id === id)?.end.step;
+    // The step of a lost message's cross depends on the focus, so it may differ from the plan's.
+    const isPlannedLoss = status === 'dropped' && planned !== undefined;
+    if (status === 'pending' || isPlannedLoss) ends.set(end.step, getEnd(sent.step, planned));
+  }
+  for (const { lane, from, to, status } of model.waits ?? []) {
+    const planned = plan.model.waits?.find(
+      (one) => one.lane === lane && one.from.step === from.step,
+    );
+    // A timer may have been set after the last thing that is drawn.
+    const start = Math.max(model.currentStep, from.step);
+    if (status === 'running') ends.set(to.step, getEnd(start, planned?.to.step));
+  }
+
+  const { form, omitted } = plan.detail;
+  const requests = getLabelRequests(model, lanes, form).map((request) =>
+    omitted?.has(request.key) && !request.arrow?.isCited
+      ? { ...request, isOptional: true }
+      : request,
+  );
+  const reserved = plan.reserved.flatMap((label) => {
+    const request = requests.find(({ key }) => key === label.request.key);
+    return request ? { ...label, request } : [];
+  });
+  return {
+    ...plan,
+    model,
+    requests,
+    reserved,
+    plannedArrows: plan.model.arrows,
+    xOf: (step) => ends.get(step) ?? scale(step),
+  };
+}
+
+function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
+  const key = [room.width, room.zoom, room.isBesideBands, lanes.ys, lanes.bottom].join();
+  const known = FITS.get(plan) ?? new Map<string, Fit>();
+  const fit = known.get(key) ?? fitToLabels(plan, lanes, room);
+  known.set(key, fit);
+  FITS.set(plan, known);
+  return fit;
+}

@@ -1,0 +1,62 @@
+/*
+ * The copies of a broadcast run side by side, so the cross of a dropped one may lie on another, which
+ * then looks dropped too. Nobody can tell when a message was lost, so its cross may move sideways:
+ *
+ *   S1  \\              S1  |\
+ *   S2   x\             S2  x \
+ *   S3     v            S3     v
+ */
+
+import { greatest, range } from 'd3-array';
+import type { TimelineArrow } from '../../types/marks';
+import { getPointDistance, type LaneLayout } from '../geometry/geometry';
+import type { Fit } from '../labels/fit';
+import type { StepScale } from '../labels/labelCandidates';
+import { type PlacedArrow, placeArrow } from '../labels/placement';
+
+/** From the middle of a cross to an arrow, in em. */
+const CLEARANCE = 0.9;
+/** Where a cross cannot be clear of all arrows, it is rather close to a pale one. */
+const PALE_WEIGHT = 0.1;
+const STRIDE = 0.2;
+const MAX_MOVE = 10;
+/** The nearest come first, and of two equally near the left one. */
+const MOVES = range(0, MAX_MOVE, STRIDE).flatMap((distance) => [-distance, distance]);
+/** A run with more losses in view is about its network, and not about one message. */
+const MAX_MOVED = 12;
+
+/** Returns the scale with the steps of the crosses moved. */
+export function moveCrosses(
+  { model, xOf, plannedArrows = [] }: Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>,
+  lanes: LaneLayout,
+  width: number,
+): StepScale {
+  const { arrows, firstStep } = model;
+  // A message in flight that is going to be lost already heads for its cross.
+  const getOutcome = (arrow: TimelineArrow): TimelineArrow =>
+    plannedArrows.find(({ id, status }) => id === arrow.id && status === 'dropped') ?? arrow;
+  const lost = arrows.filter(
+    (arrow) =>
+      getOutcome(arrow).status === 'dropped' &&
+      arrow.from !== arrow.to &&
+      arrow.end.step >= firstStep,
+  );
+  if (lost.length === 0 || lost.length > MAX_MOVED) return xOf;
+  // A cross that avoids the arrows to come does not have to move when they appear.
+  const unplanned = arrows.filter(({ id }) => !plannedArrows.some((one) => one.id === id));
+  const live = [...plannedArrows, ...unplanned]
+    .filter(({ id, status }) => status !== 'dropped' && !lost.some((one) => one.id === id))
+    .map((arrow) => placeArrow(arrow, xOf, lanes));
+  const strong = live.filter(({ arrow }) => arrow.focus !== 'past');
+  const moved = new Map<number, number>();
+  for (const arrow of lost) {
+    const { x1, x2, y2 } = placeArrow(getOutcome(arrow), xOf, lanes);
+    const candidates = MOVES.map((move) => x2 + move).filter((x) => x >= x1 && x < width);
+    const getClearance = (x: number, others: readonly PlacedArrow[]): number =>
+      Math.min(CLEARANCE, ...others.map((other) => getPointDistance(other, { x, y: y2 })));
+    const getScore = (x: number): number =>
+      getClearance(x, strong) + PALE_WEIGHT * getClearance(x, live);
+    moved.set(arrow.end.step, greatest(candidates, getScore) ?? x2);
+  }
+  return (step) => moved.get(step) ?? xOf(step);
+}

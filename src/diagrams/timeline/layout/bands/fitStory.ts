@@ -1,0 +1,122 @@
+/* Puts the closed bands and the open one side by side, on one axis. */
+
+import { sort } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import type { Moment, TimelineSpan } from '../../types/marks';
+import type { TimelineModel, TimelineStory } from '../../types/timelineModel';
+import { fitToPlan } from '../axis/fitToPlan';
+import type { LayoutOptions } from '../axis/layoutOptions';
+import type { LaneLayout } from '../geometry/geometry';
+import { getMoments } from '../geometry/window';
+import type { Fit } from '../labels/fit';
+import {
+  BAND_GAP,
+  getWidth,
+  type PackedBand,
+  packClosedBands,
+  packLaterBands,
+} from './packClosedBands';
+
+export interface FittedBand extends PackedBand {
+  readonly x1: number;
+  readonly x2: number;
+}
+
+export interface StoryFit {
+  /** The model has what all bands in view draw, and the labels are those of the open band. */
+  readonly fit: Omit<Fit, 'detail'>;
+  readonly closed: readonly FittedBand[];
+  /** Where the open band begins and ends. */
+  readonly left: number;
+  readonly right: number;
+}
+
+/** A band's edge lies so far before its first step, and so after the crosses of the step before. */
+const EDGE_STEP = 0.25;
+/** The room for a fault of the open band that came before its first arrow in view. */
+const MARK_WIDTH = 1.5;
+/** Keeps the last label off the edge of a band that has the width to spare. */
+const END_PADDING = 0.4;
+const MIN_PADDED_WIDTH = 27;
+
+export function fitStory(
+  whole: TimelineModel,
+  story: TimelineStory,
+  lanes: LaneLayout,
+  options: LayoutOptions,
+): StoryFit {
+  const packed = packClosedBands(story, options.width);
+  const xs = new Map<number, number>();
+  const placeFrom = (start: number, bands: readonly PackedBand[]): readonly FittedBand[] =>
+    bands.map((one, index) => {
+      const x1 = start + getWidth(bands.slice(0, index));
+      xs.set(one.band.firstStep - EDGE_STEP, x1);
+      for (const [step, share] of one.shares) xs.set(step, x1 + share * one.width);
+      return { ...one, x1, x2: x1 + one.width - BAND_GAP };
+    });
+  const later = packLaterBands(story, options.width);
+  const left = getWidth(packed);
+  const right = options.width - getWidth(later);
+  const closed = [...placeFrom(0, packed), ...placeFrom(right + BAND_GAP, later)];
+  const lastBand = later.at(-1)?.band;
+  if (lastBand) xs.set(lastBand.lastStep + 1, options.width);
+  const isEarly = ({ at }: { readonly at: Moment }): boolean =>
+    at.step >= story.open.firstStep && at.step < whole.firstStep;
+  xs.set(story.open.firstStep - EDGE_STEP, left);
+  const earlyNotes = story.notes.filter(isEarly);
+  const earlyMarkers = story.markers.filter(isEarly);
+  const earlySteps = sort([...earlyNotes, ...earlyMarkers].map(({ at }) => at.step));
+  for (const [index, step] of earlySteps.entries())
+    xs.set(step, left + (MARK_WIDTH * (index + 1)) / earlySteps.length);
+
+  const start = left + (earlySteps.length > 0 ? MARK_WIDTH : 0);
+  const fit = fitToPlan(whole, lanes, {
+    ...options,
+    width: right - start - (right - start > MIN_PADDED_WIDTH ? END_PADDING : 0),
+    isBesideBands: closed.length > 0,
+  });
+  const { model } = fit;
+  // Messages in flight end in the order of their arrivals and not of their steps, so they are no part of the scale.
+  const openXs = new Map(getMoments(model).map(({ step }) => [step, start + fit.xOf(step)]));
+  for (const [step, x] of openXs) if (step < story.open.lastStep + 1) xs.set(step, x);
+  const steps = sort(xs.keys());
+  const scale = scaleLinear([-2, ...steps], [0, ...steps.map((step) => xs.get(step) ?? 0)]).clamp(
+    true,
+  );
+  const isPlanned = (step: number): boolean =>
+    fit.plannedArrows !== undefined && step >= model.firstStep;
+  function xOf(step: number): number {
+    if (lastBand && step >= story.open.lastStep + 1) return scale(step);
+    return openXs.get(step) ?? (isPlanned(step) ? start + fit.xOf(step) : scale(step));
+  }
+
+  const notes = closed.flatMap((one) => one.notes);
+  const markers = closed.flatMap((one) => one.markers);
+  const isNamedEarlier = (span: TimelineSpan | undefined): boolean =>
+    span !== undefined &&
+    span.from.step < model.firstStep &&
+    story.spans.some(({ lane, kind, from, to }) => {
+      const isSame =
+        lane === span.lane && kind === span.kind && (to?.step ?? Infinity) >= model.firstStep;
+      return isSame && [...notes, ...markers].some(({ at }) => at.step === from.step);
+    });
+  const waiting = model.spans.filter(({ kind }) => kind === 'calling');
+  return {
+    closed,
+    left,
+    right,
+    fit: {
+      ...fit,
+      xOf,
+      requests: fit.requests.filter(({ note }) => !isNamedEarlier(note?.span)),
+      reserved: fit.reserved.filter(({ request }) => !isNamedEarlier(request.note?.span)),
+      model: {
+        ...model,
+        arrows: [...closed.flatMap(({ band }) => band.arrows), ...model.arrows],
+        notes: [...notes, ...earlyNotes, ...model.notes],
+        markers: [...markers, ...earlyMarkers, ...model.markers],
+        spans: [...story.spans, ...waiting],
+      },
+    },
+  };
+}

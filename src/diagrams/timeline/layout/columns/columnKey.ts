@@ -1,0 +1,86 @@
+import { SIGN_GAP } from '../../../keySigns';
+import { type ColumnsModel, shorten } from '../../types/columns';
+import { getText, type Label } from '../../types/marks';
+import { getLabelWidth } from '../geometry/geometry';
+import type { Rows } from './columnRows';
+import { LOST_REPLY } from './columnWordings';
+import type { PlacedColumn } from './placeColumn';
+import { type PlacedText, placeText } from './placeTexts';
+
+const CLIENTS_GAP = 1.5;
+/** A longer key is not read. */
+const MAX_SIGNS = 3;
+
+/** Clients begin the key's line. Above the columns, they would seem to belong to a slot or a moment. */
+export function placeClients(
+  { clients = [], namesSlots }: ColumnsModel,
+  columns: readonly PlacedColumn[],
+  { keyTop, slotsTop }: Rows,
+  width: number,
+): PlacedText | undefined {
+  const lineNamesSlot = namesSlots === true && slotsTop === null;
+  if (keyTop === null || lineNamesSlot) return undefined;
+  const remarked = columns
+    .filter(({ texts }) => texts.some(({ kind }) => kind === 'footer'))
+    .map(({ column }) => column.key);
+  const untold = clients.filter(({ answeredIn = '' }) => !remarked.includes(answeredIn));
+  const fitting = [untold, untold.filter(({ isCited }) => isCited)]
+    .filter((listed) => listed.length > 0)
+    .map(
+      (listed): Label =>
+        listed.flatMap(({ label }, index) => [{ text: index === 0 ? 'Now:' : '·' }, ...label]),
+    )
+    .flatMap((label) => [label, shorten(label)])
+    .find((label) => getLabelWidth(label) <= width);
+  return fitting && placeText('client', fitting, 0, keyTop);
+}
+
+/** The line below the panels. It explains the marks that have no word, and stands in for a missing bar. */
+export function placeKey(
+  model: ColumnsModel,
+  columns: readonly PlacedColumn[],
+  { keyTop, slotsTop }: Rows,
+  width: number,
+  clients: PlacedText | undefined,
+): PlacedText[] {
+  if (keyTop === null) return [];
+  const lacksBar = model.namesSlots === true && slotsTop === null;
+  if (lacksBar && model.violation) return [];
+  const slotName = model.columns.find((column) => column.slotName)?.slotName;
+  const marks = columns.flatMap((placed) =>
+    placed.marks.map(({ mark, lines }) => ({
+      kind: mark.kind,
+      reply: mark.reply,
+      text: getText(lines),
+    })),
+  );
+  const lostReply = getText([LOST_REPLY]);
+  const losses = marks.filter(({ kind }) => kind === 'lost');
+  const symbols: readonly (readonly [isNeeded: boolean, text: string])[] = [
+    [
+      marks.some(({ kind, text, reply }) => (kind === 'pending' && !text) || reply === 'inFlight'),
+      losses.length > 0 ? 'dotted: not delivered' : 'dotted: in flight',
+    ],
+    [
+      marks.some(({ reply, text }) => reply === 'lost' && !text.includes(lostReply)),
+      'small ✕: only the reply was lost',
+    ],
+    [losses.length > 0 && losses.every(({ text }) => text === '✕'), '✕ dropped'],
+  ];
+  const signs = [
+    ...model.key.slice(0, 1),
+    ...symbols.flatMap(([isNeeded, text]) => (isNeeded ? text : [])),
+    ...model.key.slice(1),
+    ...(columns.some(({ dots }) => dots) ? ['● said yes'] : []),
+  ];
+  const axis = columns.length > 1 && !clients ? ['time →'] : [];
+  const parts = [
+    ...(lacksBar && slotName ? [getText([slotName])] : axis),
+    ...signs.slice(0, MAX_SIGNS),
+  ];
+  const left = clients ? clients.box.width + CLIENTS_GAP : 0;
+  const label = parts
+    .map((_, i): Label => [{ text: parts.slice(0, i + 1).join(SIGN_GAP) }])
+    .findLast((one) => getLabelWidth(one) <= width - left);
+  return label ? [placeText('key', label, left, keyTop)] : [];
+}

@@ -1,0 +1,185 @@
+/*
+ * Decides which columns are in view when not all fit. The oldest are folded, and each run of folded
+ * columns is replaced by one narrow column that counts them:
+ *
+ *   all     [0] [1] [2] [crash] [3] [4] [5]
+ *   shown   [4 earlier instances]   [4] [5]
+ *
+ * Important columns, such as the one in which a value was chosen, are folded after all others.
+ */
+
+import { groups, range, sort, sum } from 'd3-array';
+import type { Column, ColumnsModel } from '../../types/columns';
+
+/** A column in view, or a fold. It stands for the columns from `first` to `last`. */
+export interface ShownColumn {
+  readonly first: number;
+  readonly last: number;
+  readonly fold: Fold | null;
+}
+
+export interface Fold {
+  /** The side to which it lets the user pan. */
+  readonly direction: -1 | 1;
+  readonly count: number;
+  readonly rows: readonly string[];
+}
+
+/** In em. */
+export interface FoldingRoom {
+  /** Of each column, and of a fold, with the gap after it. */
+  readonly widths: readonly number[];
+  readonly foldWidth: number;
+  readonly width: number;
+  /** Folds between the columns would take most of a phone's width, so it prefers neighbouring columns. */
+  readonly isNarrow: boolean;
+}
+
+/** Empty if not even the last column fits. */
+export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly ShownColumn[] {
+  const { columns, pannedBy = 0 } = model;
+  const end = Math.max(1, columns.length - pannedBy);
+  const foldOldest = (last: number): readonly ShownColumn[] =>
+    foldUntilFitting(
+      model,
+      room,
+      last,
+      range(last - 1).map((index) => [index]),
+    );
+  // A user who pans wants to see what is next to the edge, important or not.
+  if (pannedBy > 0) return foldOldest(end);
+  if (!room.isNarrow) return foldUntilFitting(model, room, end, getFoldingOrder(columns));
+
+  const list = (importance: Column['importance']): number[] =>
+    range(end).filter((index) => columns[index]?.importance === importance);
+  const pointed = list('pointed');
+  const needed = pointed.length > 0 ? pointed : list('cited');
+  const showsNeeded = (shown: readonly ShownColumn[]): boolean =>
+    needed.every((index) => shown.some(({ first, fold }) => first === index && !fold));
+  const ends = range(end, pointed.at(-1) ?? end - 1, -1);
+  const neighbours = ends.map(foldOldest).find(showsNeeded);
+  const order = sort(range(end - 1), (index) => needed.includes(index)).map((index) => [index]);
+  return neighbours ?? foldUntilFitting(model, room, end, order);
+}
+
+/** Folds the minor columns that pass a test. The last column stays in any case. */
+export function foldMinorColumns(
+  model: ColumnsModel,
+  isFolded: (column: Column, index: number) => boolean = () => true,
+): readonly ShownColumn[] {
+  const { columns } = model;
+  const minor = columns
+    .slice(0, -1)
+    .flatMap((column, index) =>
+      column.importance === 'minor' && isFolded(column, index) ? index : [],
+    );
+  return listShown(model, new Set(minor), columns.length);
+}
+
+/**
+ * @param end the columns from this one on are folded in any case
+ * @param order the steps of folding, each with the indexes of its columns
+ */
+function foldUntilFitting(
+  model: ColumnsModel,
+  { widths, foldWidth, width }: FoldingRoom,
+  end: number,
+  order: readonly (readonly number[])[],
+): readonly ShownColumn[] {
+  const folded = new Set(range(end, model.columns.length));
+  const getWidth = (shown: ShownColumn): number =>
+    shown.fold ? foldWidth : (widths[shown.first] ?? 0);
+  let unfoldedWidth = sum(widths.slice(0, end));
+  function fold(indexes: readonly number[]): void {
+    for (const index of indexes) folded.add(index);
+    unfoldedWidth -= sum(indexes, (index) => widths[index]);
+  }
+  function unfold(indexes: readonly number[]): void {
+    for (const index of indexes) folded.delete(index);
+    unfoldedWidth += sum(indexes, (index) => widths[index]);
+  }
+  function showIfFitting(): readonly ShownColumn[] | null {
+    // Most columns of a long run are folded, so folds are counted only once the others fit by themselves.
+    if (unfoldedWidth > width) return null;
+    const shown = listShown(model, folded, end);
+    return sum(shown, getWidth) <= width ? shown : null;
+  }
+  const taken: (readonly number[])[] = [];
+  let shown = showIfFitting();
+  for (const next of order) {
+    if (shown) break;
+    const step = next.filter((index) => !folded.has(index));
+    taken.push(step);
+    fold(step);
+    shown = showIfFitting();
+  }
+  if (!shown) return [];
+  // A fold takes room itself, so a later step may have made an earlier one unnecessary.
+  for (const step of taken.toReversed()) {
+    unfold(step);
+    const isFoldOfItsOwn = step.every((index) => !folded.has(index - 1) && !folded.has(index + 1));
+    const fuller = isFoldOfItsOwn ? showIfFitting() : null;
+    if (fuller) shown = fuller;
+    else fold(step);
+  }
+  return shown;
+}
+
+/** Minor ballots go whole, and then minor columns. Other ballots lose their prepare before their votes, and the last column stays. */
+function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
+  const older = range(columns.length - 1);
+  const singly = older.map((index) => [index]);
+  const whole = groups(older, (index) => columns[index]?.group ?? index).map(
+    ([, indexes]) => indexes,
+  );
+  const isAll = (indexes: readonly number[], importance: Column['importance']): boolean =>
+    indexes.every((index) => columns[index]?.importance === importance);
+  return [
+    ...[...whole, ...singly].filter((indexes) => isAll(indexes, 'minor')),
+    ...([undefined, 'kept', 'cited'] as const).flatMap((importance) =>
+      singly.filter((indexes) => isAll(indexes, importance)),
+    ),
+    ...singly,
+  ];
+}
+
+function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number): ShownColumn[] {
+  const { columns, earlierCount } = model;
+  const isFolded = (index: number): boolean => index < 0 || folded.has(index);
+  const inView = new Set(columns.filter((_, i) => !isFolded(i)).map(({ group }) => group));
+  const shown: ShownColumn[] = [];
+  // The position -1 stands for everything that is older than the model.
+  let first = earlierCount > 0 ? -1 : 0;
+  while (first < columns.length) {
+    let last = first;
+    while (isFolded(first) && folded.has(last + 1)) last++;
+    const covered = columns.slice(Math.max(0, first), last + 1);
+    const hidden = covered.flatMap(({ group }) =>
+      group === undefined || inView.has(group) ? [] : group,
+    );
+    const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
+    const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
+    const hasOnlyFailures =
+      first >= 0 && first < end && covered.every(({ hasFailed }) => hasFailed);
+    const describe = (): Fold =>
+      hasOnlyFailures ? describeFailures(covered) : describeFold(count, place, model.unit);
+    shown.push({
+      first,
+      last,
+      fold: isFolded(first) ? describe() : null,
+    });
+    first = last + 1;
+  }
+  return shown;
+}
+
+function describeFailures(columns: readonly Column[]): Fold {
+  const count = new Set(columns.map(({ group, key }) => group ?? key)).size;
+  return { direction: -1, count, rows: [`${count} failed`, count === 1 ? 'try' : 'tries'] };
+}
+
+function describeFold(count: number, place: 'earlier' | 'more' | 'later', unit: string): Fold {
+  const direction = place === 'later' ? 1 : -1;
+  if (count === 0) return { direction, count, rows: [place, 'events'] };
+  return { direction, count, rows: [`${count} ${place}`, count === 1 ? unit : `${unit}s`] };
+}

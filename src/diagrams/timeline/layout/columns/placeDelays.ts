@@ -1,0 +1,32 @@
+import { least } from 'd3-array';
+import type { Delay } from '../../types/columns';
+import type { Rows } from './columnRows';
+import type { Extent } from './placeTexts';
+
+export interface PlacedDelay extends Delay, Extent {
+  readonly y: number;
+  readonly detourY: number;
+}
+
+const TRACK_GAP = 0.45;
+
+/** An arrow leaves its lane, so that it passes the marks in between. Arrows that overlap take different tracks. */
+export function placeDelays(delays: readonly (Delay & Extent)[], rows: Rows): PlacedDelay[] {
+  const placed: PlacedDelay[] = [];
+  for (const delay of delays) {
+    const y = rows.lanes.yOf(delay.lane);
+    const overlapping = placed.filter(({ x1, x2 }) => x1 < delay.x2 && delay.x1 < x2);
+    const countUsers = (track: number): number =>
+      overlapping.filter(({ detourY }) => Math.abs(detourY - track) < TRACK_GAP / 2).length;
+    placed.push({ ...delay, y, detourY: least(listTracks(y, rows), countUsers) ?? y });
+  }
+  return placed;
+}
+
+/** The heights at which an arrow can run beside a lane, the best first. */
+function listTracks(y: number, { lanes, firstLane, lastLane, markHeight }: Rows): number[] {
+  const usual = Math.min(lanes.gap / 2, markHeight / 2 + 1);
+  const sides = [...(y > firstLane ? [-1] : []), ...(y < lastLane ? [1] : [])];
+  const offsets = [usual, usual + TRACK_GAP, usual - TRACK_GAP];
+  return offsets.flatMap((offset) => sides.map((side) => y + side * offset));
+}

@@ -1,0 +1,111 @@
+import type { Moment, TimelineNote, TimelineSpan, TimelineWait, Tone } from '../../types/marks';
+import { omitParts } from '../../types/marks';
+import type { TimelineModel } from '../../types/timelineModel';
+
+const SPAN_TONES: Readonly<Record<TimelineSpan['kind'], Tone>> = {
+  leading: 'strong',
+  calling: 'plain',
+  crashed: 'fault',
+  paused: 'fault',
+  'cut-off': 'fault',
+  hole: 'fault',
+  lease: 'strong',
+  'expired-lease': 'warning',
+};
+
+/** Says what a span is, unless an event in view does. */
+function getSpanNote(span: TimelineSpan, firstStep: number): readonly TimelineNote[] {
+  const { lane, kind, from, to, label } = span;
+  const isCut = from.step < firstStep;
+  const hasNoEvent = ['cut-off', 'hole', 'lease', 'expired-lease'].includes(kind);
+  const needsNote = kind === 'calling' ? to === null : isCut || hasNoEvent;
+  if (!needsNote) return [];
+  const at = isCut ? getEdge(firstStep) : from;
+  const importance = kind === 'calling' ? 'minor' : 'essential';
+  const lines = [[{ text: label, tone: SPAN_TONES[kind] }]];
+  return [{ lane, at, lines, kinds: ['status'], importance, span }];
+}
+
+function keepInView(note: TimelineNote, firstStep: number): readonly TimelineNote[] {
+  if (note.at.step >= firstStep) return [note];
+  return note.edgeLines ? [{ ...note, at: getEdge(firstStep), lines: note.edgeLines }] : [];
+}
+
+/** The part of the model from this step on. */
+export function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
+  // The past does not begin with the tail of a message, unless that is the request behind it all.
+  const isPast = firstStep < (model.focusStep ?? 0);
+  const isInView = ({ from, to, status }: TimelineWait) =>
+    to.step >= (model.focusStep ?? 0)
+      ? to.step > firstStep || (to.step === firstStep && status === 'expired')
+      : from.step >= firstStep;
+  const spans = model.spans.filter(({ to }) => to === null || to.step >= firstStep);
+  return moveSingleSlotToFootnote({
+    ...model,
+    firstStep,
+    spans,
+    waits: (model.waits ?? [])
+      .filter(isInView)
+      .map((wait) =>
+        wait.from.step < firstStep ? { ...wait, label: wait.endLabel ?? wait.label } : wait,
+      ),
+    arrows: model.arrows.filter(
+      ({ end, category, focus, isCited }) =>
+        isCited ||
+        end.step > firstStep ||
+        (end.step === firstStep && (!isPast || category === 'request' || focus === 'pointed')),
+    ),
+    notes: [
+      ...spans.flatMap((span) => getSpanNote(span, firstStep)),
+      ...model.notes.flatMap((note) => keepInView(note, firstStep)),
+    ],
+    ...(model.stubs && { stubs: model.stubs.filter(({ sent }) => sent.step >= firstStep) }),
+    markers: model.markers.filter(({ at }) => at.step >= firstStep),
+  });
+}
+
+function moveSingleSlotToFootnote(model: TimelineModel): TimelineModel {
+  const { arrows, notes, footnote } = model;
+  if (model.slotNaming !== undefined) return model;
+  const parts = [...arrows, ...notes].flatMap(({ lines }) => lines.flat());
+  const slots = new Set(parts.flatMap(({ kind, text }) => (kind === 'slot' ? text : [])));
+  if (slots.size !== 1) return model;
+  return {
+    ...model,
+    arrows: arrows.map((arrow) => ({ ...arrow, lines: omitParts(arrow.lines, 'slot') })),
+    notes: notes.map((note) => ({ ...note, lines: omitParts(note.lines, 'slot') })),
+    footnote: [...slots, footnote].filter(Boolean).join(' · '),
+  };
+}
+
+const EDGE_OFFSET = 0.01;
+const getEdge = (firstStep: number): Moment => ({
+  step: firstStep - EDGE_OFFSET,
+  time: Number.NEGATIVE_INFINITY,
+  label: '',
+});
+
+export function getAllMoments({
+  arrows,
+  notes,
+  markers,
+  spans,
+  waits = [],
+  stubs = [],
+}: TimelineModel): Moment[] {
+  const moments: Moment[] = [];
+  for (const { from, to } of waits) moments.push(from, to);
+  for (const { sent, end } of arrows) moments.push(sent, end);
+  for (const { sent } of stubs) moments.push(sent);
+  for (const { from, to } of spans) moments.push(from, to ?? from);
+  for (const { at } of [...notes, ...markers]) moments.push(at);
+  return moments;
+}
+
+/** One for each step in view, in order. */
+export function getMoments(model: TimelineModel): Moment[] {
+  const byStep = new Map<number, Moment>();
+  for (const moment of getAllMoments(model))
+    if (moment.step >= model.firstStep - EDGE_OFFSET) byStep.set(moment.step, moment);
+  return [...byStep.values()].sort((a, b) => a.step - b.step);
+}

@@ -1,0 +1,79 @@
+import { groups } from 'd3-array';
+import { getParts, getText, type Label, type TimelineArrow } from '../../types/marks';
+
+/** More values than this keep a label each. */
+const MAX_BUNDLED = 3;
+
+/**
+ * The arrows that get a label, and those whose cause of loss is named. A broadcast, or the identical
+ * replies to it, needs its label only once. So do a series of equal heartbeats and a cause of loss.
+ */
+export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
+  readonly labelled: readonly TimelineArrow[];
+  readonly dropped: readonly TimelineArrow[];
+} {
+  const seen = new Set<string>();
+  const isFirst = (group: string) => !seen.has(group) && Boolean(seen.add(group));
+  // Preferably the label goes on a message that is pointed at, or else reaches another server.
+  const getRank = ({ from, to, status, focus }: TimelineArrow) =>
+    focus === 'pointed' || (focus === 'evidence' && status !== 'dropped')
+      ? -1
+      : from === to
+        ? 2
+        : Number(status !== 'delivered');
+  // The copy that crosses most lanes has most room beside it, and leaves the first gap to a reply.
+  const getReach = ({ from, to, status, focus, category }: TimelineArrow) =>
+    status === 'dropped' || focus === 'pointed' || ['prepare', 'accept'].includes(category)
+      ? Math.abs(to - from)
+      : 0;
+  // Of two copies with the same reach, the lower one also has room below its end.
+  const getDepth = ({ to, focus, category }: TimelineArrow) =>
+    focus === undefined && category === 'accept' ? to : 0;
+  const ordered = arrows
+    .filter(({ focus }) => focus !== 'past')
+    .sort(
+      (a, b) =>
+        Number(b.isCited === true) - Number(a.isCited === true) ||
+        getRank(a) - getRank(b) ||
+        getReach(b) - getReach(a) ||
+        getDepth(b) - getDepth(a) ||
+        a.end.step - b.end.step,
+    );
+  const distinct = ordered.filter((arrow) => {
+    const { from, to, sent, lines, category, focus, status } = arrow;
+    const needsName = arrow.isCited && !arrow.briefDropLabel;
+    // The label of its loss already names it.
+    if (focus === 'evidence' && status === 'dropped' && !hasValue(lines) && !needsName)
+      return false;
+    const text = getText(lines);
+    if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
+    const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
+    if (!isReply) return isFirst(`${text} from ${from} at ${sent.step}`);
+    const isFirstOfItsKind = isFirst(`${text} to ${to}`);
+    // That different requests get the same reply is worth showing, if both are pointed at.
+    const request = ordered.find((one) => one.focus === 'pointed' && one.end.step === sent.step);
+    const answersAnother = request && isFirst(`${text} answers ${getText(request.lines)}`);
+    return isFirstOfItsKind || (focus === 'pointed' && answersAnother);
+  });
+  return {
+    labelled: bundle(distinct),
+    dropped: ordered.filter(({ to, dropLabel }) => dropLabel && isFirst(`${dropLabel} ${to}`)),
+  };
+}
+
+const hasValue = (lines: readonly Label[]): boolean =>
+  getParts(lines).some(({ kind }) => kind === 'value');
+
+/** Messages for several slots that are sent in one step share one label, which lists them. */
+const bundle = (arrows: readonly TimelineArrow[]): readonly TimelineArrow[] =>
+  groups(arrows, ({ from, to, sent, status, lines }) =>
+    [from, to, sent.step, status, getText(lines.slice(0, 1))].join(),
+  ).flatMap(([, same]) => {
+    // Messages in flight end the diagram, so there is room on the right of the last.
+    const bearer =
+      same.find(({ isCited }) => isCited) ?? same.at(same[0]?.status === 'pending' ? -1 : 0);
+    if (!bearer || same.length === 1 || same.length > MAX_BUNDLED) return same;
+    const rest = same.toSorted((a, b) => a.id - b.id).flatMap(({ lines }) => lines.slice(1));
+    const unique = new Map(rest.map((line) => [getText([line]), line]));
+    return { ...bearer, lines: [...bearer.lines.slice(0, 1), ...unique.values()] };
+  });

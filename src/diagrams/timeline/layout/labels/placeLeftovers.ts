@@ -1,0 +1,120 @@
+/* The headings may take the usual places of other labels, which then search further. */
+
+import { cross, least } from 'd3-array';
+import { getParts } from '../../types/marks';
+import type { LaneLayout } from '../geometry/geometry';
+import { getArrowCandidates, type StepScale } from './labelCandidates';
+import { getArrowRequest, type LabelRequest } from './labelRequests';
+import {
+  findPosition,
+  type Obstacles,
+  type PlacedArrow,
+  type PlacedLabel,
+  STRONG_ARROW_COST,
+} from './placement';
+
+/** In em. */
+const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
+
+/** A note may also stand behind the label that has its place on the lane. */
+const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
+
+/** The label as it is, in one row, and shorter: a request without the value that the band's title has too, or a promise with only its votes' values. */
+export function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
+  const { arrow, kind, rows } = request;
+  if (kind !== 'arrow' || !arrow) return [request, ...((kind === 'drop' && request.shorter) || [])];
+  const parts = getParts(rows);
+  const withoutValue =
+    arrow.category === 'request' ? [[parts.filter((part) => part.kind !== 'value')]] : [];
+  const values = parts.filter((part) => part.kind === 'value');
+  const reportsVotes = arrow.category === 'promise' && values.length > 0;
+  const withOnlyValues = reportsVotes ? [[[...parts.slice(0, 1), { text: 'has' }, ...values]]] : [];
+  return [rows, [parts], ...withoutValue, ...withOnlyValues].map((lines) =>
+    getArrowRequest(arrow, lines, lanes, 'narrow'),
+  );
+}
+
+/** Adds the missing labels that find a clear place nearby, and moves there those that lie on an arrow. */
+export function placeLeftovers(
+  requests: readonly LabelRequest[],
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+): readonly PlacedLabel[] {
+  let { labels } = area;
+  for (const request of requests) {
+    const placed = labels.find((one) => one.request.key === request.key);
+    if (placed && placed.cost < STRONG_ARROW_COST) continue;
+    const others = labels.filter((one) => one !== placed);
+    const obstacles = { ...area, labels: others };
+    const forms = listForms(request, lanes);
+    const position =
+      findNearby(forms, lanes, xOf, obstacles) ??
+      findAtSender(forms, lanes, xOf, obstacles, placed !== undefined);
+    if (position) labels = [...others, position];
+  }
+  return labels;
+}
+
+/**
+ * Among the arrows, a reply's label would seem to name the next broadcast. Beyond the lane that it or
+ * an equal reply leaves, it reads as what that server says.
+ */
+function findAtSender(
+  forms: readonly LabelRequest[],
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+  isPlaced: boolean,
+): PlacedLabel | undefined {
+  const { kind, arrow: own } = forms[0] as LabelRequest;
+  const isReply = own?.category === 'promise' || own?.category === 'accepted';
+  if (kind !== 'arrow' || !isReply) return undefined;
+  const isPlain =
+    !own.isCited && getParts(own.lines).every(({ kind }) => kind !== 'value' && kind !== 'data');
+  const isEqual = ({ arrow }: PlacedArrow): boolean =>
+    arrow.id === own.id ||
+    (isPlain &&
+      arrow.category === own.category &&
+      arrow.to === own.to &&
+      arrow.status === own.status);
+  // A promise that stayed on the accept's arrow would mislead more than one that is merely near it.
+  const mustStand = isPlaced && own.category === 'promise';
+  const replies = area.arrows.filter(isEqual);
+  const positions = forms.flatMap((form) => {
+    const boxes = replies
+      .flatMap(({ arrow }) => getArrowCandidates(arrow, form.rows, lanes, true)(xOf))
+      .filter(({ isAtEnd, align }) => isAtEnd && align === 0);
+    const position = findPosition(
+      { ...form, getCandidates: () => boxes },
+      xOf,
+      { ...area, avoidsNeighbours: !mustStand },
+      mustStand ? Infinity : 2 * STRONG_ARROW_COST,
+    );
+    return position ? { ...position, request: form } : [];
+  });
+  return least(positions, ({ cost }) => cost);
+}
+
+function findNearby(
+  forms: readonly LabelRequest[],
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+): PlacedLabel | null {
+  const isAtDot = forms.some(({ note }) => note && !note.span);
+  for (const [form, [dx, dy]] of cross(forms, isAtDot ? NOTE_SHIFTS : SHIFTS)) {
+    const boxes = form
+      .getCandidates(xOf)
+      .map((box) => ({ ...box, x: box.x + dx, y: box.y + dy }))
+      .filter(({ y, height }) => lanes.ys.every((laneY) => laneY <= y || laneY >= y + height));
+    const position = findPosition(
+      { ...form, getCandidates: () => boxes },
+      xOf,
+      area,
+      STRONG_ARROW_COST,
+    );
+    if (position) return { ...position, request: form };
+  }
+  return null;
+}

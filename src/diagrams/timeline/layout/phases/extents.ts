@@ -1,0 +1,11 @@
+import type { TimelinePhase } from '../../types/marks';
+
+export interface Extent {
+  readonly x1: number;
+  readonly x2: number;
+}
+
+export interface PhaseExtent extends Extent {
+  readonly phase: TimelinePhase;
+  readonly sender: number;
+}

@@ -1,0 +1,135 @@
+/* The room that a round's phases need along the axis, which `packSteps.ts` keeps for them. */
+
+import { cross } from 'd3-array';
+import type { TimelinePhase } from '../../types/marks';
+import type { TimelineModel } from '../../types/timelineModel';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
+import { getMoments } from '../geometry/window';
+import type { LabelRequest } from '../labels/labelRequests';
+import { listHeadingTops } from './placeHeadings';
+import { findChoosingPhase, getPhaseRows, omitRepeatedLabels } from './placePhases';
+import { STAR_RADIUS } from './placeStars';
+
+interface PhaseRoom {
+  /** The least widths of the phases' arrows, by their ids. */
+  readonly arrowWidths: ReadonlyMap<number, number>;
+  /** The labels to keep room for: the phases' headings, and whatever these do not say. */
+  listPackedLabels(requests: readonly LabelRequest[]): readonly LabelRequest[];
+}
+
+/** A phase is a broadcast and a reply, which together need the width of its name and its tally. In em. */
+const ARROW_WIDTH = { least: 2.6, most: 4.6 };
+/** A round's request, decision and answer take about the room of so many arrows. */
+const OTHER_ARROWS = 3.5;
+/** A decision has no reply, and needs only the width of the word "Learn". */
+const DECISION_SHARE = 0.7;
+/** Between closer lanes, labels stand side by side, and need all the width that there is. */
+const MIN_GAP_FOR_EVEN_WIDTHS = 3;
+const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
+
+export function getPhaseRoom(
+  model: TimelineModel,
+  lanes: LaneLayout,
+  width: number,
+  isNarrow: boolean,
+): PhaseRoom {
+  // A slide's rounds have no headings, and get their room from `minSpans`.
+  const all = model.rounds ? [] : (model.phases ?? []);
+  const arrowWidth = Math.min(ARROW_WIDTH.most, width / (2 * all.length + OTHER_ARROWS));
+  const phases = getPhaseRows(lanes) && arrowWidth >= ARROW_WIDTH.least ? all : [];
+  const hasEvenWidths = !isNarrow && lanes.gap >= MIN_GAP_FOR_EVEN_WIDTHS;
+  const ids = hasEvenWidths ? phases.flatMap((phase) => listFirstExchange(model, phase)) : [];
+  const decisions =
+    ids.length > 0 ? model.arrows.filter(({ category }) => category === 'decided') : [];
+  const headings = phases.flatMap((phase) => requestHeading(model, phase, lanes));
+  const fixed = phases.length > 0 ? requestFixedMarks(model, phases, lanes) : [];
+  return {
+    arrowWidths: new Map([
+      ...ids.map((id) => [id, arrowWidth] as const),
+      ...decisions.map(({ id }) => [id, DECISION_SHARE * arrowWidth] as const),
+    ]),
+    listPackedLabels(requests) {
+      const kept = omitRepeatedLabels({ requests, reserved: [] }, phases, lanes).requests;
+      // A heading can stand between its own arrows, so a note at the same step chooses its side first.
+      const notes = kept.filter(
+        ({ kind, step }) => kind === 'note' && headings.some((one) => one.step === step),
+      );
+      const others = kept.filter((request) => !notes.includes(request));
+      return [...fixed, ...notes, ...headings, ...others];
+    },
+  };
+}
+
+/** The ids of a phase's broadcast, of the request that led to it and of the replies to it. */
+function listFirstExchange(
+  { arrows }: TimelineModel,
+  { broadcastIds, messageIds, firstStep }: TimelinePhase,
+): readonly number[] {
+  const arrivals = arrows.filter(({ id }) => broadcastIds.includes(id)).map(({ end }) => end.step);
+  const replies = arrows.filter(
+    ({ id, sent }) => messageIds.includes(id) && arrivals.includes(sent.step),
+  );
+  const requests = arrows.filter(
+    ({ category, end }) => category === 'request' && end.step === firstStep,
+  );
+  return [...broadcastIds, ...[...requests, ...replies].map(({ id }) => id)];
+}
+
+function requestHeading(
+  { arrows }: TimelineModel,
+  phase: TimelinePhase,
+  lanes: LaneLayout,
+): readonly LabelRequest[] {
+  const broadcast = arrows.find(({ id }) => phase.broadcastIds.includes(id));
+  if (!broadcast) return [];
+  const { step } = broadcast.sent;
+  const tops = listHeadingTops(broadcast.from, lanes);
+  const size = { width: getLabelWidth(phase.plainHeading), height: LINE_HEIGHT };
+  return [
+    {
+      key: phase.key,
+      kind: 'heading',
+      step,
+      rows: [phase.plainHeading],
+      tone: 'strong',
+      importance: 'evidence',
+      getCandidates: (xOf) =>
+        cross(tops, HEADING_SHIFTS, (y, shift) => ({ x: xOf(step) + shift, y, ...size })),
+    },
+  ];
+}
+
+/** No label may count on the place of the band's title, or of the star. */
+function requestFixedMarks(
+  model: TimelineModel,
+  phases: readonly TimelinePhase[],
+  lanes: LaneLayout,
+): readonly LabelRequest[] {
+  const request = (step: number, getCandidates: LabelRequest['getCandidates']): LabelRequest => ({
+    key: `fixed ${step}`,
+    kind: 'fixed',
+    step,
+    rows: [],
+    tone: 'plain',
+    importance: 'evidence',
+    getCandidates,
+  });
+  // Labels keep a distance from each other, which covers the sides of the disc.
+  const stars = model.notes
+    .filter((note) => findChoosingPhase(note, phases))
+    .map(({ lane, at: { step } }) =>
+      request(step, (xOf) => [
+        {
+          x: xOf(step) - 0.25,
+          y: lanes.yOf(lane) - STAR_RADIUS,
+          width: 0.5,
+          height: 2 * STAR_RADIUS,
+        },
+      ]),
+    );
+  const title = model.story?.open.titles[0];
+  const [first] = getMoments(model);
+  if (!title || !first) return stars;
+  const box = { x: 0, y: 0, width: getLabelWidth(title), height: LINE_HEIGHT };
+  return [request(first.step, () => [box]), ...stars];
+}

@@ -1,0 +1,66 @@
+import type { ReactElement } from 'react';
+import { PANEL_RADIUS } from '../../panelSizes';
+import type { PlacedBand } from '../layout/bands/placeBands';
+import { getBandTarget } from '../layout/findTarget';
+import { getBandName } from '../types/bands';
+import { getLook } from '../types/marks';
+import type { GetTargetProps } from './columns/Columns';
+import { createToPixels, LabelText } from './LabelText';
+
+interface BandViewProps {
+  readonly placed: PlacedBand;
+  /** A transition holds back what comes after this step. */
+  readonly shownStep: number;
+  readonly fontSize: number;
+  readonly getTargetProps: GetTargetProps;
+}
+
+/** In em. It keeps a dashed outline inside the picture. */
+const INSET = 0.03;
+
+/** A band's ground, with its title above the lanes and its result below them. */
+export function BandView({
+  placed,
+  shownStep,
+  fontSize,
+  getTargetProps,
+}: BandViewProps): ReactElement {
+  const { band, isOpen, ground, title, result } = placed;
+  const px = createToPixels(fontSize);
+  const name = getBandName(band);
+  const hasResult = band.resultStep <= shownStep;
+  return (
+    <g className="timeline-band" data-kind={band.kind} data-open={isOpen || undefined}>
+      <rect
+        className="timeline-band-ground"
+        data-look={getLook(band.value)}
+        data-failed={(band.hasFailed && hasResult) || undefined}
+        x={px(ground.x)}
+        y={px(INSET)}
+        width={px(ground.width)}
+        height={px(ground.height - 2 * INSET)}
+        rx={px(PANEL_RADIUS)}
+      />
+      {name && (
+        <g
+          className="timeline-band-title"
+          data-tone="strong"
+          data-waiting={band.startStep > shownStep || undefined}
+          transform={`translate(${px(title.box.x)} ${px(title.box.y)})`}
+          {...getTargetProps(getBandTarget(placed), name, '')}
+        >
+          <LabelText rows={title.rows} align={0.5} fontSize={fontSize} />
+        </g>
+      )}
+      {result && (
+        <g
+          className="timeline-result"
+          data-waiting={!hasResult || undefined}
+          transform={`translate(${px(result.box.x)} ${px(result.box.y)})`}
+        >
+          <LabelText rows={result.rows} align={0.5} fontSize={fontSize} />
+        </g>
+      )}
+    </g>
+  );
+}
