@@ -89,3 +89,9 @@ export const listFaultsBetween = (
   listActionsBetween(trace, first, last)
     .flatMap((at) => listBetween(trace.slotEvents, at, at))
     .filter((event): event is FaultOrRepair => FAULT_KINDS.includes(event.kind));
+
+/** Whether the user or the script did anything but a fault or a repair, such as dropping or holding one message. */
+export const wasMessageTouched = (trace: RunTrace, first: number, last: number): boolean =>
+  listActionsBetween(trace, first, last).some(
+    (at) => listFaultsBetween(trace, at, at).length === 0,
+  );

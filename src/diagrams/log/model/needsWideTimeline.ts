@@ -4,11 +4,10 @@ import { listLagsBetween } from '../../../run/history/lagTrace';
 import {
   countRequests,
   getStanding,
-  listActionsBetween,
   listBetween,
-  listFaultsBetween,
   type Position,
   sliceBetween,
+  wasMessageTouched,
 } from '../../../run/history/traceQueries';
 
 /** Bounds the work for a request that never ends. */
@@ -49,7 +48,8 @@ export function needsWideTimeline(run: Position, keepsSending: boolean): boolean
     ({ learned }) => listBetween(learned, since, eventIndex, 1).length > 0,
   );
   if (hasTakeover || hasCatchUp) return true;
-  if (isStream) return followsTouchedMessage(run, since, attempts);
+  // A fault keeps its mark when its band gives way to the next round, but a dropped message would vanish.
+  if (isStream) return wasMessageTouched(trace, since, attempts.at(-1)?.startedAt ?? since);
 
   const isOfPastCatchUp = ({ isRedundant, startedAt }: Attempt): boolean =>
     isRedundant && startedAt < requestedAt;
@@ -65,18 +65,6 @@ export function needsWideTimeline(run: Position, keepsSending: boolean): boolean
   const requestsOverlap = requests.length > 1 && decidedAtFirst === decidedAtSecond;
   const waiting = snapshot.world.clerks.filter(({ state }) => state?.context.operation);
   return waiting.length > 1 || sharesRequest || sharesSlot || requestsOverlap;
-}
-
-/** A fault keeps its mark when its band gives way to the next round, but a dropped message would vanish. */
-function followsTouchedMessage(
-  { trace }: Position,
-  since: number,
-  attempts: readonly Attempt[],
-): boolean {
-  const until = attempts.at(-1)?.startedAt ?? since;
-  return (
-    listActionsBetween(trace, since, until).length > listFaultsBetween(trace, since, until).length
-  );
 }
 
 /** Whether a server has caught up just before the latest request, which then lets Min pass the backlog. */

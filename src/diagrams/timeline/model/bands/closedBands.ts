@@ -9,7 +9,11 @@ import type { Citation } from '../../../../narration/facts/evidence';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
 import { isClerk } from '../../../../protocol-api/clerkCalls';
 import type { TracedMessage } from '../../../../run/history/runTrace';
-import { listActionsBetween, listFaultsBetween } from '../../../../run/history/traceQueries';
+import {
+  listActionsBetween,
+  listFaultsBetween,
+  wasMessageTouched,
+} from '../../../../run/history/traceQueries';
 import type { ClosedBand } from '../../types/bands';
 import type { TimelineArrow, TimelineNote } from '../../types/marks';
 import { omitParts } from '../../types/marks';
@@ -116,8 +120,8 @@ function isRoutineRound(source: ColumnSource, band: Band): boolean {
   const { subject, others, firstStep, lastStep } = band;
   // A block has no arrows on which a drop could be seen, or between which a crash could stand.
   const wasHit =
-    listActionsBetween(trace, firstStep, lastStep).length >
-    listFaultsBetween(trace, firstStep, subject.start).length;
+    wasMessageTouched(trace, firstStep, lastStep) ||
+    listFaultsBetween(trace, subject.start + 1, lastStep).length > 0;
   if (subject.kind !== 'attempt' || wasHit) return false;
   const { attempt } = subject;
   const { kind } = findAttemptResult(source, band, attempt);
