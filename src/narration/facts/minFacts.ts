@@ -21,22 +21,35 @@ import type {
   MinView,
   SlotsHeld,
 } from './facts';
+import { findMinLeap, type MinMove } from './minLeap';
 
-/** Whether a move of Min to this slot is the run's first, or frees the slots that a hold-up has kept. */
-export function isNotableForgetting({ before }: BranchStep, min: number): boolean {
-  const earlier = getHighestMin(before);
-  return earlier === getProtocol(before.protocol).first || min > earlier + 1;
+const getMinAfter = ({ after, outcome }: BranchStep): number =>
+  getLogProgress(after, outcome.node ?? 0).firstKept;
+
+/**
+ * The move of Min that is news: the run's first, or a leap.
+ * @param steps in each of these steps of one instant, a server has moved its Min
+ */
+export function findNotableMove(steps: readonly BranchStep[]): MinMove | undefined {
+  const moves = steps.map((step) => ({
+    server: step.outcome.node ?? 0,
+    eventIndex: step.eventIndex,
+    time: step.event.at,
+    from: getHighestMin(step.before),
+    to: getMinAfter(step),
+  }));
+  const isFirstOfRun = steps[0] && moves[0]?.from === getProtocol(steps[0].before.protocol).first;
+  return isFirstOfRun ? moves[0] : findMinLeap(moves);
 }
 
 /** @param moves in each of these steps of one instant, a server has moved its Min */
 export function findForgetting(moves: readonly BranchStep[]): Forgetting {
-  const getMin = ({ after, outcome }: BranchStep): number =>
-    getLogProgress(after, outcome.node ?? 0).firstKept;
-  const min = Math.max(...moves.map(getMin));
-  const lastMoves = moves.filter((step) => getMin(step) === min);
+  const min = Math.max(...moves.map(getMinAfter));
+  const lastMoves = moves.filter((step) => getMinAfter(step) === min);
   const last = lastMoves[0] as BranchStep;
   // A server's Min may move twice at one instant, and its log shows only the whole jump.
-  const first = moves.find(({ outcome }) => outcome.node === last.outcome.node) as BranchStep;
+  const ownMoves = moves.filter(({ outcome }) => outcome.node === last.outcome.node);
+  const first = ownMoves[0] as BranchStep;
   const servers = [...new Set(lastMoves.map(({ outcome }) => outcome.node ?? 0))];
   // With a bug, a server may forget for another reason.
   const hasBug = (first.before.world.broken ?? []).length > 0;
@@ -45,7 +58,7 @@ export function findForgetting(moves: readonly BranchStep[]): Forgetting {
     servers: servers.toSorted((a, b) => a - b),
     from: getLogProgress(first.before, first.outcome.node ?? 0).firstKept,
     min,
-    isNotable: !hasBug && isNotableForgetting(first, min),
+    isNotable: !hasBug && findNotableMove(ownMoves) !== undefined,
     carrier: findDoneCarrier(last, min),
   };
 }

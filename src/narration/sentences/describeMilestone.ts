@@ -2,7 +2,7 @@ import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { findHighestVote, isAdopted } from '../facts/adoptionFacts';
 import { joinEvidence, type Statement } from '../facts/evidence';
-import { isNotableForgetting } from '../facts/minFacts';
+import { findNotableMove } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { isUndecided } from '../facts/slotFacts';
 import type { MilestonePart } from '../stops/milestoneParts';
@@ -77,11 +77,10 @@ export function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
   if (isInMinority(parts)) return first;
   const isRoutine = ({ kind, step, slot = -1 }: MilestonePart): boolean =>
     kind === 'min' || kind === 'prepare' || (kind === 'accept' && !isAdopted(step.outcome, slot));
-  // Min may move twice at one instant, and the log shows only the whole jump.
-  const firstMove = parts.find(({ kind }) => kind === 'min') ?? first;
-  const isNews = ({ kind, slot = 0 }: MilestonePart): boolean =>
-    kind === 'min' && isNotableForgetting(firstMove.step, slot);
-  return (parts.every(isRoutine) && parts.find(isNews)) || first;
+  if (!parts.every(isRoutine)) return first;
+  const moves = parts.filter(({ kind }) => kind === 'min');
+  const notable = findNotableMove(moves.map(({ step }) => step));
+  return moves.find(({ step }) => step.eventIndex === notable?.eventIndex) ?? first;
 }
 
 /** Null if either part needs a sentence of its own. */

@@ -1,15 +1,14 @@
 /* The log shows only where Min is now, so the lanes say when it had to wait and when it moved on. */
 
 import type { Band } from '../../../../narration/facts/divideIntoBands';
-import { getRequestedAt } from '../../../../narration/facts/openRound';
+import { findLeapAfterLag } from '../../../../narration/facts/minLeap';
 import { formatServers } from '../../../../paxos/ruleText';
 import { getProtocol } from '../../../../protocols/registry';
-import { listLagsBetween } from '../../../../run/history/lagTrace';
-import { getStanding, listBetween } from '../../../../run/history/traceQueries';
+import { getStanding } from '../../../../run/history/traceQueries';
 import { getLogProgress } from '../../../../run/snapshot/logMarkers';
 import type { TimelineNote } from '../../types/marks';
 import type { ColumnSource } from '../columns/columnParts';
-import { createLaneNote, getMoment } from './laneMarks';
+import { createLaneNote } from './laneMarks';
 
 const hasMin = ({ snapshot }: ColumnSource): boolean => !getProtocol(snapshot.protocol).hasLeader;
 
@@ -22,30 +21,13 @@ export function noteWaitingMin(source: ColumnSource, { subject }: Band): readonl
   return [createLaneNote(source, subject.attempt.server, subject.start, rows, 'fault')];
 }
 
-/** Marks where Min has passed several slots at once, just after a server has lagged behind. As in the caption, a further move joins that leap. */
+/** Marks where Min has passed several slots at once, just after a server has lagged behind. */
 export function noteLeapingMin(source: ColumnSource, band: Band): readonly TimelineNote[] {
   if (!hasMin(source)) return [];
-  const { trace } = source;
-  const moves = listBetween(trace.notables, band.firstStep, band.lastStep).filter(
-    ({ kind }) => kind === 'forget',
-  );
-  // Two messages that arrive at one instant may each move Min by a single slot.
-  const leap = moves.find((move) => {
-    const { time } = getMoment(source, move.eventIndex);
-    const first = moves.find((one) => getMoment(source, one.eventIndex).time === time) ?? move;
-    return (
-      getStanding(source, move.eventIndex).min > getStanding(source, first.eventIndex - 1).min + 1
-    );
-  });
-  if (!leap) return [];
-  const previousRequestAt = getRequestedAt(
-    trace,
-    Math.max(0, getRequestedAt(trace, leap.eventIndex) - 1),
-  );
-  const followsLag = listLagsBetween(trace, previousRequestAt, leap.eventIndex).length > 0;
-  const { server, eventIndex } = moves.findLast((one) => one.server === leap.server) ?? leap;
-  const after = followsLag && source.records.snapshotAt(eventIndex);
+  const leap = findLeapAfterLag(source, band.firstStep, band.lastStep);
+  const after = leap && source.records.snapshotAt(leap.eventIndex);
   if (!after) return [];
+  const { server, eventIndex } = leap;
   const text = `Min moves to ${getLogProgress(after, server).firstKept}`;
   return [
     {
