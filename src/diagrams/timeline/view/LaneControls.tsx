@@ -1,0 +1,35 @@
+import type { ReactElement, ReactNode } from 'react';
+import type { LaneScale } from '../layout/geometry/geometry';
+import type { TimelineLane } from '../types/marks';
+import { createToPixels } from './LabelText';
+
+interface LaneControlsProps {
+  readonly lanes: readonly TimelineLane[];
+  readonly scale: LaneScale;
+  /** The size of an em in px, and the width of the names in em. */
+  readonly fontSize: number;
+  readonly nameWidth: number;
+  render(lane: number): ReactNode;
+}
+
+const LANE_REASONS = {
+  active: 'has a ring, because it is proposing or acting as the leader.',
+  crashed: 'has crashed, so messages to it are lost. Only what is on its disk survives.',
+} as const;
+
+/** SVG has no buttons, so each lane's controls are HTML that lies over its name. */
+export function LaneControls(props: LaneControlsProps): ReactElement[] {
+  const { lanes, scale, fontSize, nameWidth, render } = props;
+  const px = createToPixels(fontSize);
+  return lanes.map(({ id, name, state }) => (
+    <div
+      key={id}
+      className="timeline-lane-controls"
+      data-lane={id}
+      data-reason={state && `${name} ${LANE_REASONS[state]}`}
+      style={{ top: px(scale.yOf(id) - 1), width: px(nameWidth), height: px(2), fontSize }}
+    >
+      {render(id)}
+    </div>
+  ));
+}

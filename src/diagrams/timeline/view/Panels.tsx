@@ -1,0 +1,43 @@
+import type { ReactElement } from 'react';
+import { PANEL_RADIUS } from '../../panelSizes';
+import { getPanelHeight } from '../layout/bands/placeBands';
+import type { TimelineLayout } from '../layout/layout';
+import { BandView } from './BandView';
+import { ColumnPanels } from './columns/ColumnPanels';
+import type { GetTargetProps } from './columns/Columns';
+import { createToPixels } from './LabelText';
+
+interface PanelsProps {
+  readonly layout: TimelineLayout;
+  readonly shownStep: number;
+  readonly fontSize: number;
+  readonly isMoving: boolean;
+  readonly getTargetProps: GetTargetProps;
+}
+
+/** What lies behind the lanes: the bands, the columns' panels, or else one plain panel. */
+export function Panels(props: PanelsProps): ReactElement {
+  const { layout, shownStep, fontSize, isMoving, getTargetProps } = props;
+  const { bands, columns, phases, lanes } = layout;
+  const px = createToPixels(fontSize);
+  const hasPlainPanel = bands.length === 0 && !columns;
+  return (
+    <>
+      {bands.map((placed) => (
+        <BandView
+          key={placed.isOpen ? 'open' : placed.band.firstStep}
+          {...{ placed, shownStep, fontSize, getTargetProps }}
+        />
+      ))}
+      {hasPlainPanel && (
+        <rect
+          className="timeline-ground"
+          width={px(layout.width)}
+          height={px(phases.length > 0 ? getPanelHeight(lanes) : lanes.bottom)}
+          rx={px(PANEL_RADIUS)}
+        />
+      )}
+      {columns && <ColumnPanels layout={columns} {...{ isMoving, shownStep, fontSize }} />}
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+import { type FocusEvent, type SVGProps, useState } from 'react';
+import { listTargets } from '../layout/findTarget';
+import type { TimelineLayout } from '../layout/layout';
+import { getText, type TimelineArrow } from '../types/marks';
+import { getTargetKey, type TimelineTarget } from '../types/targets';
+import type { GetTargetProps } from './columns/Columns';
+import { findTargetKey, type TimelinePointerProps } from './useTimelinePointer';
+
+export interface TimelineTargetProps extends TimelinePointerProps {
+  /** The ids of the arrows to draw with more weight, and with a label even if they are past. */
+  readonly emphasized?: ReadonlySet<number>;
+}
+
+/** The attributes by which a click, the keyboard and a screen reader find the parts of a timeline. */
+export interface TimelineTargets {
+  /** In the order in which the keyboard reaches them. */
+  readonly clickable: readonly TimelineTarget[];
+  readonly getTargetProps: GetTargetProps;
+  isClickable(arrow: TimelineArrow): boolean;
+  /** For all parts of an arrow: its line, its label and the label of its loss. */
+  getArrowData(arrow: TimelineArrow): Record<`data-${string}`, unknown>;
+  /** For the one part that represents an arrow. */
+  getArrowRole(arrow: TimelineArrow): SVGProps<SVGGElement>;
+  getTooltip(arrow: TimelineArrow): string | undefined;
+  onFocus(event: FocusEvent): void;
+}
+
+const getArrowKey = ({ id }: TimelineArrow): string => getTargetKey({ kind: 'arrow', id });
+
+/** A timeline is one stop of the Tab key: the target that last had the focus, or else its last one. */
+export function useTimelineTargets(
+  layout: TimelineLayout,
+  { getAction, getReason, onArrowSelect, emphasized }: TimelineTargetProps,
+): TimelineTargets {
+  const [focusedKey, setFocusedKey] = useState<string | null>(null);
+  const clickable = listTargets(layout).filter(
+    (target) => (target.kind === 'arrow' && onArrowSelect) || getAction?.(target),
+  );
+  const clickableKeys = clickable.map(getTargetKey);
+  const tabStop = clickableKeys.find((key) => key === focusedKey) ?? clickableKeys.at(-1);
+  const isClickable = (arrow: TimelineArrow): boolean => clickableKeys.includes(getArrowKey(arrow));
+
+  const getTargetProps: GetTargetProps = (target, name, description) => {
+    const key = target && getTargetKey(target);
+    const isButton = key !== null && clickableKeys.includes(key);
+    return {
+      'aria-label': name,
+      'aria-description': description || undefined,
+      'data-target': key ?? undefined,
+      'data-arrow': target?.kind === 'arrow' ? target.id : undefined,
+      ...(isButton ? { role: 'button', tabIndex: key === tabStop ? 0 : -1 } : { role: 'img' }),
+    };
+  };
+
+  return {
+    clickable,
+    getTargetProps,
+    isClickable,
+    getArrowData: (arrow) => ({
+      'data-arrow': arrow.id,
+      'data-target': getArrowKey(arrow),
+      'data-status': arrow.status,
+      'data-emphasized': emphasized?.has(arrow.id) || arrow.focus === 'pointed' || undefined,
+      'data-clickable': isClickable(arrow) || undefined,
+    }),
+    getArrowRole({ id, name, lines, tooltip }) {
+      const description = [getText(lines), tooltip].filter(Boolean).join('. ');
+      return getTargetProps({ kind: 'arrow', id }, name, description);
+    },
+    // A browser's tooltip would lie on the card that gives the reason.
+    getTooltip: ({ tooltip }) => (getReason ? undefined : tooltip),
+    onFocus: ({ target }) => setFocusedKey(findTargetKey(target) ?? focusedKey),
+  };
+}
