@@ -28,22 +28,15 @@ import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import {
-  useHasDetails,
-  usePageSession,
-  useSession,
-  useShowsAllDetails,
-} from '../../page/hooks/useSession';
+import { useHasDetails, usePageSession, useShowsAllDetails } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
-import { comparesRequests } from '../../run/history/slides';
 import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
-import { resolveCaption } from '../../session/views/caption';
-import { getSubject } from '../../session/views/subject';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { InvitationContext } from './invitationContext';
 import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
+import { DEFAULT_SETTINGS } from './timelineOptions';
 import { useColumnClicks } from './useColumnClicks';
 import { useMessageHover } from './useMessageHover';
 import { useShownPicture } from './useShownPicture';
@@ -58,7 +51,6 @@ const HELP =
   'Enter drops a message or lets a dropped one arrive, and Shift+Enter selects it. On a server’s name, Enter crashes or restarts it, and the up and down arrows pick an earlier moment for that. ' +
   'Shift with left or right pans, plus and minus zoom, and 0 shows the whole run.';
 
-const MIN_MESSAGES = 12;
 const MESSAGES_PER_KEY_PRESS = 3;
 
 interface TimelinePanelProps {
@@ -209,91 +201,18 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const source = useTimelineSource();
   // Only arrows are emphasized, so columns need not render again as the pointer moves.
   const { hover, selection } = useHighlights(picture === 'messages');
-  const { filter, zoom, spacing, round: openedRound, pannedBy } = view;
-  const wantedStep = view.lastStep ?? openedRound?.lastStep ?? source.eventIndex;
-  const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;
-  const openSlot = view.lastStep === null ? openedRound?.slot : undefined;
-  const pinned = selection.messages;
-  const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));
-  const at = useSession(({ lesson }) => session.record.getSlideEventIndex(lesson.slide));
-  const isPaused = useSession(({ playing, captionTopic }) => !playing && captionTopic === 'event');
-  const evidence = useSession((state) => resolveCaption(state, session.record).evidence);
-  const column = useSession((state) =>
-    state.selection?.kind === 'instance' ? state.selection.seq : null,
-  );
-  const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
-  const isLesson = useSession(({ lesson }) => lesson.stepping === 'beats') && followsScript;
-  // A timeline that stands above its log, as on a phone, has room for only one request.
-  const showsWholeRun = rows !== undefined && followsScript && comparesRequests(source.scenario);
-  const asksForAllSlots = useShowsAllDetails() || view.showsAllSlots;
-  // With all slots shown, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = zoom < 1 || asksForAllSlots || showsWholeRun;
-  const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
-  const showsAllSlots =
-    asksForAllSlots || isLesson || showsWholeRun || zoom !== 1 || spacing === 'time';
-  // A column that the user has opened is shown as one round, whatever else is asked for.
-  const drawsBands = !showsAllSlots || openSlot !== undefined;
-  const isBusy = useSession(({ keepsSending }) => keepsSending);
-  // A click on a number of the log shows only that slot's messages.
-  // A new filter would be given a new plan, so it must not change with the caption.
-  const slotFilter = useMemo(() => ({ ...filter, slot: column }), [filter, column]);
-  const options = useMemo(() => {
-    const slide = point && at !== undefined ? { point, at } : null;
-    const isPresent = lastStep === undefined;
-    return {
-      filter: slotFilter,
-      lastStep,
-      zoom,
-      minMessages: drawsBands ? 0 : minMessages,
-      pinned,
-      slide,
-      isStepping: isPaused && isPresent,
-      evidence: isPresent ? evidence : undefined,
-      drawsBands,
-      isBusy,
-      openSlot,
-    };
-  }, [
-    slotFilter,
-    lastStep,
+  const { zoom, spacing } = view;
+  const showsAllDetails = useShowsAllDetails();
+  const model = useTimelineModel({
+    ...DEFAULT_SETTINGS,
+    picture,
     zoom,
-    minMessages,
-    pinned,
-    point,
-    at,
-    isPaused,
-    evidence,
-    drawsBands,
-    isBusy,
-    openSlot,
-  ]);
-  // Events that are played one by one pass too quickly for the columns to follow each.
-  const isRushing = useSession(({ playing, captionTopic }) => playing && captionTopic === 'event');
-  const describedEvent =
-    useSession((state) =>
-      isRushing || picture === 'messages' ? null : getSubject(state, session.record).describedEvent,
-    ) ?? undefined;
-  const hasPickedEvent = useSession(
-    ({ selection }) => selection?.kind === 'event' || selection?.kind === 'message',
-  );
-  const pickedSlot = useSession((state) => (hasPickedEvent ? state.getCurrentSlot() : null));
-  const isPicked = useSession((state) => state.picture === picture);
-  const followsCaption = !isRushing && !hasPickedEvent;
-  const model = useTimelineModel(
-    source,
-    {
-      picture,
-      slot: openedRound?.slot ?? column ?? pickedSlot,
-      pannedBy,
-      isBusy,
-      describedEvent,
-      followsScript,
-      isPicked,
-      showsRoles: rows !== undefined,
-      evidence: followsCaption ? evidence : undefined,
-    },
-    options,
-  );
+    spacing,
+    asksForAllSlots: showsAllDetails || view.showsAllSlots,
+    isBesideLog: rows !== undefined,
+    roomInMessages: width / PIXELS_PER_MESSAGE,
+    pinned: selection.messages,
+  });
   useEffect(() => {
     columnCount.current = model.columns?.columns.length ?? 0;
   });

@@ -1,5 +1,8 @@
-import { range } from 'd3-array';
-import { useCallback, useEffect, useMemo, useRef } from 'react';
+/*
+ * A plan is the picture that the arrows will have grown into when their band ends or the run comes
+ * to rest. The layout reserves room for it, so that each step only adds to what is drawn.
+ */
+
 import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
 import {
   buildFocusedTimeline,
@@ -7,92 +10,82 @@ import {
 } from '../../diagrams/timeline/model/focusedTimeline';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
 import { findBandEnd } from '../../narration/facts/divideIntoBands';
-import { useSession } from '../../page/hooks/useSession';
 import { comparesRequests, getSlides } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';
 import type { Forecast } from '../../session/views/forecast';
+import type { TimelineOptions } from './timelineOptions';
 
 /** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */
 const MIN_SHARE_AFTER_FAULT = 0.65;
 
-/**
- * What the arrows will have grown into when their band ends or autoplay comes to rest, so that the
- * timeline can reserve room for it. Null if that is not known, and for a picture without arrows.
- */
-export function useTimelinePlan(
+/** The plans that were last asked of a forecast, by the slot whose band they open. */
+interface KnownPlans {
+  readonly key: string;
+  readonly bySlot: Map<number | undefined, TimelineModel>;
+}
+
+/** A plan is slow to build and to fit, so the steps of one band must get the same object. */
+const KNOWN_PLANS = new WeakMap<Forecast, KnownPlans>();
+
+/** Null for a picture without arrows, and for one that looks back. */
+export function findPlan(
   source: TimelineSource,
   model: TimelineModel,
-  options: FocusedTimelineOptions,
-  runForecast: Forecast | null,
+  options: TimelineOptions,
+  forecast: Forecast,
 ): TimelineModel | null {
-  const { filter, zoom, minMessages, isBare, lastStep, drawsBands, isBusy } = options;
-  const { scenario, vocabulary } = source;
-  const forecast = !model.hasOnlyColumns && lastStep === undefined ? runForecast : null;
-  // What a script's caption will point at needs room for its labels.
-  const followsScript = useSession(({ lesson }) => lesson.leftAtEvent === null);
-  const roundEnd =
-    forecast && drawsBands
-      ? findBandEnd(forecast, model.openSlot ?? null, source.eventIndex)
-      : forecast?.eventIndex;
-  const point = options.slide?.point;
-  const at = options.slide?.at ?? 0;
-  // A plan is slow to build, and the options get a new slide object at every stop.
-  const slide = useMemo(() => (point ? { point, at } : null), [point, at]);
-  const buildPlan = useCallback(
-    (openSlot?: number): TimelineModel | null => {
-      if (!forecast || roundEnd === undefined) return null;
-      const snapshot = forecast.records.snapshotAt(roundEnd) ?? forecast.snapshot;
-      const futureSlide = followsScript
-        ? findFutureSlide(
-            scenario,
-            forecast,
-            roundEnd,
-            slide,
-            !drawsBands && comparesRequests(scenario),
-          )
-        : null;
-      const view = { filter, zoom, minMessages, isBare, drawsBands, isBusy };
-      return buildFocusedTimeline(
-        {
-          ...forecast,
-          futureTrace: forecast.trace,
-          eventIndex: roundEnd,
-          snapshot,
-          scenario,
-          vocabulary,
-        },
-        { ...view, openSlot, slide: openSlot === undefined ? futureSlide : slide },
-      );
-    },
-    [
-      forecast,
-      roundEnd,
-      scenario,
-      vocabulary,
-      filter,
-      zoom,
-      minMessages,
-      isBare,
-      drawsBands,
-      isBusy,
-      followsScript,
-      slide,
-    ],
-  );
-  const lastPicture = useMemo(() => buildPlan(), [buildPlan]);
+  const { lastStep, drawsBands } = options.messages;
+  if (model.hasOnlyColumns || lastStep !== undefined) return null;
+  const openSlot = model.openSlot ?? null;
+  const end = drawsBands ? findBandEnd(forecast, openSlot, source.eventIndex) : forecast.eventIndex;
+  const lastPicture = getPlanAt(end, source, options, forecast);
   // The run may be about another slot by then, whose picture has no places for this round's arrows.
-  const otherSlot = lastPicture?.openSlot === model.openSlot ? null : (model.openSlot ?? null);
-  const plan = useMemo(
-    () => (otherSlot === null ? lastPicture : buildPlan(otherSlot)),
-    [otherSlot, lastPicture, buildPlan],
-  );
-  const isSteppingAfterFault = useSession(
-    ({ playing, trace }) =>
-      !playing && (trace.actions.at(-1) ?? 0) > (trace.requests.at(-1)?.eventIndex ?? 0),
-  );
-  const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
-  const current = plan && model.arrows.length >= minShare * plan.arrows.length ? plan : null;
-  return usePlanBeforeFaults(source, model, current) ?? current;
+  const hasMovedOn = openSlot !== null && lastPicture.openSlot !== openSlot;
+  const plan = hasMovedOn ? getPlanAt(end, source, options, forecast, openSlot) : lastPicture;
+  const minShare = options.isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
+  return model.arrows.length >= minShare * plan.arrows.length ? plan : null;
+}
+
+/** The picture of the forecast at the event `end`. */
+function getPlanAt(
+  end: number,
+  { scenario, vocabulary }: TimelineSource,
+  { messages, followsScript }: TimelineOptions,
+  forecast: Forecast,
+  openSlot?: number,
+): TimelineModel {
+  const { filter, zoom, minMessages, isBare, drawsBands, isBusy, slide = null } = messages;
+  const view = { filter, zoom, minMessages, isBare, drawsBands, isBusy };
+  const plans = getKnownPlans(forecast, [end, view, slide, vocabulary, followsScript]);
+  const known = plans.get(openSlot);
+  if (known) return known;
+
+  // What a script's caption will point at needs room for its labels.
+  const showsWholeRun = !drawsBands && comparesRequests(scenario);
+  const futureSlide = followsScript
+    ? findFutureSlide(scenario, forecast, end, slide, showsWholeRun)
+    : null;
+  const future = {
+    ...forecast,
+    futureTrace: forecast.trace,
+    eventIndex: end,
+    snapshot: forecast.records.snapshotAt(end) ?? forecast.snapshot,
+    scenario,
+    vocabulary,
+  };
+  const plannedSlide = openSlot === undefined ? futureSlide : slide;
+  const plan = buildFocusedTimeline(future, { ...view, openSlot, slide: plannedSlide });
+  plans.set(openSlot, plan);
+  return plan;
+}
+
+function getKnownPlans(forecast: Forecast, inputs: readonly unknown[]): KnownPlans['bySlot'] {
+  const key = JSON.stringify(inputs);
+  const known = KNOWN_PLANS.get(forecast);
+  if (known?.key === key) return known.bySlot;
+  const bySlot: KnownPlans['bySlot'] = new Map();
+  KNOWN_PLANS.set(forecast, { key, bySlot });
+  return bySlot;
 }
 
 /** What the script's caption will point at when a round ends, unless a later caption leads back to an earlier round. */
@@ -112,41 +105,4 @@ function findFutureSlide(
   const isAboutRound = point?.some((one) => 'chosen' in one && one.chosen === proposal?.slot);
   const isInView = isAboutRound || showsWholeRun;
   return point && isInView ? { point, at } : null;
-}
-
-/**
- * A fault changes the run's future, and so its plan. Until time advances, the arrows keep the
- * places that they had before it, so that a series of clicks finds them there.
- */
-function usePlanBeforeFaults(
-  source: TimelineSource,
-  model: TimelineModel,
-  plan: TimelineModel | null,
-): TimelineModel | null {
-  const shown = useRef<{ readonly source: TimelineSource; readonly plan: TimelineModel }>(null);
-  const before = shown.current;
-  const keepsPlan =
-    before !== null &&
-    !model.hasOnlyColumns &&
-    model.story?.open.firstStep === before.plan.story?.open.firstStep &&
-    hasOnlyFaultsSince(source, before.source);
-  useEffect(() => {
-    if (!keepsPlan) shown.current = model.hasOnlyColumns ? null : { source, plan: plan ?? model };
-  });
-  return keepsPlan ? before.plan : null;
-}
-
-/** Whether the run ends with the user's faults, and has had nothing else since the earlier frame. */
-function hasOnlyFaultsSince(now: TimelineSource, earlier: TimelineSource): boolean {
-  const { trace, eventIndex, scenario } = now;
-  const isFault = (index: number): boolean =>
-    trace.actions.includes(index) && now.records.eventAt(index)?.type !== 'restart';
-  // A click on an arrow that has arrived goes back to just before its arrival.
-  const isInPast = eventIndex <= earlier.eventIndex && trace.messages !== earlier.trace.messages;
-  const first = isInPast ? eventIndex : earlier.eventIndex + 1;
-  return (
-    scenario === earlier.scenario &&
-    first <= eventIndex &&
-    range(first, eventIndex + 1).every(isFault)
-  );
 }

@@ -1,96 +1,40 @@
-import { useMemo } from 'react';
-import { isRoutineMessage } from '../../cluster/presenters';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import {
-  buildCaptionedColumns,
-  type CaptionedOptions,
-} from '../../diagrams/timeline/model/columns/captionedColumns';
-import {
-  buildFocusedTimeline,
-  type FocusedTimelineOptions,
-} from '../../diagrams/timeline/model/focusedTimeline';
+import { useMemo, useRef } from 'react';
+import { shallow } from 'zustand/shallow';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import type { PictureName } from '../../narration/facts/pictures';
-import { useForecast } from './useForecast';
-import { useTimelinePlan } from './useTimelinePlan';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { attachPlan, planTimeline } from './planTimeline';
+import { getTimelineOptions, type TimelineOptions, type TimelineSettings } from './timelineOptions';
+import { usePlanBeforeFaults } from './usePlanBeforeFaults';
+import { useTimelineSource } from './useTimelineSource';
 
-/** What the timeline draws, besides the options of *Messages*. */
-export interface PictureOptions extends CaptionedOptions {
-  readonly picture: PictureName;
+/** The timeline of the sandbox and Home, as one of its three pictures. */
+export function useTimelineModel(settings: TimelineSettings): TimelineModel {
+  const record = useSessionPart('record');
+  const source = useTimelineSource();
+  const options = useTimelineOptions(settings);
+  const planned = useMemo(() => planTimeline(source, options, record), [source, options, record]);
+  const plan = usePlanBeforeFaults(planned);
+  return useMemo(() => attachPlan({ ...planned, plan }), [planned, plan]);
 }
 
-/**
- * The timeline of the sandbox and Home, as one of its three pictures.
- * @param messageOptions must keep its identity while nothing in it changes
- */
-export function useTimelineModel(
-  present: TimelineSource,
-  {
-    picture,
-    slot,
-    pannedBy,
-    isBusy,
-    describedEvent,
-    evidence,
-    followsScript,
-    showsRoles,
-    isPicked,
-  }: PictureOptions,
-  messageOptions: FocusedTimelineOptions,
-): TimelineModel {
-  const forecast = useForecast(present);
-  const source = useMemo(
-    () => (forecast ? { ...present, futureTrace: forecast.trace } : present),
-    [present, forecast],
-  );
-  const model = useMemo(() => {
-    if (picture !== 'ballots' && picture !== 'instances')
-      return buildFocusedTimeline(source, messageOptions);
-    const options = {
-      slot,
-      pannedBy,
-      isBusy,
-      describedEvent,
-      evidence,
-      followsScript,
-      showsRoles,
-      isPicked,
-    };
-    return buildCaptionedColumns(source, picture, options);
-  }, [
-    source,
-    picture,
-    slot,
-    pannedBy,
-    isBusy,
-    describedEvent,
-    evidence,
-    followsScript,
-    showsRoles,
-    isPicked,
-    messageOptions,
-  ]);
-  const plan = useTimelinePlan(source, model, messageOptions, forecast);
-  return useMemo(
-    () => (plan ? { ...addPlannedArrows(source, model, plan, messageOptions), plan } : model),
-    [source, model, plan, messageOptions],
-  );
+/** Most changes of the session leave the options as they are, and must not build the picture again. */
+function useTimelineOptions(settings: TimelineSettings): TimelineOptions {
+  const record = useSessionPart('record');
+  const latest = useRef<TimelineOptions>(null);
+  return useSession((state) => {
+    const options = getTimelineOptions(state, record, settings);
+    if (!latest.current || !areEqual(latest.current, options)) latest.current = options;
+    return latest.current;
+  });
 }
 
-/** A routine message is drawn only if something comes of it. The plan tells that in time for it to travel. */
-function addPlannedArrows(
-  source: TimelineSource,
-  model: TimelineModel,
-  plan: TimelineModel,
-  options: FocusedTimelineOptions,
-): TimelineModel {
-  const { wires } = source.snapshot.world;
-  const isDrawnIn = ({ arrows }: TimelineModel, id: number): boolean =>
-    arrows.some((arrow) => arrow.id === id);
-  const missing = wires
-    .filter(({ id, message }) => isRoutineMessage(message) && isDrawnIn(plan, id))
-    .filter(({ id }) => !isDrawnIn(model, id));
-  if (missing.length === 0) return model;
-  const pinned = [...(options.pinned ?? []), ...missing.map(({ id }) => id)];
-  return buildFocusedTimeline(source, { ...options, pinned });
+function areEqual(a: TimelineOptions, b: TimelineOptions): boolean {
+  const otherParts = listParts(b);
+  return listParts(a).every((part, i) => shallow(part, otherParts[i]));
+}
+
+/** The objects within the options that are made anew each time. */
+function listParts({ messages, columns, ...general }: TimelineOptions): readonly unknown[] {
+  const { filter, slide, ...arrows } = messages;
+  return [general, columns, arrows, filter, slide];
 }

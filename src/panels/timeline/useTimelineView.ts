@@ -1,10 +1,10 @@
-import { useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { Spacing } from '../../diagrams/timeline/layout/axis/layoutOptions';
 import { findStepAfterMessages } from '../../diagrams/timeline/model/arrows/visibleEvents';
-import type { TimelineFilter } from '../../narration/facts/traceSelections';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { FOLLOWING, isLookingBack } from '../../session/state/lookBack';
+import { getRoutineFilter } from './timelineOptions';
 
 interface ViewState {
   readonly spacing: Spacing;
@@ -40,12 +40,7 @@ export function useTimelineView() {
   const scenario = useSession((state) => state.scenario);
   const [view, update] = useViewState(scenario);
 
-  const showsRoutine = useSession(({ preferences }) => preferences.heartbeats === 'full');
-  const showsPolls = useSession(({ preferences }) => preferences.polls) && showsRoutine;
-  const filter = useMemo<TimelineFilter>(
-    () => ({ slot: null, showsRoutine, showsPolls }),
-    [showsRoutine, showsPolls],
-  );
+  const filter = useSession(useShallow(getRoutineFilter));
   return {
     ...view,
     ...lookBack,

@@ -10,7 +10,7 @@ import { LogGrid } from '../../diagrams/log/view/LogGrid';
 import type { TimelineRoom } from '../../diagrams/rowScale';
 import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
 import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
-import { getFocusedLanes, ROUND_OPTIONS } from '../../diagrams/timeline/model/focusedTimeline';
+import { getFocusedLanes } from '../../diagrams/timeline/model/focusedTimeline';
 import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
 import { Timeline } from '../../diagrams/timeline/view/Timeline';
 import type { TimelineAction } from '../../diagrams/timeline/view/useTimelinePointer';
@@ -22,9 +22,9 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { useMinSubject } from '../../panels/log/useMinSubject';
+import { DEFAULT_SETTINGS, type TimelineSettings } from '../../panels/timeline/timelineOptions';
 import { useTimelineModel } from '../../panels/timeline/useTimelineModel';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
-import { resolveCaption } from '../../session/views/caption';
 import { BREAKPOINTS } from '../../ui/breakpoints';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -40,6 +40,8 @@ const STILL_SIZES = {
 
 /** The film plays by itself, so the line between its diagrams never moves. */
 const HOME_ROOM: TimelineRoom = { ...SANDBOX_ROOM, logShare: 1 / 3 };
+
+const HOME_SETTINGS: TimelineSettings = { ...DEFAULT_SETTINGS, isBare: true };
 
 export interface LiveProps {
   readonly run: LiveRun;
@@ -73,8 +75,7 @@ export function LivePicture({ run }: LiveProps): ReactElement {
 
 /** The build cannot know the window's size, so it draws the first round twice and the stylesheet picks one. */
 function StillTimelines(): ReactElement[] {
-  const picture = { picture: 'messages', slot: null, pannedBy: 0 } as const;
-  const model = useTimelineModel(useTimelineSource(), picture, ROUND_OPTIONS);
+  const model = useTimelineModel(HOME_SETTINGS);
   return Object.entries(STILL_SIZES).map(([name, size]) => (
     <div key={name} className="live-still" data-size={name}>
       <Timeline model={model} density="compact" name={TIMELINE_NAME} unmeasuredSize={size} />
@@ -107,17 +108,9 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
 function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
   const source = useTimelineSource();
   const lookAt = useSessionPart('lookAt');
-  const round = useSession(({ lookBack }) => lookBack.round);
-  const openSlot = round?.slot;
-  const lastStep = round?.lastStep;
-  const picture = openSlot === undefined ? choosePicture(source).picture : 'messages';
-  const record = useSessionPart('record');
-  const evidence = useSession((state) => resolveCaption(state, record).evidence);
-  const options = useMemo(
-    () => ({ ...ROUND_OPTIONS, openSlot, lastStep, evidence }),
-    [openSlot, lastStep, evidence],
-  );
-  const model = useTimelineModel(source, { picture, slot: null, pannedBy: 0 }, options);
+  const hasOpenedRound = useSession(({ lookBack }) => lookBack.round !== null);
+  const picture = hasOpenedRound ? 'messages' : choosePicture(source).picture;
+  const model = useTimelineModel({ ...HOME_SETTINGS, picture });
   const clicks = useTimelineClicks();
   const motion = useTimelineMotion();
   const { position } = useProtocolTerms();

@@ -1,0 +1,42 @@
+import { range } from 'd3-array';
+import { useEffect, useRef } from 'react';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import type { PlannedTimeline } from './planTimeline';
+
+/**
+ * A fault changes the run's future, and so its plan. Until time advances, the arrows keep the
+ * places that they had before it, so that a series of clicks finds them there.
+ */
+export function usePlanBeforeFaults({
+  source,
+  model,
+  plan,
+}: PlannedTimeline): TimelineModel | null {
+  const shown = useRef<{ readonly source: TimelineSource; readonly plan: TimelineModel }>(null);
+  const before = shown.current;
+  const keepsPlan =
+    before !== null &&
+    !model.hasOnlyColumns &&
+    model.story?.open.firstStep === before.plan.story?.open.firstStep &&
+    hasOnlyFaultsSince(source, before.source);
+  useEffect(() => {
+    if (!keepsPlan) shown.current = model.hasOnlyColumns ? null : { source, plan: plan ?? model };
+  });
+  return keepsPlan ? before.plan : plan;
+}
+
+/** Whether the run ends with the user's faults, and has had nothing else since the earlier frame. */
+function hasOnlyFaultsSince(now: TimelineSource, earlier: TimelineSource): boolean {
+  const { trace, eventIndex, scenario } = now;
+  const isFault = (index: number): boolean =>
+    trace.actions.includes(index) && now.records.eventAt(index)?.type !== 'restart';
+  // A click on an arrow that has arrived goes back to just before its arrival.
+  const isInPast = eventIndex <= earlier.eventIndex && trace.messages !== earlier.trace.messages;
+  const first = isInPast ? eventIndex : earlier.eventIndex + 1;
+  return (
+    scenario === earlier.scenario &&
+    first <= eventIndex &&
+    range(first, eventIndex + 1).every(isFault)
+  );
+}
