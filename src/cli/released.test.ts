@@ -16,6 +16,7 @@ const from0d532ec0 = (name: string): string => `fixtures/releases/0d532ec0/comma
 const fromD9b1070a = (name: string): string => `fixtures/releases/d9b1070a/commands/${name}`;
 const fromDafb3ba7 = (name: string): string => `fixtures/releases/dafb3ba7/commands/${name}`;
 const from4c2039ca = (name: string): string => `fixtures/releases/4c2039ca/commands/${name}`;
+const from2b37f154 = (name: string): string => `fixtures/releases/2b37f154/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -126,6 +127,7 @@ test.each([
   ['scenario', from09795bbe('slide-keys-7'), [from09795bbe('slide-keys-7.json')], 0],
   ['scenario', from0d532ec0('slide-keys-8'), [from0d532ec0('slide-keys-8.json')], 0],
   ['scenario', from4c2039ca('slide-keys-11'), [from4c2039ca('slide-keys-11.json')], 0],
+  ['scenario', from2b37f154('slide-keys-13'), [from2b37f154('slide-keys-13.json')], 0],
   ['check', fromD9b1070a('decimal-ballots-9'), [fromD9b1070a('decimal-ballots-9.jsonl')], 1],
   ['check', fromD9b1070a('failed-test-9'), [fromD9b1070a('failed-test-9.log')], 0],
   ...[

@@ -4,6 +4,9 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import phaseKeys from '../../../fixtures/releases/0d532ec0/commands/slide-keys-8.json';
 import openedColumn from '../../../fixtures/releases/0d532ec0/opened-column.json';
 import items1e9776b0 from '../../../fixtures/releases/1e9776b0/items.json';
+import closedPage from '../../../fixtures/releases/2b37f154/closed-page.json';
+import roundKeys from '../../../fixtures/releases/2b37f154/commands/slide-keys-13.json';
+import lessonPlaces from '../../../fixtures/releases/2b37f154/local-storage.json';
 import attempts from '../../../fixtures/releases/2e93b16/attempts.json';
 import items from '../../../fixtures/releases/2e93b16/items.json';
 import resumedByHand from '../../../fixtures/releases/4c2039ca/by-hand-tab.json';
@@ -58,8 +61,8 @@ import { runCliJson } from '../../testing/cli/runCli.testkit';
 import { buildPicture } from '../../testing/narration/clicks.testkit';
 import { fakeDrafts } from '../../testing/page/browser.testkit';
 import { browserLayoutStorage, browserPreferenceStorage } from '../browser';
-import { findPlaceToContinue } from '../course/coursePlace';
-import { getLessonProgress } from '../course/courseProgress';
+import { findPlaceInLesson, findPlaceInTour, findPlaceToContinue } from '../course/coursePlace';
+import { getLessonProgress, parseProgress } from '../course/courseProgress';
 import { findPlaylistToContinue } from '../course/playlistProgress';
 import { findWayToSlide } from '../course/wayBack';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
@@ -327,6 +330,15 @@ test('a slide may ask for phases, and hide the past of a growing timeline', () =
     { showsPhases: true, showsPast: true },
     { showsPhases: false, showsPast: true },
     { showsPhases: true, showsPast: false },
+  ]);
+});
+
+test('a scenario may name its rounds, and a slide may hide their results', () => {
+  const { scenario } = loadScenarioFromText(JSON.stringify(roundKeys));
+  expect([0, 1, 2].map((slide) => resolveSlideOptions(scenario, { slide }))).toMatchObject([
+    { showsRounds: true, chosenSlots: 'all' },
+    { showsRounds: true, chosenSlots: [] },
+    { showsRounds: true, chosenSlots: 'all' },
   ]);
 });
 
@@ -625,6 +637,38 @@ describe('local storage', () => {
       expect(state().eventIndex).toBe(event);
     }
   });
+
+  test('from 2b37f154 restores the run that a closing page saved without compression', async () => {
+    const { session, state } = await openWithStorage('', closedPage.localStorage);
+    expect(state()).toMatchObject({ eventIndex: closedPage.event, problem: null });
+    session.actions.undo();
+    expect(state().eventIndex).toBe(closedPage.eventAfterUndo);
+  });
+
+  test('from 2b37f154 opens the course map, and continues the tour with large slides', async () => {
+    const { mapHash, localStorage: stored } = lessonPlaces;
+    const { session } = await openWithStorage(mapHash.slice(1), stored);
+    expect(session.layout.getState()).toMatchObject({
+      view: 'home',
+      home: { part: 'course' },
+      hasLargeSlides: true,
+    });
+    const { lesson, slide } = findPlaceToContinue();
+    expect(`${lesson?.title ?? 'Tour'}, slide ${slide + 1}`).toBe(lessonPlaces.continue);
+  });
+
+  test.each(lessonPlaces.places)(
+    'from 2b37f154 keeps slide $slide of $scenario',
+    async ({ scenario, slide, link }) => {
+      const page = await openWithStorage('view=home', lessonPlaces.localStorage);
+      const lesson = findLesson(scenario);
+      const saved = parseProgress();
+      const place = lesson ? findPlaceInLesson(lesson, saved) : findPlaceInTour(saved);
+      await page.session.scenarios.openLesson(place);
+      expect(page.session.order.getState().at + 1).toBe(slide);
+      expect(describePosition(page)).toBe(describePosition(await openLink(link)));
+    },
+  );
 
   test('opens the draft', async () => {
     const page = await openWithStorage('draft=1xt075s15857ld&view=write');

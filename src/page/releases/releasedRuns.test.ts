@@ -4,6 +4,9 @@ import firstTour from '../../../fixtures/releases/0aefccf7/tour.json';
 import from0d532ec0 from '../../../fixtures/releases/0d532ec0/links.json';
 import roundLinks from '../../../fixtures/releases/0d532ec0/round-links.json';
 import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
+import companions from '../../../fixtures/releases/2b37f154/companions.json';
+import from2b37f154 from '../../../fixtures/releases/2b37f154/links.json';
+import roleLinks from '../../../fixtures/releases/2b37f154/role-links.json';
 import from4c2039ca from '../../../fixtures/releases/4c2039ca/links.json';
 import resumeLinks from '../../../fixtures/releases/4c2039ca/resume-links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
@@ -18,7 +21,9 @@ import fromDcdeb41b from '../../../fixtures/releases/dcdeb41b/links.json';
 import fromEd311fb5 from '../../../fixtures/releases/ed311fb5/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { getNodeKvState } from '../../cluster/serverQueries';
+import { isExperiment } from '../../run/history/slides';
 import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
+import { findFeaturedLesson } from '../../session/experiments/withoutBug';
 import { getShownPicture } from '../../session/state/lookBack';
 import { getCaption } from '../../session/views/caption';
 import { microsToMs } from '../../sim/time';
@@ -37,6 +42,7 @@ const released = [
   ...fromDafb3ba7,
   ...from4c2039ca,
   ...fromDcdeb41b,
+  ...from2b37f154,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
@@ -155,6 +161,28 @@ test.each(experimentLinks)(
       return `S${node.address}, key/value store: ${entries.join(', ') || 'empty'}`;
     });
     expect(shown).toEqual(stores);
+  },
+);
+
+test.each(roleLinks)('a link keeps the role $role pinned', async ({ hash, event, role }) => {
+  const { state } = await openTestPage(hash.slice(1));
+  expect(state()).toMatchObject({ eventIndex: event, pickedRole: role.toLowerCase() });
+});
+
+test.each(companions)(
+  'links keep the runs of $protocol with and without a bug',
+  { tags: ['slow'] },
+  async ({ hash, hashWithBug, event, picture, snapshotDigest }) => {
+    const withoutBug = (await openTestPage(hash.slice(1))).state();
+    expect(withoutBug).toMatchObject({ eventIndex: event, problem: null });
+    expect(withoutBug.snapshot.violations).toEqual([]);
+    expect(digestSnapshot(withoutBug.snapshot)).toBe(snapshotDigest);
+    expect(getShownPicture(withoutBug, false)).toBe(picture.toLowerCase());
+
+    // "Run without the bug" is offered in an experiment that has a featured bug.
+    const { scenario } = (await openTestPage(hashWithBug.slice(1))).state();
+    expect(isExperiment(scenario)).toBe(true);
+    expect(findFeaturedLesson(scenario)).toMatch(/^bugs\//);
   },
 );
 
