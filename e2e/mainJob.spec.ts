@@ -212,13 +212,13 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await user.playUntil(user.cell(/^S3, instance 0, forgotten/));
   });
 
-  await test.step('4. Min stands still until S3 is restarted', async () => {
-    await user.button('Crash server S3').click();
+  await test.step('4. Crash S3 by its name: Min stands still until it is restarted', async () => {
+    await user.lane('S3').click();
     await user.playUntil(user.cell(/^S1, instance 5, decided/));
     const heldMin = await readMin();
     await user.playUntil(user.cell(/^S1, instance 7, decided/));
     expect(await readMin()).toBe(heldMin);
-    await user.button('Restart server S3').click();
+    await user.lane('S3', 'restart').click();
     await user.playUntil(user.cell(/^S1, instance 7, forgotten/));
   });
 
@@ -228,16 +228,16 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await playUntilCaption(user, 'was chosen in instance 7');
   });
 
-  await test.step('6. Step back through the code', async () => {
+  await test.step('6. See the code that the acceptor ran', async () => {
+    const inspector = user.panel('Inspector');
+    const acceptor = inspector.getByRole('button', { name: 'Acceptor', exact: true });
     await user.button('Details').click();
-    await user.playUntil(user.panel('Inspector').getByRole('list', { name: /^Pseudo-code/ }));
-    const code = user.panel('Inspector').getByRole('list', { name: 'Pseudo-code of the acceptor' });
-    const lineThatRan = code.locator('[aria-current="step"]').first();
-    for (let press = 0; press < 30 && !(await lineThatRan.isVisible()); press++) {
-      await page.keyboard.press('ArrowLeft');
-      await page.clock.fastForward(100);
-    }
-    await expect(lineThatRan).toBeVisible();
+    await user.playUntil(acceptor);
+    await acceptor.click();
+    const code = inspector.getByRole('list', { name: 'Pseudo-code of the acceptor' });
+    await user.playUntil(code);
+    await expect(code).toContainText('on accept(ballot, value)');
+    await expect(code).toContainText(/if ballot ≥ promised:.*1\.S\d ≥ 1\.S\d\s*\? yes/);
     await expect(user.panel('State machines')).toContainText('instance 7');
   });
 
