@@ -1,13 +1,7 @@
 import { type ReactNode, useContext, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
-import type { LogHighlights, LogSource } from '../../diagrams/log/model/logSource';
-import {
-  listBandSlots,
-  listKeptColumns,
-  measureRunningLog,
-} from '../../diagrams/log/model/runningLog';
-import { inviteFirstRequest, SANDBOX_NOTES } from '../../diagrams/log/model/sandboxNotes';
+import type { LogHighlights } from '../../diagrams/log/model/logSource';
 import type { LogMeasures } from '../../diagrams/log/sizes';
 import type { LogHighlight, LogTarget } from '../../diagrams/log/types';
 import { LogGrid, type LogGridActions } from '../../diagrams/log/view/LogGrid';
@@ -20,16 +14,21 @@ import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { getHighestSlot } from '../../run/snapshot/logCells';
 import { isSameTarget, type SelectionTarget } from '../../run/snapshot/selectionTarget';
 import { getApparentSpeed } from '../../session/playback/pace';
-import { listNamedSlots } from '../../session/views/namedSlots';
-import { getEdgePosition } from './edgePosition';
 import { LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
 import { findLogOffer, LOG_OFFER_LABELS } from './logOffers';
-import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
-import { useMinSubject } from './useMinSubject';
+import {
+  getKeptColumns,
+  getLogMeasures,
+  getLogSource,
+  getSelectedSlot,
+  getWantedSlots,
+  type LogSettings,
+} from './sandboxLog';
+import { useLogFields } from './useLogFields';
+import { useSessionLists } from './useSessionLists';
 import './logPanel.css';
 
 interface LogPanelProps {
@@ -39,7 +38,6 @@ interface LogPanelProps {
 
 /** The sandbox's log: each server's slots, markers and store. */
 export function LogPanel({ rows }: LogPanelProps) {
-  const choice = useLogFields();
   const tools = (
     <>
       <ExplainValueButton />
@@ -51,107 +49,43 @@ export function LogPanel({ rows }: LogPanelProps) {
   return (
     <Panel name="Log" tools={tools}>
       <LogMenus>
-        <SessionLog {...choice} rows={rows} />
+        <SessionLog rows={rows} />
       </LogMenus>
     </Panel>
   );
 }
 
-type ChosenOptions = Omit<LogSource, 'snapshot' | 'scenario' | 'labels' | 'showsChosen'>;
-
-const getOptions = ({
-  fields,
-  toggled,
-  isDetailed,
-}: Omit<LogFieldChoice, 'toggle'>): ChosenOptions => ({
-  fields,
-  requestedFields: fields.filter((id) => toggled[id]),
-  optionalFields: fields.filter((id) => !isEssentialField(id, { toggled, isDetailed })),
-  showsGarbageCollection: true,
-  showsRequestIds: fields.includes('duplicates') || undefined,
-  explainsMin: isDetailed ? 'always' : 'at rest',
-  notes: isDetailed ? [...SANDBOX_NOTES, inviteFirstRequest] : SANDBOX_NOTES,
-});
+function useLogSettings(): LogSettings {
+  const { toggled, isDetailed } = useLogFields();
+  return { toggled, isDetailed, labels: useProtocolTerms() };
+}
 
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */
 export function useLogMeasures(): LogMeasures {
-  const choice = useLogFields();
-  const labels = useProtocolTerms();
-  const fields = choice.fields.filter((id) => isEssentialField(id, choice));
+  const settings = useLogSettings();
   const { record } = usePageSession();
-  return useSession(
-    useShallow((state) => {
-      const run = { ...state, ...getEdgePosition(state, record) };
-      const { snapshot, scenario, preferences } = run;
-      const options = getOptions({ ...choice, fields });
-      const measures = measureRunningLog(
-        { snapshot, scenario, labels, showsChosen: preferences.observer, ...options },
-        run,
-      );
-      if (!choice.isDetailed) return measures;
-      // Scripts look for the latest slots' cells, and that timeline has no columns or tallies to lose.
-      return { ...measures, compactWidth: measures.minWidth, foldRoom: 0 };
-    }),
-  );
+  return useSession(useShallow((state) => getLogMeasures(state, record, settings)));
 }
 
-function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogPanelProps) {
+function SessionLog({ rows }: LogPanelProps) {
   const session = usePageSession();
+  const settings = useLogSettings();
+  const { labels } = settings;
   // A cell changes as the message that changes it arrives.
   const { snapshot, phase } = useTransitionFrame();
-  const speed = useSession(getApparentSpeed);
-  const isHalted = speed === 0;
-  const scenario = useSession((state) => state.scenario);
-  const showsChosen = useSession((state) => state.preferences.observer);
-  const labels = useProtocolTerms();
+  const source = useSessionLists((state) => ({
+    ...getLogSource(state, session.record, settings),
+    snapshot,
+  }));
   const highlights = useLogHighlights();
-  // Scroll to what was selected in another view.
-  const revealColumn = useSession(({ selection, getCurrentSlot }) =>
-    selection && selection.kind !== 'server' ? getCurrentSlot() - labels.first : null,
-  );
+  const model = useMemo(() => buildLogModel({ ...source, highlights }), [source, highlights]);
+  const wanted = useSessionLists((state) => getWantedSlots(state, session.record));
+  const keptColumns = useMemo(() => getKeptColumns(model, source, wanted), [model, source, wanted]);
+  const selectedSlot = useSession(getSelectedSlot);
   // A log that was scrolled to find a slot follows the run again once that slot is opened.
   const openedColumn = useSession(({ lookBack: { round } }) => round && round.slot - labels.first);
-  const minSubject = useMinSubject();
+  const speed = useSession(getApparentSpeed);
   const isBare = useContext(BarePanelsContext);
-  const model = useMemo(
-    () =>
-      buildLogModel({
-        snapshot,
-        scenario,
-        labels,
-        highlights,
-        showsChosen,
-        isHalted,
-        ...minSubject,
-        ...getOptions({ fields, toggled, isDetailed }),
-      }),
-    [
-      snapshot,
-      scenario,
-      labels,
-      fields,
-      toggled,
-      highlights,
-      showsChosen,
-      isDetailed,
-      isHalted,
-      minSubject,
-    ],
-  );
-  const namedSlots = useSession(useShallow((state) => listNamedSlots(state, session.record)));
-  const bandSlots = useSession(useShallow(listBandSlots));
-  const keptColumns = useMemo(() => {
-    const newest = model.columnCount - 1;
-    // A selected slot is revealed only once, so that Newest can leave it.
-    const named = revealColumn === null ? namedSlots.map((slot) => slot - labels.first) : [];
-    // The end of the log comes first if a reconfiguration takes effect there.
-    const followsEnd = newest + labels.first > getHighestSlot(snapshot);
-    return listKeptColumns(
-      model,
-      followsEnd ? [newest, ...named] : named,
-      bandSlots.map((slot) => slot - labels.first),
-    );
-  }, [model, snapshot, labels, namedSlots, bandSlots, revealColumn]);
   const actions = useMemo<LogGridActions>(
     () => ({
       onSelect(target) {
@@ -191,7 +125,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       folds
       keptColumns={keptColumns}
       focusColumn={openedColumn}
-      revealColumn={revealColumn}
+      revealColumn={selectedSlot === null ? null : selectedSlot - labels.first}
       actions={actions}
     />
   );

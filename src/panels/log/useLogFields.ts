@@ -2,56 +2,20 @@ import { useShallow } from 'zustand/react/shallow';
 import type { LogFieldId } from '../../diagrams/log/model/logSource';
 import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart, useShowsAllDetails } from '../../page/hooks/useSession';
-import { getConfigurationChanges } from '../../run/snapshot/configurations';
-import type { SessionState } from '../../session/state/state';
+import { type FieldSettings, listLogFields } from './logFieldChoice';
 
-/** A cause comes before its result: Done, and then Min. */
-const ALL_FIELDS: readonly LogFieldId[] = [
-  'promise',
-  'window',
-  'max',
-  'done',
-  'applied',
-  'heard',
-  'min',
-  'store',
-  'duplicates',
-];
-const BASIC_FIELDS: readonly LogFieldId[] = ['done', 'applied', 'min', 'store'];
-const DETAILED_FIELDS: readonly LogFieldId[] = [...BASIC_FIELDS, 'max', 'promise', 'window'];
+const useToggled = createKeptState<FieldSettings['toggled']>({});
 
-const useToggled = createKeptState<LogFieldChoice['toggled']>({});
-
-export interface LogFieldChoice {
+interface LogFieldChoice extends FieldSettings {
   readonly fields: readonly LogFieldId[];
-  /** What the user has switched on or off. */
-  readonly toggled: Partial<Record<LogFieldId, boolean>>;
-  /** The address asks for all details, so further fields are shown where they fit. */
-  readonly isDetailed: boolean;
   toggle(id: LogFieldId): void;
 }
 
-/** The fields of the sandbox's log. */
+/** The fields of the sandbox's log, and what the user has chosen about them. */
 export function useLogFields(): LogFieldChoice {
   const [toggled, setToggled] = useToggled(useSessionPart('store'));
   const isDetailed = useShowsAllDetails();
-  const isDefault = (id: LogFieldId, state: SessionState): boolean =>
-    isDetailed ? DETAILED_FIELDS.includes(id) : BASIC_FIELDS.includes(id) || isTopic(id, state);
-  const fields = useSession(
-    useShallow((state) => ALL_FIELDS.filter((id) => toggled[id] ?? isDefault(id, state))),
-  );
+  const fields = useSession(useShallow((state) => listLogFields(state, { toggled, isDetailed })));
   const toggle = (id: LogFieldId): void => setToggled({ [id]: !fields.includes(id) });
   return { fields, toggled, isDetailed, toggle };
-}
-
-/** Whether the field needs room even at the timeline's expense. */
-export const isEssentialField = (
-  id: LogFieldId,
-  { toggled, isDetailed }: Pick<LogFieldChoice, 'toggled' | 'isDetailed'>,
-): boolean => !isDetailed || BASIC_FIELDS.includes(id) || toggled[id] === true;
-
-/** The window explains when a reconfiguration takes effect. A slide can point at the other fields. */
-function isTopic(id: LogFieldId, { snapshot, lesson }: SessionState): boolean {
-  if (id === 'window') return getConfigurationChanges(snapshot).length > 0;
-  return lesson.point?.some((target) => 'part' in target && target.part === id) ?? false;
 }

@@ -1,19 +1,14 @@
 import type { ReactNode } from 'react';
 import { memoByValue } from '../../../ui/memoByValue';
 import { getReasonProps } from '../../../ui/reasonProps';
-import { type CellPart, type CellRoom, fitCell } from '../layout/fitCell';
+import { type CellPart, fitCell } from '../layout/fitCell';
+import type { PlacedCell } from '../layout/layoutLog';
 import { splitAfterKey } from '../sizes';
-import type { LogCell } from '../types';
 import type { GridCellProps } from './useGridFocus';
 
-interface LogCellViewProps extends CellRoom {
-  readonly cell: LogCell;
+interface LogCellViewProps extends PlacedCell {
   readonly row: number;
   readonly slot: number;
-  /** It is the first cell that its server has kept. */
-  readonly isBoundary: boolean;
-  /** It is in the narrow empty column, which is there only to propose in. */
-  readonly isSpare: boolean;
   readonly gridProps: GridCellProps;
   readonly children: ReactNode;
 }

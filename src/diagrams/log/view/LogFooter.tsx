@@ -1,16 +1,9 @@
 import type { ReactNode } from 'react';
 import { ValueChip } from '../../../ui/ValueChip';
-import type { FittedNotes } from '../layout/fitNotes';
-import type { LogNote } from '../types';
-
-interface LogFooterProps extends FittedNotes {
-  readonly notes: readonly LogNote[];
-  /** Keeps its end free for a button, in em. */
-  readonly buttonRoom?: number;
-}
+import type { Footer } from '../layout/layoutLog';
 
 /** The notes under the log. Those without room are there only for screen readers. */
-export function LogFooter({ notes, texts, reach, buttonRoom }: LogFooterProps): ReactNode {
+export function LogFooter({ notes, texts, reach, buttonRoom }: Footer): ReactNode {
   return (
     <div
       className="log-footer"

@@ -6,23 +6,10 @@ import { useElementSize } from '../../../ui/useElementSize';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { useRecycledKeys } from '../../../ui/useRecycledKeys';
 import type { Pace } from '../../pace';
-import { SLIDE_KEY_WIDTH, USUAL_KEY_WIDTH } from '../../panelSizes';
-import type { SharedRows } from '../../rowScale';
-import { getTextWidth } from '../../textWidth';
 import { useDiagramSize } from '../../useDiagramSize';
-import { fitMinSum, withSumNote } from '../layout/fitMinSum';
-import { fitNotes, fitNotesOnLine } from '../layout/fitNotes';
-import { type LogLayout, layoutLogGrid } from '../layout/layout';
-import {
-  type LogPanels,
-  layoutPanelsAlone,
-  layoutPanelsBesideLanes,
-  NOTE_LINES_IN_PANEL,
-} from '../layout/layoutPanels';
-import { type LabelSource, placeLabels } from '../layout/placeLabels';
-import { createSlotScale } from '../layout/slotScale';
-import { hasSecondHeadRow } from '../sizes';
-import type { LogDensity, LogField, LogGridModel, LogTarget } from '../types';
+import type { LogLayout } from '../layout/layout';
+import type { LogPicture } from '../layout/layoutLog';
+import type { LogField, LogGridModel, LogTarget } from '../types';
 import { EarlierButton } from './EarlierButton';
 import type { FieldPlace } from './LogFieldView';
 import { LogFooter } from './LogFooter';
@@ -31,8 +18,8 @@ import { LogGrounds, LogHeader } from './LogPanelsView';
 import { type LogOverlays, type PlacedField, type RowContext, renderServerRow } from './LogRows';
 import { getLogStyle, getSheetStyle } from './logStyles';
 import { useApplyingMotion } from './useApplyingMotion';
-import { type ColumnWindowOptions, useColumnWindow } from './useColumnWindow';
 import { type GetCellProps, getStaticCellProps, useGridFocus } from './useGridFocus';
+import { type ScrollOptions, useScrolledLog } from './useScrolledLog';
 import { useSlidingLog } from './useSlidingLog';
 import './logGrid.css';
 import './logCells.css';
@@ -40,16 +27,10 @@ import './logMarks.css';
 import './logFields.css';
 import './logPanels.css';
 
-interface LogGridProps extends LogOverlays, ColumnWindowOptions {
+interface LogGridProps extends LogOverlays, Omit<ScrollOptions, 'isPhone' | 'isInteractive'> {
   readonly model: LogGridModel;
-  readonly density: LogDensity;
-  /** Puts the rows where a timeline has its lanes. The timeline then names the servers. */
-  readonly rows?: SharedRows | undefined;
   /** Takes the height that it needs, instead of filling its parent. */
   readonly hasAutoHeight?: boolean;
-  /** It stands on panels even without a timeline beside it, if it has the height. */
-  readonly wantsPanels?: boolean;
-  readonly maxColumns?: number;
   /** While a run is watched, what has to move slides. While it is fast, nothing is animated. */
   readonly pace?: Pace;
   /** Without these, the grid is a static table. */
@@ -65,121 +46,32 @@ export interface LogGridActions {
 
 /** The width of `.log-probe` in em. */
 const PROBE_WIDTH = 10;
-/** What the button Newest takes of the notes' width, in em. */
-const BUTTON_ROOM = 6;
 
 /** Each server's state in each slot, with its markers and store. Renders only visible columns. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { model, density, hasAutoHeight, maxColumns, actions, rows } = props;
+  const { model, density, hasAutoHeight, maxColumns, actions, rows, pace } = props;
   const [box, size] = useDiagramSize('log', rows);
   const [probe, { width: probeWidth }] = useElementSize<HTMLElement>();
-  const em = probeWidth / PROBE_WIDTH || 1;
+  const em = rows?.fontSize ?? (probeWidth / PROBE_WIDTH || 1);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
-  function layoutPanels(): LogPanels | undefined {
-    if (rows)
-      return layoutPanelsBesideLanes(
-        model,
-        { width: size.width / rows.fontSize, density, maxColumns },
-        rows,
-      );
-    if (!props.wantsPanels || isPhone) return undefined;
-    return layoutPanelsAlone(model, { width: size.width / em, height: size.height / em });
-  }
-  const panels = layoutPanels();
-  const room =
-    panels?.grid ??
-    layoutLogGrid(model, {
-      width: size.width / em,
-      height: hasAutoHeight ? Number.POSITIVE_INFINITY : size.height / em,
-      density,
-      maxColumns,
-      isPhone,
-    });
-
-  const view = useColumnWindow(model, room, props, model.isOpenEnded && actions !== undefined);
-  const layout = { ...room, cellWidth: view.cellWidth };
-  const tracks = view.tracks.map((track) => ({ ...track, column: model.getColumn(track.last) }));
-  const hasFixedWidth = panels !== undefined && density === 'compact';
-  const scale = createSlotScale(layout, tracks, hasFixedWidth);
-  const slotCount = Math.max(view.total, tracks.length > 0 ? scale.end : 0);
-  const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
-  const focus = useGridFocus(
-    {
-      rowCount,
-      slotCount,
-      fieldCount: model.fields.filter((field) => getFieldPlace(field, layout) !== 'hidden').length,
-      shown: tracks.flatMap(({ first, isFold }) => (isFold ? [] : first)),
-      chosenRow: model.chosenHeading ? 1 : null,
-    },
-    view.show,
-  );
-  const columnKeys = useRecycledKeys(
-    tracks.map(({ first }) => first),
-    focus.grid,
-  );
-  useApplyingMotion(focus.grid, model.rows, props.pace === 'fast');
-  const slides = props.pace === 'watched' && props.folds === true;
-  useSlidingLog(focus.grid, { tracks, scale, layout }, slides);
-
-  const hasTitle = panels?.titleTop !== undefined;
-  const hasEarlierButton = actions !== undefined && scale.start > 0;
-  const source = {
+  const [picture, scrolling] = useScrolledLog(
     model,
-    layout,
-    tracks,
-    scale,
-    labelsEnd: panels && panels.storeMargin > 0 ? panels.logWidth - panels.padding : undefined,
-    termPlace: getTermPlace(model, layout, hasTitle, hasEarlierButton),
-  };
-  const getCellProps = actions ? focus.getCellProps : getStaticCellProps;
-  const context: RowContext = {
-    ...source,
-    labels: placeLabels(source),
-    columnKeys,
-    fields: placeFields(model, layout, slotCount + 1, getCellProps, actions !== undefined),
-    overlays: props,
-    getCellProps,
-  };
+    { width: size.width / em, height: hasAutoHeight ? Infinity : size.height / em },
+    { ...props, isPhone, isInteractive: actions !== undefined },
+  );
+  const { layout, panels, scale, hasTitle, sumForm } = picture;
+
+  const isSliding = pace === 'watched' && props.folds === true;
   const showsAllUsed =
     scale.start <= (model.forgottenCount ?? 0) &&
     scale.end >= model.columnCount &&
     !layout.overflows;
-  const offersNewest = view.isScrolledAway && (actions !== undefined || props.folds === true);
   // Without cells that take focus, the keyboard needs another way to scroll.
   const isScrollStop = !actions && (layout.overflows || density === 'compact');
-  const earlierButton = hasEarlierButton && (
-    <EarlierButton source={source} isInTitle={hasTitle} onShow={view.show} />
+  const earlierButton = picture.hasEarlierButton && (
+    <EarlierButton source={picture} isInTitle={hasTitle} onShow={scrolling.show} />
   );
-  const sumForm = model.minSum && panels && fitMinSum(model.minSum, panels);
-  const notes = model.minSum && !sumForm ? withSumNote(model.notes, model.minSum) : model.notes;
-  function renderFooter(): ReactNode {
-    if (rows) {
-      const isSlide = density === 'presentation';
-      const neededCount = isSlide ? notes.length : 1;
-      const keyWidth = isSlide ? SLIDE_KEY_WIDTH : USUAL_KEY_WIDTH;
-      return (
-        <LogFooter
-          notes={notes}
-          {...fitNotesOnLine(notes, layout.gridWidth, rows.pictureWidth - keyWidth, neededCount)}
-        />
-      );
-    }
-    if (panels)
-      return (
-        <LogFooter
-          notes={notes}
-          texts={fitNotes(notes, panels.logWidth - 2 * panels.padding, NOTE_LINES_IN_PANEL)}
-        />
-      );
-    const buttonRoom = offersNewest ? BUTTON_ROOM : 0;
-    const lineCount = offersNewest || model.minSum ? model.footerLines : Infinity;
-    return (
-      <LogFooter
-        {...{ notes, buttonRoom }}
-        texts={fitNotes(notes, layout.footerWidth - buttonRoom, lineCount)}
-      />
-    );
-  }
+  const footer = <LogFooter {...picture.footer} />;
   return (
     <div
       ref={box}
@@ -190,7 +82,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-single-line={layout.cellLines === 1 || undefined}
       data-row-labels={layout.hasRowLabels || undefined}
       data-overflows={layout.overflows || undefined}
-      data-moving={slides || undefined}
+      data-moving={isSliding || undefined}
       data-shared={rows ? true : undefined}
       data-row-cards={layout.hasFieldsBelow || undefined}
       data-panels={panels ? true : undefined}
@@ -204,36 +96,27 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         <LogHeader {...{ model, panels, sumForm, earlierButton }} />
       )}
       <div
-        ref={view.scroller}
+        ref={scrolling.scroller}
         className="log-scroller"
         data-shows-all={showsAllUsed || undefined}
         {...(isScrollStop && { role: 'group', 'aria-label': 'Scrollable log', tabIndex: 0 })}
-        onScroll={density === 'compact' ? view.onScroll : undefined}
+        onScroll={density === 'compact' ? scrolling.onScroll : undefined}
       >
-        <div className="log-sheet" style={getSheetStyle(source, panels)}>
+        <div className="log-sheet" style={getSheetStyle(picture, panels)}>
           {!hasTitle && earlierButton}
-          <div
-            ref={focus.grid}
-            className="log-grid"
-            {...{
-              role: actions ? 'grid' : 'table',
-              'aria-label': `Log: server by ${model.slotTerm}`,
-              'aria-rowcount': rowCount,
-              'aria-colcount': 1 + slotCount + model.fields.length,
-            }}
-            {...(actions && getGridHandlers(actions, focus))}
-          >
-            {renderHead(context)}
-            {model.rows.map((row, i) => renderServerRow(context, row, i))}
-          </div>
-          {renderFolds(source, view.show)}
-          {!panels && renderFooter()}
+          <LogTable
+            {...{ picture, actions, pace, isSliding }}
+            overlays={props}
+            onShow={scrolling.show}
+          />
+          {renderFolds(picture, scrolling.show)}
+          {!panels && footer}
         </div>
-        {density === 'compact' && <i style={{ flex: `0 0 ${view.scrollRange}px` }} />}
+        {density === 'compact' && <i style={{ flex: `0 0 ${scrolling.range}px` }} />}
       </div>
-      {panels && renderFooter()}
-      {offersNewest && (
-        <button type="button" className="button log-newest" onClick={view.follow}>
+      {panels && footer}
+      {picture.hasNewestButton && (
+        <button type="button" className="button log-newest" onClick={scrolling.follow}>
           Newest
         </button>
       )}
@@ -241,22 +124,62 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   );
 });
 
-function getTermPlace(
-  model: LogGridModel,
-  layout: LogLayout,
-  hasTitle: boolean,
-  hasEarlierButton: boolean,
-): LabelSource['termPlace'] {
-  if (hasTitle || model.hasWordHeadings) return 'title';
-  if (getTextWidth(model.slotTerm) <= layout.nameWidth) return 'names';
-  const fitsColumn =
-    !hasEarlierButton && getTextWidth(`★ ${model.slotTerm} 0`) <= layout.cellWidth + layout.gap;
-  return fitsColumn || !hasSecondHeadRow(model) ? 'first column' : 'above';
+interface LogTableProps {
+  readonly picture: LogPicture;
+  readonly overlays: LogOverlays;
+  readonly actions: LogGridActions | undefined;
+  readonly pace: Pace | undefined;
+  readonly isSliding: boolean;
+  onShow(column: number): void;
+}
+
+/** The headings and the servers' rows, with the keyboard's focus among their cells. */
+function LogTable(props: LogTableProps): ReactNode {
+  const { picture, overlays, actions } = props;
+  const { model, layout, tracks, scale } = picture;
+  const slotCount = Math.max(picture.window.total, tracks.length > 0 ? scale.end : 0);
+  const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
+  const focus = useGridFocus(
+    {
+      rowCount,
+      slotCount,
+      fieldCount: model.fields.filter((field) => getFieldPlace(field, layout) !== 'hidden').length,
+      shown: tracks.flatMap(({ first, isFold }) => (isFold ? [] : first)),
+      chosenRow: model.chosenHeading ? 1 : null,
+    },
+    props.onShow,
+  );
+  const columnKeys = useRecycledKeys(
+    tracks.map(({ first }) => first),
+    focus.grid,
+  );
+  useApplyingMotion(focus.grid, model.rows, props.pace === 'fast');
+  useSlidingLog(focus.grid, picture, props.isSliding);
+
+  const getCellProps = actions ? focus.getCellProps : getStaticCellProps;
+  const fields = placeFields(model, layout, slotCount + 1, getCellProps, actions !== undefined);
+  const context: RowContext = { ...picture, columnKeys, fields, overlays, getCellProps };
+  return (
+    <div
+      ref={focus.grid}
+      className="log-grid"
+      {...{
+        role: actions ? 'grid' : 'table',
+        'aria-label': `Log: server by ${model.slotTerm}`,
+        'aria-rowcount': rowCount,
+        'aria-colcount': 1 + slotCount + model.fields.length,
+      }}
+      {...(actions && getGridHandlers(actions, focus))}
+    >
+      {renderHead(context)}
+      {model.rows.map((row, i) => renderServerRow(context, row, i))}
+    </div>
+  );
 }
 
 /** Each fold is a button across all rows, which scrolls to its first column. */
 function renderFolds(
-  { model, tracks, scale }: LabelSource,
+  { model, tracks, scale }: LogPicture,
   show: (column: number) => void,
 ): ReactNode {
   const folds = tracks.filter(({ isFold }) => isFold);

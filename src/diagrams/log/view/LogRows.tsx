@@ -1,8 +1,7 @@
 import { Crown } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { fitEntries } from '../layout/fitCell';
-import type { LabelSource, LogLabels } from '../layout/placeLabels';
-import { isSpare } from '../layout/selectColumns';
+import type { LogPicture } from '../layout/layoutLog';
 import type { LogField, LogRow } from '../types';
 import { LogCellView } from './LogCellView';
 import { type FieldPlace, LogFieldView } from './LogFieldView';
@@ -28,8 +27,7 @@ export interface PlacedField {
 }
 
 /** What all rows share. */
-export interface RowContext extends LabelSource {
-  readonly labels: LogLabels;
+export interface RowContext extends LogPicture {
   /** The React key of each track. */
   readonly columnKeys: readonly number[];
   readonly fields: readonly PlacedField[];
@@ -98,24 +96,18 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
         {row.detail && <span>{row.detail}</span>}
         {layout.nameWidth > 0 && overlays.renderNameOverlay?.(row.id)}
       </div>
-      {tracks.map(({ first, isFold, width, column: { slot, cells } }, i) => {
-        const cell = cells[index];
-        if (isFold || !cell)
+      {tracks.map(({ first, column: { slot } }, i) => {
+        const placed = context.cells[index]?.[i];
+        if (!placed)
           return (
             <i key={columnKeys[i]} className="log-folded" aria-hidden="true">
               ···
             </i>
           );
-        const namesGround = cell.kind === 'forgotten' && context.labels.lacksForgottenTerm;
         return (
           <LogCellView
             key={columnKeys[i]}
-            cell={cell}
-            cellWidth={width}
-            isSpare={isSpare({ first, width }, model, layout)}
-            cellLines={layout.cellLines}
-            namesEveryState={layout.namesEveryState || namesGround}
-            isBoundary={first === row.boundary?.column}
+            {...placed}
             row={row.id}
             slot={slot}
             gridProps={getCellProps(gridRow, first + 1)}

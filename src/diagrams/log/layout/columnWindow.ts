@@ -1,0 +1,94 @@
+/* Chooses the columns in view, from what the run asks for and where the user has scrolled. */
+
+import type { LogGridModel } from '../types';
+import type { LogLayout } from './layout';
+import {
+  addEmptyColumns,
+  fitCellWidth,
+  foldLog,
+  getDefaultStart,
+  getStartShowing,
+  holdColumn,
+  listWindow,
+  type Track,
+} from './selectColumns';
+
+export interface WindowOptions {
+  /** Until the user scrolls, a long log folds what lies between its kept columns. */
+  readonly folds?: boolean | undefined;
+  /** Columns to have in view until the user scrolls, the most important first. */
+  readonly keptColumns?: readonly number[] | undefined;
+  /** A column to keep in view. When it changes, the log scrolls back to it. */
+  readonly focusColumn?: number | null | undefined;
+  /** The first column in view, once the user has scrolled. */
+  readonly scrolledStart?: number | null;
+  readonly anchor?: Anchor | null;
+}
+
+/** The log as it was drawn when the user went to one of its columns. */
+export interface Anchor {
+  readonly column: number;
+  readonly tracks: readonly Track[];
+  readonly cellWidth: number;
+}
+
+export interface ColumnWindow {
+  readonly tracks: readonly Track[];
+  readonly cellWidth: number;
+  /** How many columns can be reached, and how many of them a log that is not folded shows. */
+  readonly total: number;
+  readonly visible: number;
+  /** The first of those, and what it would be if the user had not scrolled. */
+  readonly start: number;
+  readonly defaultStart: number;
+  /** The log can still be drawn as the anchor remembers it. */
+  readonly fitsAnchor: boolean;
+  readonly isScrolledAway: boolean;
+}
+
+/** @param hasSpareColumn an empty column after the last can be reached, if need be by scrolling */
+export function selectWindow(
+  model: LogGridModel,
+  layout: LogLayout,
+  options: WindowOptions,
+  hasSpareColumn: boolean,
+): ColumnWindow {
+  const { folds = false, keptColumns = [], focusColumn = null } = options;
+  const { scrolledStart = null, anchor = null } = options;
+  const { columnCount, isOpenEnded } = model;
+  const end = isOpenEnded ? Math.max(columnCount, layout.visibleColumns) : columnCount;
+  const total = Math.max(end, columnCount + (hasSpareColumn ? 1 : 0));
+  const visible = Math.min(total, layout.visibleColumns);
+  const hidden = total - visible;
+  const defaultStart = folds
+    ? hidden
+    : Math.min(getDefaultStart(end, visible, focusColumn), getStartShowing(keptColumns, visible));
+  const start = Math.min(hidden, scrolledStart ?? defaultStart);
+  const heldTracks =
+    anchor &&
+    holdColumn(anchor.column, anchor.tracks, model, { ...layout, cellWidth: anchor.cellWidth });
+
+  function fold(): Pick<ColumnWindow, 'tracks' | 'cellWidth'> {
+    if (anchor && heldTracks) return { tracks: heldTracks, cellWidth: anchor.cellWidth };
+    const cellWidth = fitCellWidth(model, keptColumns, layout);
+    const extent = { ...model, narrowCount: model.forgottenCount ?? 0 };
+    return { tracks: foldLog(extent, keptColumns, { ...layout, cellWidth }), cellWidth };
+  }
+  function scroll(): Pick<ColumnWindow, 'tracks' | 'cellWidth'> {
+    const window = listWindow(start, visible, layout);
+    const lacksSpare = hasSpareColumn && start + visible === columnCount;
+    const tracks = lacksSpare ? addEmptyColumns(window, columnCount, layout) : window;
+    return { tracks, cellWidth: layout.cellWidth };
+  }
+
+  const isFolded = folds && scrolledStart === null;
+  return {
+    ...(isFolded ? fold() : scroll()),
+    total,
+    visible,
+    start,
+    defaultStart,
+    fitsAnchor: heldTracks !== null,
+    isScrolledAway: scrolledStart !== null && (folds ? hidden > 0 : start < defaultStart),
+  };
+}

@@ -1,0 +1,171 @@
+/* The log's whole layout, step by step: panels, columns, labels, cells, Min's sum and the notes. */
+
+import type { Size } from '../../../lib/geometry';
+import { SLIDE_KEY_WIDTH, USUAL_KEY_WIDTH } from '../../panelSizes';
+import type { SharedRows } from '../../rowScale';
+import { getTextWidth } from '../../textWidth';
+import { hasSecondHeadRow } from '../sizes';
+import type { LogCell, LogDensity, LogGridModel, LogNote } from '../types';
+import { type ColumnWindow, selectWindow, type WindowOptions } from './columnWindow';
+import type { CellRoom } from './fitCell';
+import { fitMinSum, type SumForm, withSumNote } from './fitMinSum';
+import { type FittedNotes, fitNotes, fitNotesOnLine } from './fitNotes';
+import { type LogLayout, layoutLogGrid } from './layout';
+import {
+  type LogPanels,
+  layoutPanelsAlone,
+  layoutPanelsBesideLanes,
+  NOTE_LINES_IN_PANEL,
+} from './layoutPanels';
+import { type LabelSource, type LogLabels, placeLabels } from './placeLabels';
+import { isSpare } from './selectColumns';
+import { createSlotScale } from './slotScale';
+
+export interface LogOptions extends WindowOptions {
+  readonly density: LogDensity;
+  /** Puts the rows where a timeline has its lanes. The timeline then names the servers. */
+  readonly rows?: SharedRows | undefined;
+  /** It stands on panels even without a timeline beside it, if it has the height. */
+  readonly wantsPanels?: boolean;
+  readonly maxColumns?: number;
+  readonly isPhone?: boolean;
+  /** It takes clicks, so it has a column to propose in, and buttons that scroll it. */
+  readonly isInteractive?: boolean;
+}
+
+/** A cell with the room for which `fitCell` words it. */
+export interface PlacedCell extends CellRoom {
+  readonly cell: LogCell;
+  /** It is the first cell that its server has kept. */
+  readonly isBoundary: boolean;
+  /** It is in the narrow empty column, which is there only to propose in. */
+  readonly isSpare: boolean;
+}
+
+/** The notes under the log, with the wording of those that have room. */
+export interface Footer extends FittedNotes {
+  readonly notes: readonly LogNote[];
+  /** Keeps its end free for a button, in em. */
+  readonly buttonRoom?: number;
+}
+
+/** Everything that the log draws, and where. */
+export interface LogPicture extends LabelSource {
+  readonly panels: LogPanels | undefined;
+  readonly window: ColumnWindow;
+  readonly labels: LogLabels;
+  /** By row and track. A fold has no cell. */
+  readonly cells: readonly (readonly (PlacedCell | undefined)[])[];
+  /** Undefined if there is no sum above the grid. */
+  readonly sumForm: SumForm | undefined;
+  readonly footer: Footer;
+  readonly hasTitle: boolean;
+  readonly hasEarlierButton: boolean;
+  readonly hasNewestButton: boolean;
+}
+
+/** What the button Newest takes of the notes' width, in em. */
+const BUTTON_ROOM = 6;
+
+/** @param box in em. With an infinite height, the log takes what it needs. */
+export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): LogPicture {
+  const { density, maxColumns, isPhone = false, isInteractive = false } = options;
+  const panels = layoutPanels(model, box, options);
+  const grid = panels?.grid ?? layoutLogGrid(model, { ...box, density, maxColumns, isPhone });
+
+  const window = selectWindow(model, grid, options, model.isOpenEnded && isInteractive);
+  const layout = { ...grid, cellWidth: window.cellWidth };
+  const tracks = window.tracks.map((track) => ({ ...track, column: model.getColumn(track.last) }));
+  const hasFixedWidth = panels !== undefined && density === 'compact';
+  const scale = createSlotScale(layout, tracks, hasFixedWidth);
+
+  const hasTitle = panels?.titleTop !== undefined;
+  const hasEarlierButton = isInteractive && scale.start > 0;
+  const hasNewestButton = window.isScrolledAway && (isInteractive || options.folds === true);
+  const source = {
+    model,
+    layout,
+    tracks,
+    scale,
+    labelsEnd: panels && panels.storeMargin > 0 ? panels.logWidth - panels.padding : undefined,
+    termPlace: getTermPlace(model, layout, hasTitle, hasEarlierButton),
+  };
+  const labels = placeLabels(source);
+
+  const sumForm = model.minSum && panels && fitMinSum(model.minSum, panels);
+  const notes = model.minSum && !sumForm ? withSumNote(model.notes, model.minSum) : model.notes;
+  return {
+    ...source,
+    panels,
+    window,
+    labels,
+    cells: placeCells(source, labels),
+    sumForm,
+    footer: { notes, ...fitFooter(notes, source, panels, options, hasNewestButton) },
+    hasTitle,
+    hasEarlierButton,
+    hasNewestButton,
+  };
+}
+
+/** Undefined for a grid that stands bare. */
+function layoutPanels(model: LogGridModel, box: Size, options: LogOptions): LogPanels | undefined {
+  const { rows, density, maxColumns, wantsPanels, isPhone } = options;
+  if (rows) return layoutPanelsBesideLanes(model, { width: box.width, density, maxColumns }, rows);
+  return wantsPanels && !isPhone ? layoutPanelsAlone(model, box) : undefined;
+}
+
+function getTermPlace(
+  model: LogGridModel,
+  layout: LogLayout,
+  hasTitle: boolean,
+  hasEarlierButton: boolean,
+): LabelSource['termPlace'] {
+  if (hasTitle || model.hasWordHeadings) return 'title';
+  if (getTextWidth(model.slotTerm) <= layout.nameWidth) return 'names';
+  const fitsColumn =
+    !hasEarlierButton && getTextWidth(`★ ${model.slotTerm} 0`) <= layout.cellWidth + layout.gap;
+  return fitsColumn || !hasSecondHeadRow(model) ? 'first column' : 'above';
+}
+
+function placeCells(
+  { model, layout, tracks }: LabelSource,
+  labels: LogLabels,
+): LogPicture['cells'] {
+  return model.rows.map((row, index) =>
+    tracks.map((track) => {
+      const cell = track.column.cells[index];
+      if (track.isFold || !cell) return undefined;
+      const namesGround = cell.kind === 'forgotten' && labels.lacksForgottenTerm;
+      return {
+        cell,
+        cellWidth: track.width,
+        cellLines: layout.cellLines,
+        namesEveryState: layout.namesEveryState || namesGround,
+        isBoundary: track.first === row.boundary?.column,
+        isSpare: isSpare(track, model, layout),
+      };
+    }),
+  );
+}
+
+/** The notes share a line with the timeline's key, or lie inside the log's panel, or under a bare grid. */
+function fitFooter(
+  notes: readonly LogNote[],
+  { model, layout }: LabelSource,
+  panels: LogPanels | undefined,
+  { rows, density }: LogOptions,
+  hasNewestButton: boolean,
+): Omit<Footer, 'notes'> {
+  if (rows) {
+    const isSlide = density === 'presentation';
+    const neededCount = isSlide ? notes.length : 1;
+    const keyWidth = isSlide ? SLIDE_KEY_WIDTH : USUAL_KEY_WIDTH;
+    return fitNotesOnLine(notes, layout.gridWidth, rows.pictureWidth - keyWidth, neededCount);
+  }
+  if (panels)
+    return { texts: fitNotes(notes, panels.logWidth - 2 * panels.padding, NOTE_LINES_IN_PANEL) };
+  const buttonRoom = hasNewestButton ? BUTTON_ROOM : 0;
+  const lineCount = hasNewestButton || model.minSum ? model.footerLines : Infinity;
+  return { texts: fitNotes(notes, layout.footerWidth - buttonRoom, lineCount), buttonRoom };
+}
