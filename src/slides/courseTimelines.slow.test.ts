@@ -1,7 +1,7 @@
 import { pairs } from 'd3-array';
 import { expect, test } from 'vitest';
-import { segmentCrossesBox } from '../diagrams/timeline/layout/geometry/geometry';
 import { getText } from '../diagrams/timeline/types/marks';
+import { segmentCrossesBox } from '../lib/geometry';
 import { isTourScenario } from '../scenario/course/tour';
 import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
 import { layoutRun, RUNS } from './courseTimelines.testkit';

@@ -17,7 +17,7 @@ import {
   getTitleSpans,
   listRoundsInView,
 } from '../diagrams/timeline/layout/bands/roundSpans';
-import { type LaneLayout, segmentCrossesBox } from '../diagrams/timeline/layout/geometry/geometry';
+import type { LaneLayout } from '../diagrams/timeline/layout/geometry/geometry';
 import { cutBefore } from '../diagrams/timeline/layout/geometry/window';
 import type { Fit } from '../diagrams/timeline/layout/labels/fit';
 import type { LabelRequest } from '../diagrams/timeline/layout/labels/labelRequests';
@@ -26,6 +26,7 @@ import { layoutTimeline, type TimelineLayout } from '../diagrams/timeline/layout
 import { findChoosingPhase } from '../diagrams/timeline/layout/phases/placePhases';
 import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
 import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
+import { segmentCrossesBox } from '../lib/geometry';
 import type { Scenario } from '../scenario/format';
 import type { SlideStop } from '../session/lesson/slideOptions';
 import { packPage } from './packPage';

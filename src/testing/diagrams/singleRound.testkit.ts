@@ -3,10 +3,10 @@ import {
   getBoxDistance,
   getPointDistance,
   measurePlot,
-  segmentCrossesBox,
 } from '../../diagrams/timeline/layout/geometry/geometry';
 import { layoutTimeline } from '../../diagrams/timeline/layout/layout';
 import { getText } from '../../diagrams/timeline/types/marks';
+import { segmentCrossesBox } from '../../lib/geometry';
 import { buildPicture, layOut } from '../narration/clicks.testkit';
 
 /** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */

@@ -1,11 +1,17 @@
 import { range } from 'd3-array';
 import { polygonContains, polygonHull } from 'd3-polygon';
-import type { Point, Size } from '../../../lib/geometry';
-import { clamp } from '../../../lib/geometry';
+import {
+  boxesOverlap,
+  clamp,
+  getBoxAround,
+  type Point,
+  type Size,
+  segmentCrossesBox,
+} from '../../../lib/geometry';
 
 // All lengths in the cluster diagram are in em.
 
-/** `x` and `y` are the centre. */
+/** A card, disc or label. Arrows aim at centres and rings are made of them, so `x` and `y` are its centre. */
 export interface CenteredBox extends Point, Size {
   /** It holds a disc, at whose edge arrows end. */
   readonly isRound?: boolean;
@@ -34,9 +40,17 @@ export function getDirection(a: Point, b: Point): Point {
   return { x: (b.x - a.x) / length, y: (b.y - a.y) / length };
 }
 
-export const centeredBoxesOverlap = (a: CenteredBox, b: CenteredBox, gap = 0): boolean =>
-  Math.abs(a.x - b.x) < (a.width + b.width) / 2 + gap &&
-  Math.abs(a.y - b.y) < (a.height + b.height) / 2 + gap;
+const ORIGIN: Point = { x: 0, y: 0 };
+
+/**
+ * Two boxes overlap if the offset between their centres lies in a box of their joint size. Unlike
+ * a comparison of their edges, this rounds alike on both sides of a symmetric picture.
+ */
+export function centeredBoxesOverlap(a: CenteredBox, b: CenteredBox, gap = 0): boolean {
+  const offset = { x: Math.abs(a.x - b.x), y: Math.abs(a.y - b.y), width: 0, height: 0 };
+  const jointSize = { width: a.width + b.width, height: a.height + b.height };
+  return boxesOverlap(offset, getBoxAround(ORIGIN, jointSize), gap);
+}
 
 /** From a box to the nearest of the others. */
 export function getGap(box: CenteredBox, others: readonly CenteredBox[]): number {
@@ -125,21 +139,15 @@ export const isLevel = (a: Point, b: Point): boolean => Math.abs(a.y - b.y) < 0.
 export const getPathLength = (path: Path): number =>
   path.reduce((length, point, i) => length + distance(path[i - 1] ?? point, point), 0);
 
-export function pathCrossesBox(path: readonly Point[], box: CenteredBox): boolean {
+/** Like `centeredBoxesOverlap`, it measures from the box's centre. */
+export function pathCrossesBox(path: Path, centered: CenteredBox): boolean {
+  const { x, y } = centered;
+  const box = getBoxAround(ORIGIN, centered);
   for (let i = 1; i < path.length; i++) {
     const a = path[i - 1] as Point;
     const b = path[i] as Point;
-    // Separating axis test, on the box's two axes and the segment's normal.
-    const dx = (b.x - a.x) / 2;
-    const dy = (b.y - a.y) / 2;
-    const x = a.x + dx - box.x;
-    const y = a.y + dy - box.y;
-    if (
-      Math.abs(x) < box.width / 2 + Math.abs(dx) &&
-      Math.abs(y) < box.height / 2 + Math.abs(dy) &&
-      Math.abs(dx * y - dy * x) <= (box.width * Math.abs(dy) + box.height * Math.abs(dx)) / 2
-    )
-      return true;
+    const segment = { x1: a.x - x, y1: a.y - y, x2: b.x - x, y2: b.y - y };
+    if (segmentCrossesBox(segment, box)) return true;
   }
   return false;
 }

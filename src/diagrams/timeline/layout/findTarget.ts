@@ -1,6 +1,5 @@
 import { least } from 'd3-array';
-import type { Point } from '../../../lib/geometry';
-import { boxesOverlap, clamp } from '../../../lib/geometry';
+import { boxesOverlap, clamp, type Point, type Segment } from '../../../lib/geometry';
 import { isJsonEqual } from '../../../lib/json';
 import type { Pointer, TimelineTarget } from '../types/targets';
 import type { PlacedBand } from './bands/placeBands';
@@ -9,7 +8,6 @@ import {
   getColumnTargetPoint,
   listColumnTargets,
 } from './columns/findColumnTarget';
-import type { Segment } from './geometry/geometry';
 import { getLoopHeight } from './geometry/geometry';
 import type { TimelineLayout } from './layout';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { boxesOverlap } from '../../../lib/geometry';
+import { boxesOverlap, segmentCrossesBox } from '../../../lib/geometry';
 import { getText, type TimelineArrow } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
-import { LINE_HEIGHT, segmentCrossesBox } from './geometry/geometry';
+import { LINE_HEIGHT } from './geometry/geometry';
 import { layoutTimeline } from './layout';
 
 /** Messages back and forth, each sent at the given time and delivered 10 ms later. */

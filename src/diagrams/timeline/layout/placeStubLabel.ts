@@ -1,6 +1,5 @@
-import { type Box, boxesOverlap } from '../../../lib/geometry';
+import { type Box, boxesOverlap, segmentCrossesBox } from '../../../lib/geometry';
 import { getTextWidth } from '../../textWidth';
-import { segmentCrossesBox } from './geometry/geometry';
 import type { TimelineLayout } from './layout';
 import { placeStub } from './phases/placeStubs';
 

@@ -1,6 +1,13 @@
-import { type Box, boxesOverlap, getBoxAround, type Point } from '../../../lib/geometry';
+import {
+  type Box,
+  boxesOverlap,
+  getBoxAround,
+  type Point,
+  type Segment,
+  segmentCrossesBox,
+} from '../../../lib/geometry';
 import type { Journey, LabelPart } from '../types/marks';
-import { getLabelWidth, getPartWidth, type Segment, segmentCrossesBox } from './geometry/geometry';
+import { getLabelWidth, getPartWidth } from './geometry/geometry';
 import { getTravelState, type Hop } from './geometry/motion';
 import type { PlacedLabel } from './labels/placement';
 import type { TimelineLayout } from './layout';

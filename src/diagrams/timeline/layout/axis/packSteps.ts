@@ -11,14 +11,10 @@
  * The result may be wider than the picture. `fitToLabels.ts` then tries again with less text.
  */
 
+import { type Segment, segmentCrossesBox } from '../../../../lib/geometry';
 import type { TimelineArrow, TimelineWait } from '../../types/marks';
 import type { MinSpan, TimelineModel } from '../../types/timelineModel';
-import {
-  getLabelWidth,
-  type LaneLayout,
-  type Segment,
-  segmentCrossesBox,
-} from '../geometry/geometry';
+import { getLabelWidth, type LaneLayout } from '../geometry/geometry';
 import { getMoments } from '../geometry/window';
 import { isInlineNote, type StepScale } from '../labels/labelCandidates';
 import type { LabelRequest } from '../labels/labelRequests';

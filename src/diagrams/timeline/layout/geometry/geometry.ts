@@ -1,17 +1,17 @@
 import type { ScaleBand } from 'd3-scale';
-import { type Box, clamp, type Point, type Size } from '../../../../lib/geometry';
+import {
+  type Box,
+  clamp,
+  type Point,
+  type Segment,
+  type Size,
+  segmentCrossesBox,
+} from '../../../../lib/geometry';
 import { PANEL_GAP } from '../../../panelSizes';
 import { getTextWidth } from '../../../textWidth';
 import type { Label, LabelPart, TimelineArrow, TimelineLane } from '../../types/marks';
 
 // All lengths are in em, so that one layout serves every text size.
-
-export interface Segment {
-  readonly x1: number;
-  readonly y1: number;
-  readonly x2: number;
-  readonly y2: number;
-}
 
 export const LINE_HEIGHT = 1.32;
 export const LABEL_PADDING = 0.15;
@@ -150,17 +150,6 @@ export function getArrowSegment(
 
 /** The height of the arc of a message to oneself. */
 export const getLoopHeight = ({ gap }: LaneLayout): number => Math.min(1.1, gap * 0.35);
-
-/** Segments run from left to right. */
-export function segmentCrossesBox({ x1, y1, x2, y2 }: Segment, box: Box): boolean {
-  const left = Math.max(x1, box.x);
-  const right = Math.min(x2, box.x + box.width);
-  if (left > right) return false;
-  const slope = (y2 - y1) / (x2 - x1);
-  const a = x1 === x2 ? y1 : y1 + (left - x1) * slope;
-  const b = x1 === x2 ? y2 : y1 + (right - x1) * slope;
-  return Math.max(a, b) > box.y && Math.min(a, b) < box.y + box.height;
-}
 
 /** A layout measures thousands of distances, and `Math.hypot` is several times slower. */
 const getLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);

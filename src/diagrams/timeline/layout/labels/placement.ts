@@ -13,15 +13,19 @@
  */
 
 import { cross, least, sort } from 'd3-array';
-import { type Box, boxesOverlap, clamp } from '../../../../lib/geometry';
+import {
+  type Box,
+  boxesOverlap,
+  clamp,
+  type Segment,
+  segmentCrossesBox,
+} from '../../../../lib/geometry';
 import { getParts, getText, type Importance, type TimelineArrow } from '../../types/marks';
 import {
   getArrowSegment,
   getBoxDistance,
   getPointDistance,
   type LaneLayout,
-  type Segment,
-  segmentCrossesBox,
 } from '../geometry/geometry';
 import type { LabelBox, StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';

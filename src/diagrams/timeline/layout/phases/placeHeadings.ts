@@ -7,14 +7,9 @@
  */
 
 import { cross, least, sum } from 'd3-array';
-import { type Box, boxesOverlap, clamp } from '../../../../lib/geometry';
+import { type Box, boxesOverlap, clamp, segmentCrossesBox } from '../../../../lib/geometry';
 import type { TimelineModel } from '../../types/timelineModel';
-import {
-  getLabelWidth,
-  type LaneLayout,
-  LINE_HEIGHT,
-  segmentCrossesBox,
-} from '../geometry/geometry';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
 import type { StepScale } from '../labels/labelCandidates';
 import { getLabelRequests } from '../labels/labelRequests';
 import { placeArrow } from '../labels/placement';

@@ -1,5 +1,6 @@
+import type { Segment } from '../../../../lib/geometry';
 import type { TimelineStub } from '../../types/marks';
-import type { LaneLayout, Segment } from '../geometry/geometry';
+import type { LaneLayout } from '../geometry/geometry';
 import type { StepScale } from '../labels/labelCandidates';
 
 /** A stub goes this share of the way to the next lane, and is steeper than any arrow. */

@@ -1,12 +1,12 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { segmentCrossesBox } from '../../../../lib/geometry';
 import { choosePicture } from '../../../../narration/facts/choosePicture';
 import { divideIntoBands } from '../../../../narration/facts/divideIntoBands';
 import { findBandProblems } from '../../../../testing/diagrams/bandTruth.testkit';
 import { layOut, listBandNames } from '../../../../testing/narration/clicks.testkit';
 import { OUTAGES, openBareRun, PROTOCOLS } from '../../../../testing/run/faultyRuns.testkit';
 import { findTarget } from '../../layout/findTarget';
-import { segmentCrossesBox } from '../../layout/geometry/geometry';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types/marks';
 import { buildFocusedTimeline, ROUND_OPTIONS } from '../focusedTimeline';
