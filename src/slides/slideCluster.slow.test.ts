@@ -190,9 +190,9 @@ test('both arrows of a broadcast have a label where there is room', () => {
   const { model } = showSlide('course/01-why-consensus-paxos', 2);
   const counts = { servers: 3, clients: 0, cardLines: 3 };
   const layout = layoutNodes({ width: 58, height: 21 }, counts, 'presentation');
-  const getLines = (isSlide: boolean) =>
-    layoutScene(model, layout, isSlide).messages.map(({ visibleLines }) => visibleLines);
-  expect([getLines(true), getLines(false)]).toEqual([
+  const getLines = (density) =>
+    layoutScene(model, layout, density).messages.map(({ visibleLines }) => visibleLines);
+  expect([getLines('presentation'), getLines('compact')]).toEqual([
     [1, 1],
     [1, 0],
   ]);
@@ -426,7 +426,7 @@ test('the prepares that a partition stops end at its line, and one of them is la
   const { model } = showSlide('course/02-two-phases-partition', 1);
   const counts = { servers: 5, clients: 0, cardLines: 3 };
   const nodes = layoutNodes({ width: 68, height: 29 }, counts, 'presentation');
-  const { messages, partition } = layoutScene(model, nodes, true);
+  const { messages, partition } = layoutScene(model, nodes, 'presentation');
   const dropped = messages.filter(({ message }) => message.state === 'dropped');
   const endsAtLine = ({ path }) =>
     pathCrossesBox(partition.line, { ...path.at(-1), width: 2, height: 2 });

@@ -105,6 +105,8 @@ export interface MessageModel {
   /** Background traffic, drawn as a thin arrow without a pill. */
   readonly isMinor: boolean;
   readonly lines: readonly TextLine[];
+  /** The same label worded for one line, if its two lines can be joined. */
+  readonly oneLine?: TextLine | undefined;
   /** Messages of one group, such as a broadcast, share one label. */
   readonly group?: string;
 }

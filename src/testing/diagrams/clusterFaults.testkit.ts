@@ -1,7 +1,7 @@
+import { getHeadBox } from '../../diagrams/cluster/layout/drawing';
 import { centeredBoxesOverlap } from '../../diagrams/cluster/layout/geometry';
 import { layoutNodes } from '../../diagrams/cluster/layout/layoutNodes';
 import { layoutScene } from '../../diagrams/cluster/layout/layoutScene';
-import { getHeadBox } from '../../diagrams/cluster/layout/routeArrows';
 import { toPlainText } from '../../diagrams/cluster/types';
 import { memoize } from '../../lib/memoize';
 
@@ -19,10 +19,9 @@ export function layOutCluster(model, size, isSlide) {
     groups,
     hasTitle: !isSlide,
   };
-  const layout = layOutNodesOnce(
-    JSON.stringify([size, counts, isSlide ? 'presentation' : 'compact']),
-  );
-  return { model, layout, scene: layoutScene(model, layout, isSlide) };
+  const density = isSlide ? 'presentation' : 'compact';
+  const layout = layOutNodesOnce(JSON.stringify([size, counts, density]));
+  return { model, layout, scene: layoutScene(model, layout, density) };
 }
 
 /** What covers something else or leaves the picture, and the messages that lack their arrow or their pill. */

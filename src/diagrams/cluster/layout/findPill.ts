@@ -1,8 +1,9 @@
-/* The search for the place of one message's pill. Costs are those of lanes.ts. */
+/* The search for the place of one message's pill. Costs are those of routes.ts. */
 
 import { pairs } from 'd3-array';
 import type { Point, Size } from '../../../lib/geometry';
 import type { MessageModel, TextLine, TextPart } from '../types';
+import { type Arrow, type Drawing, getHeadBox, type Pill, type PillForm } from './drawing';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -19,33 +20,8 @@ import {
   type Path,
   pathCrossesBox,
 } from './geometry';
-import {
-  type Arrow,
-  type Drawing,
-  getHeadBox,
-  getObstacleCost,
-  listArrowLanes,
-} from './routeArrows';
+import { getObstacleCost, listArrowRoutes } from './routeArrows';
 import { getLabelSize, getNoteSize, wrapLine } from './textLayout';
-
-interface PillForm {
-  /** The lines that have room. The others show on hover or focus. */
-  readonly visibleLines: number;
-  /** The message's lines, joined or wrapped. */
-  readonly lines: readonly TextLine[];
-  readonly size: Size;
-  readonly cost: number;
-}
-
-export interface Pill extends PillForm {
-  readonly label: CenteredBox;
-  /** The pill's position along the path, from 0 to 1. */
-  readonly rest: number;
-  /** The lane that its arrow has to take. */
-  readonly path: Path;
-  /** It is plain text along its arrow. */
-  readonly isPlain?: boolean;
-}
 
 /** Positions along an arrow, best first. */
 export const POSITIONS = [0.5, 0.44, 0.56, 0.37, 0.63, 0.3, 0.7, 0.2, 0.8];
@@ -122,25 +98,6 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
   return forms.sort((a, b) => a.cost - b.cost);
 }
 
-/** What a message reports follows its name after a colon. */
-function joinLines({ lines: [name = [], ...details], category }: MessageModel): TextLine | null {
-  const last = name.at(-1);
-  const hasColon = name.some(({ text }) => text.includes(':'));
-  if (details.length !== 1 || !last || last.kind === 'value' || hasColon) return null;
-  const [, ballot, value, ...rest] = details.flat();
-  // Two ballots on one line are hard to tell apart, so a promise names only that of its vote.
-  if (category === 'promise' && ballot && value?.kind === 'value')
-    return [
-      { ...last, text: `${name[0]?.text}:` },
-      { text: 'has' },
-      value,
-      { text: 'from' },
-      ballot,
-      ...rest,
-    ];
-  return [...name.slice(0, -1), { ...last, text: `${last.text}:` }, ...details.flat()];
-}
-
 /** The label of a landed message, written along its level arrow. Null if there is no room. */
 export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill | null {
   const isStraightAndLevel = path.every((point) => isLevel(point, path[0] as Point));
@@ -148,8 +105,8 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
   const { x, y } = getPointOnPath(path, 0.5);
   const taken = [...drawing.nodes, ...drawing.labels, ...drawing.arrows.map(getHeadBox)];
   const paths = [...drawing.edges, ...drawing.arrows.map((arrow) => arrow.path)];
-  const joined = joinLines(message);
-  for (const lines of joined ? [[joined], message.lines] : [message.lines]) {
+  const wordings = message.oneLine ? [[message.oneLine], message.lines] : [message.lines];
+  for (const lines of wordings) {
     const size = getNoteSize(lines);
     const label = { x, y: y - size.height / 2 - PLAIN_GAP, ...size };
     const isFree =
@@ -177,7 +134,7 @@ export function findPill(
   arrow: Arrow,
   drawing: Drawing,
   maxCost: number,
-  keepsLane: boolean,
+  keepsRoute: boolean,
 ): Pill | null {
   const others = drawing.arrows.filter((other) => other !== arrow);
   const taken = [...drawing.nodes, ...drawing.labels].map((box) => growBox(box, GAP));
@@ -206,16 +163,16 @@ export function findPill(
   let best: Pill | null = null;
   let limit = maxCost;
   const forms = listForms(arrow.message);
-  const lanes = keepsLane ? [{ path: arrow.path, cost: 0 }] : listArrowLanes(arrow, drawing);
-  for (const { path, cost: detour } of lanes) {
+  const routes = keepsRoute ? [{ path: arrow.path, cost: 0 }] : listArrowRoutes(arrow, drawing);
+  for (const { path, cost: detour } of routes) {
     if (detour >= limit) break;
-    const laneCost = detour + getObstacleCost(arrow, path, drawing);
-    const lane = { path, isBlocked: arrow.isBlocked };
-    const head = getHeadBox(lane);
+    const routeCost = detour + getObstacleCost(arrow, path, drawing);
+    const route = { path, isBlocked: arrow.isBlocked };
+    const head = getHeadBox(route);
     for (const form of forms) {
-      const baseCost = laneCost + form.cost;
+      const baseCost = routeCost + form.cost;
       if (baseCost >= limit) break;
-      visitPlaces(lane, form.size, (center, rest, placeCost) => {
+      visitPlaces(route, form.size, (center, rest, placeCost) => {
         if (baseCost + placeCost >= limit) return;
         const label = fitBox(center, form.size, drawing.bounds, GAP);
         for (const box of taken) if (centeredBoxesOverlap(label, box)) return;

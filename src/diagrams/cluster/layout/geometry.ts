@@ -15,7 +15,7 @@ import {
 export interface CenteredBox extends Point, Size {
   /** It holds a disc, at whose edge arrows end. */
   readonly isRound?: boolean;
-  /** The part of a card that is always there. Lanes aim at it, so that they stay as the card grows. */
+  /** The part of a card that is always there. Routes aim at it, so that they stay as the card grows. */
   readonly core?: CenteredBox;
 }
 

@@ -66,7 +66,7 @@ function draw(links: readonly (readonly [number, number])[], more: Partial<Clust
   );
   const boxOf = (id: number) =>
     (id > 100 ? layout.clients[0] : layout.servers[id - 1]) as CenteredBox;
-  return { model, layout, boxOf, scene: layoutScene(model, layout, true) };
+  return { model, layout, boxOf, scene: layoutScene(model, layout, 'presentation') };
 }
 
 const findOverlaps = (boxes: readonly CenteredBox[]) =>
@@ -157,7 +157,7 @@ test('the chosen value is nearer to one of its voters than to any other server',
         clients: [],
         chosen: [{ label: STAR, servers: voters }],
       };
-      const box = layoutScene(model, layout, true).notes[0]?.box as CenteredBox;
+      const box = layoutScene(model, layout, 'presentation').notes[0]?.box as CenteredBox;
       expect(findOverlaps([...layout.servers, box])).toEqual([]);
       expect(voters).toContain(minIndex(layout.servers, (card) => gap(card, box)) + 1);
     }
@@ -166,7 +166,7 @@ test('the chosen value is nearer to one of its voters than to any other server',
 test('an arrow bends around a card instead of passing behind it', () => {
   const servers = [3, 14, 45].map((x) => ({ x, y: 12, ...createCardShape(4, 1) }));
   const layout = { zoom: 1, bounds: SLIDE, servers, clients: [], groups: [] };
-  const [{ path }] = layoutScene(draw([[1, 3]]).model, layout, true).messages;
+  const [{ path }] = layoutScene(draw([[1, 3]]).model, layout, 'presentation').messages;
   expect(pathCrossesBox(path, servers[1])).toBe(false);
 });
 
@@ -178,7 +178,7 @@ test('faint messages move no other, and keep off its pill', () => {
     (_, i): MessageModel => ({ ...message([1, 2], i), state: 'delivered', isFaint: true }),
   );
   const place = (messages: readonly MessageModel[]) =>
-    layoutScene({ ...draw([]).model, clients: [], messages }, layout, true).messages;
+    layoutScene({ ...draw([]).model, clients: [], messages }, layout, 'presentation').messages;
   const [alone] = place([strong]) as [PlacedMessage];
   const placed = place([...faint, strong]);
   expect(placed.at(-1)).toEqual(alone);
@@ -193,7 +193,7 @@ test('on a slide, a pill leaves most of a short arrow visible', () => {
     'presentation',
   );
   const model = { ...draw([[5, 1]]).model, servers: [1, 2, 3, 4, 5].map(server), clients: [] };
-  const { path, label } = layoutScene(model, layout, true).messages[0] as PlacedMessage;
+  const { path, label } = layoutScene(model, layout, 'presentation').messages[0] as PlacedMessage;
   const hidden = range(100).filter((i) => containsPoint(label, getPointOnPath(path, i / 100)));
   expect(path).toHaveLength(2);
   expect(hidden.length).toBeLessThan(55);
@@ -207,7 +207,10 @@ test('on a phone, two replies pass between the middle servers of five, straight 
     clients: [],
     messages: [message([3, 1], 0), message([4, 1], 1)],
   };
-  const [left, right] = layoutScene(model, layout, true).messages as [PlacedMessage, PlacedMessage];
+  const [left, right] = layoutScene(model, layout, 'presentation').messages as [
+    PlacedMessage,
+    PlacedMessage,
+  ];
   expect([left.path.length, right.path.length]).toEqual([2, 2]);
   expect(distance(left.path[1] as Point, right.path[1] as Point)).toBeGreaterThan(3);
   expect(pathCrossesBox(left.path, right.label) || pathCrossesBox(right.path, left.label)).toBe(
@@ -227,7 +230,7 @@ test('five servers with four broadcasts in flight have a label for each, and str
     .map((link, i) => ({ ...message(link, i), group: `from ${link[0]}` }));
   const layout = layoutNodes(SANDBOX, { servers: 5, clients: 0, cardLines: 3 }, 'compact');
   const model = { ...draw([]).model, servers: ids.map(server), clients: [], messages };
-  const placed = layoutScene(model, layout).messages;
+  const placed = layoutScene(model, layout, 'compact').messages;
   const labelled = placed.filter(({ visibleLines }) => visibleLines > 0);
   expect(labelled.map(({ message }) => message.from)).toEqual([1, 2, 4, 5]);
   expect(findOverlaps([...layout.servers, ...labelled.map(({ label }) => label)])).toEqual([]);
@@ -239,7 +242,8 @@ test('on a slide, the arrows of a triangle are straight and mostly visible, in e
   for (const from of [1, 2, 3])
     for (const to of [1, 2, 3].filter((id) => id !== from)) {
       const model = { ...draw([[from, to]]).model, clients: [] };
-      const { path, label } = layoutScene(model, layout, true).messages[0] as PlacedMessage;
+      const { path, label } = layoutScene(model, layout, 'presentation')
+        .messages[0] as PlacedMessage;
       expect(path).toHaveLength(2);
       expect(distance(path[0] as Point, path[1] as Point)).toBeGreaterThan(1.5 * label.width);
     }
@@ -300,7 +304,7 @@ describe('servers in groups', () => {
           groups,
           messages: [message(link, 0)],
         };
-        const { path } = layoutScene(model, layout, true).messages[0] as PlacedMessage;
+        const { path } = layoutScene(model, layout, 'presentation').messages[0] as PlacedMessage;
         for (const [i, end] of [path[0], path.at(-1)].entries())
           expect(
             containsPoint(

@@ -2,27 +2,22 @@
 
 import { groups, least, sort } from 'd3-array';
 import type { Size } from '../../../lib/geometry';
-import { toPlainText } from '../types';
-import { findPill, findPlainLabel, type Pill, POSITIONS } from './findPill';
+import { type MessageModel, toPlainText } from '../types';
+import { type Arrow, addPill, type Drawing, getArrows, type Pill } from './drawing';
+import { findPill, findPlainLabel, POSITIONS } from './findPill';
 import { type CenteredBox, centeredBoxesOverlap, findCrossing, getPointOnPath } from './geometry';
-import type { Arrow, Drawing } from './routeArrows';
 
 export interface PlacedMessage
-  extends Readonly<Arrow>,
+  extends Omit<Arrow, 'pill'>,
     Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines' | 'isPlain'> {}
 
 /** The place to click for a message without a pill. */
 const HANDLE: Size = { width: 1.8, height: 1.8 };
-/** More pills than these leave the sandbox's picture without a focus. */
-const MAX_SANDBOX_PILLS = 4;
-const MAX_SLIDE_PILLS = 16;
 const MAX_MESSAGES_ALL_LABELLED = 4;
 /** What a pill may cost. A needed one may be shortened or bend its arrow, and a repeat must fit as it is. */
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
 /** A pill leaves the first message of its group only for a place that is this much better. */
 const MIN_GAIN = 2;
-/** Among more arrows than these, another lane is no clearer, and searching them all would slow each step. */
-const MAX_SPARSE_ARROWS = 6;
 const FIRST_TRIED_MEMBERS = 4;
 
 /** Text is level, so a pill reads best on the arrow that spans the most width between crossings. */
@@ -31,81 +26,95 @@ function getClearWidth({ path }: Arrow, arrows: readonly Arrow[]): number {
   return Math.abs(getPointOnPath(path, 1).x - getPointOnPath(path, 0).x) / (crossings.length + 1);
 }
 
-interface PillOptions {
-  readonly isSlide: boolean;
-  /** With few messages, the others of a group get a pill too, where there is room. */
-  readonly mayRepeat: boolean;
+/** Gives one message of each group a pill. */
+export function placePills(messages: readonly MessageModel[], start: Drawing): Drawing {
+  const { options } = start;
+  const arrows = getArrows(start, messages);
+  const isCrowded = arrows.length > options.maxSparseArrows;
+  const unexplained = options.sharesBroadcastPills ? withoutBlockedCopies(arrows) : arrows;
+  const grouped = groups(unexplained, ({ message }) => message.group ?? message.id);
+  let drawing = start;
+  for (const [rank, [, group]] of grouped.entries()) {
+    const members = options.sharesBroadcastPills
+      ? sortByClearWidth(group, getArrows(drawing, messages))
+      : group;
+    const cited = members.filter(({ message }) => message.isCited);
+    if (cited.length > 0) {
+      // Where a cited arrow has no room, another of its broadcast can carry the pill.
+      const copies = options.sharesBroadcastPills ? listCopies(cited[0] as Arrow, members) : [];
+      drawing = labelOneOf([...cited, ...copies], drawing, MAX_COST.needed, isCrowded);
+    } else if (rank < options.maxPills) {
+      drawing = labelOneOf(members, drawing, getUncitedCost(members, rank, drawing), isCrowded);
+    }
+  }
+  return drawing;
 }
 
-/** Gives one message of each group a pill. */
-export function placePills(
-  arrows: readonly Arrow[],
-  drawing: Drawing,
-  { isSlide, mayRepeat }: PillOptions,
-): ReadonlyMap<Arrow, Pill> {
-  const pills = new Map<Arrow, Pill>();
-  const isCrowded = !isSlide && arrows.length > MAX_SPARSE_ARROWS;
-  function labelOneOf(members: readonly Arrow[], maxCost: number): void {
-    let best: { arrow: Arrow; pill: Pill } | undefined;
-    // A wide search is slow, so a few members, spread over the group, get a narrow one first.
-    const stride = Math.ceil(members.length / FIRST_TRIED_MEMBERS);
-    const few = members.filter((_, i) => i % stride === 0);
-    const narrowCost = isCrowded ? MAX_COST.context : MAX_COST.optional;
-    for (const limit of new Set([Math.min(maxCost, narrowCost), maxCost])) {
-      const isWide = limit > MAX_COST.context;
-      for (const arrow of isWide ? members : few) {
-        const plain: Pill | null = isSlide || best ? null : findPlainLabel(arrow, drawing);
-        const pill: Pill | null =
-          plain ??
-          findPill(arrow, drawing, best ? best.pill.cost - MIN_GAIN : limit, isCrowded && !isWide);
-        if (pill) best = { arrow, pill };
-      }
-      if (best) break;
-    }
-    if (!best) return;
-    best.arrow.path = best.pill.path;
-    drawing.labels.push(best.pill.label);
-    pills.set(best.arrow, best.pill);
-  }
+/** With few messages, the others of a group get a pill too, where there is room. */
+export function repeatPills(messages: readonly MessageModel[], start: Drawing): Drawing {
+  const arrows = getArrows(start, messages);
+  if (arrows.length > MAX_MESSAGES_ALL_LABELLED) return start;
+  return arrows
+    .filter(({ pill, isBlocked }) => !pill && !isBlocked)
+    .reduce((drawing, arrow) => labelOneOf([arrow], drawing, MAX_COST.repeat), start);
+}
 
-  // The partition's line says what became of a copy, and the rest of its broadcast what it was.
+/** The partition's line says what became of a copy, and the rest of its broadcast what it was. */
+function withoutBlockedCopies(arrows: readonly Arrow[]): readonly Arrow[] {
   const getBroadcast = ({ message }: Arrow): string =>
     `${message.from} ${toPlainText(message.lines.slice(0, 1))}`;
   const passing = new Set(arrows.filter(({ isBlocked }) => !isBlocked).map(getBroadcast));
-  const unexplained = arrows.filter(
-    (one) => isSlide || !one.isBlocked || !passing.has(getBroadcast(one)),
+  return arrows.filter((one) => !one.isBlocked || !passing.has(getBroadcast(one)));
+}
+
+const sortByClearWidth = (group: readonly Arrow[], arrows: readonly Arrow[]): readonly Arrow[] =>
+  sort(group, (arrow) => -Math.round(getClearWidth(arrow, arrows)));
+
+const listCopies = ({ message: cited }: Arrow, members: readonly Arrow[]): readonly Arrow[] =>
+  members.filter(
+    ({ message }) =>
+      !message.isCited && message.from === cited.from && message.state === cited.state,
   );
-  const grouped = groups(unexplained, ({ message }) => message.group ?? message.id);
-  for (const [i, [, all]] of grouped.entries()) {
-    const members = isSlide ? all : sort(all, (arrow) => -Math.round(getClearWidth(arrow, arrows)));
-    const cited = members.filter(({ message }) => message.isCited);
-    // Where a cited arrow has no room, another of its broadcast can carry the pill.
-    const copies = members.filter(
-      ({ message }) =>
-        !isSlide &&
-        !message.isCited &&
-        message.from === cited[0]?.message.from &&
-        message.state === cited[0].message.state,
-    );
-    const isContext = members.every(({ message }) => message.isFaint);
-    if (cited.length > 0) labelOneOf([...cited, ...copies], MAX_COST.needed);
-    else if (isSlide && i < MAX_SLIDE_PILLS)
-      labelOneOf(members, isContext ? MAX_COST.context : MAX_COST.needed);
-    else if (i < MAX_SANDBOX_PILLS)
-      labelOneOf(members, i === 0 ? MAX_COST.context : MAX_COST.optional);
+
+/** What the pill of a group that the caption does not cite may cost. The first group has rank 0. */
+function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Drawing): number {
+  if (!options.insistsOnPills) return rank === 0 ? MAX_COST.context : MAX_COST.optional;
+  const isContext = members.every(({ message }) => message.isFaint);
+  return isContext ? MAX_COST.context : MAX_COST.needed;
+}
+
+/** Adds a pill to the member on which it costs least, unless it costs `maxCost` or more on each. */
+function labelOneOf(
+  members: readonly Arrow[],
+  drawing: Drawing,
+  maxCost: number,
+  isCrowded = false,
+): Drawing {
+  // A wide search is slow, so a few members, spread over the group, get a narrow one first.
+  const stride = Math.ceil(members.length / FIRST_TRIED_MEMBERS);
+  const few = members.filter((_, i) => i % stride === 0);
+  const narrowCost = isCrowded ? MAX_COST.context : MAX_COST.optional;
+  for (const limit of new Set([Math.min(maxCost, narrowCost), maxCost])) {
+    const isWide = limit > MAX_COST.context;
+    const keepsRoute = isCrowded && !isWide;
+    let best: { arrow: Arrow; pill: Pill } | undefined;
+    for (const arrow of isWide ? members : few) {
+      const mayBePlain: boolean = drawing.options.allowsPlainLabels && !best;
+      const costToBeat: number = best ? best.pill.cost - MIN_GAIN : limit;
+      const plain = mayBePlain ? findPlainLabel(arrow, drawing) : null;
+      const pill = plain ?? findPill(arrow, drawing, costToBeat, keepsRoute);
+      if (pill) best = { arrow, pill };
+    }
+    if (best) return addPill(drawing, best.arrow, best.pill);
   }
-  if (mayRepeat && arrows.length <= MAX_MESSAGES_ALL_LABELLED)
-    for (const arrow of arrows)
-      if (!pills.has(arrow) && !arrow.isBlocked) labelOneOf([arrow], MAX_COST.repeat);
-  return pills;
+  return drawing;
 }
 
 /** A message without a pill gets its handle where the arrow is least crowded. */
-export function placeMessages(pills: ReadonlyMap<Arrow, Pill>, drawing: Drawing): PlacedMessage[] {
+export function placeMessages(drawing: Drawing): PlacedMessage[] {
   const covers = [...drawing.nodes, ...drawing.labels];
   const handles: CenteredBox[] = [];
-  return drawing.arrows.map((arrow) => {
-    const pill = pills.get(arrow);
+  return drawing.arrows.map(({ pill, ...arrow }) => {
     if (pill) return { ...arrow, ...pill };
 
     const getHandle = (t: number): CenteredBox => ({ ...getPointOnPath(arrow.path, t), ...HANDLE });

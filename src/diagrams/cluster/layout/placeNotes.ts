@@ -2,7 +2,8 @@ import { mean } from 'd3-array';
 import type { Point, Size } from '../../../lib/geometry';
 import { isJsonEqual } from '../../../lib/json';
 import { memoize } from '../../../lib/memoize';
-import type { QuorumModel, TextLine } from '../types';
+import type { TextLine } from '../types';
+import { type Drawing, getHeadBox, type PlacedNote } from './drawing';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -13,18 +14,7 @@ import {
   type Path,
   pathCrossesBox,
 } from './geometry';
-import { type Drawing, getHeadBox } from './routeArrows';
 import { getNoteSize, wrapLine } from './textLayout';
-
-export interface PlacedNote {
-  readonly kind: 'cut' | 'smaller-side' | 'larger-side' | 'quorum' | 'chosen';
-  readonly lines: readonly TextLine[];
-  readonly box: CenteredBox;
-  /** A line passes behind it, so it needs a ground of its own. */
-  readonly isCrossed?: boolean;
-  /** The colour of its quorum. */
-  readonly styleIndex?: QuorumModel['styleIndex'];
-}
 
 /** What it costs, as a distance in em, to give a label another line or to lay it over a line. */
 const WRAP_COST = 2.5;
@@ -116,14 +106,14 @@ function visitGrid({ width, height }: Size, steps: number, visit: (point: Point)
       visit({ x: (column * width) / steps, y: (row * height) / steps });
 }
 
-/** Adds a note at the first place that is free of texts and lines. Empty if there is no place. */
-export function addNote(
+/** A note at the first place that is free of texts and lines. Null if there is none. */
+export function findNote(
   kind: PlacedNote['kind'],
   line: TextLine,
   places: readonly Point[],
   drawing: Drawing,
   isAllowed: (box: CenteredBox) => boolean = () => true,
-): readonly PlacedNote[] {
+): PlacedNote | null {
   const size = getNoteSize([line]);
   const taken = listTaken(drawing);
   const boxes = places.map((place) => fitBox(place, size, drawing.bounds, EDGE_GAP));
@@ -134,9 +124,7 @@ export function addNote(
       !taken.some((other) => centeredBoxesOverlap(one, other, 0.2)) &&
       !paths.some((path) => pathCrossesBox(path, one)),
   );
-  if (!box) return [];
-  drawing.labels.push(box);
-  return [{ kind, lines: [line], box }];
+  return box ? { kind, lines: [line], box } : null;
 }
 
 export function markIfCrossed(note: PlacedNote, drawing: Drawing): PlacedNote {

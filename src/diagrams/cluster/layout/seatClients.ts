@@ -9,18 +9,18 @@ import {
   isInHull,
   pathCrossesBox,
 } from './geometry';
-import { getLinkLine, getStraightLane } from './lanes';
 import { CLIENT, type ClientBox, MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout';
 import { createCutOffTest } from './partitionLine';
 import { MAX_DISC_TEXT_HEIGHT, REQUEST_ROOM } from './placeTexts';
 import { SANDBOX_SIDES } from './routeArrows';
+import { getLinkLine, getStraightRoute } from './routes';
 
 /** More clients stand in a row. */
 const MAX_SEATS = 2;
 const GRID_STEP = 0.5;
 const CLEARANCE = 0.5;
-const LANE_CLEARANCE = 0.2;
-/** Leaves a lane room for its pills. */
+const ROUTE_CLEARANCE = 0.2;
+/** Leaves a route room for its pills. */
 const PILL_CLEARANCE = 1;
 const WIRE_LENGTH = 5;
 /** Below the first server, for the level line of a partition that cuts it off. */
@@ -30,7 +30,7 @@ const COST = {
   offAxis: 0.3,
   acrossLine: 8,
   blockedWire: 6,
-  nearLane: 2,
+  nearRoute: 2,
   crowding: 3,
   /** The top corners have the most room for a partition's line to bend around the first client. */
   firstBelow: 4,
@@ -84,7 +84,7 @@ function listSeats(
   const obstacles = [...strangers, ...texts, ...taken];
   const neighbours = [...servers, ...lines.filter((_, i) => servers[i] !== home)];
   const rim = servers.map((server, i) =>
-    getStraightLane(server, servers.at(i - 1) as CenteredBox, SANDBOX_SIDES[0], bounds),
+    getStraightRoute(server, servers.at(i - 1) as CenteredBox, SANDBOX_SIDES[0], bounds),
   );
 
   function getCost(seat: CenteredBox): number {
@@ -96,8 +96,8 @@ function listSeats(
     return (
       Math.abs(gap - WIRE_LENGTH) +
       (obstacles.some((box) => pathCrossesBox(wire, box)) ? COST.blockedWire : 0) +
-      (rim.some((lane) => pathCrossesBox(lane, growBox(seat, PILL_CLEARANCE)))
-        ? COST.nearLane
+      (rim.some((route) => pathCrossesBox(route, growBox(seat, PILL_CLEARANCE)))
+        ? COST.nearRoute
         : 0) +
       COST.crowding * Math.max(0, REQUEST_ROOM + CLEARANCE - getGap(seat, neighbours)) +
       (taken.length === 0 && seat.y > home.y + CLEARANCE ? COST.firstBelow : 0) +
@@ -115,7 +115,7 @@ function listSeats(
     return (
       getGap(seat, [home]) > REQUEST_ROOM &&
       !obstacles.some((box) => centeredBoxesOverlap(room, box)) &&
-      !rim.some((lane) => pathCrossesBox(lane, growBox(seat, LANE_CLEARANCE))) &&
+      !rim.some((route) => pathCrossesBox(route, growBox(seat, ROUTE_CLEARANCE))) &&
       !isInHull(servers, seat) &&
       !isBetweenServers(seat)
     );

@@ -5,7 +5,7 @@ import { getMessageCategory } from '../../../cluster/messages';
 import { describeMessage, getPresenter, withMessageAsRead } from '../../../cluster/presenters';
 import type { Citation } from '../../../narration/facts/evidence';
 import { getValueBadge } from '../../../narration/facts/valueBadges';
-import { getMessageLabel } from '../../../narration/sentences/messageLabel';
+import { getMessageLabel, listUndecidedVotes } from '../../../narration/sentences/messageLabel';
 import {
   nameConflictingValues,
   summarizeViolation,
@@ -33,6 +33,7 @@ import {
   parseAddress,
 } from '../../../sim/address';
 import { getLaneState } from '../../timeline/model/arrows/laneState';
+import { CLUSTER_OPTIONS, type ClusterOptions } from '../options';
 import type { ClientModel, ClusterModel, MessageModel, TextLine, TextPart } from '../types';
 import { BOX_LINES, FATE_LINES, toPlainText } from '../types';
 import type { DrawnMessage } from './messageModels';
@@ -71,27 +72,30 @@ export interface ClusterModelOptions extends QuorumOptions {
   isMinor?(message: DrawnMessage): boolean;
 }
 
+const getClusterOptions = ({ slide }: ClusterModelOptions): ClusterOptions =>
+  CLUSTER_OPTIONS[slide ? 'presentation' : 'compact'];
+
 /** Describes one snapshot for the cluster diagram. */
 export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
   const { scenario, snapshot, slot, slide, preferences, timedOut } = options;
   const { world, protocol } = snapshot;
   const terms = getProtocolLabels(protocol, preferences.words);
-  const isPresentation = slide !== undefined;
-  const showsOnlyDecisions = isPresentation && isBeforePaxos(scenario);
+  const { omitsRivalry, showsForgottenValue } = getClusterOptions(options);
+  const showsOnlyDecisions = slide !== undefined && isBeforePaxos(scenario);
   const violations = snapshot.violations.filter(
     ({ kind }) => slide?.showsViolation !== false && (!showsOnlyDecisions || kind === 'outcome'),
   );
   const namesSlot = !slide || slot !== terms.first || hasSeveralSlots(slide, snapshot);
   const context: TextContext = {
     namesSlot,
-    omitsRivalry: isPresentation,
+    omitsRivalry,
     hidesNeed: slide?.showsNotes === false,
     showsOnlyDecisions,
     facts: getSlotFacts(snapshot.facts, slot),
     terms,
     slot,
     acceptors: getAcceptorsAt(world, slot),
-    showsForgottenValue: !isPresentation,
+    showsForgottenValue,
     formatValue: (value) => ({ ...getValueBadge(scenario, value), kind: 'value' }),
   };
   const views = world.nodes.map(({ address }) => getServerView(snapshot, address, slot));
@@ -175,13 +179,11 @@ function getMessageModel(
   context: TextContext,
 ): MessageModel {
   const { id, from, to, state, isFaint = false } = drawn;
-  const isPresentation = options.slide !== undefined;
   const category = getMessageCategory(drawn.message);
   const citation = options.citations?.find(({ ids }) => ids.includes(id));
   const lines = getLabelLines(drawn, options.slide, context, citation);
   const vote = category === 'accepted' ? findVote(drawn, options.snapshot) : undefined;
-  // A slide has room to show that each server answers for itself.
-  const isSharedReply = !isPresentation && REPLIES.includes(category);
+  const isSharedReply = getClusterOptions(options).sharesReplyPills && REPLIES.includes(category);
   return {
     id,
     from,
@@ -194,6 +196,7 @@ function getMessageModel(
     isCited: citation !== undefined,
     isMinor: !citation && (options.isMinor?.(drawn) ?? false),
     lines,
+    oneLine: getOneLine(drawn, lines, context),
     group: `${toPlainText(lines)} ${isSharedReply ? `to ${to}` : `from ${from}`}`,
   };
 }
@@ -261,6 +264,30 @@ function getLabelLines(
   const [name, ...details] = lines[0] ?? [];
   if (isEarlier && name) lines[0] = [{ ...name, text: `earlier: ${name.text}` }, ...details];
   return state === 'held' || state === 'dropped' ? [...lines, FATE_LINES[state]] : lines;
+}
+
+/** Words a label of two lines as one: what the message reports follows its name after a colon. */
+function getOneLine(
+  { message, isEarlier }: DrawnMessage,
+  lines: readonly TextLine[],
+  { formatValue }: TextContext,
+): TextLine | undefined {
+  const [heading = [], report, ...rest] = lines;
+  const last = heading.at(-1);
+  // The heading of an earlier message has a colon already.
+  if (!last || !report || rest.length > 0 || last.kind === 'value' || isEarlier) return undefined;
+  const view = describeMessage(message);
+  const [vote] = view.category === 'promise' ? listUndecidedVotes(view) : [];
+  if (!vote?.ballot)
+    return [...heading.slice(0, -1), { ...last, text: `${last.text}:` }, ...report];
+  // Two ballots on one line are hard to tell apart, so a promise names only that of its vote.
+  return [
+    strong(`${view.name}:`),
+    { text: 'has' },
+    formatValue(vote.value),
+    { text: 'from' },
+    strong(formatBallot(vote.ballot)),
+  ];
 }
 
 /** Otherwise naming the slot tells nothing. Without a leader, clients are there to fill a log. */

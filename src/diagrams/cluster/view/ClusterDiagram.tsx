@@ -6,6 +6,7 @@ import { formatClusterKey } from '../layout/clusterKey';
 import { layoutNodes } from '../layout/layoutNodes';
 import { layoutScene } from '../layout/layoutScene';
 import type { PlacedMessage } from '../layout/placeMessages';
+import { CLUSTER_OPTIONS } from '../options';
 import type {
   ClusterHighlight,
   ClusterModel,
@@ -55,9 +56,8 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const em = clamp(rulerSize.width / RULER_WIDTH, 1, 100);
   const [servers, clients] = [model.servers.length, model.clients.length];
   const { cardLines, groups } = model;
-  const isSlide = density === 'presentation';
-  // On a slide, each card names its slot.
-  const hasTitle = !isSlide && model.slotLabel !== null;
+  const options = CLUSTER_OPTIONS[density];
+  const hasTitle = options.slotLabelPlace === 'title' && model.slotLabel !== null;
   const homes = useShallow(listHomes)(model);
   const layout = useMemo(() => {
     const measured = { width: size.width / em, height: size.height / em };
@@ -65,7 +65,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
     const area = isMeasured ? measured : DEFAULT_SIZE;
     return layoutNodes(area, { servers, clients, homes, cardLines, groups, hasTitle }, density);
   }, [size, em, servers, clients, homes, cardLines, groups, density, hasTitle]);
-  const scene = useMemo(() => layoutScene(model, layout, isSlide), [model, layout, isSlide]);
+  const scene = useMemo(() => layoutScene(model, layout, density), [model, layout, density]);
 
   const pointed = usePointedReason(props.getReason);
 
@@ -93,7 +93,8 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   }
 
   const { bounds, zoom } = layout;
-  const pointsAtServers = isSlide && model.servers.some(({ id }) => highlight?.servers.has(id));
+  const pointsAtServers =
+    options.mutesOtherServers && model.servers.some(({ id }) => highlight?.servers.has(id));
   return (
     <div
       ref={root}
@@ -161,7 +162,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
               key={server.id}
               {...serverProps}
               slotLabel={model.slotLabel}
-              showsSlot={isSlide}
+              showsSlot={options.slotLabelPlace === 'cards'}
               isSubject={server.id === model.subject}
               isMuted={pointsAtServers && !serverProps.isHighlighted}
               groupTitle={groups.find(({ members }) => members.includes(i))?.title}
@@ -184,7 +185,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
           );
         })}
       </div>
-      {!isSlide && <p className="cluster-key">{formatClusterKey(model, scene)}</p>}
+      {options.hasKey && <p className="cluster-key">{formatClusterKey(model, scene)}</p>}
     </div>
   );
 }

@@ -1,8 +1,8 @@
 import type { ButtonHTMLAttributes, DOMAttributes, ReactNode } from 'react';
 import type { Point } from '../../../lib/geometry';
+import { ARROWHEAD_LENGTH } from '../layout/drawing';
 import { getDirection, toSvgPath } from '../layout/geometry';
 import type { PlacedMessage } from '../layout/placeMessages';
-import { ARROWHEAD_LENGTH } from '../layout/routeArrows';
 import type { MessageModel } from '../types';
 import { getPointStyle, Line } from './Line';
 import { DOT_RADIUS, getShaft, getTranslation, isPillOnLine } from './moveMessage';

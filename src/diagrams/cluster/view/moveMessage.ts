@@ -1,6 +1,7 @@
 /* Moves a message along its arrow between renders. */
 
 import type { Point } from '../../../lib/geometry';
+import { ARROWHEAD_LENGTH, getHeadBox } from '../layout/drawing';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -11,7 +12,6 @@ import {
   toSvgPath,
 } from '../layout/geometry';
 import type { PlacedMessage } from '../layout/placeMessages';
-import { ARROWHEAD_LENGTH, getHeadBox } from '../layout/routeArrows';
 import type { MessageMotion } from '../types';
 
 /** The share of its way, at either end, over which a pill fades. */

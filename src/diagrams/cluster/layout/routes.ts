@@ -15,13 +15,13 @@ import { CLIENT } from './nodeLayout';
 
 type Segment = readonly [Point, Point];
 
-export interface Lane {
+export interface Route {
   readonly path: Path;
-  /** How much worse it is than the preferred lane. Costs are comparable to a detour of that many em. */
+  /** How much worse it is than the preferred route. Costs are comparable to a detour of that many em. */
   readonly cost: number;
 }
 
-export interface LaneRoom {
+export interface RouteRoom {
   readonly bounds: Size;
   /** The servers stand in a group for each role, and not in a ring. */
   readonly hasRoleGroups: boolean;
@@ -30,10 +30,10 @@ export interface LaneRoom {
 /** Between a node and an arrow's ends. It clears the outline of an emphasized card. */
 const ARROW_GAP = 0.3;
 const CORNER_MARGIN = 0.6;
-/** Where straight lanes run, from one side of their nodes at -1 to the other at 1. */
+/** Where straight routes run, from one side of their nodes at -1 to the other at 1. */
 const SIDES = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
 const SIDE_COST = 4;
-/** Where lanes meet the facing edges of two cards, from their tops at -1 to their bottoms at 1. */
+/** Where routes meet the facing edges of two cards, from their tops at -1 to their bottoms at 1. */
 const FACING_SIDES = [0, -0.7, 0.7];
 const MIN_FACING_GAP = 4;
 const FACING_COST = 8;
@@ -86,7 +86,7 @@ function getOutwards(a: Point, b: Point, bounds: Size): Point {
 }
 
 /** @param side from -1 at the nodes' inner side to 1 at their outer side */
-export function getStraightLane(
+export function getStraightRoute(
   from: CenteredBox,
   to: CenteredBox,
   side: number,
@@ -101,23 +101,23 @@ export function getStraightLane(
   return join(from, to, [getAnchor(getCore(from)), getAnchor(getCore(to))], ARROW_GAP);
 }
 
-/** All lanes, the cheapest first. Most searches end after a few, so they are made on demand. */
-export function* listLanes(
+/** All routes, the cheapest first. Most searches end after a few, so they are made on demand. */
+export function* listRoutes(
   from: CenteredBox,
   to: CenteredBox,
   preferredSide: number,
-  { bounds, hasRoleGroups }: LaneRoom,
-): Generator<Lane> {
+  { bounds, hasRoleGroups }: RouteRoom,
+): Generator<Route> {
   if (from === to) return yield* listLoops(from);
   const getCost = (side: number): number => SIDE_COST * Math.abs(side - preferredSide);
   const sides = [...new Set([preferredSide, ...SIDES])].sort((a, b) => getCost(a) - getCost(b));
   for (const [i, side] of sides.entries()) {
-    yield { path: getStraightLane(from, to, side, bounds), cost: getCost(side) };
-    const vertical = i === 1 && getVerticalLane(from, to, bounds);
+    yield { path: getStraightRoute(from, to, side, bounds), cost: getCost(side) };
+    const vertical = i === 1 && getVerticalRoute(from, to, bounds);
     if (vertical) yield { path: vertical, cost: getCost(side) };
   }
   if (hasRoleGroups)
-    for (const path of listFacingLanes(from, to)) yield { path, cost: FACING_COST };
+    for (const path of listFacingRoutes(from, to)) yield { path, cost: FACING_COST };
 
   const link = getLinkLine(from, to);
   const outwards = getOutwards(from, to, bounds);
@@ -130,7 +130,7 @@ export function* listLanes(
 }
 
 /** In a narrow ring, the way across leads between two other cards, near the middle of the diagram. */
-function getVerticalLane(from: CenteredBox, to: CenteredBox, bounds: Size): Path | null {
+function getVerticalRoute(from: CenteredBox, to: CenteredBox, bounds: Size): Path | null {
   const reach = from.width / 2 - CORNER_MARGIN;
   const min = Math.max(from.x, to.x) - reach;
   const max = Math.min(from.x, to.x) + reach;
@@ -143,8 +143,8 @@ function getVerticalLane(from: CenteredBox, to: CenteredBox, bounds: Size): Path
   ];
 }
 
-/** Between two columns of cards, a slanted lane cuts the neighbours' corners unless it joins the facing edges. */
-function listFacingLanes(from: CenteredBox, to: CenteredBox): readonly Path[] {
+/** Between two columns of cards, a slanted route cuts the neighbours' corners unless it joins the facing edges. */
+function listFacingRoutes(from: CenteredBox, to: CenteredBox): readonly Path[] {
   const gap = Math.abs(to.x - from.x) - (from.width + to.width) / 2;
   if (from.isRound || to.isRound || gap < MIN_FACING_GAP) return [];
   const getEnd = (box: CenteredBox, other: CenteredBox, side: number): Point => ({
@@ -168,7 +168,7 @@ function getCurve(from: CenteredBox, to: CenteredBox, apex: Point): Path {
   });
 }
 
-function* listLoops(node: CenteredBox): Generator<Lane> {
+function* listLoops(node: CenteredBox): Generator<Route> {
   for (const [cost, length] of LOOP_LENGTHS.entries())
     for (const i of range(LOOP_DIRECTIONS)) {
       const angle = (2 * Math.PI * i) / LOOP_DIRECTIONS;

@@ -1,0 +1,70 @@
+/* Decides in which order the messages get their routes and their pills. */
+
+import { sort } from 'd3-array';
+import type { ClusterModel, MessageModel } from '../types';
+import { type Drawing, getArrows, getHeadBox } from './drawing';
+import { centeredBoxesOverlap } from './geometry';
+import { isCut } from './placeLinks';
+import { placePills, repeatPills } from './placeMessages';
+import { routeArrows } from './routeArrows';
+
+const isPale = ({ isFaint, isMinor }: MessageModel): boolean => Boolean(isFaint || isMinor);
+
+interface PlacedArrows {
+  readonly drawing: Drawing;
+  /** The pale messages, in the order in which they may get a pill. */
+  readonly pale: readonly MessageModel[];
+}
+
+/**
+ * Adds an arrow for every message, and the pills of those that are not pale. Pale messages get
+ * their routes after the pills, so that they move none. The exceptions go first: one that ends at
+ * the partition's line, which has no other route, and one whose head a pill would hide.
+ */
+export function placeArrows(model: ClusterModel, drawing: Drawing): PlacedArrows {
+  const pale = model.messages.filter(isPale);
+  const strong = model.messages.filter((message) => !isPale(message));
+  // Of the cited messages, the one with the most to say has the fewest places for its pill.
+  const citedFirst = sort(strong, ({ isCited, lines }) => (isCited ? -lines.length : 0));
+  const isStopped = ({ from, to, state }: MessageModel): boolean =>
+    drawing.partition !== null && state === 'dropped' && isCut(model, from, to);
+  const routing = { strong, isStopped };
+
+  // Between two groups of roles, a repeated pill would take the only place beside a pale reply.
+  const hasPaleReply = pale.some(({ from, to }) =>
+    strong.some((one) => one.from === to && one.to === from),
+  );
+  const mayRepeat = drawing.options.repeatsPills && !(drawing.hasRoleGroups && hasPaleReply);
+
+  let early = pale.filter(isStopped);
+  for (;;) {
+    const late = pale.filter((message) => !early.includes(message));
+    const withEarly = routeArrows(early, drawing, routing);
+    const withStrong = routeArrows(citedFirst, withEarly, routing);
+    const withPills = placePills(citedFirst, withStrong);
+    const withRepeats = mayRepeat ? repeatPills(citedFirst, withPills) : withPills;
+    const withAll = routeArrows(late, withRepeats, routing);
+    const hidden = listHiddenHeads(late, withAll);
+    if (hidden.length === 0) return { drawing: withAll, pale: [...late, ...early] };
+    early = pale.filter((message) => early.includes(message) || hidden.includes(message));
+  }
+}
+
+function listHiddenHeads(
+  messages: readonly MessageModel[],
+  drawing: Drawing,
+): readonly MessageModel[] {
+  const pills = drawing.arrows.flatMap(({ pill }) => pill?.label ?? []);
+  return getArrows(drawing, messages)
+    .filter((arrow) => pills.some((pill) => centeredBoxesOverlap(getHeadBox(arrow), pill)))
+    .map(({ message }) => message);
+}
+
+/** Gives pale messages their pills, in the room that everything else has left. */
+export function placeContextPills(pale: readonly MessageModel[], drawing: Drawing): Drawing {
+  const { labelsPaleMessages, repeatsPills } = drawing.options;
+  if (!labelsPaleMessages) return drawing;
+  const context = pale.filter(({ isMinor }) => !isMinor);
+  const withPills = placePills(context, drawing);
+  return repeatsPills ? repeatPills(context, withPills) : withPills;
+}
