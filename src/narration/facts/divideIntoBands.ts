@@ -129,7 +129,13 @@ export function findBandEnd(position: Position, slot: number | null, step: numbe
     return isAwaited ? [] : Math.max(firstStep, start);
   });
   const nextRequest = trace.requests[countRequests(trace, step)]?.eventIndex ?? Infinity;
-  return Math.min(eventIndex + 1, nextRequest, ...openings.filter((at) => at > step)) - 1;
+  // Another client's request that arrives while this band's attempt lasts joins the band.
+  const open = bands.findLast(({ firstStep }) => firstStep <= step);
+  const activities = open ? [open.subject, ...open.others] : [];
+  const hasRivalClients = position.snapshot.world.clerks.length > 1;
+  const joinsBand = hasRivalClients && activities.some(({ end }) => nextRequest <= end);
+  const laterOpenings = openings.filter((at) => at > step);
+  return Math.min(eventIndex + 1, joinsBand ? Infinity : nextRequest, ...laterOpenings) - 1;
 }
 
 function divide(position: Position, currentSlot: number | null, keptStep: number): Story {

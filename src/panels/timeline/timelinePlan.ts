@@ -15,7 +15,10 @@ import type { Scenario } from '../../scenario/format';
 import type { Forecast } from '../../session/views/forecast';
 import type { TimelineOptions } from './timelineOptions';
 
-/** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */
+/**
+ * Without bands, a plan reaches to the end of a recovery. The request's beginning, on which a stepped
+ * run dwells, would be squeezed into a corner, so the plan waits until this share of its arrows exists.
+ */
 const MIN_SHARE_AFTER_FAULT = 0.65;
 
 /** The plans that were last asked of a forecast, by the slot whose band they open. */
@@ -42,7 +45,7 @@ export function findPlan(
   // The run may be about another slot by then, whose picture has no places for this round's arrows.
   const hasMovedOn = openSlot !== null && lastPicture.openSlot !== openSlot;
   const plan = hasMovedOn ? getPlanAt(end, source, options, forecast, openSlot) : lastPicture;
-  const minShare = options.isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
+  const minShare = options.isSteppingAfterFault && !drawsBands ? MIN_SHARE_AFTER_FAULT : 0;
   return model.arrows.length >= minShare * plan.arrows.length ? plan : null;
 }
 
