@@ -4,7 +4,7 @@ import {
   type LessonVersion,
   type NumberedLesson,
 } from '../../scenario/course/course';
-import { isTourScenario, TOUR_VERSIONS } from '../../scenario/course/tour';
+import { isTourScenario, TOUR_ID, TOUR_VERSIONS } from '../../scenario/course/tour';
 import { type CourseProgress, getLessonProgress, isPlace, parseProgress } from './courseProgress';
 
 export interface CoursePlace {
@@ -14,6 +14,14 @@ export interface CoursePlace {
   readonly slide: number;
   /** The id of the tour, or of the earlier version of the lesson, whose slide that is. */
   readonly version?: string;
+}
+
+/** The URL options that name a place. A card's address and its click both come from here. */
+export function getSlideAddress({ lesson, slide, version }: CoursePlace): {
+  readonly scenario: string;
+  readonly slide: number;
+} {
+  return { scenario: version ?? lesson?.versions.at(-1)?.id ?? TOUR_ID, slide: slide + 1 };
 }
 
 const getDeckId = (word: string | undefined): string | undefined => word?.split(':')[1];

@@ -11,9 +11,9 @@ import {
 } from '../../page/course/courseLength';
 import { findPlaceInLesson } from '../../page/course/coursePlace';
 import { getLessonProgress } from '../../page/course/courseProgress';
+import { LessonLink } from '../../page/course/LessonLink';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { createHash } from '../../page/url/urlOptions';
 import {
   COURSE_LESSONS,
   COURSE_PARTS,
@@ -21,7 +21,6 @@ import {
   type NumberedLesson,
 } from '../../scenario/course/course';
 import { LessonPicture } from '../../ui/LessonPicture';
-import { onPlainClick } from '../../ui/onPlainClick';
 import { ContinueCard, TourCard } from './StartCards';
 
 /** The parts of the course, each with its lessons and its playlist. */
@@ -87,7 +86,7 @@ interface LessonCardProps {
 }
 
 function LessonCard({ lesson, slides }: LessonCardProps): ReactElement {
-  const { catalogue, openInView, openLesson } = useSessionPart('scenarios');
+  const { catalogue } = useSessionPart('scenarios');
   const saved = useCourseProgress();
   const { started, finished, solved } = getLessonProgress(lesson, saved);
   const place = finished ? null : findPlaceInLesson(lesson, saved);
@@ -98,14 +97,7 @@ function LessonCard({ lesson, slides }: LessonCardProps): ReactElement {
   ].filter(Boolean);
   return (
     <li>
-      <a
-        className="lesson-card"
-        href={createHash('stage', [`scenario=${lesson.id}`])}
-        title={lesson.summary}
-        onClick={onPlainClick(
-          () => void (place ? openLesson(place) : openInView(lesson.id, 'stage')),
-        )}
-      >
+      <LessonLink id={lesson.id} place={place} className="lesson-card" title={lesson.summary}>
         <LessonPicture number={lesson.number} />
         <span>
           <b>{formatLessonTitle(lesson)}</b>{' '}
@@ -117,7 +109,7 @@ function LessonCard({ lesson, slides }: LessonCardProps): ReactElement {
             {progress.length > 0 ? <em>{progress.join(' · ')}</em> : `${slides} slides`}
           </small>
         </span>
-      </a>
+      </LessonLink>
     </li>
   );
 }

@@ -1,15 +1,14 @@
 import type { ReactElement } from 'react';
 import { findPlaceInTour } from '../../page/course/coursePlace';
 import { getLessonProgress } from '../../page/course/courseProgress';
+import { LessonLink } from '../../page/course/LessonLink';
 import { useContinue } from '../../page/course/useContinue';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../page/url/initialView';
-import { createHash } from '../../page/url/urlOptions';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { TOUR, TOUR_ID, TOUR_VERSIONS } from '../../scenario/course/tour';
 import { LessonPicture } from '../../ui/LessonPicture';
-import { onPlainClick } from '../../ui/onPlainClick';
 
 /** Leads to where the reader stopped or, without progress, to the first lesson. */
 export function ContinueCard(): ReactElement {
@@ -32,17 +31,12 @@ export function ContinueCard(): ReactElement {
 }
 
 export function TourCard(): ReactElement {
-  const { openInView, openLesson } = useSessionPart('scenarios');
   const saved = useCourseProgress();
   const { finished } = getLessonProgress({ versions: TOUR_VERSIONS }, saved);
   const place = finished ? null : findPlaceInTour(saved);
   const progress = finished ? '✓ Finished' : place && `At slide ${place.slide + 1}`;
   return (
-    <a
-      className="lesson-card"
-      href={createHash('stage', [`scenario=${TOUR_ID}`])}
-      onClick={onPlainClick(() => void (place ? openLesson(place) : openInView(TOUR_ID, 'stage')))}
-    >
+    <LessonLink id={TOUR_ID} place={place} className="lesson-card">
       <LessonPicture />
       <span>
         <b>The tour: the main ideas at a glance</b>{' '}
@@ -50,6 +44,6 @@ export function TourCard(): ReactElement {
           10 min · {progress ? <em>{progress}</em> : `${TOUR.chapters.length} chapters`}
         </small>
       </span>
-    </a>
+    </LessonLink>
   );
 }
