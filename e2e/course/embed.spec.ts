@@ -239,7 +239,9 @@ test('snippets from Share disturb neither each other, the host nor saved data', 
   await expect(page.locator('input')).toBeFocused();
   expect(await page.evaluate('scrollY')).toBe(0);
   const [saved, history] = [await readSaved(), await readHistory()];
-  expect(saved[0]['paxoscope.progress']).toBe('started:course/06-holes at:course/06-holes:1');
+  expect(saved[0]['paxoscope.progress']).toBe(
+    'read:course/06-holes: at:course/06-holes:1 started:course/06-holes',
+  );
   expect(saved[0]['paxoscope.regions']).toBeUndefined();
 
   await page.evaluate('scrollTo(0, document.body.scrollHeight)');

@@ -68,8 +68,18 @@ test('a student takes a lesson from its title to its recap', { tag: '@ci' }, asy
 
   await next.click();
   await next.click();
-  await expect(page.getByRole('main').getByRole('link')).toHaveText(/^Up next 2\. Why two phases/);
+  await expect(page.getByRole('main').getByRole('link')).toHaveText([
+    /^Slide 11: S3 will never answer/,
+    /^Up next 2\. Why two phases/,
+  ]);
+  await expect(page.locator('.lesson-sections [aria-description]')).toHaveText([
+    'Exercise',
+    'Paxos in use',
+  ]);
   await expectAccessible(page);
+  await link(page, /^Slide 11: /).click();
+  await expect(caption(page)).toHaveText(question);
+  await expectSlide(page, 11);
 });
 
 for (const viewport of [
@@ -149,6 +159,8 @@ test('the map survives a reload, and resumes each lesson and the tour, but a lin
 
   await page.goBack();
   await expect(link(page, /^1\. /)).toBeInViewport();
+  await expect(link(page, /^1\. /)).toHaveAttribute('href', BEFORE_QUESTION.slice(2));
+  await expect(link(page, /^The tour/)).toHaveAttribute('href', /scenario=why-paxos&slide=6$/);
   await link(page, /^1\. /).click();
   await expectSlide(page, 11);
   await link(page, 'Course').click();

@@ -1,8 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { isJsonEqual } from '../lib/json';
-import { trackLessonProgress } from '../page/course/courseProgress';
+import { getSlideAddress } from '../page/course/coursePlace';
 import { createLessonDecks } from '../page/course/lessonDecks';
 import { openPlaylistText } from '../page/course/playlists';
+import { trackLessonProgress } from '../page/course/trackProgress';
 import { FULL_DETAILS } from '../page/details';
 import { createDrafts } from '../page/drafts/drafts';
 import { presentDraft } from '../page/drafts/recordDraft';
@@ -186,14 +187,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       load: loadScenario,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
       openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
-      openLesson: ({ lesson, slide, version }) =>
-        goTo(
-          createPlace({
-            view: 'stage',
-            scenario: version ?? lesson?.versions.at(-1)?.id ?? null,
-            slide: slide + 1,
-          }),
-        ),
+      openLesson: (place) => goTo(createPlace({ view: 'stage', ...getSlideAddress(place) })),
       openPlaylist: (playlist) => goTo(createPlace({ view: 'stage', playlist })),
       async follow(link) {
         await open({ ...link, kind: 'link' });

@@ -33,23 +33,26 @@ describe('Continue', () => {
     expect(getPlace()).toBeNull();
     await first.scenarios.openInView(lesson(2).id, 'stage');
     for (const slide of [9, 7]) first.lessonPlayer.goToSlide(slide);
+    first.lessonPlayer.next();
     const { scenarioId, eventIndex } = first.store.getState();
     const second = await openHome();
     await second.scenarios.openLesson(findPlaceToContinue());
-    expect(second.order.getState()).toMatchObject({ lesson: id(2), at: 7 });
+    expect(second.order.getState()).toMatchObject({ lesson: id(2), at: 8 });
     expect(second.store.getState()).toMatchObject({ scenarioId, eventIndex });
     expect(second.layout.getState().view).toBe('stage');
   });
 
-  test('is not moved by a title or the sandbox, but by a recap', async () => {
+  test('is not moved by a title, a jump or the sandbox', async () => {
     const { scenarios, screens, lessonPlayer } = await openHome();
     await scenarios.openLesson({ lesson: lesson(2), slide: 7 });
+    lessonPlayer.next();
+    lessonPlayer.goToSlide(END);
     await screens.showSandbox();
     await scenarios.openById(lesson(6).scenarios[1]);
     await scenarios.openInView(lesson(5).id, 'stage');
-    expect(getPlace()).toEqual([2, 7]);
     lessonPlayer.goToSlide(END);
-    expect(getPlace()).toEqual([6, 0]);
+    await screens.showHome('course');
+    expect(getPlace()).toEqual([2, 8]);
   });
 
   const FINISHED = COURSE_LESSONS.map(({ number }) => `finished:${id(number)}`);

@@ -1,14 +1,17 @@
 import type { NumberedLesson } from '../../scenario/course/course';
-import type { ActivePlaylist, PlaylistStore } from '../../session/lesson/playlistPlayer';
-import type { Session } from '../../session/session';
 import { layoutLocalStorage } from '../browser';
-import type { LayoutStore } from '../layout';
 import { savePlaylistToContinue } from './playlistProgress';
 
 /** Lessons are started and finished; the scenario of an exercise is solved. */
 type Milestone = 'started' | 'finished' | 'solved';
 
-/** Oldest first: milestones such as `finished:ID`, and for each deck one `at:ID:SLIDE` or `at:ID:end`. */
+/**
+ * A deck has at most one entry of each kind. Its place is `at:ID:SLIDE`, counted from 0, or
+ * `at:ID:end`. `read:ID:2,6` has the first slides of its ticked sections, numbered from 1.
+ */
+type EntryKind = 'at' | 'read';
+
+/** Oldest first: milestones such as `finished:ID`, and the decks' entries. */
 export type CourseProgress = readonly string[];
 
 const KEY = 'progress';
@@ -34,9 +37,21 @@ export function subscribeToProgress(listener: () => void): () => void {
   };
 }
 
-function recordMilestone(milestone: Milestone, id: string): void {
+export function recordMilestone(milestone: Milestone, id: string): void {
   const [saved, word] = [parseProgress(), `${milestone}:${id}`];
   if (!saved.includes(word)) save([...saved, word]);
+}
+
+/** Replaces the deck's entry of that kind, which thereby becomes the latest. */
+export function recordEntry(kind: EntryKind, id: string, value: string): void {
+  const prefix = `${kind}:${id}:`;
+  const others = parseProgress().filter((word) => !word.startsWith(prefix));
+  save([...others, prefix + value]);
+}
+
+export function findEntry(saved: CourseProgress, kind: EntryKind, id: string): string | undefined {
+  const prefix = `${kind}:${id}:`;
+  return saved.findLast((word) => word.startsWith(prefix))?.slice(prefix.length);
 }
 
 export const isPlace = (word: string): boolean => word.startsWith('at:');
@@ -60,37 +75,4 @@ export function getLessonProgress(
     finished: has('finished', decks),
     solved: has('solved', exercises),
   };
-}
-
-/**
- * A lesson is started once its title slide is left, and finished on its recap. A look at a title,
- * or at a lesson in the sandbox, does not move the reader's place.
- */
-export function trackLessonProgress(
-  { store, exercise }: Session,
-  playlist: PlaylistStore,
-  layout: LayoutStore,
-): void {
-  exercise.onSolved(() => {
-    const { scenarioId } = store.getState();
-    if (scenarioId !== null) recordMilestone('solved', scenarioId);
-  });
-  playlist.subscribe((deck) => recordSlide(deck, layout.getState().view === 'stage'));
-  // The slide that the page started on counts once the reader leaves it for the map.
-  layout.subscribe(({ view }, before) => {
-    if (view === 'home' && before.view === 'stage') recordSlide(playlist.getState(), true);
-  });
-}
-
-function recordSlide(deck: ActivePlaylist | null, isPresented: boolean): void {
-  if (!deck || deck.at === 0) return;
-  const isAtRecap = deck.at === deck.slides.length - 1;
-  if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);
-  if (!deck.lesson) return;
-  recordMilestone('started', deck.lesson);
-  if (isAtRecap) recordMilestone('finished', deck.lesson);
-  if (!isPresented) return;
-  const prefix = `at:${deck.lesson}:`;
-  const others = parseProgress().filter((word) => !word.startsWith(prefix));
-  save([...others, prefix + (isAtRecap ? 'end' : deck.at)]);
 }

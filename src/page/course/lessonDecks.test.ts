@@ -29,6 +29,10 @@ async function savedSession({ sharing }) {
   return { load: () => text, save: () => {}, onIdle: () => {} };
 }
 
+function readToEnd({ lessonPlayer }) {
+  while (!lessonPlayer.isOver()) lessonPlayer.next();
+}
+
 beforeEach(resetProgress);
 
 test('#view=stage starts at the title of lesson 1', async () => {
@@ -127,7 +131,7 @@ test('progress is recorded, and can be reset', async () => {
   expect(getLessonProgress(LESSON)).toEqual(none);
   session.lessonPlayer.next();
   expect(getLessonProgress(LESSON)).toEqual({ ...none, started: true });
-  session.lessonPlayer.goToSlide(Number.POSITIVE_INFINITY);
+  readToEnd(session);
   expect(getLessonProgress(LESSON)).toEqual({ ...none, started: true, finished: true });
   resetProgress();
   expect(getLessonProgress(LESSON)).toEqual(none);
@@ -136,7 +140,7 @@ test('progress is recorded, and can be reset', async () => {
 test('a retired scenario opens its old deck, and finishing that counts for the lesson', async () => {
   const { session, deck } = await open('#view=stage&scenario=course/01-why-consensus');
   expect(deck().slides).toHaveLength(20);
-  session.lessonPlayer.goToSlide(Number.POSITIVE_INFINITY);
+  readToEnd(session);
   expect(getLessonProgress(LESSON).finished).toBe(true);
 });
 

@@ -20,6 +20,8 @@ export interface QuizQuestion extends DrawingKeys {
 export interface QuizAnswer {
   /** The index of the selected option, or null. */
   readonly option: number | null;
+  /** A reader sees the verdict at once and may then select the other options, so the first one counts. */
+  readonly firstOption: number | null;
   readonly isSubmitted: boolean;
 }
 
@@ -48,6 +50,12 @@ export function explainAnswer(
   chosen: number | null,
 ): string {
   return (chosen !== null && chosen !== answer && reasons?.[chosen]) || because;
+}
+
+/** Whether the question was answered wrongly at first, or passed without an answer. */
+export function isMissed(question: QuizQuestion, answers: QuizAnswers): boolean {
+  const answer = answers.get(question);
+  return answer !== undefined && answer.firstOption !== question.answer;
 }
 
 /** `after` and `before` are exclusive step indexes. */

@@ -10,6 +10,7 @@ import { hasFollowingSlide } from '../../session/lesson/playlistPlayer';
 import type { TextSlide } from '../../session/lesson/playlistSlides';
 import { LessonPicture } from '../../ui/LessonPicture';
 import { TextSlideBody } from './lecture/TextSlideBody';
+import { MissedQuestions } from './reading/MissedQuestions';
 import { NextLessons } from './reading/NextLessons';
 import { useSlideMode } from './slideMode';
 import './presentationTextSlide.css';
@@ -31,12 +32,18 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
         {lesson &&
           !isEmbedded &&
           (isTitle ? <HowToContinue lesson={lesson} /> : <RelatedScenarios lesson={lesson} />)}
-        {endsLesson && hasReader && !isReading && <NextLessons deckId={deck.lesson} />}
+        {endsLesson && hasReader && !isReading && (
+          <>
+            <MissedQuestions deck={deck} />
+            <NextLessons deckId={deck.lesson} />
+          </>
+        )}
       </TextSlideBody>
       {isTitle && lesson && <LessonPicture number={lesson.number} />}
       {endsLesson && isReading && (
         <div className="recap-side">
           <LessonPicture number={lesson?.number} />
+          <MissedQuestions deck={deck} />
           <NextLessons deckId={deck.lesson} />
         </div>
       )}

@@ -83,6 +83,13 @@ export function isLessonOver(situation: LessonSituation): boolean {
   return getLessonMove({ ...situation, hostDeck: null }, 'next').type === 'reportEnd';
 }
 
+/** The playlist's slide that a move of Next leads to from the slide `at`. */
+export function getSlideAfterNext(move: LessonMove, at: number): number {
+  if ('at' in move) return move.at;
+  const playsToSlide = move.type === 'playTo' && typeof move.stop === 'number';
+  return playsToSlide ? at + 1 : at;
+}
+
 const getAttempt = ({ exercise }: LessonSituation): ExerciseSituation | null =>
   exercise === 'ahead' ? null : exercise;
 

@@ -8,6 +8,7 @@ import type { SessionCore } from '../playback/sessionCore';
 import type { ExercisePlayer } from './exercisePlayer';
 import {
   getLessonMove,
+  getSlideAfterNext,
   isLessonOver,
   type LessonCommand,
   type LessonMove,
@@ -15,7 +16,12 @@ import {
 } from './lessonMoves';
 import type { LessonNavigation } from './lessonNavigation';
 import { findQuestionAhead, findQuestionBehind, getExerciseSituation } from './lessonSituation';
-import { createPlaylistCursor, getPlaylistSituation, type PlaylistCursor } from './playlistPlayer';
+import {
+  type ActivePlaylist,
+  createPlaylistCursor,
+  getPlaylistSituation,
+  type PlaylistCursor,
+} from './playlistPlayer';
 import { countFigureSteps } from './playlistSlides';
 import { createSlideshow } from './slideshow';
 import { createTransitionPlayer, type TransitionPlayer } from './slideTransition';
@@ -34,6 +40,10 @@ export interface LessonPlayer
   returnToLesson(): void;
   /** Goes to a slide of the playlist or, without one, of the run. Also ends a what-if. */
   goToSlide(slide: number): void;
+  /** Goes to a question that follows a slide of the playlist. */
+  goToQuestion(slide: number, question: QuizQuestion): void;
+  /** Calls back on each Next in a playlist, before it moves. */
+  onNext(listener: NextListener): void;
   /** True after the last slide, its questions and its exercise. */
   isOver(): boolean;
   /** Whether a what-if shows its outcome, so that Next leaves it. */
@@ -50,6 +60,11 @@ export interface LessonPlayer
   /** From now on, Next and Back hand control to the deck at either end. */
   joinHostDeck(deck: HostDeck): void;
 }
+
+/** @param to the index of the slide that Next leads to, which may be the current one */
+type NextListener = (playlist: ActivePlaylist, to: number) => void;
+
+const NO_ANSWER: QuizAnswer = { option: null, firstOption: null, isSubmitted: false };
 
 /** A slide deck around an embed. */
 export interface HostDeck {
@@ -76,6 +91,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   const next = (): void => run('next');
   const isWhatIfUnfinished = (): boolean => isInWhatIf() && !whatIf.hasEnded();
   const slideshow = createSlideshow(core, { transition, isOver, isWhatIfUnfinished, next });
+  const nextListeners: NextListener[] = [];
   let hostDeck: HostDeck | null = null;
 
   const showsOwnRun = (): boolean =>
@@ -107,8 +123,15 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     const { question } = store.getState().lesson;
     if (question && command === 'next' && 'stop' in move)
       updateAnswer(question, { isSubmitted: true });
+    if (command === 'next') notifyNext(move);
     motion.finish();
     carryOut(move, command);
+  }
+
+  function notifyNext(move: LessonMove): void {
+    const deck = playlist.getState();
+    if (!deck) return;
+    for (const listener of nextListeners) listener(deck, getSlideAfterNext(move, deck.at));
   }
 
   function carryOut(move: LessonMove, command: LessonCommand): unknown {
@@ -192,7 +215,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   }
 
   function updateAnswer(question: QuizQuestion, change: Partial<QuizAnswer>): void {
-    const answer = answers.getState().get(question) ?? { option: null, isSubmitted: false };
+    const answer = answers.getState().get(question) ?? NO_ANSWER;
     answers.setState(new Map(answers.getState()).set(question, { ...answer, ...change }), true);
   }
 
@@ -224,6 +247,11 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       else if (slide === 0) options.playback.goToStart();
       else options.playback.finish();
     },
+    goToQuestion(slide, question) {
+      cursor.goTo(slide);
+      lesson.goToQuestion(question);
+    },
+    onNext: (listener) => void nextListeners.push(listener),
     toggleSlideshow() {
       const { player, playing, keepsSending } = store.getState();
       if (player === 'slideshow' || playing) return core.pause();
@@ -236,7 +264,9 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     },
     selectAnswer(option) {
       const { question } = store.getState().lesson;
-      if (question?.options[option] !== undefined) updateAnswer(question, { option });
+      if (question?.options[option] === undefined) return;
+      const firstOption = answers.getState().get(question)?.firstOption ?? option;
+      updateAnswer(question, { option, firstOption });
     },
     joinHostDeck(deck) {
       hostDeck = deck;

@@ -2,7 +2,8 @@ import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { LessonLink } from '../../../page/course/LessonLink';
-import { listSections } from '../../../page/course/lessonSections';
+import { listTickedSections } from '../../../page/course/sectionTicks';
+import { useCourseProgress } from '../../../page/course/useCourseProgress';
 import { useSessionPart } from '../../../page/hooks/useSession';
 import { createHash, getHomeUrlOptions } from '../../../page/url/urlOptions';
 import {
@@ -61,19 +62,20 @@ export function LessonSidebar({ options }: { readonly options: SlideOptions }): 
 
 function Sections({ deck }: { readonly deck: ActivePlaylist }): ReactNode {
   const { goToSlide } = useSessionPart('lessonPlayer');
-  const sections = listSections(deck);
+  const sections = listTickedSections(deck, useCourseProgress());
   const current = sections.findLastIndex(({ slide }) => slide <= deck.at + 1);
   return (
     <ol className="lesson-sections" aria-label="Sections">
-      {sections.map(({ title, slide }, i) => (
+      {sections.map(({ title, slide, isTicked }, i) => (
         <li key={slide}>
           <a
             href={createHash('stage', [`scenario=${deck.lesson}`, `slide=${slide}`])}
             aria-current={i === current ? 'step' : undefined}
+            aria-description={isTicked ? 'Completed' : undefined}
             onClick={onPlainClick(() => goToSlide(slide - 1))}
           >
-            <b aria-hidden="true" data-passed={i < current}>
-              {i < current ? <Check size="1em" strokeWidth={3} /> : i + 1}
+            <b aria-hidden="true" data-passed={isTicked}>
+              {isTicked ? <Check size="1em" strokeWidth={3} /> : i + 1}
             </b>
             {title}
           </a>
