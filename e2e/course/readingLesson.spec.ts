@@ -133,6 +133,61 @@ for (const [way, startLecture] of Object.entries(WAYS_TO_LECTURE))
     await expect(verdict(page)).toContainText('your answer');
   });
 
+test('Large slides can be switched off while lecturing, until that ends', async ({ page }) => {
+  const fullScreen = page.getByRole('menuitem', { name: 'Full screen' });
+  const toggleFullScreen = async () => {
+    await button(page, 'Present').click();
+    await fullScreen.click();
+  };
+  await page.goto(BEFORE_QUESTION);
+  await toggleFullScreen();
+  await expectLayout(page, 'lecture');
+  await button(page, 'Present').click();
+  await page.getByRole('menuitemcheckbox', { name: 'Large slides', checked: true }).click();
+  await expect(note(page)).toBeVisible();
+  await expect(button(page, 'Large slides')).toHaveAttribute('aria-pressed', 'false');
+
+  await toggleFullScreen();
+  await page.waitForFunction(() => !document.fullscreenElement);
+  await expectLayout(page, 'reading');
+  await toggleFullScreen();
+  await expectLayout(page, 'lecture');
+});
+
+test('a browser window that fills the screen keeps the header and the note', async ({ page }) => {
+  await page.goto(BEFORE_QUESTION);
+  const cdp = await page.context().newCDPSession(page);
+  const { windowId } = await cdp.send('Browser.getWindowForTarget');
+  await cdp.send('Browser.setWindowBounds', { windowId, bounds: { windowState: 'fullscreen' } });
+  await page.waitForFunction(() => matchMedia('(display-mode: fullscreen)').matches);
+  await button(page, 'Back').click();
+  await expectSlide(page, 10);
+  await expect(note(page)).toBeVisible();
+  await expect(button(page, 'Large slides')).toBeVisible();
+});
+
+test('a tablet shows the note beside a picture of the same size, and a phone has Why?', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto(BEFORE_QUESTION);
+  await expect(note(page)).toBeInViewport({ ratio: 1 });
+  await expect(note(page)).toBeVisible();
+  const picture = await page.getByRole('main').boundingBox();
+  await button(page, 'Present').click();
+  await page.getByRole('menuitemcheckbox', { name: 'Large slides' }).click();
+  await expect(note(page)).toHaveCount(0);
+  expect(await page.getByRole('main').boundingBox()).toEqual(picture);
+  await button(page, 'Present').click();
+  await page.getByRole('menuitemcheckbox', { name: 'Large slides' }).click();
+
+  const text = await note(page).textContent();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(note(page)).toBeHidden();
+  await button(page, 'Why?').click();
+  await expect(page.getByRole('dialog')).toContainText(text);
+});
+
 test('closing the speaker window ends the lecture', async ({ page }) => {
   await page.goto(BEFORE_QUESTION);
   await expectLayout(page, 'reading');

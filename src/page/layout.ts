@@ -52,6 +52,8 @@ export interface PageLayout {
   readonly isSidebarFolded: boolean;
   /** The user has chosen the lecture's layout for the course. */
   readonly hasLargeSlides: boolean;
+  /** The user has switched off the large slides that lecturing had switched on. It is not saved. */
+  readonly readsWhileLecturing: boolean;
   /** The maximized panel. */
   readonly full: PanelName | null;
 
@@ -89,6 +91,7 @@ export const DEFAULT_LAYOUT: PageLayout = {
   areChartsFolded: false,
   isSidebarFolded: false,
   hasLargeSlides: false,
+  readsWhileLecturing: false,
   full: null,
 
   embeddedIn: null,

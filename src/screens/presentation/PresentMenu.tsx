@@ -23,7 +23,7 @@ export function PresentMenu({ presentation, trigger, openedBy }: PresentMenuProp
   const { isOwnRun } = presentation;
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
-  const { hasReader, offersLargeSlides } = useSlideMode();
+  const { hasReader, toggleLargeSlides } = useSlideMode();
   const isSwitched = useStore(presentation.ui, (state) => state.isSwitched);
   const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
   const quizMe = useSession((state) => state.preferences.quizMe);
@@ -51,12 +51,8 @@ export function PresentMenu({ presentation, trigger, openedBy }: PresentMenuProp
           onSelect={() => session.updatePreferences({ quizMe: !quizMe })}
         />
       )}
-      {offersLargeSlides && (
-        <MenuItem
-          label="Large slides"
-          checked={!hasReader}
-          onSelect={() => session.layout.setState({ hasLargeSlides: hasReader })}
-        />
+      {toggleLargeSlides && (
+        <MenuItem label="Large slides" checked={!hasReader} onSelect={toggleLargeSlides} />
       )}
       {!isEmbedded && (
         <>

@@ -33,7 +33,7 @@ export function PresentationControls({ presentation, options }: PresentationCont
   const isTour = useStore(useSessionPart('order'), isTourDeck);
   const isExercise = useAttempt() !== null;
   const { slide, slides } = useSlideProgress();
-  const { layout, hasReader } = useSlideMode();
+  const { layout } = useSlideMode();
   const isReading = layout === 'reading';
   const playLabel = isPlaying ? 'Pause' : 'Play';
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
@@ -46,12 +46,7 @@ export function PresentationControls({ presentation, options }: PresentationCont
     ({ lesson }) => slide <= 0 && (textSlide !== null || (isFirst && !lesson.question)),
   );
   return (
-    <footer
-      className="presentation-controls"
-      data-idle={isIdle}
-      data-tour={isTour}
-      data-reader={hasReader}
-    >
+    <footer className="presentation-controls" data-idle={isIdle} data-tour={isTour}>
       <button
         type="button"
         className="presentation-button"

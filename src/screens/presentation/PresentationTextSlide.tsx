@@ -12,6 +12,7 @@ import { LessonPicture } from '../../ui/LessonPicture';
 import { TextSlideBody } from './lecture/TextSlideBody';
 import { MissedQuestions } from './reading/MissedQuestions';
 import { NextLessons } from './reading/NextLessons';
+import { useReaderNote } from './reading/useReaderNote';
 import { useSlideMode } from './slideMode';
 import './presentationTextSlide.css';
 
@@ -22,6 +23,7 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
   const isTitle = slide.kind === 'title';
   const { layout, hasReader } = useSlideMode();
   const isReading = layout === 'reading';
+  const note = useReaderNote();
   const deck = useStore(useSessionPart('order'));
   const endsLesson = deck?.lesson !== undefined && !hasFollowingSlide(deck) && !isEmbedded;
   return (
@@ -32,6 +34,7 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
         {lesson &&
           !isEmbedded &&
           (isTitle ? <HowToContinue lesson={lesson} /> : <RelatedScenarios lesson={lesson} />)}
+        {hasReader && !isReading && note && <p className="presentation-aside slide-note">{note}</p>}
         {endsLesson && hasReader && !isReading && (
           <>
             <MissedQuestions deck={deck} />

@@ -7,6 +7,7 @@ import { useMediaQuery } from '../../ui/useMediaQuery';
 import { getHeadingHeight } from './headingHeight';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationQuestion } from './PresentationQuestion';
+import { NoteIfRoom } from './reading/NoteIfRoom';
 import { useSlideMode } from './slideMode';
 import './slideHeading.css';
 
@@ -48,6 +49,7 @@ export function SlideHeading({ isTall, isExercise, children }: SlideHeadingProps
           <PresentationQuestion />
         </div>
       )}
+      <NoteIfRoom />
     </div>
   );
 }
@@ -58,7 +60,9 @@ function keepFitted(heading: HTMLElement): () => void {
   function shrink(): void {
     for (let scale = 1; scale >= MIN_SCALE; scale -= SCALE_STEP) {
       heading.style.setProperty('--fit', scale.toFixed(2));
-      if (![heading, ...heading.children].some(overflows)) return;
+      // A note that does not fit is left out instead.
+      const texts = heading.querySelectorAll(':scope > :not(.spare-room)');
+      if (![heading, ...texts].some(overflows)) return;
     }
   }
   const [resizes, mutations] = [new ResizeObserver(shrink), new MutationObserver(shrink)];

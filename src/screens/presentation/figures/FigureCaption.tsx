@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { TextWithTerms } from '../../../dialogs/help/TextWithTerms';
 import type { TextSlide } from '../../../session/lesson/playlistSlides';
+import { NoteIfRoom } from '../reading/NoteIfRoom';
 import './figureCaption.css';
 
 /** The caption above a fixed figure, laid out like that of a run. */
@@ -11,6 +12,7 @@ export function FigureCaption({ slide }: { readonly slide: TextSlide }): ReactNo
       <p className="presentation-caption">
         <TextWithTerms text={slide.text} isAboutRun={false} values={slide.values ?? []} />
       </p>
+      <NoteIfRoom />
     </div>
   );
 }

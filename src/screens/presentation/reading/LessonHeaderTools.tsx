@@ -13,10 +13,10 @@ interface LessonHeaderToolsProps {
 
 /** Large slides comes last, so that it stays under the pointer when the other tools move to the slide's bar. */
 export function LessonHeaderTools({ presentation }: LessonHeaderToolsProps): ReactNode {
-  const { layout, hasReader } = useSlideMode();
+  const { layout, hasReader, toggleLargeSlides } = useSlideMode();
   // In a smaller window it would enlarge nothing, so only the Present menu has it.
   const hasRoom = useMediaQuery(BREAKPOINTS.reading);
-  if (!hasRoom) return null;
+  if (!hasRoom || !toggleLargeSlides) return null;
   return (
     <HeaderTools>
       <div className="lesson-header-tools">
@@ -26,7 +26,7 @@ export function LessonHeaderTools({ presentation }: LessonHeaderToolsProps): Rea
           className="button button-plain"
           title="For a lecture: no outline, no notes, and answers only after Next"
           aria-pressed={!hasReader}
-          onClick={() => presentation.layout.setState({ hasLargeSlides: hasReader })}
+          onClick={toggleLargeSlides}
         >
           <Maximize2 size={16} aria-hidden="true" /> Large slides
         </button>

@@ -1,0 +1,41 @@
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { useSlideMode } from '../slideMode';
+import { useSlideQuestions } from '../useSlideQuestions';
+import { useReaderNote } from './useReaderNote';
+import './noteIfRoom.css';
+
+/**
+ * A reader's note in a window that is too small for the reading layout. It takes only the room that
+ * the text above it leaves, so the picture keeps its size. If that is too little, Why? opens the note.
+ */
+export function NoteIfRoom(): ReactNode {
+  const { layout, hasReader } = useSlideMode();
+  const note = useReaderNote();
+  const { skipped } = useSlideQuestions();
+  if (!hasReader || layout === 'reading' || !note || skipped) return null;
+  return <SpareRoom key={note.key}>{note}</SpareRoom>;
+}
+
+function SpareRoom({ children }: { readonly children: ReactNode }): ReactNode {
+  const roomRef = useRef<HTMLDivElement>(null);
+  const noteRef = useRef<HTMLParagraphElement>(null);
+  const [fits, setFits] = useState(false);
+  useLayoutEffect(() => {
+    const room = roomRef.current;
+    const note = noteRef.current;
+    if (!room || !note) return;
+    const measure = (): void => setFits(note.offsetHeight <= room.clientHeight);
+    const resizes = new ResizeObserver(measure);
+    measure();
+    resizes.observe(room);
+    resizes.observe(note);
+    return () => resizes.disconnect();
+  }, []);
+  return (
+    <div ref={roomRef} className="spare-room" data-fits={fits}>
+      <p ref={noteRef} className="slide-note">
+        {children}
+      </p>
+    </div>
+  );
+}
