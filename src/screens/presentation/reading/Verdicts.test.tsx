@@ -41,3 +41,9 @@ test.each([
   const verdict = <SkippedVerdict question={QUESTION} showsReason={showsReason} />;
   expect(await read(verdict)).toEqual(expected);
 });
+
+test('an answer that gives its own reason has only one colon', async () => {
+  const question = { ...QUESTION, options: ['One', 'Two: they overlap'] };
+  const [, text] = await read(<SkippedVerdict question={question} showsReason={false} />);
+  expect(text).toBe('How many must accept? Answer: Two (they overlap).');
+});

@@ -68,9 +68,11 @@ function RightAnswer({
 }: {
   readonly question: QuizQuestion;
 }): ReactNode {
+  // "Answer: No: their ballots differ" is hard to read, so an option's own reason goes in brackets.
+  const text = (options[answer] as string).replace(/: (.*)/, ' ($1)');
   return (
     <b className="right-answer">
-      Answer: <RichText text={options[answer] as string} />.
+      Answer: <RichText text={text} />.
     </b>
   );
 }
