@@ -46,7 +46,7 @@ const SNAPSHOTS: readonly SlideText[] = [
   {
     heading: 'A snapshot replaces the log',
     figure: 'snapshot',
-    text: '**Topic 4: long logs.** The lab keeps slots 1–3 for the crashed S3. Real systems keep only their result, a **snapshot** of the state.',
+    text: '**Topic 4: long logs.** DSLabs keeps slots 1–3 for the crashed S3. Real systems keep only their result, a **snapshot** of the state.',
     notes:
       'Three writes to k leave one value, so the snapshot is smaller than the log. Each server takes its own, of slots that it has applied. It must include the duplicate table of lesson 7.\n\nSee Ongaro and Ousterhout, section 7.',
   },
@@ -73,7 +73,7 @@ const RAFT: SlideText = {
 - The new leader already has every chosen, or committed, command.
 - Its log has no gaps.`,
   notes:
-    'Up to date means at least as up to date as each log of a majority. So Paxos repairs a leader’s log after the election, and Raft elects a leader whose log needs no repair.\n\nA Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
+    'A Raft server refuses to vote for a candidate whose log is less up to date than its own. So Paxos repairs a leader’s log after the election, and Raft elects a leader whose log needs no repair.\n\nA Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
 };
 
 const FLP: SlideText = {

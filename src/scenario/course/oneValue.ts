@@ -68,7 +68,7 @@ export const ONE_VALUE: CoursePart = {
         { title: 'Only one phase', slide: 2 },
         { title: 'The promise', slide: 6 },
         { title: 'Too small a quorum', slide: 10 },
-        { title: 'Majorities overlap', slide: 13 },
+        { title: 'Waiting for a majority', slide: 13 },
         { title: 'Exercise', slide: 17 },
       ],
       recap: [
@@ -130,7 +130,7 @@ export const ONE_VALUE: CoursePart = {
         { title: 'Exercises', slide: 27 },
       ],
       recap: [
-        'A proposer adopts the reported vote with the highest ballot. If a value is chosen in a lower ballot, that vote carries it.',
+        'A proposer adopts the reported vote with the highest ballot. If any ballot below its own has chosen a value, that vote is for the same value.',
         'Accepted is one vote. Chosen is a majority of votes in one ballot. Decided means that a server knows.',
         'Ballots are unique, accepting raises the promise, and both promise and vote go to disk before the reply.',
         'A server that missed the decision can learn it by proposing.',

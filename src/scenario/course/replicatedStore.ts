@@ -17,7 +17,7 @@ export const REPLICATED_STORE: CoursePart = {
         { title: 'Many operations', slide: 2 },
         { title: 'Start and Status', slide: 6 },
         { title: 'Competing servers', slide: 10 },
-        { title: 'Applying in order', slide: 14 },
+        { title: 'A late decision', slide: 14 },
         { title: 'Exercise', slide: 17 },
       ],
       recap: [
@@ -46,7 +46,7 @@ export const REPLICATED_STORE: CoursePart = {
       sections: [
         { title: 'Skipping a hole', slide: 2 },
         { title: 'Filling a hole', slide: 6 },
-        { title: 'Recovering a value', slide: 14 },
+        { title: 'A later crash', slide: 14 },
         { title: 'Exercise', slide: 18 },
       ],
       recap: [
@@ -75,7 +75,7 @@ export const REPLICATED_STORE: CoursePart = {
         'course/07-at-most-once-exercise',
       ],
       sections: [
-        { title: 'A retry runs twice', slide: 2 },
+        { title: 'A client retries', slide: 2 },
         { title: 'The duplicate table', slide: 5 },
         { title: 'Chosen twice', slide: 8 },
         { title: 'A stale read', slide: 10 },
@@ -119,10 +119,10 @@ export const REPLICATED_STORE: CoursePart = {
         ],
       ],
       sections: [
-        { title: 'Forgetting too early', slide: 2 },
+        { title: 'Forgetting at once', slide: 2 },
         { title: 'Done and Min', slide: 6 },
         { title: 'Relaying Done', slide: 13 },
-        { title: 'A crash blocks Min', slide: 15 },
+        { title: 'A server crashes', slide: 15 },
         { title: 'Exercise', slide: 20 },
       ],
       recap: [

@@ -8,7 +8,7 @@ const ALGORITHM: SlideText = {
 3. Put each new command in the next slot. Once a majority accepts, decide and tell the others.
 
 ## Every server
-1. Promise if \`ballot ≥ promised\` (equal is a resend). Cover all slots, and report all votes.
+1. Promise if \`ballot ≥ promised\`. A promise covers all slots, and reports all votes.
 2. Accept if \`ballot = promised\`. In both phases, write to disk before replying.
 3. On “decided ≤ n”, decide only votes from that leader’s ballot. An older vote may have lost.`,
   notes: [
@@ -21,7 +21,7 @@ const ALGORITHM: SlideText = {
 };
 
 const LAB_NAMES: SlideText = {
-  heading: 'The same ideas in the lab’s words',
+  heading: 'The same ideas in the words of DSLabs',
   text: [
     '- Prepare is **P1A**, and the reply to it is **P1B**.',
     '- Accept is **P2A**, and the reply to it is **P2B**.',
@@ -80,7 +80,7 @@ export const STABLE_LEADER: CoursePart = {
         { title: 'Two leaders', slide: 12 },
         { title: 'The algorithm', slide: 15 },
         { title: 'Exercise', slide: 17 },
-        { title: 'The lab’s words', slide: 18 },
+        { title: 'The words of DSLabs', slide: 18 },
       ],
       recap: [
         'A leader runs phase 1 once for all slots, so a command takes one round trip and proposers stop competing.',
@@ -108,7 +108,7 @@ export const STABLE_LEADER: CoursePart = {
       ],
       sections: [
         { title: 'Starting afresh', slide: 2 },
-        { title: 'Filling the hole', slide: 6 },
+        { title: 'A hole in the log', slide: 6 },
         { title: 'An old vote returns', slide: 11 },
         { title: 'Another majority', slide: 15 },
         { title: 'Exercise', slide: 17 },
@@ -143,7 +143,7 @@ export const STABLE_LEADER: CoursePart = {
       ],
       sections: [
         { title: 'Short replies', slide: 2 },
-        { title: 'A false majority', slide: 6 },
+        { title: 'Leading again', slide: 6 },
         { title: 'The fix', slide: 11 },
         { title: 'Exercise', slide: 16 },
       ],
@@ -172,13 +172,13 @@ export const STABLE_LEADER: CoursePart = {
         ],
       ],
       sections: [
-        { title: 'Clearing too early', slide: 2 },
+        { title: 'Clearing by majority', slide: 2 },
         { title: 'Using heartbeats', slide: 6 },
         { title: 'Five servers', slide: 12 },
         { title: 'Exercise', slide: 15 },
       ],
       recap: [
-        'In the lab, a slot may be cleared only when every server has applied it. A majority is not enough.',
+        'In DSLabs, a slot may be cleared only when every server has applied it. A majority is not enough.',
         'Heartbeat replies carry each follower’s last applied slot, and heartbeats carry the lowest one back.',
         'The same numbers tell the leader which decisions a follower is missing.',
         'One silent server stops garbage collection, but not progress.',
@@ -193,8 +193,7 @@ export const STABLE_LEADER: CoursePart = {
     },
     {
       title: 'PMMC and reconfiguration',
-      summary:
-        'How does Paxos Made Moderately Complex differ from the lab, and what is WINDOW for?',
+      summary: 'How does Paxos Made Moderately Complex differ from DSLabs, and what is WINDOW for?',
       scenarios: [
         'course/13-roles',
         'course/13-two-leaders',
@@ -224,16 +223,16 @@ export const STABLE_LEADER: CoursePart = {
       sections: [
         { title: 'The three roles', slide: 2 },
         { title: 'Dueling leaders', slide: 8 },
-        { title: 'The lab’s servers', slide: 11 },
+        { title: 'A DSLabs server', slide: 11 },
         { title: 'New acceptors', slide: 14 },
         { title: 'The window', slide: 20 },
         { title: 'Exercise', slide: 25 },
       ],
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',
-        'The lab folds them into one server, which avoids most duels by starting an election only when heartbeats stop.',
+        'DSLabs folds them into one server, which avoids most duels by starting an election only when heartbeats stop.',
         'A replica proposes at most WINDOW slots ahead, and a reconfiguration takes effect WINDOW slots later. So everyone uses the same acceptors for each slot.',
-        'The lab never reconfigures, so it needs no WINDOW.',
+        'DSLabs never reconfigures, so it needs no WINDOW.',
       ],
       related: [
         'pmmc/same-slot',

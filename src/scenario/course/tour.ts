@@ -33,7 +33,7 @@ const CHAPTERS: readonly Chapter[] = [
 const RECAP: SlideText = {
   heading: 'Recap',
   text: [
-    '- Copies diverge, so a majority chooses each write of one log.',
+    '- Copies can diverge, so all servers follow one log. A majority chooses each entry.',
     '- Votes can split, so servers vote again in higher ballots.',
     '- That could choose a second value, so a proposer asks first, and adopts the vote with the highest ballot.',
     '- Answers can go out of date, so each is a promise to reject lower ballots.',
