@@ -66,6 +66,29 @@ describe('the session of a tab', () => {
     vi.useRealTimers();
   });
 
+  test('stays whole, with its undo history, if the next one does not fit', () => {
+    const items = new Map<string, string>();
+    const measure = () => [...items.values()].join('').length;
+    let quota = Number.POSITIVE_INFINITY;
+    vi.stubGlobal('localStorage', {
+      getItem: (key) => items.get(key) ?? null,
+      removeItem: (key) => items.delete(key),
+      setItem(key, value) {
+        if (measure() - (items.get(key)?.length ?? 0) + value.length > quota)
+          throw new Error('full');
+        items.set(key, value);
+      },
+    });
+    const details = { position: null, memory: { id: 'run', earlierRuns: 'history' } };
+    browserSessionStorage.save('mine', details);
+    quota = measure();
+    browserSessionStorage.save('longer'.repeat(20), details);
+    sessionStorage.clear();
+    expect(browserSessionStorage.load(false)).toBe('mine');
+    expect(browserSessionStorage.loadDetails('mine').memory).toEqual(details.memory);
+    vi.unstubAllGlobals();
+  });
+
   test('is simply not saved if storage is blocked', () => {
     vi.stubGlobal('sessionStorage', undefined);
     browserSessionStorage.save('mine');

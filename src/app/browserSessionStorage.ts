@@ -125,9 +125,12 @@ function writeRun(
 ): boolean {
   const writeDetail = (suffix: string, value?: string | null): boolean =>
     write(storage, key + suffix, value ? `${endOf(text)} ${value}` : null);
-  // If the storage is nearly full, the run itself matters most.
+  // If the storage is nearly full, the run itself matters most, so the undo history makes room for it.
+  const savedHistory = read(storage, key + EARLIER_RUNS);
   writeDetail(EARLIER_RUNS, null);
   if (!write(storage, key, text)) {
+    // The earlier run is still stored, and must keep its history.
+    write(storage, key + EARLIER_RUNS, savedHistory);
     lacking?.add(storage);
     return false;
   }
