@@ -5,6 +5,7 @@ import { CUSTOM_STRUCTS_PRESET } from './lines/lineRulePresets';
 import { findClosestPreset } from './lines/previewPatterns';
 import { isNetworkMessage, LOG_FORMATTERS, toLogFiles } from './studentLogs.testkit';
 import { getLineNumberInFile } from './trace';
+import { countNotUnderstood } from './verdict/verdictText';
 
 const sample = (name: string) => readFileSync(`public/foreign/${name}.jsonl`, 'utf8');
 const check = (files, options = {}) => checkFiles(files, options, (_pattern, match) => match());
@@ -114,5 +115,30 @@ describe('structs that are printed with %v', () => {
         lineStats: { unread: [{ line: 2, reason: expect.stringContaining('the 6 fields') }] },
       },
     });
+  });
+});
+
+describe('a test runner’s output beside a JSON trace', () => {
+  function checkWithOutput(print: string, complete: boolean) {
+    const lines = [
+      { kind: 'cluster', peers: 3, complete, test: 'TestBasic' },
+      ...[0, 1, 2].map((peer) => ({ kind: 'promise', peer, seq: 0, ballot: 1, vote: null })),
+      ...[0, 1, 2].map((peer) => ({ kind: 'accepted', peer, seq: 0, ballot: 1, value: 'x' })),
+    ];
+    const outcome = check([
+      { name: 'paxos.jsonl', text: lines.map((line) => `${JSON.stringify(line)}\n`).join('') },
+      { name: 'test.log', text: `=== RUN   TestBasic\n${print}\n--- PASS: TestBasic (0.10s)\n` },
+    ]);
+    const { unread, testResult } = firstRun(outcome).reading;
+    return [unread.count, countNotUnderstood(outcome.log.lineStats), testResult];
+  }
+
+  it.each([
+    ['a sentence', 'already decided, peer 0, seq 0', true, 0],
+    ['a printed message', 'S0 -> S1 {Seq:0 N:1}', true, 0],
+    ['a sentence, if the trace is not complete', 'already decided, peer 0, seq 0', false, 1],
+    ['a torn event', 'peer":2,"kind":"decide","seq":0,"value":"y"}', true, 1],
+  ])('with %s', (_, print, complete, unreadCount) => {
+    expect(checkWithOutput(print, complete)).toEqual([unreadCount, unreadCount, 'passed']);
   });
 });

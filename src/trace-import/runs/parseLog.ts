@@ -22,6 +22,7 @@ import {
   findBallotOrders,
 } from './ballotOrders';
 import { completeMessages } from './completeMessages';
+import { omitDebugPrints } from './debugPrints';
 import type { DeclaredAcceptors } from './declaredCluster';
 import { groupRuns, type RunGroup, type RunPart } from './groupRuns';
 import { dropEmptyReports, dropInitialVotes } from './initialVotes';
@@ -129,7 +130,7 @@ export function parseLogFiles(
 ): ImportResult {
   const files: ImportedFile[] = [];
   let before = 0;
-  const parsed = texts.map((file) => {
+  const parsedFiles = texts.map((file) => {
     const offset = before;
     files.push({ name: file.name, before });
     before += countNewlines(file.text) + 1;
@@ -140,6 +141,7 @@ export function parseLogFiles(
       completeness === 'some',
     );
   });
+  const parsed = omitDebugPrints(parsedFiles);
   const groups = groupRuns(parsed.map(({ parts }) => parts));
   for (const group of groups) {
     const peers = countPeers(getStatements(group));
