@@ -1,4 +1,3 @@
-import { sum } from 'd3-array';
 import { type ReactElement, useMemo } from 'react';
 import { getRequestedAt } from '../../narration/facts/openRound';
 import { getValueBadge } from '../../narration/facts/valueBadges';
@@ -6,6 +5,7 @@ import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useS
 import { encodeOperation } from '../../paxos/kv/operation';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { formatClerkCall } from '../../run/snapshot/keyValue';
+import { countQueuedCalls } from '../../run/snapshot/queuedCalls';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
@@ -29,7 +29,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   // A client that keeps sending always waits, so its answers would never be seen.
   const isKeptBusy = useSession(({ keepsSending, playing }) => keepsSending && playing);
   const { clerks, nodes } = snapshot.world;
-  const queued = sum(clerks, ({ state }) => state?.context.queue.size ?? 0);
+  const queued = countQueuedCalls(snapshot.world);
   // An earlier answer would be taken for that of a request which is stuck, or which the user has just queued.
   const isRetrying = listed.some(
     ({ returnedAt, tries }) => returnedAt === null && tries.length > 1,
@@ -41,6 +41,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   const showsAnswer = isKeptBusy && queued === 0 && !isRetrying && !isDisturbed;
   const briefCalls = listed.filter(({ returnedAt }) => !showsAnswer || returnedAt !== null);
   const calls = isBrief ? briefCalls.slice(0, 1) : listed;
+  const countsQueue = isBrief && queued > 0;
   const highlighted = useHighlightedCall();
 
   /** With Details open, a click on the past selects it for the inspector. */
@@ -67,6 +68,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
             type="button"
             className="key-value-request"
             title={describeDuration(call)}
+            aria-description={countsQueue ? `${queued} more queued` : undefined}
             data-waiting={call.returnedAt === null || undefined}
             data-lit={
               (highlighted?.clerk === call.clerk && highlighted.id === call.id) || undefined
@@ -74,6 +76,9 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
             onClick={() => show(call)}
           >
             <span translate="no">
+              {clerks.length > 1 && isBrief && (
+                <span data-client={formatAddress(call.clerk)} aria-hidden="true" />
+              )}
               {clerks.length > 1 && !isBrief && `${formatAddress(call.clerk)}: `}
               <ValueChip
                 {...getValueBadge(scenario, encodeOperation(call))}
@@ -83,6 +88,7 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
             <b>
               <span data-client={formatAddress(call.clerk)} aria-hidden="true" />
               <span className="key-value-answer">{describeStatus(call)}</span>
+              {countsQueue && <span data-queued={queued} aria-hidden="true" />}
             </b>
           </button>
         </li>

@@ -1,5 +1,6 @@
 import { sum } from 'd3-array';
 import { encodeOperation, formatOperation, type OperationKind } from '../../paxos/kv';
+import { countQueuedCalls } from '../../run/snapshot/queuedCalls';
 import type { Session } from '../../session/session';
 import { listServersToTry, type RequestOptions } from '../../session/state/requestOptions';
 import type { SessionState } from '../../session/state/state';
@@ -22,7 +23,7 @@ export function suggestRequestValue({ snapshot, keepsSending, visitOrigin }: Ses
   // The field would otherwise change by itself, just as the user wants to type in it.
   if (keepsSending) return SUGGESTED_VALUES.charAt(0);
   const { facts, world } = visitOrigin?.snapshot ?? snapshot;
-  const queued = sum(world.clerks, ({ state }) => state?.context.queue.size ?? 0);
+  const queued = countQueuedCalls(world);
   const written = sum(facts.calls, ({ op }) => Number(op !== 'get'));
   return SUGGESTED_VALUES.charAt((written + queued) % SUGGESTED_VALUES.length);
 }
