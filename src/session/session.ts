@@ -92,7 +92,8 @@ export interface EventSearchActions {
 
 /** Toasts and error reports. */
 export interface NoticeActions {
-  showToast(message: PhraseOrString): void;
+  /** @param canUndo whether the toast offers to undo the latest action */
+  showToast(message: PhraseOrString, canUndo?: boolean): void;
   report(problem: Problem | null): void;
   dismissToast(): void;
 }
@@ -170,7 +171,7 @@ export function createSession(
     record,
     search: createSearchActions(core),
     notices: {
-      showToast: (message) => core.showToast(message),
+      showToast: core.showToast,
       report: core.report,
       dismissToast: () => store.setState({ toast: null }),
     },

@@ -39,6 +39,12 @@ interface UndoState {
   readonly storable: EarlierRun;
 }
 
+/** A state that Undo or Redo returns to, and the action that it thereby takes back or makes again. */
+interface UndoEntry extends UndoState {
+  /** Empty for an action from before a reload, since descriptions are not stored. */
+  readonly description: PhraseOrString;
+}
+
 /** The last of the actions that a what-if has made again, until the cursor has reached it. */
 interface KeptAhead {
   readonly eventIndex: number;
@@ -82,8 +88,8 @@ export interface NewBranchOptions {
  */
 export function createBranchManager(branch: () => Branch) {
   let tree = createBranchTree(branch().path());
-  let undoStack: UndoState[] = [];
-  let redoStack: UndoState[] = [];
+  let undoStack: UndoEntry[] = [];
+  let redoStack: UndoEntry[] = [];
   let keptAhead: KeptAhead | null = null;
   /** They come from before a reload, so Undo reaches them once its stack is empty. */
   let storedRuns: readonly EarlierRun[] = [];
@@ -151,6 +157,7 @@ export function createBranchManager(branch: () => Branch) {
         eventIndex: storable.cursor,
         keptAhead: null,
         storable,
+        description: '',
       },
     ];
     restoreState(current);
@@ -223,13 +230,13 @@ export function createBranchManager(branch: () => Branch) {
       keptAhead = { eventIndex: branch().length, id: branch().idAt(branch().length) };
       if (forks) fork(before, description, name);
       branch().seek(whatIf.eventIndex + 1);
-      undoStack = [...undoStack, before];
+      undoStack = [...undoStack, { ...before, description }];
       redoStack = [];
       return left;
     },
     /** Begins an action whose events are still to come. Undo returns to this point. */
-    beginAction(): void {
-      undoStack = [...undoStack, captureState()];
+    beginAction(description: PhraseOrString): void {
+      undoStack = [...undoStack, { ...captureState(), description }];
       redoStack = [];
     },
     /** The last two actions become one for Undo. */
@@ -267,27 +274,33 @@ export function createBranchManager(branch: () => Branch) {
       }
       const tree = addBranchForPath(before.tree, branch().path(), name, description);
       restoreState({ tree, eventIndex: path.length - 1 + leadUp, keptAhead: null });
-      undoStack = [...undoStack, before];
+      undoStack = [...undoStack, { ...before, description }];
       redoStack = [];
       return null;
     },
-    /** Restores the branch to its state before the last action. */
-    undo(): boolean {
+    /**
+     * Restores the branch to its state before the last action.
+     * @returns that action's description, or null if there is nothing to undo
+     */
+    undo(): PhraseOrString | null {
       if (undoStack.length === 0) loadStoredRun();
       const last = undoStack[undoStack.length - 1];
-      if (!last) return false;
-      redoStack = [...redoStack, captureState()];
+      if (!last) return null;
+      const { description } = last;
+      redoStack = [...redoStack, { ...captureState(), description }];
       undoStack = undoStack.slice(0, -1);
       restoreState(last);
-      return true;
+      return description;
     },
-    redo(): boolean {
+    /** Makes the action again that was undone last, and returns what `undo` does. */
+    redo(): PhraseOrString | null {
       const last = redoStack[redoStack.length - 1];
-      if (!last) return false;
-      undoStack = [...undoStack, captureState()];
+      if (!last) return null;
+      const { description } = last;
+      undoStack = [...undoStack, { ...captureState(), description }];
       redoStack = redoStack.slice(0, -1);
       restoreState(last);
-      return true;
+      return description;
     },
     /** Keeps the cursor at the same event index, or at the tip if the branch is shorter. */
     show(id: number): void {

@@ -1,5 +1,5 @@
 import { formatQuotedBugTitles } from '../../narration/sentences/bugLabels';
-import { phrase } from '../../paxos/phrase';
+import { joinPhrases, type PhraseOrString, phrase } from '../../paxos/phrase';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
 import { isExperiment } from '../../run/history/slides';
@@ -110,6 +110,14 @@ export function createExperimentScenario(
   return { ...rest, title, cluster, script, origin, playback };
 }
 
+/** A run from a link has nothing to undo, and a new run's first election may already deviate from the schedule. */
+function hasUsersWork({ store, record }: Session): boolean {
+  const { undoable, trace } = store.getState();
+  const hasRequestOrFault = trace.requests.length + trace.actions.length > 0;
+  const deviates = record.getCurrentRun().path.deviations.length > 0;
+  return undoable > 0 || (deviates && hasRequestOrFault);
+}
+
 /** Opens a scenario as an experiment, and plays it event by event from its first caption. */
 export function playExperiment(session: Session, scenario: Scenario, onPlaying?: () => void): void {
   const { step: _step, ...playback } = scenario.playback ?? {
@@ -119,15 +127,18 @@ export function playExperiment(session: Session, scenario: Scenario, onPlaying?:
   const { protocol, world } = snapshot;
   // A bug that came with the previous experiment is expected to go with it.
   const scripted = isExperiment(previous) ? previous.cluster.broken : [];
+  const replacesWork = hasUsersWork(session);
   session.open({ ...scenario, playback: { ...playback, slideButtons: false } }, null);
   session.lesson.goToSlide(0, () => {
     // A script's captions hold only for its own rules, so it cannot inherit the user's bugs.
     const { broken = [] } = session.store.getState().snapshot.world;
     const disabled = world.broken?.filter((id) => ![...broken, ...scripted].includes(id)) ?? [];
+    const notes: PhraseOrString[] = replacesWork ? ['The experiment has replaced your run.'] : [];
     if (disabled.length > 0)
-      session.notices.showToast(
+      notes.push(
         phrase`Bug disabled for this experiment: ${formatQuotedBugTitles(protocol, disabled)}.`,
       );
+    if (notes.length > 0) session.notices.showToast(joinPhrases(notes, ' '), replacesWork);
     session.playback.autoplay();
     onPlaying?.();
   });

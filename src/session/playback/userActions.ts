@@ -3,7 +3,7 @@ import { isJsonEqual } from '../../lib/json';
 import { describeLeftBehind } from '../../narration/sentences/describeActions';
 import { isAtRest } from '../../narration/stops/rest';
 import type { PhraseOrString } from '../../paxos/phrase';
-import { joinPhrases } from '../../paxos/phrase';
+import { joinPhrases, phrase } from '../../paxos/phrase';
 import type { ClusterCall } from '../../protocol-api/world';
 import type { Branch } from '../../run/history/branch';
 import type { HistoryPoint, NewBranchOptions } from '../../run/history/branchManager';
@@ -45,6 +45,8 @@ export interface UserActions {
   undo(): void;
   redo(): void;
 }
+
+const UNKNOWN_ACTION = 'an action from before the page was loaded.';
 
 const PLAYED_FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut', 'deaf'];
 
@@ -157,12 +159,16 @@ export function createUserActions(
       return error === null;
     },
     undo() {
-      if (!branchManager.undo()) return;
+      const description = branchManager.undo();
+      if (description === null) return;
       showRestored();
-      showToast('Undone.');
+      showToast(phrase`Undone: ${description || UNKNOWN_ACTION}`);
     },
     redo() {
-      if (branchManager.redo()) showRestored();
+      const description = branchManager.redo();
+      if (description === null) return;
+      showRestored();
+      showToast(phrase`Redone: ${description || UNKNOWN_ACTION}`, true);
     },
   };
 }
