@@ -1,7 +1,7 @@
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { getStripRoles, type StripRole } from '../../session/views/stripRoles';
 import type { StripSubject } from '../../session/views/subject';
-import { formatMachineEvent } from '../inspector/roles/statechartLabels';
+import { describeTrigger } from './triggerWords';
 
 /** There are none without a subject. */
 export function useStripRoles(subject: StripSubject | null): readonly StripRole[] {
@@ -16,6 +16,6 @@ export function useStripRoles(subject: StripSubject | null): readonly StripRole[
 /** A bug changes what a guard tests, so a reason such as "a majority accepted" could be false. */
 function withEventAsReason(role: StripRole): StripRole {
   const { main, reason } = role;
-  if (!main || !reason) return role;
-  return { ...role, reason: { ...reason, text: `on “${formatMachineEvent(main.event)}”` } };
+  const text = main && describeTrigger(main.event);
+  return { ...role, reason: reason && text ? { ...reason, text } : null };
 }

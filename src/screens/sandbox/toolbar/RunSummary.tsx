@@ -16,7 +16,7 @@ export function RunSummary(): ReactElement {
       <h2 className="sidebar-title">{bugs ? 'This run has a bug' : 'This run'}</h2>
       <p className="run-summary">
         <strong>{bugs ? text(toPhrase(bugs)) : title}</strong>
-        It has no clients. To propose a value, click an empty cell of the log.
+        There are no clients. To propose a value, click an empty cell of the log.
       </p>
     </div>
   );
