@@ -35,6 +35,7 @@ import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { InvitationContext } from './invitationContext';
+import { QueuedRequests } from './QueuedRequests';
 import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
 import { DEFAULT_SETTINGS } from './timelineOptions';
 import { useColumnClicks } from './useColumnClicks';
@@ -268,7 +269,12 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
         hasDetails && session.playback.seek(Math.min(Math.floor(step), source.eventIndex))
       }
       onLeaveView={onPan}
-      renderOverlay={invitation?.render}
+      renderOverlay={(drawing) => (
+        <>
+          <QueuedRequests clients={source.snapshot.world.clerks} drawing={drawing} />
+          {invitation?.render(drawing)}
+        </>
+      )}
     />
   );
 }

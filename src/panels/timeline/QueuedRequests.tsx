@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react';
+import { placeQueues } from '../../diagrams/timeline/layout/placeQueues';
+import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline';
+import type { ClusterWorld } from '../../protocol-api/world';
+import { formatQueuedCalls, getQueueLength } from '../../run/snapshot/queuedCalls';
+import { formatAddress } from '../../sim/address';
+import './queuedRequests.css';
+
+const MAX_CHIPS = 6;
+
+interface QueuedRequestsProps {
+  readonly clients: ClusterWorld['clerks'];
+  readonly drawing: TimelineDrawing;
+}
+
+/** The requests that the clients have not sent yet, as chips on their lanes. */
+export function QueuedRequests({ clients, drawing }: QueuedRequestsProps): ReactNode {
+  const { layout, fontSize, nameWidth } = drawing;
+  const queues = clients
+    .filter((client) => getQueueLength(client) > 0)
+    .map((client) => ({
+      lane: client.address,
+      requests: formatQueuedCalls(client, MAX_CHIPS),
+      length: getQueueLength(client),
+    }));
+  // In the pictures with columns, the clients have no lanes.
+  if (queues.length === 0 || layout.columns) return null;
+  return placeQueues(layout, drawing, queues).map(({ lane, length, parts }) => (
+    <div
+      key={lane}
+      className="queued-requests"
+      role="img"
+      aria-label={`${formatAddress(lane)} has ${length} queued`}
+      style={{ fontSize }}
+    >
+      {parts.map(({ kind, text, box }) => (
+        <span
+          key={box.x}
+          data-kind={kind}
+          style={{
+            width: `${box.width}em`,
+            height: `${box.height}em`,
+            translate: `${nameWidth + box.x}em ${box.y}em`,
+          }}
+        >
+          {text}
+        </span>
+      ))}
+    </div>
+  ));
+}
