@@ -184,8 +184,8 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
         // In a diagram with a focus, a dot without its label would only puzzle.
         const isUnlabelled = model.focusStep !== undefined && !labelledNotes.has(note);
         if (span || (isUnlabelled && !isCrash)) return null;
-        // In a narrow band, a cross could not be told from those of the messages that the crash has cost.
-        if (isCrash && bands.length > 0)
+        // A cross means a lost message, so a crash has the sign of the buttons that cause one.
+        if (isCrash)
           return (
             <g
               key={key}
@@ -198,15 +198,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
               <path d={POWER_SIGN} transform={`scale(${fontSize})`} />
             </g>
           );
-        return isCrash ? (
-          <polyline
-            key={key}
-            className="timeline-cross"
-            data-step={at.step}
-            {...getWaiting(at.step)}
-            points={getCrossPoints(x, y, px(0.42))}
-          />
-        ) : (
+        return (
           <circle
             key={key}
             className="timeline-dot"
