@@ -122,13 +122,15 @@ function createMarkerField(marker: LogMarker): FieldDefinition {
 }
 
 function createHeardField(source: LogSource): FieldDefinition {
-  const { label, name } = getProgressMarker(source);
+  const { of, label, name } = getProgressMarker(source);
+  // "Done" names a number that can be heard, but "Applied heard from" would not be English.
+  const isDone = of === 'done';
   const servers = source.snapshot.world.nodes.map(({ address }) => formatAddress(address));
   return {
     id: 'heard',
-    heading: `${label} heard from`,
+    heading: isDone ? `${label} heard from` : `${label} up to`,
     subcolumns: servers.map((key) => ({ key, heading: key, width: SUBCOLUMN_WIDTH })),
-    shortHeading: `${label} heard`,
+    shortHeading: isDone ? `${label} heard` : `${label} up to`,
     accessibleName: `${name} values heard`,
     description: `The latest ${name} value that this server has heard from each server`,
     inlineWidth: servers.length * getTextWidth('S2: 0 '),
