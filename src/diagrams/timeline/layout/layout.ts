@@ -35,6 +35,7 @@ import {
   toLaneScale,
 } from './geometry/geometry';
 import { cutBefore, getAllMoments, getMoments } from './geometry/window';
+import { getCrashBoxes } from './labels/crashMarks';
 import type { StepScale } from './labels/labelCandidates';
 import { getArrowRequest, getLabelRequests, type LabelRequest } from './labels/labelRequests';
 import { placeLeftovers } from './labels/placeLeftovers';
@@ -108,6 +109,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     ...phases.flatMap(({ heading, tally }) => [widen(heading), tally]),
     ...brackets.map(getBracketBox),
     ...placeStars({ model, phases, lanes, xOf }).map(getStarBox),
+    ...(bands.length > 0 ? getCrashBoxes(model, lanes, xOf) : []),
     ...bands.flatMap(({ title, result }) => (result ? [title.box, result.box] : title.box)),
   ];
   const area = {

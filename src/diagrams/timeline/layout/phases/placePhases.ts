@@ -48,6 +48,7 @@ const MAX_BOTTOM_PADDING = 0.9;
 /** A heading moves down from the top edge as far as it stays this far above the first lane. */
 const MAX_HEADING_TOP = 0.45;
 const HEADING_CLEARANCE = 0.6;
+const ROUNDING = 0.01;
 
 interface TallyForm {
   readonly isNamed: boolean;
@@ -133,6 +134,35 @@ function placeBoxes<Form>(
   return null;
 }
 
+/**
+ * The tallies stand where the plan puts them. A result may be longer for a while than the planned
+ * one, such as "chosen, nobody knows", and moves them only if it has no room there.
+ * @param current each planned phase as it is now
+ */
+function placeTallies(
+  forms: readonly TallyForm[],
+  extents: readonly PhaseExtent[],
+  current: readonly TimelinePhase[],
+  room: Extent,
+  y: number,
+): { readonly form: TallyForm; readonly boxes: readonly Box[] } | null {
+  const getWidths = (phases: readonly TimelinePhase[], form: TallyForm): readonly number[] =>
+    phases.map((phase) => getTallyWidth(phase, form));
+  const plannedPhases = extents.map(({ phase }) => phase);
+  const planned = placeBoxes(forms, (form) => getWidths(plannedPhases, form), extents, room, y);
+  if (!planned) return null;
+  const widths = getWidths(current, planned.form);
+  const boxes = planned.boxes.map((box, i) => ({
+    ...box,
+    width: Math.max(box.width, widths[i] as number),
+  }));
+  const hasRoom = boxes.every(
+    ({ x, width }, i) => x + width <= (boxes[i + 1]?.x ?? room.x2 + ROUNDING),
+  );
+  if (hasRoom) return { ...planned, boxes };
+  return placeBoxes(forms, (form) => getWidths(current, form), extents, room, y);
+}
+
 /** The tops of the row of headings and of the row of tallies. Null if the picture is too low for them. */
 export function getPhaseRows(
   lanes: LaneLayout,
@@ -169,13 +199,11 @@ export function placePhases(
 
   const top = title ? title.y + title.height : 0;
   const brackets = placeBrackets(round, extents, { lanes, xOf, room, top });
-  const tallies = placeBoxes(
-    TALLY_FORMS.filter(({ isNamed }) => !isNamed || brackets.length === 0),
-    (form) => extents.map(({ phase }) => getTallyWidth(phase, form)),
-    extents,
-    room,
-    rows.tallyY,
+  const forms = TALLY_FORMS.filter(({ isNamed }) => !isNamed || brackets.length === 0);
+  const current = extents.map(
+    ({ phase }) => model.phases?.find(({ key }) => key === phase.key) ?? phase,
   );
+  const tallies = placeTallies(forms, extents, current, room, rows.tallyY);
   if (!tallies) return NO_PHASES;
   const texts = [...(title ? [title] : []), ...brackets.map(getBracketBox), ...tallies.boxes];
   const headings = placeHeadings(round, extents, { lanes, xOf, room, texts });
