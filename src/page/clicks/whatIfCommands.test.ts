@@ -48,6 +48,18 @@ describe('a message that has arrived', () => {
     expect(forkOf('Deliver it first')).toBe(late.sentEventIndex);
   });
 
+  test('offers no crash if a client received it', () => {
+    const call = { clerk: 'C1', op: 'put', key: 'k', value: 'v' };
+    const { session, state } = createTestSession(
+      scenario([{ call }, { run: 2000 }], { clerks: 1 }),
+    );
+    session.playback.goToEnd();
+    const reply = state().trace.messages.find(({ to }) => to === 101);
+    const offered = labels(getWhatIfCommands(session, 'message', reply.id));
+    expect(offered).toContain('Drop it instead');
+    expect(offered.join()).not.toContain('Crash');
+  });
+
   test('can find its receiver crashed', () => {
     const { session, state, late, endEventIndex } = atTheEnd();
     const row = getWhatIfCommands(session, 'message', late.id).find(({ label }) =>

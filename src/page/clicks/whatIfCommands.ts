@@ -1,7 +1,7 @@
 import type { TracedMessage } from '../../run/history/runTrace';
 import type { Session } from '../../session/session';
 import { getEventServer } from '../../session/views/eventServer';
-import { type Address, formatAddress } from '../../sim/address';
+import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../commands/clusterCommands';
 import type { Command } from '../commands/command';
 import { getCommand } from '../commands/command';
@@ -78,6 +78,8 @@ function kill(
   server: Address,
   label: string,
 ): WhatIfCommand | false {
+  // A message may be addressed to a client, which cannot crash.
+  if (server >= CLERK_ADDRESS_BASE) return false;
   return createWhatIf(session, eventIndex, KILL, server, {
     label,
     hint: `Goes back to just before this, and crashes ${formatAddress(server)} there, on a new branch.`,
