@@ -94,7 +94,8 @@ function formatEntry(encoded: Value): string {
     : formatCall(encoded);
 }
 
-function formatAnswer(encoded: Value | null, result: string | null): string {
+/** For example, "get a returns x". */
+export function formatAnswer(encoded: Value | null, result: string | null): string {
   const operation = encoded !== null ? decodeOperation(encoded) : null;
   if (operation?.op !== 'get') return `${formatCall(encoded)} is answered`;
   return result !== null

@@ -16,6 +16,7 @@ import type { Branch, BranchStep } from '../../run/history/branch';
 import { findIdleClient } from '../../run/history/visibleChanges';
 import { SANDBOX_SPEED } from '../state/speed';
 import type { CaptionTopic, SessionState } from '../state/state';
+import { ROUND_MS } from './leg';
 import type { LegPlayer, Way } from './legPlayer';
 import { advanceTo } from './moves';
 import type { Pacer } from './pacer';
@@ -34,8 +35,6 @@ export interface BusyPacer extends Pacer {
   goToPreviousStop(): CaptionTopic;
 }
 
-/** A round takes no longer than this, so a request is as fast in every protocol. */
-const ROUND_MS = 4000;
 /** With these, the row of a server that has missed many slots is full within five seconds of its restart. */
 const BEFORE_CATCH_UP_MS = 1500;
 const CATCH_UP_MS = 2400;

@@ -39,6 +39,8 @@ interface Period {
 
 /** The longest real time that a wait for a timer takes. */
 export const MAX_WAIT_MS = 600;
+/** A routine request takes no longer than this, so it is as fast in every protocol. */
+export const ROUND_MS = 4000;
 /** A short wait, as for an acknowledgement or a poll, passes in this share of its time. */
 const WAIT_SHARE = 0.15;
 /** At the default speed. Many hops under one caption, as in a routine round or a catch-up, are hurried. */

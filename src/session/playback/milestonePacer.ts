@@ -5,16 +5,20 @@ import {
   isMilestone,
   resumeMilestones,
 } from '../../narration/stops/milestones';
-import { findStopToPlay } from '../../narration/stops/rest';
+import { getStopsUntilRest } from '../../narration/stops/rest';
+import type { Stop } from '../../narration/stops/stops';
 import type { Branch, BranchStep } from '../../run/history/branch';
 import { getStep } from '../../run/history/visibleChanges';
 import type { Micros } from '../../sim/time';
 import type { CaptionTopic } from '../state/state';
+import { isPassedInBacklog, turnsToNextRequest } from './backlog';
+import { ROUND_MS } from './leg';
 import type { LegPlayer, Way } from './legPlayer';
 
 /** Follows the milestones that autoplay passes, and finds the way to the next. */
 export interface MilestonePacer {
-  getLatest(): Milestone | null;
+  /** `routine` stands for the milestones that are passed in a backlog (`backlog.ts`). */
+  getLatest(): Milestone | 'routine' | null;
   /** @param shown what the caption describes so far. The latest milestone keeps the time it has left. */
   reset(shown: CaptionTopic): void;
   /** Must be called after each event. Returns whether it completes a milestone, or repeats one. */
@@ -26,11 +30,26 @@ export interface MilestonePacer {
 export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): MilestonePacer {
   let find: MilestoneFinder = () => null;
   let steps: BranchStep[] = [];
-  let latest: Milestone | null = null;
+  let latest: Milestone | 'routine' | null = null;
+
+  const toTopic = (milestone: Milestone | null): typeof latest =>
+    milestone && isPassedInBacklog(milestone, getBranch()) ? 'routine' : milestone;
+
+  const continuesRoutine = (milestone: Milestone | null): boolean =>
+    latest === 'routine' &&
+    milestone !== null &&
+    !turnsToNextRequest(milestone) &&
+    toTopic(milestone) === 'routine';
+
+  function findEndOfWay(): Stop | null {
+    for (const stop of getStopsUntilRest(getBranch()))
+      if (!continuesRoutine(stop.milestone)) return stop;
+    return null;
+  }
 
   function findWay(): Way | null {
     const branch = getBranch();
-    const stop = findStopToPlay(branch);
+    const stop = findEndOfWay();
     if (!stop) return null;
     const way: BranchStep[] = [];
     for (const step of branch.stepsAfter(branch.eventIndex)) {
@@ -39,6 +58,7 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       const isLastAnswer = !stop.milestone && isAnswer(step);
       if (step.eventIndex === stop.step.eventIndex || isLastAnswer || isScriptedFault(step)) break;
     }
+    if (latest === 'routine') return { steps: way, maxTravelMs: ROUND_MS };
     // An answer's caption is the outcome already, so it can be read at rest.
     const showsOutcome = !stop.milestone && hasPart(latest, 'answered');
     return { steps: way, keepsCaption: showsOutcome };
@@ -52,8 +72,8 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       steps = [];
       legs.forgetWay();
       if (shown === latest) return;
-      if (typeof shown === 'object') latest = shown;
-      else latest = shown === 'event' ? resumed.current : null;
+      if (typeof shown === 'object') latest = toTopic(shown);
+      else latest = shown === 'event' ? toTopic(resumed.current) : null;
       // A milestone that the user has stepped to has been read.
       const isStepped = typeof shown === 'object' && !hasPart(shown, 'action');
       const isUnread = latest ? !isStepped : getBranch().slideEventIndexes[0] === 0;
@@ -66,8 +86,8 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       if (step) steps.push(step);
       if (step && next && fallTogether(step, next)) return null;
       const found = find(steps.splice(0));
-      if (isMilestone(found)) {
-        latest = found;
+      if (isMilestone(found) && !continuesRoutine(found)) {
+        latest = toTopic(found);
         legs.beginCaption();
       }
       return found;

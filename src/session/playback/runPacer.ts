@@ -52,7 +52,8 @@ export function createRunPacer(
 
   function isPaced(): boolean {
     const saidAt = getBranch().slideEventIndexes[getState().lesson.slide];
-    const isAtScriptCaption = isScriptMilestone(milestones.getLatest(), saidAt);
+    const latest = milestones.getLatest();
+    const isAtScriptCaption = latest !== 'routine' && isScriptMilestone(latest, saidAt);
     const isPastScript = findEarlyEnd() < getBranch().eventIndex;
     return waitsForReader(getState(), {
       pacesStops: pacesStops(),

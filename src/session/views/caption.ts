@@ -1,6 +1,7 @@
 import { cite, type Statement } from '../../narration/facts/evidence';
 import { findAttemptedSlot } from '../../narration/facts/openRound';
 import { isForgottenByAll } from '../../narration/facts/slotFacts';
+import { describeBacklog } from '../../narration/sentences/describeBacklog';
 import { describeBusyCluster } from '../../narration/sentences/describeBusyCluster';
 import { describeCluster } from '../../narration/sentences/describeCluster';
 import { describeFold } from '../../narration/sentences/describeFold';
@@ -173,8 +174,10 @@ function describeTopic(
       slot: round.slot,
     });
   }
-  if (captionTopic === 'routine')
-    return cite(describeBusyCluster(source), { slot: findAttemptedSlot(source) });
+  if (captionTopic === 'routine') {
+    const backlog = state.keepsSending ? null : describeBacklog(snapshot);
+    return cite(backlog ?? describeBusyCluster(source), { slot: findAttemptedSlot(source) });
+  }
   if (captionTopic === 'newRun') return null;
   if (typeof captionTopic === 'object') return describeStop(state, record, captionTopic);
   const outcome = isRoutineStep ? null : findOutcome(state, record);
