@@ -55,6 +55,20 @@ describe('a waiting leader', () => {
     expect(cluster.state(1).leader?.context.preemptedBy).toEqual({ round: 0, server: 3 });
   });
 
+  test.each([
+    ['promised', ['waiting 2.S2', 'active 1.S1']],
+    ['preempted', ['active 1.S2', 'active 1.S1']],
+  ] as const)('after a crash, with the setting monitor: %s', (monitor, expected) => {
+    const cluster = new PmmcTestCluster(3, { monitor }).pass('p1a', 3, 1, 2).run();
+    const deliverWithoutS3 = () => cluster.lose(({ to }) => to === 3).run();
+    for (const server of [1, 2])
+      for (let timeouts = 0; timeouts < 3; timeouts++) {
+        cluster.fire(server, PING_TIMER);
+        deliverWithoutS3();
+      }
+    expect([cluster.leader(2), cluster.leader(1)]).toEqual(expected);
+  });
+
   test('campaigns when its rival is not a leader of the new configuration', () => {
     const cluster = new PmmcTestCluster(3, { window: 1 }).run().propose(2, 'x').run();
     expect(cluster.leader(3)).toBe('active 0.S3');

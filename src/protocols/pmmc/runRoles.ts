@@ -1,3 +1,4 @@
+import { isSameBallot } from '../../paxos/ballot';
 import { type RouterState, routeEffect } from '../../paxos/router';
 import type { Effect } from '../../sim/actor';
 import type { RoleState, RoleStep } from '../../sim/stepper';
@@ -115,6 +116,9 @@ export function runAcceptor(router: PmmcRouter, event: AcceptorEvent): void {
   if (!acceptor) return;
   const step = router.roles.acceptor.step(acceptor, event);
   applyRoleStep(router, acceptor, step, { acceptor: step.state });
+  const { ballot } = step.state.context;
+  if (ballot && !isSameBallot(ballot, acceptor.context.ballot))
+    runLeader(router, { type: 'PROMISED', ballot });
 }
 
 export function runLeaseHolder(router: PmmcRouter, event: LeaseHolderEvent): void {

@@ -40,6 +40,11 @@ export interface PmmcSettings {
   readonly window: number;
   readonly roles: PmmcRoleAssignment;
   readonly preemption: PmmcPreemptionPolicy;
+  /**
+   * A waiting leader pings the leader that `preempted` it, as in the paper. With `promised` it changes
+   * to the owner of any higher ballot that its server's acceptor promises.
+   */
+  readonly monitor: 'preempted' | 'promised';
   /** `message`: messages between roles on the same server also use the network. */
   readonly toSelf: 'call' | 'message';
   readonly improvements: readonly PmmcImprovement[];
@@ -52,6 +57,7 @@ export const DEFAULT_PMMC_SETTINGS: PmmcSettings = {
   window: 5,
   roles: {},
   preemption: 'wait',
+  monitor: 'preempted',
   toSelf: 'call',
   improvements: [],
   edition: 1,

@@ -43,6 +43,7 @@ describe('decoding a scenario', () => {
       window: 5,
       roles: {},
       improvements: [],
+      monitor: 'preempted',
     });
   });
 

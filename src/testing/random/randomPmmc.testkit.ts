@@ -52,6 +52,7 @@ const plan = fc.record({
   network: arbitraryNetwork([50, 80], 0.3),
   window: fc.constantFrom(1, 1, 2, 3, 5),
   preemption: fc.constantFrom('wait', 'backoff'),
+  monitor: fc.constantFrom('preempted', 'promised'),
   toSelf: fc.constantFrom('call', 'message'),
   improvements: fc.subarray(['one-value', 'clearing', 'lease']),
   /** Null: every server plays every role. */

@@ -34,6 +34,7 @@ const EVENT_LABELS: Readonly<Record<string, string>> = {
   RETRY: 'retry timer',
   DUE: 'lease timer',
   PING_DUE: 'ping timer',
+  PROMISED: 'own acceptor promises',
   REPORT_DUE: 'report timer',
   HEARTBEAT_DUE: 'heartbeat timer',
   POLL: 'log check',

@@ -56,17 +56,21 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   appendAnswer: 'value',
   firstLesson: 'pmmc/roles',
   showsLogInLessons: true,
-  newRunSettings: {},
+  newRunSettings: { monitor: 'promised' },
   options: PMMC_OPTIONS,
 
   recognizes: (value) => 'protocol' in value && value.protocol === pmmcProtocol.name,
 
-  server({ clerks, window, roles, preemption, toSelf, improvements, edition }, bugIds = []) {
+  server(
+    { clerks, window, roles, preemption, monitor, toSelf, improvements, edition },
+    bugIds = [],
+  ) {
     const policy = preemption === 'pre-vote' ? 'wait' : preemption;
     const settings = {
       window,
       roles: parseRoleAddresses(roles),
       preemption: policy,
+      monitor,
       toSelf,
       improvements,
     };

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { OptionDefinitions } from '../../../protocol-api/optionDefinitions';
 import { DEFAULT_PMMC_SETTINGS, type PmmcRoleAssignment, type PmmcSettings } from '../settings';
 
-export interface PmmcOptions extends Pick<PmmcSettings, 'window' | 'improvements'> {
+export interface PmmcOptions extends Pick<PmmcSettings, 'window' | 'improvements' | 'monitor'> {
   /** The initial role assignment, by server name. An absent list means all servers. */
   readonly roles: { readonly [Role in keyof PmmcRoleAssignment]?: readonly string[] };
 }
@@ -33,5 +33,11 @@ export const PMMC_OPTIONS: OptionDefinitions<PmmcOptions> = {
         ),
         'expected a list of improvements',
       ),
+  },
+  monitor: {
+    default: DEFAULT_PMMC_SETTINGS.monitor,
+    description:
+      'whom a waiting leader pings. preempted (default): the leader that preempted it; promised: it changes to the owner of any higher ballot that its server’s acceptor promises, so that a crash usually elects only one leader.',
+    createSchema: () => v.picklist(['preempted', 'promised'], 'expected "preempted" or "promised"'),
   },
 };
