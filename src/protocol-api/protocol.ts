@@ -68,6 +68,8 @@ export interface ProtocolTraits {
   /** Kinds of server-to-server messages, and the request and reply kinds of each phase. */
   readonly messageKinds: readonly PaxosMessage['kind'][];
   readonly phaseMessageKinds: Readonly<Record<'promised' | 'voted', RequestReplyKinds>>;
+  /** The roles that run the two phases, where each has its own. */
+  readonly phaseRoles?: Readonly<Record<'prepare' | 'accept', string>>;
   /** The result of an append in the key/value service. */
   readonly appendAnswer: AppendAnswer;
   /**

@@ -19,6 +19,7 @@ import {
 import { getHighestSlot } from '../../../run/snapshot/logCells';
 import { isHeartbeat } from '../../../run/snapshot/messageTitles';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import { getServerRoles } from '../../../run/snapshot/serverRoles';
 import type { Address } from '../../../sim/address';
 import type { Label, NoteKind } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
@@ -187,6 +188,7 @@ export function buildFocusedTimeline(
           ? 'all'
           : [...choices, caption].flatMap(({ slot }) => slot ?? []),
       idleClients: getIdleClients(source),
+      laneRoles: options.drawsBands ? markMissingReplicas(source) : {},
       noteKinds: [
         ...NOTE_KINDS,
         ...(getAccepts(strong).length > 0 ? [] : ['proposal' as const]),
@@ -283,6 +285,15 @@ function getIdleClients({ scenario, snapshot }: LaneSource): readonly Address[] 
   if (scenario.script.length > 0) return facts.calls.length === 0 ? idle : [];
   const hasProposal = getHighestSlot(snapshot) >= getProtocolLabels(protocol).first;
   return hasProposal || facts.calls.length > 0 ? idle : [];
+}
+
+/** A server without a replica hears no decisions and applies nothing, and would seem to have missed them. */
+function markMissingReplicas({ snapshot }: LaneSource): TimelineStyle['laneRoles'] {
+  const roles = snapshot.world.nodes.map(({ address }) => {
+    const isReplica = getServerRoles(snapshot, address).includes('replica');
+    return [address, isReplica ? 'replica' : 'no replica'] as const;
+  });
+  return roles.every(([, role]) => role === 'replica') ? {} : Object.fromEntries(roles);
 }
 
 /** The lanes that `buildFocusedTimeline` will draw. */

@@ -5,6 +5,8 @@ export interface TimelinePhase {
   /** Stays the same while the phase goes on. */
   readonly key: string;
   readonly kind: 'prepare' | 'accept';
+  /** The role that runs it, if the protocol has one for each phase. */
+  readonly role?: string | undefined;
   readonly firstStep: number;
   readonly broadcastIds: readonly number[];
   /** The broadcast's ids too. */

@@ -53,6 +53,7 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   commandRole: 'replica',
   messageKinds: PMMC_MESSAGE_KINDS,
   phaseMessageKinds: { promised: ['p1a', 'p1b'], voted: ['p2a', 'p2b'] },
+  phaseRoles: { prepare: 'scout', accept: 'commander' },
   appendAnswer: 'value',
   firstLesson: 'pmmc/roles',
   showsLogInLessons: true,

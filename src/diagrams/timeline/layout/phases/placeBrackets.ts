@@ -73,8 +73,8 @@ export function placeBrackets(
   const y = top + spare - clamp(spare / 2, LANE_DISTANCE.least, LANE_DISTANCE.most);
 
   const phases = extents.map(({ phase, x1, x2 }): Bracket => {
-    const message = { text: phase.heading[0]?.text ?? '', tone: 'plain' } as const;
-    return { firstStep: phase.firstStep, name: [...getPhaseName(phase), message], x1, x2 };
+    const detail = { text: phase.role ?? phase.heading[0]?.text ?? '', tone: 'plain' } as const;
+    return { firstStep: phase.firstStep, name: [...getPhaseName(phase), detail], x1, x2 };
   });
   const brackets = [...phases, ...findLearning(round, extents.at(-1), xOf)].map((one, i, all) => ({
     ...one,

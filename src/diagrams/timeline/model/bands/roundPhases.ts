@@ -3,6 +3,7 @@ import { type Contest, findContest, findElection } from '../../../../narration/f
 import { type BallotPhase, listPhases } from '../../../../narration/facts/phases';
 import { formatBallot } from '../../../../paxos/ballot';
 import { NO_OP } from '../../../../paxos/value';
+import { getProtocol } from '../../../../protocols/registry';
 import type { TracedMessage } from '../../../../run/history/runTrace';
 import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../types/marks';
 import { type ColumnSource, getChip } from '../columns/columnParts';
@@ -84,6 +85,7 @@ function describePhase(
   return {
     key: `${kind} ${ballotName}`,
     kind,
+    role: getProtocol(source.snapshot.protocol).phaseRoles?.[kind],
     firstStep: broadcast.sent.step,
     broadcastIds,
     messageIds: [...own, ...rejections].map(({ id }) => id),
