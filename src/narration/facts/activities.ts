@@ -37,6 +37,8 @@ export interface AttemptActivity extends Period {
   readonly attempt: Attempt;
   /** The further tries that lacked a majority as this one did. They are counted, and not drawn. */
   readonly repeats: readonly Attempt[];
+  /** Its slot was left open for lack of a majority, and it has finished it or may still do so. */
+  readonly isAfterRepair?: boolean;
 }
 
 export interface CatchUpActivity extends Period {
@@ -118,7 +120,7 @@ export function listActivities(position: Position, since: number): readonly Acti
   );
   return sort(
     [
-      ...countRepeats(position, attempts),
+      ...countRepeats(position, attempts).map((one) => markIfAfterRepair(position, one, all)),
       ...catchUps.flatMap((one) => splitAtElection(one, attempts)),
     ],
     ({ start }) => start,
@@ -136,13 +138,29 @@ export function lacksMajority(position: Position, { server, slot }: Attempt, at:
   return servers[server - 1]?.isCutOff === true || present.length < majoritySize(acceptors.length);
 }
 
+const isInVain = (position: Position, { attempt, end }: AttemptActivity): boolean =>
+  !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
+
+function markIfAfterRepair(
+  position: Position,
+  activity: AttemptActivity,
+  all: readonly AttemptActivity[],
+): AttemptActivity {
+  const { attempt, start } = activity;
+  const mayFinish =
+    hasSucceeded(attempt) || (attempt.rejectedAt === Infinity && !isInVain(position, activity));
+  if (attempt.slot === null || attempt.isRedundant || !mayFinish) return activity;
+  const isAfterRepair = all.some(
+    (one) => one.attempt.slot === attempt.slot && one.start < start && isInVain(position, one),
+  );
+  return isAfterRepair ? { ...activity, isAfterRepair } : activity;
+}
+
 /** Without a majority, servers try for ever. A band for each try would keep the picture sliding, so the first stands for all. */
 function countRepeats(
   position: Position,
   activities: readonly AttemptActivity[],
 ): readonly AttemptActivity[] {
-  const isInVain = ({ attempt, end }: AttemptActivity): boolean =>
-    !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
   const kept: AttemptActivity[] = [];
   for (const one of activities) {
     const first = kept.at(-1);
@@ -150,8 +168,8 @@ function countRepeats(
       first?.attempt.slot === one.attempt.slot && first.attempt.ownValue === one.attempt.ownValue;
     const isRepeat =
       isSameGoal &&
-      isInVain(first) &&
-      isInVain(one) &&
+      isInVain(position, first) &&
+      isInVain(position, one) &&
       listActionsBetween(position.trace, first.end + 1, one.start).length === 0;
     if (isRepeat) kept[kept.length - 1] = { ...first, repeats: [...first.repeats, one.attempt] };
     else kept.push(one);

@@ -186,6 +186,7 @@ function getRank(activity: Activity, currentSlot: number | null): number {
   const isCurrent = currentSlot !== null && attempt?.slot === currentSlot;
   return [
     isElection(activity) && isWinner,
+    activity.kind === 'attempt' && activity.isAfterRepair === true,
     activity.kind === 'catchUp',
     isCurrent && isWinner,
     isCurrent,

@@ -49,3 +49,21 @@ test.each([2, 3])(
     expect(run.caption()).toMatch(/^S3 cannot catch up: the others have garbage-collected/);
   },
 );
+
+test.each(cross(['basic', 'multi', 'pmmc'], [1, 4]))(
+  'in %s, the round that a restored majority finishes is its band’s subject, with %i slots to catch up on',
+  (protocol, missed) => {
+    const run = openRun({ protocol });
+    const [proposer = 1] = getLeaders(run.state().snapshot.world);
+    const [first, second] = [1, 2, 3].filter((server) => server !== proposer);
+    run.act({ type: 'crash', node: first });
+    put(run, missed);
+    run.act({ type: 'crash', node: second });
+    run.call();
+    run.goByPhase(8);
+    run.act({ type: 'restart', node: first });
+    run.goByPhase();
+    const { story } = buildPicture(run.source(), 'messages');
+    expect(getBandName(story.open)).toMatch(/^(instance|slot) \d again a=x: ★ chosen$/);
+  },
+);
