@@ -1,7 +1,7 @@
 /* Checks what the bands say against replayed states. It reads their words, and not the trace's attempts or lags. */
 
 import { pairs, range, sort } from 'd3-array';
-import { getMessageCategory } from '../../cluster/messages';
+import { getMessageCategory, isReplyMessage } from '../../cluster/messages';
 import { isHole, isLeading } from '../../cluster/serverQueries';
 import { getValuePart } from '../../diagrams/timeline/model/arrows/labelParts';
 import { getBandName } from '../../diagrams/timeline/types/bands';
@@ -164,6 +164,19 @@ export function findBandProblems(source, layout) {
     if (!(a.x <= b.x)) problems.push(`event ${b.step} stands before ${a.step}`);
   const ids = layout.arrows.map(({ arrow }) => arrow.id);
   if (new Set(ids).size < ids.length) problems.push('an arrow is drawn twice');
+
+  for (const { arrow } of layout.arrows) {
+    const reply = source.trace.messages[arrow.id - 1];
+    const request = records.recordAt(reply.sentEventIndex)?.ended?.wire;
+    const isAnswer = isReplyMessage(reply.message) && request?.from === reply.to;
+    // A reply that comes from an earlier band, or from beyond the edge, is only seen to arrive.
+    const isWithinBand = shown.some(
+      ({ band }) =>
+        band.firstStep <= arrow.sent.step && Math.min(arrow.end.step, eventIndex) <= band.lastStep,
+    );
+    if (isAnswer && isWithinBand && !ids.includes(request.id))
+      problems.push(`${arrow.name} lacks its request`);
+  }
 
   const checked = [...source.trace.actions.flatMap((at) => [at - 1, at]), eventIndex];
   for (const at of checked.filter((one) => one >= firstStep && one <= eventIndex))

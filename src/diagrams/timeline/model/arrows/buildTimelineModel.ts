@@ -27,7 +27,12 @@ import type { TimelineSource } from './timelineSource';
 import { describeNetworkChange, getSpans } from './timelineSpans';
 import { DEFAULT_STYLE, type Emphasis, type TimelineStyle } from './timelineStyle';
 import { getWaits, type WaitFilter } from './timelineWaits';
-import { type EventWindow, findHiddenReplies, getVisibleEvents } from './visibleEvents';
+import {
+  type EventWindow,
+  findHiddenReplies,
+  findRequestOf,
+  getVisibleEvents,
+} from './visibleEvents';
 
 export interface TimelineOptions extends EventWindow {
   readonly filter: TimelineFilter;
@@ -41,6 +46,8 @@ export interface TimelineOptions extends EventWindow {
   readonly style?: Partial<TimelineStyle>;
   /** By default every message is strong. */
   getEmphasis?(message: TracedMessage): Emphasis;
+  /** Whether a request that would be left out is drawn after all, and pale, because its reply is. */
+  mayAddRequest?(request: TracedMessage): boolean;
   readonly showsWait?: WaitFilter;
   /** Draws a timer that fires at the first event, as a band may begin with one. */
   readonly showsOpeningTimeout?: boolean;
@@ -122,6 +129,16 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
   if (!visible.isSampled)
     for (const one of findHiddenReplies(trace, candidates, visible.firstStep, lastStep, filter))
       candidates.add(one);
+  const isInView = (one: TracedMessage): boolean =>
+    one.sentEventIndex <= lastStep && (one.endEventIndex ?? Infinity) >= visible.firstStep;
+  const wanted = [...candidates].filter((one) => isInView(one) && getEmphasis(one) !== 'absent');
+  const { mayAddRequest } = options;
+  const addedRequests = new Set(
+    mayAddRequest &&
+      wanted
+        .flatMap((one) => findRequestOf(source, one) ?? [])
+        .filter((one) => isInView(one) && !wanted.includes(one) && mayAddRequest(one)),
+  );
   return {
     ...source,
     ...visible,
@@ -132,11 +149,8 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
     terms: getProtocolLabels(snapshot.protocol, vocabulary),
     namesSlots:
       style.slotNaming === 'auto' ? getHighestSlot(snapshot) > 0 : style.slotNaming !== 'never',
-    drawn: [...candidates]
-      .filter((one) => one.sentEventIndex <= lastStep && getEmphasis(one) !== 'absent')
-      .filter((one) => (one.endEventIndex ?? Infinity) >= visible.firstStep)
-      .sort((a, b) => a.id - b.id),
-    getEmphasis,
+    drawn: [...wanted, ...addedRequests].sort((a, b) => a.id - b.id),
+    getEmphasis: (one) => (addedRequests.has(one) ? 'pale' : getEmphasis(one)),
     getMoment: (step) => ({ step, time: microsToMs(records.eventAt(step)?.at ?? 0) }),
     getLane: (address) => getLaneOf(snapshot, address),
     isInWindow: (step) => step >= visible.firstStep && step <= lastStep,

@@ -4,7 +4,7 @@ import { describeMessage, getPresenter } from '../../../../cluster/presenters';
 import { isRoutine } from '../../../../narration/facts/traceSelections';
 import type { WaitKind } from '../../../../protocol-api/protocol';
 import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
-import { countSent } from '../../../../run/history/traceQueries';
+import { countSent, sliceBetween } from '../../../../run/history/traceQueries';
 import { hasMessageInFlight, isRunning } from '../../../../run/history/visibleChanges';
 import type { TracedWait, WaitEnding } from '../../../../run/history/waitTrace';
 import { type Micros, microsToMs } from '../../../../sim/time';
@@ -35,12 +35,10 @@ const RUNNING_STEP_OFFSET = 2;
  * caused a drawn message, the missed check before it, and a running one after a failure.
  */
 export function getWaits(
-  { trace, eventIndex, snapshot, getMoment }: TimelineSource & LabelContext,
+  source: TimelineSource & LabelContext,
   { firstStep, lastStep, slot, arrows, showsWait, isBrief }: WaitWindow,
 ): TimelineWait[] {
-  const { events } = getPresenter(snapshot.protocol);
-  const getSlot = ({ node, timer, dueAt }: TracedWait) =>
-    events.getEventSlot?.({ type: 'fire', node, timer, at: dueAt }) ?? null;
+  const { trace, eventIndex, snapshot, getMoment } = source;
   const count = bisector((wait: TracedWait) => wait.setEventIndex).right(trace.waits, lastStep);
   const recent = trace.waits
     .slice(Math.max(0, count - MAX_SCANNED), count)
@@ -51,18 +49,7 @@ export function getWaits(
     recent.findLast((other) => other.node === node && other.timer === timer && matches(other));
   const sendingSteps = new Set(arrows.map(({ sent }) => sent.step));
 
-  /** A proposer of basic Paxos backs off by waiting out the timeout of its rejected round. */
-  function findRejection(wait: TracedWait): TracedMessage | undefined {
-    if (wait.kind !== 'round' || (wait.ending && wait.ending !== 'expired')) return undefined;
-    const first = countSent(trace.messages, wait.setEventIndex - 1);
-    const isRejection = (one: TracedMessage) =>
-      one.to === wait.node &&
-      getMessageFateAt(one, wait.endEventIndex ?? lastStep) === 'received' &&
-      describeMessage(one.message).category === 'reject' &&
-      isMessageAboutSlot(one.message, getSlot(wait) ?? 0);
-    return trace.messages.slice(first, first + MAX_SCANNED).find(isRejection);
-  }
-  const getKind = (wait: TracedWait): WaitKind => (findRejection(wait) ? 'backoff' : wait.kind);
+  const getKind = (wait: TracedWait): WaitKind => getWaitKind(source, wait, lastStep);
 
   const hasEffect = (wait: TracedWait | undefined) =>
     wait?.ending === 'expired' && sendingSteps.has(wait.endEventIndex ?? -1);
@@ -84,7 +71,7 @@ export function getWaits(
       // A round that ends in time is worth drawing only beside the one that did not.
       (wait.ending !== 'restarted' || (wait.kind === 'round' && hasEffect(getPrevious(wait)))) &&
       wait.ending !== 'stopped' &&
-      (slot === null || (getSlot(wait) ?? slot) === slot) &&
+      (slot === null || (getWaitSlot(source, wait) ?? slot) === slot) &&
       (showsWait?.(wait, getKind(wait), matters(wait)) ?? matters(wait)),
   );
   const deadlines = drawn.flatMap(({ ending, dueAt }) => (ending ? [] : dueAt));
@@ -103,7 +90,7 @@ export function getWaits(
   return drawn.flatMap((wait): TimelineWait | [] => {
     const { node, setEventIndex, endEventIndex, setAt, dueAt, ending } = wait;
     const kind = getKind(wait);
-    const rejection = findRejection(wait);
+    const rejection = findRejection(source, wait, lastStep);
     const status = !ending
       ? 'running'
       : ending === 'heard' || ending === 'restarted'
@@ -124,6 +111,46 @@ export function getWaits(
       ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backed off' }),
     };
   });
+}
+
+function getWaitSlot(
+  { snapshot }: TimelineSource,
+  { node, timer, dueAt }: TracedWait,
+): number | null {
+  const { events } = getPresenter(snapshot.protocol);
+  return events.getEventSlot?.({ type: 'fire', node, timer, at: dueAt }) ?? null;
+}
+
+/** A proposer of basic Paxos backs off by waiting out the timeout of its rejected round. */
+function findRejection(
+  source: TimelineSource,
+  wait: TracedWait,
+  lastStep: number,
+): TracedMessage | undefined {
+  if (wait.kind !== 'round' || (wait.ending && wait.ending !== 'expired')) return undefined;
+  const { messages } = source.trace;
+  const first = countSent(messages, wait.setEventIndex - 1);
+  const isRejection = (one: TracedMessage) =>
+    one.to === wait.node &&
+    getMessageFateAt(one, wait.endEventIndex ?? lastStep) === 'received' &&
+    describeMessage(one.message).category === 'reject' &&
+    isMessageAboutSlot(one.message, getWaitSlot(source, wait) ?? 0);
+  return messages.slice(first, first + MAX_SCANNED).find(isRejection);
+}
+
+const getWaitKind = (source: TimelineSource, wait: TracedWait, lastStep: number): WaitKind =>
+  findRejection(source, wait, lastStep) ? 'backoff' : wait.kind;
+
+/** What a closed band says of the timer that has fired at this event. It agrees with the bar that the open band drew. */
+export function describeExpiry(source: TimelineSource, step: number): string {
+  const wait = sliceBetween(
+    source.trace.waits,
+    (one) => one.setEventIndex,
+    0,
+    step,
+    MAX_SCANNED,
+  ).find(({ ending, endEventIndex }) => ending === 'expired' && endEventIndex === step);
+  return wait && getWaitKind(source, wait, step) === 'backoff' ? 'backed off' : 'timed out';
 }
 
 /** The timeout that will wake a run in which no message is on its way. Undefined without a forecast. */

@@ -1,5 +1,6 @@
-import { getMessageCategory } from '../../../../cluster/messages';
+import { getMessageCategory, isReplyMessage } from '../../../../cluster/messages';
 import type { EventLookup } from '../../../../narration/facts/highlight';
+import { getCause, type RunSource } from '../../../../narration/facts/recentEvents';
 import {
   concernsSlot,
   getMessageEndedAt,
@@ -112,4 +113,10 @@ export function findHiddenReplies(
       const isReply = arrivals.get(one.sentEventIndex) === one.to;
       return isReply && ['promise', 'accepted', 'reject'].includes(getMessageCategory(one.message));
     });
+}
+
+/** The message that this one answers, if it is a reply. */
+export function findRequestOf(source: RunSource, reply: TracedMessage): TracedMessage | undefined {
+  const cause = isReplyMessage(reply.message) ? getCause(source, reply.sentEventIndex) : undefined;
+  return cause?.from === reply.to ? cause : undefined;
 }

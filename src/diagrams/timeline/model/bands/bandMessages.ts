@@ -34,6 +34,7 @@ import {
   listSentBetween,
 } from '../../../../run/history/traceQueries';
 import type { TimelineSource } from '../arrows/timelineSource';
+import { isFirstReply } from './idleMessages';
 
 /**
  * A message is the subject's `own`, or came too `late` to count. It is `beside` the subject in another
@@ -160,14 +161,8 @@ export function isSentToAbsentServer(source: TimelineSource, traced: TracedMessa
 }
 
 /** Several replicas may reply, but only one reply ends the client's call. */
-function isAnswer(
-  { snapshot }: TimelineSource,
-  { message, to, fate, endedAt }: TracedMessage,
-): boolean {
-  if (message.kind !== 'reply' || fate !== 'received') return false;
-  const call = snapshot.facts.calls.findLast(({ clerk, id }) => clerk === to && id === message.id);
-  return call?.returnedAt === endedAt;
-}
+const isAnswer = (source: TimelineSource, traced: TracedMessage): boolean =>
+  traced.fate === 'received' && isFirstReply(source, traced);
 
 /** Where servers that led have stepped down. A candidate that gives up is not among them. */
 export function listStepDowns(

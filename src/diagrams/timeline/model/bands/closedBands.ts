@@ -6,7 +6,8 @@ import { hasSucceeded } from '../../../../narration/facts/activities';
 import { findAttemptResult } from '../../../../narration/facts/bandResult';
 import type { Band } from '../../../../narration/facts/divideIntoBands';
 import type { Citation } from '../../../../narration/facts/evidence';
-import { isRoutine } from '../../../../narration/facts/traceSelections';
+import { getCause } from '../../../../narration/facts/recentEvents';
+import { isRoutine, listMessagesSentAt } from '../../../../narration/facts/traceSelections';
 import { isClerk } from '../../../../protocol-api/clerkCalls';
 import type { TracedMessage } from '../../../../run/history/runTrace';
 import {
@@ -21,6 +22,8 @@ import { getLaneOf } from '../arrows/buildTimelineModel';
 import { findCitation, MAX_NAMED_VOTES, markIfCited } from '../arrows/citedArrows';
 import { createArrow } from '../arrows/timelineArrows';
 import { DEFAULT_STYLE } from '../arrows/timelineStyle';
+import { describeExpiry } from '../arrows/timelineWaits';
+import { findRequestOf } from '../arrows/visibleEvents';
 import type { ColumnSource } from '../columns/columnParts';
 import { isSentToAbsentServer, listStepDowns, selectBandMessages } from './bandMessages';
 import { describeBand, describeBlock } from './bandTexts';
@@ -156,7 +159,6 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
   const cited = listCited(source, band, wanted);
   const isAdopted = ({ id }: TracedMessage): boolean => wanted.adoptions.has(id);
   function isKept(one: TracedMessage): boolean {
-    if (cited.includes(one)) return true;
     const role = roles.get(one.id);
     // The rounds beside a catch-up are how the server has learned some of its slots.
     if (role === 'beside' && band.subject.kind !== 'catchUp') return false;
@@ -167,22 +169,32 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
       !isSentToAbsentServer(source, one)
     );
   }
-  const messages = [...new Set([...roles.keys(), ...cited.map(({ id }) => id)])]
-    .sort((a, b) => a - b)
-    .flatMap((id) => trace.messages[id - 1] ?? [])
-    .filter(isKept);
+  const wantedMessages = [
+    ...[...roles.keys()].flatMap((id) => trace.messages[id - 1] ?? []).filter(isKept),
+    ...cited.flatMap((one) => [one, ...listContext(source, band, one)]),
+  ];
+  const requests = wantedMessages
+    .filter(({ sentEventIndex }) => sentEventIndex >= band.firstStep)
+    .flatMap((one) => findRequestOf(source, one) ?? []);
+  const messages = [...new Set([...wantedMessages, ...requests])].sort((a, b) => a.id - b.id);
   const own = messages.filter(({ id }) => roles.get(id) === 'own');
   const reports = own.filter(({ message }) => {
     const { length } = describeMessage(message).reports;
     return length > 0 && length <= MAX_NAMED_VOTES;
   });
+  const touched = messages.findLast(
+    ({ id, endEventIndex }) =>
+      roles.get(id) === 'touched' && (endEventIndex ?? Infinity) <= band.lastStep,
+  );
+  // The word at a cross takes no room from a cited label, unless that is about a loss itself.
+  const namedDrop =
+    touched?.fate === 'dropped' && cited.every(({ fate }) => fate !== 'dropped')
+      ? touched
+      : undefined;
   const labelled =
     cited[0] ??
     reports.find(isAdopted) ??
-    messages.findLast(
-      ({ id, endEventIndex }) =>
-        roles.get(id) === 'touched' && (endEventIndex ?? Infinity) <= band.lastStep,
-    ) ??
+    touched ??
     messages.find(
       ({ id, message }) => bundles.has(id) && getMessageCategory(message) !== 'prepare',
     ) ??
@@ -196,7 +208,7 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
     const arrow = { ...getArrow(source, traced), isBundle: bundle !== undefined };
     const role = roles.get(traced.id);
     const isCited = wanted.cited.includes(traced);
-    if (traced !== labelled && !isCited)
+    if (traced !== labelled && traced !== namedDrop && !isCited)
       return {
         ...arrow,
         focus: 'past',
@@ -219,6 +231,20 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
   };
 }
 
+/** A cited message would mislead without its cause, and a heartbeat without its other copies. */
+function listContext(
+  source: ColumnSource,
+  band: Band,
+  cited: TracedMessage,
+): readonly TracedMessage[] {
+  if (getMessageCategory(cited.message) === 'heartbeat')
+    return listMessagesSentAt(source.trace, cited.sentEventIndex).filter(
+      (one) => one.message.kind === cited.message.kind && !isSentToAbsentServer(source, one),
+    );
+  const cause = getCause(source, cited.sentEventIndex);
+  return cause && cause.sentEventIndex >= band.firstStep ? [cause] : [];
+}
+
 const omitValues = ({ lines }: TimelineArrow): TimelineArrow['lines'] =>
   lines.map((line) => line.filter(({ kind }) => kind !== 'value'));
 
@@ -229,7 +255,11 @@ function noteTimeout(source: ColumnSource, { subject }: Band): readonly Timeline
   // The first election of a run follows no failure.
   const followsFault = (source.trace.actions[0] ?? Infinity) < subject.start;
   if (subject.kind !== 'attempt' || !subject.attempt.followsTimeout || !followsFault) return [];
-  return [createLaneNote(source, subject.attempt.server, subject.start, ['timed out'])];
+  return [
+    createLaneNote(source, subject.attempt.server, subject.start, [
+      describeExpiry(source, subject.start),
+    ]),
+  ];
 }
 
 const noteStepDowns = (source: ColumnSource, band: Band): readonly TimelineNote[] =>

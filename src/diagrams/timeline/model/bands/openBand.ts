@@ -38,6 +38,7 @@ import { countMessages } from '../arrows/visibleEvents';
 import type { ColumnSource } from '../columns/columnParts';
 import { wasIgnored } from '../columns/rejections';
 import { type BandMessages, isSentToAbsentServer, selectBandMessages } from './bandMessages';
+import { isIdle } from './idleMessages';
 import { noteLeapingMin } from './minNotes';
 import { getRoundPhases } from './roundPhases';
 
@@ -98,6 +99,7 @@ export function buildOpenBand(
     ],
     notedSlot: slot ?? NO_SLOT,
     getEmphasis: createEmphasis(seen, options, open, messages),
+    mayAddRequest: ({ id }) => open.closedArrows.every((arrow) => arrow.id !== id),
     showsOpeningTimeout: true,
     showsWait: (wait, kind, matters) =>
       (matters && wait.endEventIndex === subject.start) ||
@@ -149,6 +151,15 @@ function createEmphasis(
     (one) => one.kind === 'attempt' && one.attempt.followsTimeout,
   );
 
+  const pinned = new Set(options.pinned);
+  const isHeld = ({ id }: TracedMessage): boolean =>
+    snapshot.world.held.some((one) => one.id === id);
+  const isLeftOut = (traced: TracedMessage): boolean =>
+    !options.filter.showsRoutine &&
+    !pinned.has(traced.id) &&
+    !isHeld(traced) &&
+    isIdle(source, traced);
+
   function judgeClientMessage(traced: TracedMessage, wanted: Emphasis): Emphasis {
     const { message, from, to, sentEventIndex } = traced;
     // A replica that catches up answers every old request again, which nobody waits for.
@@ -198,7 +209,8 @@ function createEmphasis(
     if (role === 'own') return 'strong';
     if (role === 'late') return wanted;
     if (role === 'beside') return isOfSlot && !isTimerRace ? wanted : 'pale';
-    if (snapshot.world.held.some((one) => one.id === id)) return wanted;
+    if (isHeld(traced)) return wanted;
+    if (isLeftOut(traced)) return 'absent';
     if (isClerk(from) || isClerk(to)) return judgeClientMessage(traced, wanted);
     if (repeats.some((one) => isMessageOf(one, message))) return 'absent';
     const category = getMessageCategory(message);
