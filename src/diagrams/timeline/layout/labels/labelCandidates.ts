@@ -113,6 +113,8 @@ export function getRingCandidates(
   };
 }
 
+const FIRST_SERVER = 1;
+
 /** A band has its title and its result where a marker's label would stand, so the label goes between the lanes. */
 export function getBandMarkerCandidates(
   marker: TimelineMarker,
@@ -121,7 +123,9 @@ export function getBandMarkerCandidates(
 ): Candidates {
   const { height } = getSize(rows);
   const getOuter = getMarkerCandidates(marker, rows, lanes);
-  const tops = pairs(lanes.ys, (a, b) => (a + b - height) / 2);
+  // The clients' lanes are too close for a label, and a request would seem to start where it emerges from it.
+  const serverYs = lanes.ys.filter((y) => y >= lanes.yOf(FIRST_SERVER));
+  const tops = pairs(serverYs, (a, b) => (a + b - height) / 2);
   return (xOf) => {
     const outer = getOuter(xOf);
     const sides = outer.filter(({ y }) => y === outer[0]?.y);

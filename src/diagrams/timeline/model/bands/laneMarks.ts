@@ -2,13 +2,23 @@
 
 import { getStanding, listBetween, listFaultsBetween } from '../../../../run/history/traceQueries';
 import { microsToMs } from '../../../../sim/time';
-import type { Moment, TimelineMarker, TimelineNote, TimelineSpan } from '../../types/marks';
+import {
+  getText,
+  type Moment,
+  type TimelineMarker,
+  type TimelineNote,
+  type TimelineSpan,
+} from '../../types/marks';
 import type { TimelineModel } from '../../types/timelineModel';
 import { getLeaseSpans } from '../arrows/leaseSpans';
 import { describeNotable } from '../arrows/timelineNotes';
 import type { TimelineSource } from '../arrows/timelineSource';
-import { describeNetworkChange } from '../arrows/timelineSpans';
-import { getStatusStretches, getStretches } from '../columns/columnParts';
+import {
+  type ColumnSource,
+  getStatusColumn,
+  getStatusStretches,
+  getStretches,
+} from '../columns/columnParts';
 
 /** These bound the work in a story of any length. */
 const MAX_FAULTS = 30;
@@ -21,7 +31,7 @@ export const getMoment = ({ records }: TimelineSource, step: number): Moment => 
 
 /** The faults and repairs between two events. */
 export function getFaultMarks(
-  source: TimelineSource,
+  source: ColumnSource,
   first: number,
   last: number,
 ): Pick<TimelineModel, 'notes' | 'markers'> {
@@ -30,7 +40,8 @@ export function getFaultMarks(
   for (const fault of listFaultsBetween(source.trace, first, last).slice(-MAX_FAULTS)) {
     const at = getMoment(source, fault.eventIndex);
     if (fault.kind === 'network') {
-      const label = describeNetworkChange(source.records.eventAt(at.step));
+      // All the members of both sides would be wider than a closed band.
+      const label = getText(getStatusColumn(source, fault).heading);
       markers.push({ kind: 'network', at, label, importance: 'evidence' });
       continue;
     }
