@@ -14,7 +14,7 @@ interface DrawnSigns {
 export function explainSigns({ words, hasLoss, hasTally }: DrawnSigns): string[] {
   const [, ballot, round, server] = words.map((text) => BALLOT_NAME.exec(text)).find(Boolean) ?? [];
   const signs: string[] = [];
-  if (ballot) signs.push(`${ballot}: round ${round} of ${server}`);
+  if (ballot) signs.push(`${ballot}: ballot ${round} of ${server}`);
   if (words.some((text) => text.includes('★'))) signs.push('★ chosen');
   if (hasLoss) signs.push('✕ lost');
   if (hasTally) signs.push('● said yes');

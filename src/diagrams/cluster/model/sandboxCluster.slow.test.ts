@@ -142,7 +142,7 @@ test('in a laptop window, the adoption reads from top to bottom, and its key exp
     isFaint: false,
   });
   expect(formatClusterKey(model, scene).split(SIGN_GAP)).toEqual([
-    '1.S1: round 1 of S1',
+    '1.S1: ballot 1 of S1',
     '★ chosen',
     '● said yes',
   ]);
