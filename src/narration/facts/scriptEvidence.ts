@@ -1,5 +1,5 @@
 import { groups } from 'd3-array';
-import { getMessageCategory } from '../../cluster/messages';
+import { getMessageCategory, isRejection } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { NO_OP } from '../../paxos/value';
 import { getMessageFateAt, type TracedMessage } from '../../run/history/runTrace';
@@ -41,7 +41,7 @@ export function getScriptEvidence(
   return { slot, messages, citations: selectCitations(messages, slot) };
 }
 
-/** In a whole round, the headings and tallies tell all but what the promises have reported. */
+/** In a whole round, the headings and tallies tell all but what the promises have reported, and why a ballot was rejected. */
 function selectCitations(
   messages: readonly TracedMessage[],
   slot: number | null,
@@ -51,6 +51,9 @@ function selectCitations(
     ({ sentEventIndex, message }) => `${sentEventIndex} ${message.kind}`,
   );
   if (sends.length <= MAX_CITATIONS) return sends.flatMap(([, copies]) => citeCopies(copies));
+  const rejections = messages.filter(({ message }) => isRejection(message));
+  if (rejections.length > 0)
+    return rejections.slice(0, MAX_CITATIONS).flatMap((one) => citeMessage(one, 'higherBallot'));
   const promises = messages.filter(({ message }) => getMessageCategory(message) === 'promise');
   const [promise] = prefer(promises, ({ message }) => describeMessage(message).reports.length > 0);
   const proposesNoOp = messages.some(({ message }) =>

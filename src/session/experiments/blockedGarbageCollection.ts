@@ -1,9 +1,17 @@
 import { getProtocol } from '../../protocols/registry';
 import { getLogProgress } from '../../run/snapshot/logMarkers';
-import type { ClusterSettings, Condition, PeerName } from '../../scenario/format';
+import type {
+  ClusterSettings,
+  Condition,
+  PeerName,
+  ScriptHighlightTarget,
+} from '../../scenario/format';
 import { formatAddress } from '../../sim/address';
 import { callTo, decidingRound, sent } from './points';
 import type { ScriptBuilder } from './scriptBuilder';
+
+/** A message of the sandbox has arrived after this time. */
+const ARRIVAL_MS = 11;
 
 /**
  * Where replicas are a role of their own, a slot is forgotten once f + 1 of them have applied it. One
@@ -22,7 +30,8 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
   const replicas = script.cluster.roles.replicas ?? script.servers;
   const leader = hasLeader ? script.electLeader() : 'S1';
   const victim = replicas.findLast((server) => server !== leader) as PeerName;
-  const witness = replicas.find((server) => server !== victim) as PeerName;
+  const reporters = hasLeader ? replicas.filter((server) => server !== leader) : replicas;
+  const witness = reporters.find((server) => server !== victim) as PeerName;
   const acceptor = script.servers.findLast((server) => server !== victim) as PeerName;
   script.put('a', '1');
   script.put('b', '2');
@@ -47,21 +56,34 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
   const isApplied: Condition = { kv: { peer: witness, key: 'd', allowed: ['4'] } };
   script.waitFor(isApplied);
   const last = first + 3;
+  const evidence = hasLeader
+    ? [...waitForReport(script, witness, leader), { chosen: last }]
+    : [...decidingRound(script, last), sent({ kind: 'decided', to: acceptor }), ...callTo(leader)];
   const { firstKept } = getLogProgress(script.simulate(), script.servers.indexOf(acceptor) + 1);
+  const kept = `every ${slotName} from ${firstKept} on`;
+  const effect = hasLeader
+    ? `${witness} reports that it has applied **d=4** in slot ${last}, but ${victim} is silent, so ${kept} is kept`
+    : `the others choose **d=4** in ${slotName} ${last}, but keep ${kept}`;
   script.say(
-    `${victim} blocks garbage collection: the others choose **d=4** in ${slotName} ${last}, but keep every ${slotName} from ${firstKept} on. Restart ${victim} and send more requests to free them.`,
+    `${victim} blocks garbage collection: ${effect}. Restart ${victim} and send more requests to free them.`,
     isApplied,
     { chosen: { slot: last } },
     { not: { min: { peer: acceptor, test: { atLeast: firstKept + 1 } } } },
   );
-  const viaReplica = [
-    sent({ kind: 'propose', from: witness, to: leader }),
-    sent({ kind: 'decision', to: witness }),
-  ];
-  script.point(
-    { server: acceptor, part: 'min' },
-    ...decidingRound(script, last),
-    ...(hasLeader ? [] : [sent({ kind: 'decided', to: acceptor })]),
-    ...(commandRole === 'replica' ? [...callTo(witness), ...viaReplica] : callTo(leader)),
-  );
+  script.point({ server: acceptor, part: 'min' }, ...evidence);
+}
+
+/** Waits until the leader has heard how far a server has applied, and returns the messages that tell it. */
+function waitForReport(
+  script: ScriptBuilder,
+  from: PeerName,
+  to: PeerName,
+): ScriptHighlightTarget[] {
+  // A follower has just answered the heartbeat with the decision. A replica reports when its timer fires.
+  const reportsByTimer = getProtocol(script.cluster.protocol).commandRole === 'replica';
+  if (reportsByTimer) script.waitForHeartbeat(from, 0);
+  script.add('run', { ms: ARRIVAL_MS });
+  return reportsByTimer
+    ? [sent({ kind: 'progress', from, to })]
+    : [sent({ kind: 'heartbeat', to: from }), sent({ kind: 'heartbeat-reply', from, to })];
 }

@@ -64,8 +64,8 @@ function crashLeader(script: ScriptBuilder): void {
   script.add('run', { ms: 1 });
   script.say(`${leader} crashes. The others will elect a leader, which has to finish slot 1.`);
   const next = script.waitForLeader();
-  script.waitFor(...haveApplied(others, 2));
   script.waitForAnswers();
+  script.waitFor(...haveApplied(others, 3));
   script.say(
     `No promise in the majority reported a vote for slot 1, so the new leader ${next} filled the hole with a **no-op**. Then **b=y** was applied, and C1’s retry put **a=x** in slot 3.`,
     holdsNoOp(1),
@@ -87,8 +87,11 @@ function crashReplica(script: ScriptBuilder): void {
   // The leader's replica would propose a=x for slot 1 too, so only C1's retry may reach it.
   script.startPut('C1', 'a', 'x', [replica, leader]);
   script.add('drop', { kind: 'request', from: 'C1', to: leader, nth: 1 });
-  dropBroadcast(script, 'propose', replica);
-  script.say(`The replica ${replica} proposes **a=x** for slot 1, but those messages are lost.`);
+  script.add('run', { ms: 4 });
+  script.add('drop', { kind: 'propose', from: replica, to: leader, nth: 1 });
+  script.say(
+    `The replica ${replica} proposes **a=x** for slot 1, but its message to the leader ${leader} is lost.`,
+  );
   script.point(sent({ kind: 'propose', to: leader, seq: 1 }));
   script.startPut('C2', 'b', 'y', [replica]);
   script.add('kill', { peer: replica });
@@ -102,7 +105,7 @@ function crashReplica(script: ScriptBuilder): void {
   script.waitFor(...haveApplied(others, 2));
   script.waitForAnswers();
   script.say(
-    `The leader ${leader} had no proposal for slot 1, so a **no-op** filled the hole. Then **b=y** was applied, and C1’s retry put **a=x** in slot 3.`,
+    `${replica}’s proposal for slot 1 was lost, so a **no-op** filled the hole. Then **b=y** was applied, and C1’s retry put **a=x** in slot 3.`,
     holdsNoOp(1),
     isChosen(3, PUT_A),
     { kv: { peer: leader, key: 'a', allowed: ['x'] } },
@@ -110,6 +113,7 @@ function crashReplica(script: ScriptBuilder): void {
   );
   script.point(
     sent({ kind: 'propose', from: replica, to: leader, seq: 1 }),
-    ...decidingRound(script, 1),
+    sent({ kind: 'p2a', from: leader, seq: 1 }),
+    { chosen: 1 },
   );
 }

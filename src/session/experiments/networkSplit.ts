@@ -3,7 +3,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, PeerName } from '../../scenario/format';
 import { haveApplied, isChosen, isOpen, PUT_A, PUT_B } from './conditions';
 import { decidingRound } from './points';
-import { beginningWith, type ScriptBuilder } from './scriptBuilder';
+import { beginningWith, hasPings, missPongs, type ScriptBuilder } from './scriptBuilder';
 
 /** Retries before the repair would add nothing but stops. */
 export const withPatientClients = (cluster: ClusterSettings): ClusterSettings => ({
@@ -28,16 +28,17 @@ export function writeNetworkSplit(script: ScriptBuilder): void {
     `${hasLeader ? `The leader ${alone}` : alone} is cut off, so its **a=x** cannot reach a majority.`,
   );
   script.add('run', { ms: 15 });
+  if (hasPings(script)) missPongs(script, others.at(-1) as PeerName);
   const proposer = hasLeader ? script.waitForLeader(others) : (others.at(-1) as PeerName);
   if (hasLeader) script.waitFor({ not: { leader: alone } });
-  // PMMC's other leaders time out too, and their futile ballots should not interrupt the round.
-  if (commandRole === 'replica') script.add('run', { ms: 25 });
   script.startPut('C2', 'b', 'y', beginningWith(script, proposer));
   script.say(
     `The majority goes on: ${proposer} proposes **b=y** for ${slotName} ${first}.`,
     isOpen(first),
   );
   script.waitFor({ waiting: { clerk: 'C2', value: false } });
+  // A leader's followers hear of the decision only after the client.
+  if (hasLeader) script.waitFor(...haveApplied(others, first));
   script.add('heal', {});
   script.say(
     `**b=y** was chosen without ${alone}. Now the network is repaired.`,

@@ -48,6 +48,7 @@ function raceProposers(script: ScriptBuilder): void {
     isChosen(1, PUT_A),
   );
   script.point(
+    sent({ kind: 'prepare', from: 'S1', to: 'S2', seq: 0 }),
     sent({ kind: 'accept', from: 'S1', to: 'S2', seq: 0 }),
     sent({ kind: 'reject', from: 'S2' }),
     sent({ kind: 'accept', from: rival, seq: 0 }),

@@ -15,6 +15,7 @@ import type { MessageKindName } from '../../scenario/format/messageKinds';
 import type { ScriptVerb, StepArgs } from '../../scenario/format/types';
 import { createRun, type Snapshot } from '../../scenario/run';
 import { type Address, formatAddress, parseAddress } from '../../sim/address';
+import { microsToMs } from '../../sim/time';
 
 /** How long a script waits for a condition, in virtual milliseconds. */
 const WAIT_LIMIT_MS = 2000;
@@ -35,6 +36,8 @@ export interface ScriptBuilder {
   /** Makes the caption that was just added point at these. */
   point(...targets: readonly ScriptHighlightTarget[]): void;
   waitFor(...all: readonly Condition[]): void;
+  /** Runs until the server's next heartbeat or progress report is due, and this many milliseconds more. */
+  waitForHeartbeat(server: PeerName, offsetMs: number): void;
   /** C1 puts a value, and the script waits for the reply. */
   put(key: string, value: string): void;
   /** A client sends a Put, which reaches the first of these servers at once. The script does not wait. */
@@ -81,6 +84,13 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
       if (caption?.verb !== 'say') throw new Error('Only a caption can point.');
       add('say', { ...caption.arg, point });
     },
+    waitForHeartbeat(server, offsetMs) {
+      const { timers, now } = simulate().world;
+      const timer = timers.find(
+        ({ node, name }) => name === 'heartbeat' && formatAddress(node) === server,
+      );
+      add('run', { ms: Math.max(0, microsToMs((timer?.at ?? now) - now) + offsetMs) });
+    },
     put: (key, value) => add('call', { clerk: 'C1', op: 'put', key, value, wait: WAIT_LIMIT_MS }),
     startPut(clerk, key, value, to) {
       add('call', { clerk, op: 'put', key, value, to });
@@ -125,6 +135,23 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
 export function dropBroadcast(script: ScriptBuilder, kind: MessageKindName, from: PeerName): void {
   script.add('run', { ms: 4 });
   for (const to of script.servers) if (to !== from) script.add('drop', { kind, from, to, nth: 1 });
+}
+
+/** PMMC's leader sends no heartbeats. The waiting leaders ping it instead. */
+export const hasPings = ({ cluster }: ScriptBuilder): boolean =>
+  getProtocol(cluster.protocol).messageKinds.includes('ping');
+
+export const PING_TIMER = 'heartbeatCheck';
+
+/**
+ * A waiting leader pings twice in vain, and then sends out its scout. Its timer runs fast, because
+ * two leaders that time out together would both campaign, and distract from the experiment's point.
+ */
+export function missPongs(script: ScriptBuilder, peer: PeerName): void {
+  for (let timeouts = 0; timeouts < 3; timeouts++) {
+    script.add('run', { ms: 50 });
+    script.add('fire', { peer, timer: PING_TIMER });
+  }
 }
 
 /** The value in the log of a client's first request, if that is this Put. */

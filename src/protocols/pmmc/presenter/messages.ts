@@ -62,6 +62,8 @@ export function describeMessage(message: PmmcMessage): MessageView {
       return { ...view, higherBallot: message.ballot };
     case 'decision':
       return { ...view, values: listDecisions(message.first, message.values) };
+    case 'progress':
+      return message.slotOut > 1 ? { ...view, upTo: [['applied', message.slotOut - 1]] } : view;
     default:
       return view;
   }
