@@ -1,6 +1,7 @@
 /* The trace's lags, as captions, columns and the pace need them. */
 
 import { bisectLeft, bisectRight, sort } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
 import {
   findLatestLag,
   type Lag,
@@ -68,6 +69,29 @@ export const awaitsLongCatchUp = (position: Position): boolean =>
   listCatchUps(position).some(
     (one) => one.followsRepair && isInProgress(one) && isLongCatchUp(one.missed.length),
   );
+
+/** How a server got the slots that it had missed. */
+export interface CatchUpSource {
+  /** It has received their decisions, or decided them in rounds of its own, or done some of each. */
+  readonly kind: 'decisions' | 'rounds' | 'mixed';
+  /** The one other server whose decisions or promises brought all the values, if there is one. */
+  readonly server: Address | null;
+}
+
+export function findCatchUpSource(
+  { trace }: Pick<Position, 'trace'>,
+  { server, decisions }: CatchUp,
+): CatchUpSource {
+  function isOwnRound({ causeId }: LearnedSlot): boolean {
+    const cause = trace.messages[(causeId ?? 0) - 1];
+    return cause !== undefined && getMessageCategory(cause.message) === 'accepted';
+  }
+  const roundCount = decisions.filter(isOwnRound).length;
+  if (roundCount > 0 && roundCount < decisions.length) return { kind: 'mixed', server: null };
+  const [sender, otherSender] = [...new Set(decisions.map(({ report }) => report?.from ?? server))];
+  const hasOneSender = sender !== undefined && sender !== server && otherSender === undefined;
+  return { kind: roundCount > 0 ? 'rounds' : 'decisions', server: hasOneSender ? sender : null };
+}
 
 function findCatchUp({ trace, eventIndex, snapshot }: Position, server: Address): CatchUp | null {
   const lag = findLatestLag(trace, server, eventIndex);

@@ -1,5 +1,6 @@
 import { isSameBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { Action } from '../../run/history/externalEvents';
 import type { DecisionEvent, SlotEvent, StatusEvent } from '../../run/history/slotTrace';
 import { listRecentSlotEvents } from '../../run/history/traceQueries';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
@@ -9,7 +10,8 @@ import { findLastAction } from './busyRunQueries';
 import { type CatchUp, listCatchUps } from './catchUps';
 import { choosePicture } from './choosePicture';
 import { listDecisions } from './contest';
-import type { ExplainedRun } from './explainRun';
+import type { RequestRoute } from './explainRequest';
+import { type ExplainedRun, isHit } from './explainRun';
 import { getRecentEvents } from './recentEvents';
 import { type Adoption, findAdoptions } from './valueRoute';
 
@@ -67,8 +69,8 @@ export function getOutcomeScope(
 
 function findStart(source: ExplainedRun): number {
   const { actions, requests, firstStep } = source;
-  const actedAt = actions[0]?.eventIndex;
-  if (actedAt !== undefined && requests.every(({ endedAt }) => endedAt < actedAt)) return actedAt;
+  const [action] = actions;
+  if (action && requests.every((one) => isOverBefore(one, action))) return action.eventIndex;
   // Proposals that overlap belong together, although the explanation follows only the latest.
   const isProposal = requests[0]?.attempts.length === 0;
   const { picture, since } = choosePicture(source);
@@ -76,17 +78,19 @@ function findStart(source: ExplainedRun): number {
   return isProposal || isRace ? Math.min(firstStep, since) : firstStep;
 }
 
+/** A request's last messages are still in flight when it ends. To lose one of them is part of its story. */
+export function isOverBefore(request: RequestRoute, action: Action): boolean {
+  const losesItsMessage = action.event.type === 'drop' && isHit(request, action);
+  return request.endedAt < action.eventIndex && !losesItsMessage;
+}
+
 /** A new leader, and a server that catches up, also adopt in slots that were decided long ago. That is no news. */
 function findAdoption(source: ExplainedRun, since: number): Adoption | null {
   const { requests, snapshot } = source;
-  function isNews({ slot, value, eventIndex }: Adoption): boolean {
+  function isNews(adoption: Adoption): boolean {
+    const { slot, eventIndex } = adoption;
     const wasOpen = listDecisions({ ...source, eventIndex: eventIndex - 1 }, slot).length === 0;
-    const wasAwaited = requests.some(
-      (one) =>
-        eventIndex <= one.endedAt &&
-        (one.attempts.length > 0 ? one.value === value : one.slot === slot),
-    );
-    return wasOpen || wasAwaited;
+    return wasOpen || requests.some((one) => awaits(one, adoption));
   }
   const hasSucceeded = ({ slot, accepts }: Adoption): boolean =>
     getSlotFacts(snapshot.facts, slot).chosen.some(({ ballot }) =>
@@ -94,6 +98,14 @@ function findAdoption(source: ExplainedRun, since: number): Adoption | null {
     );
   const adoptions = findAdoptions(getRecentEvents(source, null), since - 1);
   return adoptions.find((one) => hasSucceeded(one) && isNews(one)) ?? null;
+}
+
+/** A client waits until its answer arrives. A proposer waits until it has decided, even if other servers know the decision. */
+function awaits(request: RequestRoute, { slot, value, proposer, eventIndex }: Adoption): boolean {
+  const isInTime = eventIndex <= request.endedAt;
+  const isFromClient = request.attempts.length > 0;
+  if (isFromClient) return isInTime && request.value === value;
+  return request.slot === slot && (isInTime || request.first.from === proposer);
 }
 
 /** An election that a fault has caused is news until its winner has served a request. */

@@ -1,11 +1,17 @@
+import { encodeOperation } from '../../paxos/kv';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import type { Value } from '../../paxos/value';
 import { VIOLATION_TITLES, type Violation } from '../../protocol-api/properties/property';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import type { Snapshot } from '../../scenario/run';
+import { formatAddress } from '../../sim/address';
 import { describeGet } from './outcomes/answers';
-import { describeViolation, summarizeViolationWithSlot } from './violationSummaries';
+import {
+  describeViolation,
+  getNamedServer,
+  summarizeViolationWithSlot,
+} from './violationSummaries';
 
 /** The closing caption of a run that has violated safety: the harm, and the first rule broken on the way to it. */
 export function describeHarm(harm: Violation, snapshot: Snapshot): PhraseOrString {
@@ -27,6 +33,10 @@ function nameHarm(harm: Violation, { protocol, facts }: Snapshot): PhraseOrStrin
     if (first !== second) return `${place} has two values, ${first} and ${second}`;
   }
   const call = facts.calls.find(({ clerk, id }) => clerk === because.clerk && id === because.id);
+  if (property === 'KV-at-most-once' && call) {
+    const server = formatAddress(getNamedServer(harm) ?? 0);
+    return `${server} applied ${formatValue(encodeOperation(call))} twice`;
+  }
   return property === 'KV-linearizable' && call?.op === 'get'
     ? `${describeGet(call)}, which is not linearizable`
     : summarizeViolationWithSlot(harm, protocol);

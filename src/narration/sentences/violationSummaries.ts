@@ -57,7 +57,7 @@ const describeDisagreement: Summarize = (_who, _because, { proof }) => {
 const describeStore =
   (rule: string): Summarize =>
   (who, _because, { kind }) =>
-    kind === 'outcome' ? `${who}’s store has diverged` : `${who}${rule}`;
+    kind === 'outcome' ? `${who}’s store has diverged from the log` : `${who}${rule}`;
 
 /**
  * Each summary must be true of every way in which its property can be violated. None quotes a value

@@ -59,8 +59,9 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
 
   const explanation = explainRun({ trace, records, eventIndex, snapshot });
   const violations = snapshot.violations.filter(({ step }) => step >= explanation.firstStep);
-  const harm = violations.find(({ kind }) => kind === 'outcome');
-  const brokenRule = harm ? null : getMainViolation(violations);
+  const violation = getMainViolation(violations);
+  const harm = violation?.kind === 'outcome' ? violation : null;
+  const brokenRule = harm ? null : violation;
   const endsRecovery = state.keepsSending && captionTopic === 'outcome';
   // A server without its disk breaks rules as it retries for ever, and no retry says why it is refused.
   const lostDisk =

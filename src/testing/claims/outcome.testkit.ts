@@ -230,19 +230,39 @@ function filled(run, names) {
     : [];
 }
 
-/** Where the server had all these slots, if it was not the first to know any and the teller has sent it each. */
-function caughtUp(run, name, slots, teller) {
+/** The message on whose arrival the server decided the slot, if there was one. */
+function findDecidingMessage(run, server, slot) {
+  const [at] = reached(run, slot, ({ learned }) => learned.some((one) => one.server === server));
+  return run.messages.find(({ id }) => id === run.steps[at - 1]?.ended?.wire.id);
+}
+
+/** Whether the server decided the slot by counting votes, and not because it was told. */
+const ranOwnRound = (run, name, slot) =>
+  findDecidingMessage(run, toAddress(name), slot)?.category === 'accepted';
+
+const wasToldBy = (run, name, slot, teller) =>
+  findDecidingMessage(run, toAddress(name), slot)?.from === toAddress(teller) &&
+  !ranOwnRound(run, name, slot);
+
+const wasReportedBy = (run, name, slot, reporter) =>
+  ranOwnRound(run, name, slot) &&
+  listSent(run, reporter, 'promise').some(
+    ({ to, reports }) => to === toAddress(name) && reports.some((vote) => vote.slot === slot),
+  );
+
+/**
+ * Where the server had all these slots, if it was not the first to know any.
+ * @param isFromPromise whether the source has reported a vote in each slot, or else sent its decision
+ */
+function caughtUp(run, name, slots, source, isFromPromise) {
   const server = toAddress(name);
   const hasLostDisk = run.actions.some(({ event }) => event.storage === 'lost');
+  const cameFrom = isFromPromise ? wasReportedBy : wasToldBy;
   const learnings = slots.map((slot) => {
     const [at] = reached(run, slot, ({ learned }) => learned.some((one) => one.server === server));
-    const isTold = () =>
-      (run.steps[at - 1].ended?.wire.from === toAddress(teller) &&
-        describeMessage(run.steps[at - 1].ended.wire.message).category !== 'accepted') ||
-      listSent(run, teller, 'promise').some(
-        ({ to, reports }) => to === server && reports.some((vote) => vote.slot === slot),
-      );
-    const isLate = () => run.slots[slot].learned[0].server !== server && (!teller || isTold());
+    const isLate = () =>
+      run.slots[slot].learned[0].server !== server &&
+      (!source || cameFrom(run, name, slot, source));
     return at !== undefined && !lacks(run, server, slot) && (hasLostDisk || isLate())
       ? at
       : Infinity;
@@ -268,6 +288,11 @@ const wasProposed = (run, slot, value) =>
   run.messages.some(
     ({ message }) =>
       message.kind === 'propose' && message.slot === Number(slot) && is(message, value),
+  );
+
+const hasWanted = (run, name, value) =>
+  fired(run, toAddress(name), /^proposer\.start/).some(
+    ({ because }) => formatValue(because.own) === value,
   );
 
 const hasBeaten = (run, winner, slot, loser) =>
@@ -314,10 +339,7 @@ const SLOT_CLAIMS = {
   'NODE (?:wanted VALUE, but )?had to adopt VALUE WHERE from SOURCE(?:: \\3 at BALLOT beats VALUE at BALLOT)?':
     (run, name, wanted, value, slot, source, origin, loser, lower) =>
       inOrder(adopted(run, name, value, slot, source)) &&
-      (!wanted ||
-        fired(run, toAddress(name), /^proposer\.start/).some(
-          ({ because }) => formatValue(because.own) === wanted,
-        )) &&
+      (!wanted || hasWanted(run, name, wanted)) &&
       (!loser || beats(run, value, origin, loser, lower)),
   'NODE ELECTED, and had to adopt VALUE WHERE from SOURCE': (run, name, ...vote) =>
     inOrder(noted(run, 'lead', name), adopted(run, name, ...vote)),
@@ -392,6 +414,18 @@ const SLOT_CLAIMS = {
       );
     }),
   'VALUE was chosen WHERE instead of VALUE': hasBeaten,
+  'NODE wanted VALUE, but learned from NODE that VALUE was decided WHERE': (
+    run,
+    name,
+    loser,
+    teller,
+    winner,
+    slot,
+  ) =>
+    hasWanted(run, name, loser) &&
+    listCandidates(run, slot).some(
+      (one) => hasBeaten(run, winner, one.slot, loser) && wasToldBy(run, name, one.slot, teller),
+    ),
   'VALUE was chosen WHERE instead of (\\d+) other values': (run, value, slot, count) =>
     listCandidates(run, slot).some(
       ({ chosen: [choice], proposed }) =>
@@ -540,13 +574,14 @@ const RECOVERY_CLAIMS = {
       noted(run, 'stepDown', name),
       caughtUp(run, name, listSlots(slots)),
     ),
-  'NODE caught up on SLOTS(?: from NODE)? before it answered NODE': (
+  'NODE caught up on SLOTS(?: from NODE(’s promises?)?)? before it answered NODE': (
     run,
     name,
     slots,
-    teller,
+    source,
+    promise,
     client,
-  ) => inOrder(caughtUp(run, name, listSlots(slots), teller), answered(run, name, client)),
+  ) => inOrder(caughtUp(run, name, listSlots(slots), source, promise), answered(run, name, client)),
   'NODES HAS caught up on SLOTS(, so all servers can forget (?:it|them))?': (
     run,
     names,
@@ -558,9 +593,14 @@ const RECOVERY_CLAIMS = {
   'NODE has caught up on SLOTS: it learned VALUE from NODE': (run, name, slots, value, teller) =>
     inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
     (value === 'them' || holds(run, slots, value)),
+  'NODE has caught up on SLOTS: it ran (?:a round|rounds) of its own(?:, and adopted VALUE from NODE’s promise)?':
+    (run, name, slots, value, reporter) =>
+      inOrder(caughtUp(run, name, listSlots(slots), reporter, true)) &&
+      listSlots(slots).every((slot) => ranOwnRound(run, name, slot)) &&
+      (!value || inOrder(adopted(run, name, value, slots, reporter))),
   'NODE caught up on SLOTS: it proposed no-ops, but (?:NODE’s|the) promises brought the chosen values':
     (run, name, slots, teller) =>
-      inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
+      inOrder(caughtUp(run, name, listSlots(slots), teller, true)) &&
       listSlots(slots).every(
         (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
       ),

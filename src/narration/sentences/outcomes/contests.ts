@@ -1,4 +1,5 @@
 import { getQuorumSizeAt } from '../../../cluster/members';
+import { getMessageCategory } from '../../../cluster/messages';
 import { compareBallots, formatBallot, isSameBallot } from '../../../paxos/ballot';
 import { phrase } from '../../../paxos/phrase';
 import { formatValue } from '../../../paxos/ruleText';
@@ -10,6 +11,7 @@ import { type Contest, findContest, findLatestContest, listLosers } from '../../
 import { cite, citeMessage } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
 import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/phases';
+import { getCause } from '../../facts/recentEvents';
 import { describeHigherVote } from '../factWords';
 import { nameNewValue } from '../nameValue';
 import { inSlotIfSeveral, type Sentence } from './names';
@@ -53,9 +55,25 @@ export function describeWinner(scope: OutcomeScope): Sentence {
   if (losers.length > 1)
     return cite(phrase`${won} instead of ${losers.length} other values`, evidence);
   const reason = scope.hasBug ? null : explainLoss(scope, contest, choice, loser);
-  return reason
-    ? cite(phrase`${won}, because ${reason.text}`, { ...reason.evidence, ...evidence })
-    : cite(phrase`${won} instead of ${formatValue(loser)}`, evidence);
+  if (reason)
+    return cite(phrase`${won}, because ${reason.text}`, { ...reason.evidence, ...evidence });
+  return (
+    describeAbandonedValue(scope, contest, loser) ??
+    cite(phrase`${won} instead of ${formatValue(loser)}`, evidence)
+  );
+}
+
+/** A proposer that receives the decision during phase 1 has no need to go on. */
+function describeAbandonedValue(scope: OutcomeScope, contest: Contest, loser: Value): Sentence {
+  const ballot = contest.ballots.findLast(({ ownValue }) => ownValue === loser);
+  const decision = ballot?.abandonedAt ? getCause(scope, ballot.abandonedAt) : undefined;
+  if (!ballot || !decision || getMessageCategory(decision.message) !== 'decided') return null;
+  const { proposer } = ballot;
+  const winner = nameNewValue((contest.choices[0] as ChosenValue).value);
+  return cite(
+    phrase`${formatAddress(proposer)} wanted ${formatValue(loser)}, but learned from ${formatAddress(decision.from)} that ${winner} was decided${inSlotIfSeveral(scope, contest.slot)}`,
+    { server: proposer, slot: contest.slot, citations: citeMessage(decision) },
+  );
 }
 
 function explainLoss(

@@ -15,7 +15,7 @@ import { type Address, formatAddress } from '../../../sim/address';
 import { cite, citeMessage } from '../../facts/evidence';
 import type { RequestRoute } from '../../facts/explainRequest';
 import { getAnswerEvidence, getChoiceEvidence } from '../../facts/outcomeEvidence';
-import type { OutcomeScope } from '../../facts/outcomeScope';
+import { isOverBefore, type OutcomeScope } from '../../facts/outcomeScope';
 import { getCause, isRepair } from '../../facts/recentEvents';
 import { isDeliverable, type Messages, type Phase } from '../../facts/rounds';
 import { nameValue } from '../nameValue';
@@ -131,7 +131,8 @@ export function describeMissedFault(scope: OutcomeScope): Sentence {
 export function describeLateFault({ actions: [fault], request }: OutcomeScope): Sentence {
   if (!fault || !request?.choice || isRepair(fault)) return null;
   const { choice, value, endedAt } = request;
-  const cameTooLate = choice.eventIndex < fault.eventIndex && fault.eventIndex <= endedAt;
+  const hitsRequest = !isOverBefore(request, fault);
+  const cameTooLate = choice.eventIndex < fault.eventIndex && hitsRequest;
   return cameTooLate
     ? cite(
         phrase`a majority had already accepted ${nameValue(value)}, so it stays chosen`,

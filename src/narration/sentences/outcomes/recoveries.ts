@@ -2,9 +2,9 @@
 
 import { sort } from 'd3-array';
 import { isProposing } from '../../../cluster/serverQueries';
-import { phrase } from '../../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../../paxos/phrase';
 import { formatServers } from '../../../paxos/ruleText';
-import { NO_OP, type Value } from '../../../paxos/value';
+import { NO_OP } from '../../../paxos/value';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { getProtocol } from '../../../protocols/registry';
 import { listLackingSlots } from '../../../run/history/lagTrace';
@@ -16,7 +16,12 @@ import { getLeaders } from '../../../run/snapshot/requestOutlook';
 import type { Snapshot } from '../../../scenario/run';
 import { type Address, formatAddress } from '../../../sim/address';
 import { findConnectedLeader } from '../../facts/busyRunQueries';
-import { type CatchUp, listOpenLags } from '../../facts/catchUps';
+import {
+  type CatchUp,
+  type CatchUpSource,
+  findCatchUpSource,
+  listOpenLags,
+} from '../../facts/catchUps';
 import { cite, citeMessage, type Evidence, joinEvidence } from '../../facts/evidence';
 import { getTakeoverEvidence } from '../../facts/outcomeEvidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
@@ -109,9 +114,7 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
   if (!first) return null;
   const { server, missed, decisions } = first;
   const slots = nameSlots(scope, ...missed);
-  const [teller, otherTeller] = new Set(decisions.map(({ report }) => report?.from));
-  const hasOneTeller = teller && teller !== server && otherTeller === undefined;
-  const origin = hasOneTeller ? ` from ${formatAddress(teller)}` : '';
+  const source = findCatchUpSource(scope, first);
   const report = citeMessage(decisions.find((one) => one.report)?.report);
   const evidence: Evidence = {
     server,
@@ -120,7 +123,7 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
     state: 'cells',
   };
   if (catchUps.length === 1 && hasProposedNoOps(scope, first)) {
-    const promises = hasOneTeller ? `${formatAddress(teller)}’s promises` : 'the promises';
+    const promises = source.server ? `${formatAddress(source.server)}’s promises` : 'the promises';
     return cite(
       phrase`${formatAddress(server)} caught up on ${slots}: it proposed no-ops, but ${promises} brought the chosen values`,
       evidence,
@@ -129,7 +132,7 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
   const isBeforeRequest = missed.every((slot) => slot < (request?.choice?.slot ?? -1));
   if (answerer && answer && isBeforeRequest)
     return cite(
-      phrase`${formatAddress(server)} caught up on ${slots}${origin} before it answered ${formatAddress(answer.to)}`,
+      phrase`${formatAddress(server)} caught up on ${slots}${nameOrigin(source, missed)} before it answered ${formatAddress(answer.to)}`,
       { ...evidence, citations: [...report, ...citeMessage(answer)] },
     );
 
@@ -167,13 +170,33 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
       phrase`${subject} caught up on ${slots}, so all servers can forget ${itOrThem(missed)}`,
       evidence,
     );
-  if (servers.length > 1 || !origin)
-    return cite(phrase`${subject} caught up on ${slots}`, evidence);
-  const learned =
-    missed.length === 1
-      ? nameValue(getDecidedValue(snapshot, missed[0] as number) as Value)
-      : 'them';
-  return cite(phrase`${subject} caught up on ${slots}: it learned ${learned}${origin}`, evidence);
+  const how = servers.length === 1 ? describeLearning(scope, first, source) : null;
+  return cite(phrase`${subject} caught up on ${slots}${how ? phrase`: ${how}` : ''}`, evidence);
+}
+
+/** " from S2" for decisions, " from S2’s promises" for votes, or nothing without a single source. */
+function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]): string {
+  if (server === null) return '';
+  const name = formatAddress(server);
+  if (kind === 'decisions') return ` from ${name}`;
+  return ` from ${name}’s ${missed.length === 1 ? 'promise' : 'promises'}`;
+}
+
+/** A promise reports a vote, which must not be taken for a decision. Null if there is nothing to add. */
+function describeLearning(
+  { snapshot }: OutcomeScope,
+  { missed }: CatchUp,
+  source: CatchUpSource,
+): PhraseOrString | null {
+  const value = missed.length === 1 ? getDecidedValue(snapshot, missed[0] as number) : undefined;
+  const origin = nameOrigin(source, missed);
+  if (source.kind !== 'rounds')
+    return origin
+      ? phrase`it learned ${value === undefined ? 'them' : nameValue(value)}${origin}`
+      : null;
+  if (value === undefined) return 'it ran rounds of its own';
+  if (!origin) return 'it ran a round of its own';
+  return phrase`it ran a round of its own, and adopted ${nameValue(value)}${origin}`;
 }
 
 /** Whether the server has learned several slots by rounds of its own, each of which began with a no-op and adopted a value. */
