@@ -1,7 +1,7 @@
 import { getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { getLastDecidedSlot, isHole, isProposingInSlot } from '../../cluster/serverQueries';
-import { compareBallots, formatBallot } from '../../paxos/ballot';
+import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { encodeOperation } from '../../paxos/kv';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatServers, formatValue, readBallot } from '../../paxos/ruleText';
@@ -155,16 +155,25 @@ function describeRequest(context: Context): Wording | null {
   const request = copies[0]?.wire.message;
   if (request?.kind !== 'request') return null;
   const value = formatValue(encodeOperation(request.operation));
-  const goesToAll = copies.length > 1 && copies.length === after.world.nodes.length;
-  const receivers = goesToAll ? 'all servers' : formatServers(copies.map(({ wire }) => wire.to));
+  const servers = [...new Set(copies.map(({ wire }) => wire.to))];
+  const goesToAll = servers.length > 1 && servers.length === after.world.nodes.length;
+  const receivers = goesToAll ? 'all servers' : formatServers(servers);
   const isRetry = outcome.explanations.some(({ rule }) => rule === 'clerk.retry');
   const sends = isRetry
     ? `has no reply, so it resends ${value} to ${receivers}`
     : `sends the request ${value} to ${receivers}`;
   const lostCount = copies.filter(({ fate }) => fate === 'lost').length;
-  if (lostCount === 0) return describeDeed(context, sends);
-  const some = lostCount === 1 ? 'one copy is' : `${lostCount} copies are`;
-  return { full: `${name} ${sends}, but ${copies.length === 1 ? 'it is' : some} lost` };
+  if (lostCount > 0) {
+    const some = lostCount === 1 ? 'one copy is' : `${lostCount} copies are`;
+    return { full: `${name} ${sends}, but ${servers.length === 1 ? 'it is' : some} lost` };
+  }
+  // A retry's sentence has no room to explain the further arrows.
+  const tellsOfCopies = copies.length > servers.length && !isRetry;
+  return describeDeed(
+    context,
+    sends,
+    tellsOfCopies ? `${name} ${sends}, and the network copies it` : undefined,
+  );
 }
 
 function describePrepare(context: Context): Wording | null {
@@ -270,12 +279,22 @@ function describeAccept(context: Context): Wording | null {
 }
 
 function describeRejection(context: Context): Wording | null {
-  const { outcome, name } = context;
+  const { outcome, after, name } = context;
   const rejection = findSent(context, 'reject');
   const request = outcome.ended && describeMessage(outcome.ended.wire.message);
   if (rejection && request && ['prepare', 'accept'].includes(request.category)) {
     const rejects = `rejects ${request.category} ${formatBallot(request.ballot)}`;
     const { higherBallot } = describeMessage(rejection.message);
+    // Only a server that has broken a rule sends the same prepare twice.
+    const isCopy =
+      request.category === 'prepare' &&
+      isSameBallot(higherBallot, request.ballot) &&
+      after.violations.length === 0;
+    if (isCopy) {
+      const ballot = formatBallot(request.ballot);
+      const full = `${name} has already promised ${ballot}, so it rejects a copy of that prepare`;
+      return describeDeed(context, `rejects a copy of prepare ${ballot}`, full);
+    }
     const isOutbid = compareBallots(higherBallot, request.ballot) > 0;
     const reason = isOutbid ? `, because ${formatBallot(higherBallot)} is higher` : '';
     return describeDeed(context, rejects, `${name} ${rejects}${reason}`);

@@ -37,7 +37,12 @@ import {
   describeRelease,
 } from './outcomes/lateMessages';
 import type { Sentence } from './outcomes/names';
-import { describeObstacle, describeReadiness, describeStall } from './outcomes/readiness';
+import {
+  describeObstacle,
+  describeReadiness,
+  describeStall,
+  describeVainAttempt,
+} from './outcomes/readiness';
 import {
   describeCatchUp,
   describeDeposedLeader,
@@ -116,6 +121,7 @@ const CALM_RESULTS: readonly Row[] = [[describeLogOrder, 'choice']];
 /** What is still wrong, or else a result. */
 const SECOND_SENTENCES: readonly Row[] = [
   [describeWaitingClients, 'answer'],
+  [describeVainAttempt],
   [describeGetResult],
   [describeDuplicate, 'retry'],
   [describeLostDisk, 'lag'],

@@ -8,7 +8,6 @@ import { describeFold } from '../../narration/sentences/describeFold';
 import { explainMilestone, findMainPart } from '../../narration/sentences/describeMilestone';
 import { describeOpenedRound } from '../../narration/sentences/describeOpenedRound';
 import { hasPart, isScriptMilestone, type Milestone } from '../../narration/stops/milestones';
-import { findNextStop } from '../../narration/stops/stops';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatServers } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -19,7 +18,6 @@ import { findLastChange } from '../../run/history/visibleChanges';
 import { getFollowedProposer } from '../../run/snapshot/followedProposer';
 import { getHighestSlot } from '../../run/snapshot/logCells';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
-import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import { endsEarly } from '../state/earlyEnd';
@@ -198,23 +196,11 @@ function describeStop(
   const source = { ...state, records: record };
   const fold = describeFold(milestone, source);
   // The last stop of a run has its outcome. Keep sending gives the outcome a stop of its own instead.
-  const mayEnd = !state.keepsSending && (!fold || endsAtCursor(state, record));
+  const mayEnd = !state.keepsSending && !(fold && state.playing);
   const outcome = mayEnd ? findOutcome(state, record) : null;
   if (outcome) return outcome;
   const { text, evidence } = fold ?? explainMilestone(milestone, source);
   return { text, evidence: placeAtPart(evidence, findMainPart(milestone.parts)) };
-}
-
-/** Looking ahead is slow, and the caption is read on every change of the session's state. */
-const ENDS = new WeakMap<Snapshot, boolean>();
-
-function endsAtCursor(state: SessionState, record: CurrentBranchReader): boolean {
-  const { snapshot, eventIndex, playing } = state;
-  if (playing) return false;
-  const ends =
-    ENDS.get(snapshot) ?? findNextStop({ ...record, eventIndex, length: eventIndex }) === null;
-  ENDS.set(snapshot, ends);
-  return ends;
 }
 
 /** How many messages were released in a row up to this event, as one click on “Release them” does. */

@@ -1,7 +1,6 @@
 import { getMainViolation } from '../../check/mainViolation';
-import { isInProgress, listCatchUps } from '../../narration/facts/catchUps';
 import { cite, type Statement } from '../../narration/facts/evidence';
-import { explainRun } from '../../narration/facts/explainRun';
+import { type ExplainedRun, explainRun } from '../../narration/facts/explainRun';
 import { findIgnoredProposal } from '../../narration/facts/openRound';
 import { getAnswerEvidence } from '../../narration/facts/outcomeEvidence';
 import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcomeScope';
@@ -12,13 +11,15 @@ import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries'
 import { toSentence } from '../../narration/sentences/toSentence';
 import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { hasPart } from '../../narration/stops/milestones';
-import { isAtRest } from '../../narration/stops/rest';
+import { findStopToPlay, isAtRest } from '../../narration/stops/rest';
+import type { Action } from '../../run/history/externalEvents';
 import {
   endsWithCollection,
   findLastChange,
   hasBusyClient,
   hasMessageInFlight,
   isRunning,
+  type RunCursor,
 } from '../../run/history/visibleChanges';
 import type { Snapshot } from '../../scenario/run';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
@@ -30,11 +31,14 @@ const OUTCOMES = new WeakMap<
   { readonly scope: OutcomeScope; readonly outcome: Statement | null }
 >();
 
-const RESTS = new WeakMap<Snapshot, boolean>();
+/** What the next stop brings: nothing, a script's action, or more of the same story. */
+type Sequel = 'rest' | 'action' | 'more';
+
+const SEQUELS = new WeakMap<Snapshot, Sequel>();
 
 /**
- * What came of the run, if the cursor is where a request ends or where the run rests. That depends
- * only on the run up to the cursor, however the user got there.
+ * What came of the run, if its story ends at the cursor. An outcome is told only there, so that no
+ * later stop has to repeat it. That depends only on the run up to the cursor, however the user got there.
  */
 export function findOutcome(state: SessionState, records: CurrentBranchReader): Statement | null {
   const { trace, eventIndex, snapshot, captionTopic } = state;
@@ -43,29 +47,23 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
   if (hasPart(milestone, 'answered') && hasPart(milestone, 'hole')) return null;
   const hasReturned = (index: number): boolean =>
     records.recordAt(index)?.explanations.some(({ rule }) => rule === 'clerk.return') ?? false;
-  // An outcome before the catch-up would be followed by a second one.
-  const awaitsCatchUp = (): boolean =>
-    listCatchUps(state).some((one) => one.followsRepair && isInProgress(one)) &&
-    !isAtRest({ ...records, eventIndex, length: eventIndex });
   const isAtAnswer =
-    hasReturned(milestone?.eventIndex ?? eventIndex) &&
-    !hasBusyClient(snapshot.world) &&
-    !awaitsCatchUp();
-  const mayRest =
+    hasReturned(milestone?.eventIndex ?? eventIndex) && !hasBusyClient(snapshot.world);
+  const mayEnd =
+    isAtAnswer ||
     !hasMessageInFlight(snapshot.world, (to) => isRunning(snapshot.world, to)) ||
     records.eventAt(eventIndex)?.type === 'fire';
-  const isKnown = isAtAnswer || captionTopic === 'outcome';
-  if (!isKnown && (!mayRest || eventIndex === 0)) return null;
+  const isKnownToEnd = captionTopic === 'outcome';
+  if (!isKnownToEnd && (!mayEnd || eventIndex === 0)) return null;
 
   const explanation = explainRun({ trace, records, eventIndex, snapshot });
   const violations = snapshot.violations.filter(({ step }) => step >= explanation.firstStep);
   const violation = getMainViolation(violations);
   const harm = violation?.kind === 'outcome' ? violation : null;
   const brokenRule = harm ? null : violation;
-  const endsRecovery = state.keepsSending && captionTopic === 'outcome';
+  const endsRecovery = state.keepsSending && isKnownToEnd;
   // A server without its disk breaks rules as it retries for ever, and no retry says why it is refused.
-  const lostDisk =
-    brokenRule && captionTopic === 'outcome' && !endsRecovery && describeLostDisk(state);
+  const lostDisk = brokenRule && isKnownToEnd && !endsRecovery && describeLostDisk(state);
   if (lostDisk) return { ...lostDisk, text: toSentence(lostDisk.text) };
   // Keep sending plays on past a broken rule, so the last event of its recovery has nothing to do with it.
   if (brokenRule)
@@ -73,17 +71,12 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
       ? cite(describeViolation(brokenRule, snapshot.protocol), { slot: brokenRule.proof.position })
       : null;
   // A run that nobody has touched is described event by event.
-  if (!isKnown && trace.actions.length === 0 && explanation.requests.length === 0) return null;
-  // After a calm request, garbage collection is the news. A recovery keeps its outcome.
+  if (!isKnownToEnd && trace.actions.length === 0 && explanation.requests.length === 0) return null;
+  // Garbage collection follows the outcome, and is the news of its own stops.
   const isCollecting = !endsRecovery && endsWithCollection(records, eventIndex);
-  if (isCollecting && trace.actions.length === 0) return null;
-  if (!isKnown) {
-    // Routine events change nothing, so one look ahead serves them all.
-    const changed = records.snapshotAt(findLastChange(records, eventIndex)) ?? snapshot;
-    const rests = RESTS.get(changed) ?? isAtRest({ ...records, eventIndex, length: eventIndex });
-    RESTS.set(changed, rests);
-    if (!rests) return null;
-  }
+  if (isCollecting && (!isKnownToEnd || trace.actions.length === 0)) return null;
+  const isWrongAnswer = harm !== null && isAtAnswer;
+  if (!isKnownToEnd && !isWrongAnswer && !endsStory(state, records, isAtAnswer)) return null;
   // What the servers did afterwards is beside the point.
   if (harm) return cite(describeHarm(harm, snapshot), { slot: harm.proof.position });
   const source = { ...explanation, trace, records, eventIndex, snapshot };
@@ -94,10 +87,42 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
     return headline ? cite(headline, { server, slot: ignored.proposal.slot }) : null;
   }
   const known = OUTCOMES.get(snapshot);
-  const scope = known?.scope ?? getOutcomeScope(source, records.getCurrentRun().run);
+  const scope = known?.scope ?? findScope(source, records);
   const outcome = known ? known.outcome : describeOutcome(scope);
   OUTCOMES.set(snapshot, { scope, outcome });
   return outcome ?? (isCollecting ? null : describePlainResult(scope, records));
+}
+
+/** Whether the run rests at the cursor, or goes straight on from an answer to its script's next action. */
+function endsStory(
+  { eventIndex, snapshot }: SessionState,
+  records: CurrentBranchReader,
+  isAtAnswer: boolean,
+): boolean {
+  // Routine events change nothing, so one look ahead serves them all.
+  const changed = records.snapshotAt(findLastChange(records, eventIndex)) ?? snapshot;
+  const sequel = SEQUELS.get(changed) ?? findSequel({ ...records, eventIndex, length: eventIndex });
+  SEQUELS.set(changed, sequel);
+  return sequel === 'rest' || (isAtAnswer && sequel === 'action');
+}
+
+function findSequel(cursor: RunCursor): Sequel {
+  const stop = findStopToPlay(cursor);
+  if (!stop) return 'rest';
+  return hasPart(stop.milestone, 'action') ? 'action' : 'more';
+}
+
+/** Whatever happened before the run last rested, with its requests over, has had its own outcome. */
+function findScope(source: ExplainedRun, records: CurrentBranchReader): OutcomeScope {
+  const { run } = records.getCurrentRun();
+  const beginsStory = ({ eventIndex }: Action): boolean =>
+    source.requests.every(({ endedAt }) => endedAt < eventIndex) &&
+    isAtRest({ ...records, eventIndex: eventIndex - 1, length: eventIndex - 1 });
+  // A story never begins before its first action if the requests are over, so that one needs no look ahead.
+  const start = source.actions.slice(1).findLast(beginsStory);
+  if (!start) return getOutcomeScope(source, run);
+  const actions = source.actions.slice(source.actions.indexOf(start));
+  return getOutcomeScope({ ...source, actions }, run, start.eventIndex);
 }
 
 /** A run without a fault ends on the sentence of its answer, its decision or its election. */

@@ -37,6 +37,7 @@ const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).fir
 /** A no-op must have an article, and no other value may. */
 const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|(?!no-op))((?:get )?\\S+)';
 const IN_SLOT = '(?: in \\w+ (\\d+))?';
+const MESSAGE = '([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))?';
 const pattern = (source) => new RegExp(`^${source}$`);
 const toNumbers = (names) => names.match(/\d+/g).map(Number);
 
@@ -72,6 +73,31 @@ const hasRun = (run, server, rule, value) =>
         (one) => one.rule.endsWith(rule) && formatValue(one.because.operation) === value,
       ),
   );
+const isNamed = (message, from, name, to) =>
+  message.name === name &&
+  formatAddress(message.from) === from &&
+  (!to || formatAddress(message.to) === to);
+
+/** The replies of a server, in order, to the prepares with this ballot in the slot of the one that it has just rejected. */
+function listRepliesToPrepare(run, server, ballot) {
+  const rejection = findSent(run, server, 'reject');
+  const arrivals = run.messages
+    .filter((one) => one.category === 'prepare' && one.to === Number(server))
+    .filter(
+      (one) => formatBallot(one.ballot) === ballot && String(one.slots) === String(rejection.slots),
+    )
+    .map(({ endEventIndex }) => endEventIndex);
+  return run.messages.filter(
+    (one) => one.from === Number(server) && arrivals.includes(one.sentEventIndex),
+  );
+}
+const hasPromisedBefore = (run, server, ballot) =>
+  listRepliesToPrepare(run, server, ballot).some(({ category }) => category === 'promise');
+const hasRejectedCopy = (run, server, ballot) =>
+  hasPromisedBefore(run, server, ballot) &&
+  run.messages.some(
+    (one) => one.uncounted && one.to === Number(server) && formatBallot(one.ballot) === ballot,
+  );
 const getEvent = (run) => run.parts[0].step.event;
 const hasDisk = (run, server) => run.world.nodes[server - 1].disk != null;
 
@@ -105,6 +131,29 @@ const CLAUSES = [
     (run, attempt, server) => isTrueClause(run, attempt) && isInMinority(run, Number(server)),
   ],
   [
+    pattern('(C(\\d) .+), but (it|one copy|\\d copies) (?:is|are) lost'),
+    (run, sending, client, amount) => {
+      const copies = findRequests(run, client);
+      const lostCount = copies.filter(({ fate }) => fate === 'lost').length;
+      const isCounted =
+        amount === 'it' ? lostCount === copies.length : lostCount === (Number(amount[0]) || 1);
+      return isTrueClause(run, sending) && isCounted;
+    },
+  ],
+  [
+    pattern('The network copies it'),
+    (run) => run.sent.some(({ category, uncounted }) => category === 'request' && uncounted),
+  ],
+  [
+    pattern(`The network loses ${MESSAGE}`),
+    (run, ...names) => run.sent.some((one) => one.fate === 'lost' && isNamed(one, ...names)),
+  ],
+  [pattern('S(\\d) rejects a copy of prepare (\\S+)'), hasRejectedCopy],
+  [
+    pattern('S(\\d) has already promised (\\S+), so it rejects a copy of that prepare'),
+    hasRejectedCopy,
+  ],
+  [
     pattern(
       `C(\\d) (sends the request|has no reply, so it resends) ${VALUE} to (all servers|S.+?)`,
     ),
@@ -119,7 +168,7 @@ const CLAUSES = [
           sentEventIndex < copies[0].sentEventIndex,
       );
       return (
-        String(copies.map(({ to }) => to).sort()) === String(receivers.sort()) &&
+        String([...new Set(copies.map(({ to }) => to))].sort()) === String(receivers.sort()) &&
         formatValue(encodeOperation(operation)) === value &&
         isRepeat === verb.endsWith('resends')
       );
@@ -251,6 +300,8 @@ const CLAUSES = [
   [
     pattern('S(\\d) rejects (prepare|accept) (\\d\\S+?)(?:, because (\\S+) is higher)?'),
     (run, server, category, ballot, higher) =>
+      // Without a reason, this would read as the refusal of a ballot that the server has promised.
+      (higher || category === 'accept' || !hasPromisedBefore(run, server, ballot)) &&
       run.messages.some(
         (one) =>
           one.category === category &&
@@ -291,15 +342,10 @@ const CLAUSES = [
       hasDisk(run.parts[0].step.before, server),
   ],
   [
-    pattern('([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))? is dropped'),
-    (run, from, name, to) => {
+    pattern(`${MESSAGE} is dropped`),
+    (run, ...names) => {
       const dropped = run.messages.find(({ id }) => id === getEvent(run).wire);
-      return (
-        dropped.fate === 'dropped' &&
-        dropped.name === name &&
-        formatAddress(dropped.from) === from &&
-        (!to || formatAddress(dropped.to) === to)
-      );
+      return dropped.fate === 'dropped' && isNamed(dropped, ...names);
     },
   ],
   [

@@ -560,6 +560,17 @@ const RECOVERY_CLAIMS = {
       ({ from, fate, message }) =>
         from === toAddress(name) && fate === 'cut' && message.kind === 'p1a',
     ),
+  'NODE has started (?:an election|a round in SLOTS), but cannot reach a majority': (
+    run,
+    name,
+    slot,
+  ) =>
+    isUp(run, toAddress(name)) &&
+    !reachesMajority(run, toAddress(name)) &&
+    inOrder(
+      [run.actions[0].index],
+      sent(run, name, 'prepare', (one) => (slot ? isIn(one, slot) : one.coversAllSlots)),
+    ),
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
   'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
     reachesMajority(run, toAddress(name)) === !limit &&

@@ -60,10 +60,17 @@ export function describeGet({ clerk, result }: ClerkCall): string {
   return `${formatAddress(clerk)}’s Get ${outcome}`;
 }
 
-/** A Get that was answered at once, before a catch-up ended, would seem to have waited for it. */
-export function describeGetResult({ snapshot, requests, catchUps }: OutcomeScope): Sentence {
+/**
+ * A Get that was answered at once, before a catch-up ended, would seem to have waited for it. One that
+ * returned before the latest fault is old news, unless no request has ended since.
+ */
+export function describeGetResult(scope: OutcomeScope): Sentence {
+  const { snapshot, requests, catchUps, actions } = scope;
   const recoveredAt = max(catchUps, ({ followsRepair, until }) => (followsRepair ? until : 0)) ?? 0;
-  const answered = requests.filter(({ endedAt, retry }) => retry || endedAt >= recoveredAt);
+  const actedAt = actions.at(-1)?.eventIndex ?? 0;
+  const answered = requests
+    .filter(({ endedAt, retry }) => retry || endedAt >= recoveredAt)
+    .filter((one) => one.endedAt > actedAt || one === requests[0]);
   const findRequest = (call: ClerkCall): RequestRoute | undefined =>
     answered.find(({ value }) => value === encodeOperation(call));
   const get = listLatestCalls(snapshot).findLast(

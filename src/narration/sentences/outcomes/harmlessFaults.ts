@@ -130,7 +130,7 @@ export function describeMissedFault(scope: OutcomeScope): Sentence {
 
 export function describeLateFault({ actions: [fault], request }: OutcomeScope): Sentence {
   if (!fault || !request?.choice || isRepair(fault)) return null;
-  const { choice, value, endedAt } = request;
+  const { choice, value } = request;
   const hitsRequest = !isOverBefore(request, fault);
   const cameTooLate = choice.eventIndex < fault.eventIndex && hitsRequest;
   return cameTooLate

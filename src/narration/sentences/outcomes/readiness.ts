@@ -4,6 +4,7 @@ import { capitalize } from '../../../paxos/protocolLabels';
 import { formatServers } from '../../../paxos/ruleText';
 import { type ClusterWorld, getServerState } from '../../../protocol-api/world';
 import { getProtocolOf } from '../../../protocols/registry';
+import { sliceBetween } from '../../../run/history/traceQueries';
 import { listConnected } from '../../../run/snapshot/connectedServers';
 import { listMissingSlots } from '../../../run/snapshot/missingSlots';
 import {
@@ -15,9 +16,10 @@ import {
 import { lookAhead } from '../../../run/snapshot/requestOutlook';
 import { type Address, formatAddress } from '../../../sim/address';
 import { isLinkCut } from '../../../sim/links';
-import { cite, type Statement } from '../../facts/evidence';
+import { cite, citeCopies, type Statement } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
-import type { Sentence } from './names';
+import { listMessagesSentAt } from '../../facts/traceSelections';
+import { nameSlots, type Sentence } from './names';
 
 export function describeObstacle({ snapshot }: OutcomeScope): Sentence {
   const obstacle = findObstacleClause(snapshot);
@@ -38,6 +40,33 @@ export function describeReadiness({ snapshot, actions }: OutcomeScope): Statemen
     return cite(phrase`every server can reach a majority`, {});
   const crashed = event?.type === 'crash' ? event.node : null;
   return cite(`${formatServers(connected)} can still reach a majority`, { server: crashed });
+}
+
+/** A server in a minority has timed out since the requests ended. A repair will let its ballot preempt the others'. */
+export function describeVainAttempt(scope: OutcomeScope): Sentence {
+  const { snapshot, trace, eventIndex, requests } = scope;
+  const endedAt = requests[0]?.endedAt ?? Infinity;
+  const [attempt] = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    endedAt,
+    eventIndex,
+    1,
+  );
+  if (!attempt || listConnected(snapshot).length === 0) return null;
+  const { server, slot, startedAt } = attempt;
+  const isInVain =
+    isTrying(snapshot.world, server) && getCutOffServers(snapshot, [server]).length > 0;
+  if (!isInVain) return null;
+  const deed =
+    slot === null
+      ? 'has started an election'
+      : phrase`has started a round in ${nameSlots(scope, slot)}`;
+  return cite(phrase`${formatAddress(server)} ${deed}, but cannot reach a majority`, {
+    server,
+    slot,
+    citations: citeCopies(listMessagesSentAt(trace, startedAt)),
+  });
 }
 
 const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[] =>
