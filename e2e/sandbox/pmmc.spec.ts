@@ -185,7 +185,7 @@ test('a request made at an acceptor goes to a replica', async ({ page }) => {
   await scope.cell(/^S3, slot 1,/).click();
   await scope.choose('Actions for this server', /^Reconfigure…/);
   await form.getByRole('button', { name: 'Reconfigure' }).click();
-  await expect(scope.panel('Events')).toContainText('S1’s replica proposes reconfigure');
+  await expect(scope.panel('Events')).toContainText('S1’s replica proposes “use S');
 
   await scope.choose('Actions for S3', /^Propose…/);
   await expect(form.getByRole('option')).toHaveText(['S1']);

@@ -6,6 +6,7 @@ import {
 } from '../cluster/messages';
 import { formatBallot } from '../paxos/ballot';
 import { decodeOperation, type KvRequest } from '../paxos/kv';
+import { decodeReconfiguration } from '../paxos/reconfiguration';
 import { formatShortValue } from '../paxos/ruleText';
 import type { ClusterEvent, ClusterMessage } from '../protocol-api/world';
 import { formatAddress } from '../sim/address';
@@ -73,7 +74,8 @@ function envelopeLabel(id: number, { world }: StepWithBefore['before']): string 
 /** Exports write an operation as a call, such as "append(k, x)". */
 export function formatEntryLabel(entry: string): string {
   const operation = decodeOperation(entry);
-  return operation ? callLabel(operation) : formatShortValue(entry);
+  if (operation) return callLabel(operation);
+  return decodeReconfiguration(entry) ? entry : formatShortValue(entry);
 }
 
 function callLabel({ op, key, value }: KvRequest): string {
@@ -87,7 +89,7 @@ function requestLabel(request: Extract<ClusterEvent, { type: 'call' }>['request'
     case 'done':
       return `done ${request.seq}`;
     case 'propose':
-      return `propose ${formatShortValue(request.value)}`;
+      return `propose ${formatEntryLabel(request.value)}`;
     case 'call':
       return callLabel(request.call);
     case 'workload':

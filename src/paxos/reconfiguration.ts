@@ -42,3 +42,16 @@ const encodeServers = (servers: readonly Address[]) =>
     .sort((a, b) => a - b)
     .map(formatAddress)
     .join(' ');
+
+/** `use S2,S3,S5`, followed by `led by S1` if it names new leaders. */
+export function formatReconfiguration({ acceptors, leaders }: Reconfiguration): string {
+  const led = leaders ? ` led by ${abbreviateServers(leaders)}` : '';
+  return `use ${abbreviateServers(acceptors)}${led}`;
+}
+
+/** `S2,S3,S5`, or `S4–S6` for three or more in a row. The servers are ascending. */
+export function abbreviateServers(servers: readonly Address[]): string {
+  const names = servers.map(formatAddress);
+  const isRange = servers.length > 2 && servers.every((server, i) => server - i === servers[0]);
+  return isRange ? `${names[0]}–${names.at(-1)}` : names.join();
+}

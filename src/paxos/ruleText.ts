@@ -5,6 +5,7 @@ import { type Micros, microsToMs } from '../sim/time';
 import type { Ballot } from './ballot';
 import { decodeOperation } from './kv/operation';
 import type { PhraseOrString } from './phrase';
+import { decodeReconfiguration, formatReconfiguration } from './reconfiguration';
 import type { Tally } from './ruleFacts';
 import type { Value } from './value';
 
@@ -40,14 +41,15 @@ export type RuleDescription = {
 
 // ---- values and numbers --------------------------------------------------------------------------------------------
 
-/** Puts a value on one line. Long values are truncated and followed by their length. */
+/** Puts a value on one line. It is truncated and followed by its length, if that makes it shorter. */
 export function formatShortValue(value: string): string {
   if (value === '') return 'the empty value';
-  const line = value.slice(0, MAX_FULL_LENGTH + 1).replace(/\s/g, ' ');
-  if (value.length <= MAX_FULL_LENGTH) return line;
+  const ending = `… (${formatThousands(value.length)} characters)`;
+  const toLine = (text: string): string => text.replace(/\s/g, ' ');
+  if (value.length <= TRUNCATED_LENGTH + ending.length) return toLine(value);
   // Drop half a surrogate pair at the cut.
-  const head = line.slice(0, TRUNCATED_LENGTH).replace(/[\uD800-\uDBFF]$/, '');
-  return `${head}… (${formatThousands(value.length)} characters)`;
+  const head = value.slice(0, TRUNCATED_LENGTH).replace(/[\uD800-\uDBFF]$/, '');
+  return `${toLine(head)}${ending}`;
 }
 
 /** "12 345", with non-breaking spaces. */
@@ -55,8 +57,6 @@ export function formatThousands(integer: number): string {
   return String(integer).replace(/\B(?=(\d{3})+$)/g, '\u00a0');
 }
 
-/** Longer values are truncated well below this, to leave room for their length. */
-const MAX_FULL_LENGTH = 24;
 const TRUNCATED_LENGTH = 12;
 
 /** "1 scout", "0 scouts". */
@@ -106,8 +106,11 @@ export function formatValue(value: Value | null): string {
   return value === null ? 'nothing' : formatOperation(value);
 }
 
-/** A log entry as the diagrams write it: `a=1`, `a+=1` or `get a`. Other values are only shortened. */
+/** A log entry as the diagrams write it: `a=1`, `a+=1`, `get a` or “use S2–S4”. Other values are only shortened. */
 export function formatOperation(entry: Value): string {
+  const members = decodeReconfiguration(entry);
+  // Without the quotes, its words would run into those of the sentence.
+  if (members) return `“${formatReconfiguration(members)}”`;
   const operation = decodeOperation(entry);
   if (!operation) return formatShortValue(entry);
   const { op, key, value } = operation;

@@ -1,7 +1,7 @@
 import { shortenText } from '../lib/shortenText';
-import { type Address, formatAddress } from '../sim/address';
+import { formatAddress } from '../sim/address';
 import { decodeOperation } from './kv';
-import { decodeReconfiguration, type Reconfiguration } from './reconfiguration';
+import { decodeReconfiguration, formatReconfiguration } from './reconfiguration';
 import { formatShortValue as shortText } from './ruleText';
 import type { Value } from './value';
 
@@ -20,7 +20,7 @@ const OPERATOR = { put: '=', append: '+=' } as const;
 
 export function getLogEntryLabel(value: Value): LogEntryLabel {
   const members = decodeReconfiguration(value);
-  if (members) return { text: formatMembers(members), owner: null };
+  if (members) return { text: formatReconfiguration(members), owner: null };
   const operation = decodeOperation(value);
   if (!operation) return { text: value, owner: null };
   const { op, key, value: argument, clerk } = operation;
@@ -47,22 +47,10 @@ export function shortenEntryLabel(value: Value, maxLength: number): string {
   return `${key}${operator}${fitText(operation.value, room - key.length)}`;
 }
 
-/** `use S2,S3,S5`, followed by `led by S1` if it names new leaders. */
-function formatMembers({ acceptors, leaders }: Reconfiguration): string {
-  const led = leaders ? ` led by ${abbreviateServers(leaders)}` : '';
-  return `use ${abbreviateServers(acceptors)}${led}`;
-}
-
-/** `S2,S3,S5`, or `S4–S6` for three or more in a row. The servers are ascending. */
-export function abbreviateServers(servers: readonly Address[]): string {
-  const names = servers.map(formatAddress);
-  const isRange = servers.length > 2 && servers.every((server, i) => server - i === servers[0]);
-  return isRange ? `${names[0]}–${names.at(-1)}` : names.join();
-}
-
 /** For use inside a sentence. */
 export function formatShortEntry(value: Value): string {
   const { text, owner } = getLogEntryLabel(value);
+  if (decodeReconfiguration(value)) return text;
   return owner ? `${shortText(text)} ${owner}` : shortText(text);
 }
 

@@ -1,5 +1,6 @@
 import { getSlotStatus, isProposingInSlot } from '../../cluster/serverQueries';
 import { encodeReconfiguration } from '../../paxos/reconfiguration';
+import { formatValue } from '../../paxos/ruleText';
 import type { MembershipConfiguration } from '../../protocol-api/protocol';
 import type { ClusterEvent } from '../../protocol-api/world';
 import { getHighestSlot } from '../../run/snapshot/logCells';
@@ -87,7 +88,7 @@ export function callReconfigure(
   if (leaders.length === 0) return 'Choose at least one leader.';
   const value = encodeReconfiguration({ acceptors, leaders });
   const call = { type: 'call', node: server, request: { type: 'propose', value } } as const;
-  return propose(session, call, `Proposed ${value} to ${formatAddress(server)}.`);
+  return propose(session, call, `Proposed ${formatValue(value)} to ${formatAddress(server)}.`);
 }
 
 type ServerCall = Omit<Extract<ClusterEvent, { type: 'call' }>, 'at'>;

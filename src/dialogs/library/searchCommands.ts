@@ -146,7 +146,24 @@ function listSandboxCommands(session: PageSession): readonly FoundCommand[] {
         label: `${command.label} server ${formatAddress(address)}`,
       })),
   );
-  return [...ofServers, ...general, ...listSendingCommands(session), ...ofPage, ...ofNetwork];
+  return [
+    ...ofServers,
+    ...general,
+    ...listSendingCommands(session),
+    ...listReconfigureCommands(session),
+    ...ofPage,
+    ...ofNetwork,
+  ];
+}
+
+/** Any running server can take a reconfiguration, so the command is offered once. */
+function listReconfigureCommands(session: PageSession): readonly FoundCommand[] {
+  const { snapshot } = session.store.getState();
+  const command = getCommand(SERVER_COMMANDS, 'reconfigure');
+  const server = snapshot.world.nodes.find(({ address }) => command.isEnabled(snapshot, address));
+  if (!server) return [];
+  const keywords = 'reconfiguration membership';
+  return [{ ...bind(session, command, server.address), keywords }];
 }
 
 function listSendingCommands({ store, visits, playback }: PageSession): readonly FoundCommand[] {

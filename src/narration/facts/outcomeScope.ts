@@ -2,7 +2,7 @@ import { isSameBallot } from '../../paxos/ballot';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Action } from '../../run/history/externalEvents';
 import type { DecisionEvent, SlotEvent, StatusEvent } from '../../run/history/slotTrace';
-import { listRecentSlotEvents } from '../../run/history/traceQueries';
+import { listBetween, listRecentSlotEvents } from '../../run/history/traceQueries';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Run } from '../../scenario/run';
 import type { Address } from '../../sim/address';
@@ -90,7 +90,8 @@ function findAdoption(source: ExplainedRun, since: number): Adoption | null {
   function isNews(adoption: Adoption): boolean {
     const { slot, eventIndex } = adoption;
     const wasOpen = listDecisions({ ...source, eventIndex: eventIndex - 1 }, slot).length === 0;
-    return wasOpen || requests.some((one) => awaits(one, adoption));
+    const wasAwaited = requests.some((one) => isAwaitedBy(one, adoption));
+    return wasOpen || wasAwaited || answersProposal(source, adoption, since);
   }
   const hasSucceeded = ({ slot, accepts }: Adoption): boolean =>
     getSlotFacts(snapshot.facts, slot).chosen.some(({ ballot }) =>
@@ -100,12 +101,23 @@ function findAdoption(source: ExplainedRun, since: number): Adoption | null {
   return adoptions.find((one) => hasSucceeded(one) && isNews(one)) ?? null;
 }
 
-/** A client waits until its answer arrives. A proposer waits until it has decided, even if other servers know the decision. */
-function awaits(request: RequestRoute, { slot, value, proposer, eventIndex }: Adoption): boolean {
-  const isInTime = eventIndex <= request.endedAt;
+function isAwaitedBy(request: RequestRoute, { slot, value, eventIndex }: Adoption): boolean {
   const isFromClient = request.attempts.length > 0;
-  if (isFromClient) return isInTime && request.value === value;
-  return request.slot === slot && (isInTime || request.first.from === proposer);
+  const isItsSubject = isFromClient ? request.value === value : request.slot === slot;
+  return isItsSubject && eventIndex <= request.endedAt;
+}
+
+/** Whether the user has asked the proposer, since that event, for a value in the slot in which it adopts one. */
+function answersProposal(
+  { trace, records }: ExplainedRun,
+  adoption: Adoption,
+  since: number,
+): boolean {
+  return listBetween(trace.requests, since, adoption.eventIndex).some(({ eventIndex }) => {
+    const event = records.eventAt(eventIndex);
+    if (event?.type !== 'call' || event.request.type !== 'start') return false;
+    return event.node === adoption.proposer && event.request.seq === adoption.slot;
+  });
 }
 
 /** An election that a fault has caused is news until its winner has served a request. */

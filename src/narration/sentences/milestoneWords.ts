@@ -1,3 +1,4 @@
+import { getConfigurations } from '../../cluster/members';
 import { getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { getLastDecidedSlot, isHole, isProposingInSlot } from '../../cluster/serverQueries';
@@ -176,12 +177,23 @@ function describeRequest(context: Context): Wording | null {
   );
 }
 
+/** Whether a step of phase 1 is taken by a server that leads already, as it must after a reconfiguration. */
+const keepsLeading = ({ before, after, node }: Context): boolean =>
+  getConfigurations(after.world).length > 1 &&
+  [before, after].every(({ world }) => getLeaders(world).includes(node));
+
 function describePrepare(context: Context): Wording | null {
   const { outcome, before, after, node, name, sent, slot, place, where } = context;
   if (!sent) return null;
   const { ballot, slots, routine } = describeMessage(sent.message);
   const withBallot = `with ballot ${formatBallot(ballot)}`;
   if (routine === 'retry') return describeDeed(context, `resends its prepare${where}`);
+  if (!slots && keepsLeading(context))
+    return describeDeed(
+      context,
+      'runs phase 1 again',
+      `${name} runs phase 1 again, for the new acceptors`,
+    );
   if (!slots)
     return (
       describeVainAttempt(context, 'starts an election') ??
@@ -231,6 +243,7 @@ const listNoOpSlots = ({ outcome }: BranchStep): readonly number[] =>
 
 function describeElection(context: Context): Wording {
   const { outcome, after, node, name, hasBug } = context;
+  if (keepsLeading(context)) return describeDeed(context, 'completes phase 1');
   const elected = describeDeed(
     context,
     'is elected leader',

@@ -62,6 +62,7 @@ import {
   describeFilledHoles,
   describeLogOrder,
   describeOpenHoles,
+  describeReconfiguration,
   describeReversedOrder,
   describeUnknownChoice,
 } from './outcomes/slots';
@@ -97,6 +98,7 @@ const EVENTS: readonly Row[] = [
   [describeUnknownChoice, 'choice'],
   [describeOpenHoles, 'choice', 'hole'],
   [describeReversedOrder, 'choice'],
+  [describeReconfiguration, 'choice'],
   [describeDifferingMins, 'lag'],
   [describeBlockedMin],
 ];

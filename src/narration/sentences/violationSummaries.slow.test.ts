@@ -106,7 +106,10 @@ test.each<[bug: string, expected: readonly string[]]>([
   ],
   [
     'multi-apply-over-holes',
-    ['Rule broken: S1 applied a slot out of order.', 'Safety violated: S1’s store has diverged.'],
+    [
+      'Rule broken: S1 applied a slot out of order.',
+      'Safety violated: S1’s store has diverged from the log.',
+    ],
   ],
   ['answers-kept-for-ever', ['Rule broken: S1’s store or replies do not match the log.']],
   [

@@ -332,7 +332,8 @@ describe('a value in a sentence', () => {
     ['', 'the empty value'],
     ['a\nb', 'a b'],
     ['x'.repeat(24), 'x'.repeat(24)],
-    ['x'.repeat(25), `${'x'.repeat(12)}… (25 characters)`],
+    ['x'.repeat(29), 'x'.repeat(29)],
+    ['x'.repeat(30), `${'x'.repeat(12)}… (30 characters)`],
     ['x'.repeat(1_000_000), `${'x'.repeat(12)}… (1\u00a0000\u00a0000 characters)`],
   ])('%s', (value, shown) => {
     expect(formatShortValue(value)).toBe(shown);

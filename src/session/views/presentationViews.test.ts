@@ -33,9 +33,6 @@ test('a presentation translates the labs’ notation', () => {
   expect(narrate({ said }, snapshotOf('multi'))).toBe(
     'S1 ignores S2’s answer for 1.S1: the accept of 2.S1 is out.',
   );
-  expect(narrate({ said: 'reconfigure(S2 S3 S5) wins.' }, snapshotOf('pmmc'))).toBe(
-    '“use S2,S3,S5” wins.',
-  );
 });
 
 test.each([

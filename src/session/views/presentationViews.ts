@@ -2,7 +2,6 @@ import { formatMessageSlots } from '../../cluster/messages';
 import { describeMessage, withMessageAsRead } from '../../cluster/presenters';
 import { describeHeadline, type Headline } from '../../narration/sentences/narrator';
 import { type PhraseOrString, renderPhrase } from '../../paxos/phrase';
-import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import type { ClusterMessage } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
@@ -45,8 +44,6 @@ function toPlainForm(part: PhraseOrString | number, omitsSlot: boolean): PhraseO
 
 const REQUEST_NAMES: Readonly<Record<string, string>> = { '1A': 'prepare', '2A': 'accept' };
 
-/** A bug's title may name a message as the lab does, and any value may be an encoded reconfiguration. */
+/** A bug's title may name a message as the lab does. */
 const translateNotation = (text: string): string =>
-  text
-    .replace(/\bP([12][AB])\b/gi, (_, kind) => REQUEST_NAMES[kind.toUpperCase()] ?? 'answer')
-    .replace(/\breconfigure\([^()]*\)/g, (command) => `“${getLogEntryLabel(command).text}”`);
+  text.replace(/\bP([12][AB])\b/gi, (_, kind) => REQUEST_NAMES[kind.toUpperCase()] ?? 'answer');

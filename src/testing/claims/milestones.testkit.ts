@@ -35,7 +35,7 @@ const hadHole = (run, slot, server) =>
 const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).firstKept;
 
 /** A no-op must have an article, and no other value may. */
-const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|(?!no-op))((?:get )?\\S+)';
+const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|(?!no-op))(“[^”]+”|(?:get )?\\S+)';
 const IN_SLOT = '(?: in \\w+ (\\d+))?';
 const MESSAGE = '([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))?';
 const pattern = (source) => new RegExp(`^${source}$`);
@@ -203,6 +203,11 @@ const CLAUSES = [
       return prepare && (!ballot || formatBallot(prepare.ballot) === ballot);
     },
   ],
+  [
+    pattern('S(\\d) runs phase 1 again(?:, for the new acceptors)?'),
+    (run, server) => isElected(run, server) && findSent(run, server, 'prepare'),
+  ],
+  [pattern('S(\\d) completes phase 1'), (run, server) => hasNotable(run, 'lead', server)],
   [pattern('S(\\d) sends prepare'), (run, server) => findSent(run, server, 'prepare')],
   [
     pattern(`S(\\d) resends its (prepare|accept)(?: for ${VALUE})?${IN_SLOT}`),

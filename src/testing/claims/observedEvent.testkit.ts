@@ -1,7 +1,7 @@
 import { getSlotFacts, type SlotFacts } from '../../check/recordFacts';
 import { getKvState, getServerData } from '../../cluster/serverQueries';
 import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
-import { type ClerkContext, decodeOperation, formatOperation } from '../../paxos/kv';
+import { type ClerkContext, formatOperation } from '../../paxos/kv';
 import { majoritySize } from '../../paxos/quorum';
 import { formatShortValue } from '../../paxos/ruleText';
 import type { Vote } from '../../paxos/vote';
@@ -193,6 +193,4 @@ export const isBallotNameHigher = (a: string, b: string): boolean =>
 
 /** Whether a value, plain text or an operation, is displayed as `written`. */
 export const isValueShownAs = (value: string | null | undefined, written: string): boolean =>
-  typeof value === 'string' &&
-  (formatShortValue(value) === written ||
-    (decodeOperation(value) !== null && formatOperation(value) === written));
+  typeof value === 'string' && [formatShortValue(value), formatOperation(value)].includes(written);

@@ -4,6 +4,7 @@ import { describeMessage } from '../../cluster/presenters';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { encodeOperation } from '../../paxos/kv';
+import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import { formatValue } from '../../paxos/ruleText';
 import { getLogCell } from '../../run/snapshot/logCells';
 import { getLogProgress } from '../../run/snapshot/logMarkers';
@@ -322,7 +323,7 @@ const isPromisedBy =
 const PLACEHOLDERS = {
   NODES: '((?:[SC]\\d(?:, | and )?)+)',
   NODE: '([SC]\\d)',
-  VALUE: '(?:(?:a|the) (?=no-op))?((?:get )?[^\\s,:’]+)',
+  VALUE: '(?:(?:a|the) (?=no-op))?(“[^”]+”|(?:get )?[^\\s,:’]+)',
   SLOTS: '(?:instance|slot)s? (\\d+(?:(?:, | and | to )\\d+)*)',
   ' WHERE': '(?: in (?:instance|slot) (\\d+))?',
   BALLOT: '(\\d+(?:\\.S\\d)?)',
@@ -398,6 +399,16 @@ const SLOT_CLAIMS = {
     Number(below) < Number(above) && inOrder(decided(run, early, above), decided(run, late, below)),
   'VALUE is chosen WHERE, but no server knows it': (run, value, slot) =>
     inOrder(chosen(run, value, slot)) && !inOrder(decided(run, value, slot)),
+  'the reconfiguration is decided in SLOTS, so from SLOTS on, NODES (?:is the acceptor|are the acceptors)(?:, and NODES may lead)?':
+    (run, slot, since, acceptors, leaders) => {
+      const members = decodeReconfiguration(run.slots[slot].learned[0].value);
+      const { window } = run.record.getCurrentRun().run.scenario.cluster;
+      return (
+        Number(since) === Number(slot) + window &&
+        String(members.acceptors) === String(toAddresses(acceptors)) &&
+        (!leaders || String(members.leaders) === String(toAddresses(leaders)))
+      );
+    },
   'SLOTS hold (.+), in that order': (run, slots, values) =>
     listSlots(slots).every((slot, i) => holds(run, slot, values.split(/, | and /)[i])),
   'a majority accepted VALUE, but never in the same ballot, so VALUE could still be chosen': (
@@ -544,6 +555,22 @@ const LATE_MESSAGE_CLAIMS = {
     wasAppliedOnce(run, value, toAddresses(name)),
 };
 
+const isSecondLeader = (run, name, isCutOff) =>
+  reachesMajority(run, toAddress(name)) === !isCutOff &&
+  leads(run, name) &&
+  getLeaders(run.world).length > 1;
+
+/** A server that the latest request, fault or repair found as a follower cannot "still" lead. */
+function wasElectedBeforeLatestAction(run, name) {
+  const action = run.steps.findLast(
+    ({ event }) => !['deliver', 'fire', 'wait'].includes(event.type),
+  );
+  return (
+    noted(run, 'lead', name).some((at) => at < action.index) &&
+    leads(run.record.snapshotAt(action.index), name)
+  );
+}
+
 const RECOVERY_CLAIMS = {
   'NODE ELECTED': (run, name) => inOrder([run.actions[0].index], noted(run, 'lead', name)),
   'NODE ELECTED, and got VALUE chosen': (run, name, value) =>
@@ -573,9 +600,14 @@ const RECOVERY_CLAIMS = {
     ),
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
   'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
-    reachesMajority(run, toAddress(name)) === !limit &&
-    leads(run, name) &&
-    getLeaders(run.world).length > 1,
+    isSecondLeader(run, name, limit) && wasElectedBeforeLatestAction(run, name),
+  'NODE also won an election, and believes that it leads(, but cannot reach a majority)?': (
+    run,
+    name,
+    limit,
+  ) =>
+    isSecondLeader(run, name, limit) &&
+    inOrder([run.actions[0]?.index ?? 0], noted(run, 'lead', name)),
   'NODE saw a higher ballot, and stepped down': (run, name) =>
     !leads(run, name) && inOrder(noted(run, 'lead', name), noted(run, 'stepDown', name)),
   'NODE saw a higher ballot, stepped down, and caught up on SLOTS': (run, name, slots) =>

@@ -5,9 +5,8 @@ import { formatValueLabel, getValueBadge } from '../../../narration/facts/valueB
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { decodeOperation } from '../../../paxos/kv';
 import { formatOperationId } from '../../../paxos/kv/operation';
-import { decodeReconfiguration } from '../../../paxos/reconfiguration';
+import { abbreviateServers, decodeReconfiguration } from '../../../paxos/reconfiguration';
 import type { Value } from '../../../paxos/value';
-import { abbreviateServers } from '../../../paxos/valueLabels';
 import type { LogCellState, LogRowView } from '../../../paxos/viewModels';
 import type { ConfigurationChange } from '../../../run/snapshot/configurations';
 import { formatLogCellLabel, getLogCell, getServerData } from '../../../run/snapshot/logCells';

@@ -1,6 +1,7 @@
 /* What a client or a proposer got in the end. */
 
 import { max } from 'd3-array';
+import { getMessageCategory } from '../../../cluster/messages';
 import { formatBallot, isSameBallot } from '../../../paxos/ballot';
 import { decodeOperation, encodeOperation } from '../../../paxos/kv';
 import { phrase } from '../../../paxos/phrase';
@@ -8,6 +9,7 @@ import { formatServers, formatShortValue, formatValue } from '../../../paxos/rul
 import type { ClerkCall } from '../../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { getProtocol } from '../../../protocols/registry';
+import { listSentBetween } from '../../../run/history/traceQueries';
 import { listLatestCalls } from '../../../run/snapshot/latestCalls';
 import { isOrAre } from '../../../run/snapshot/obstacles';
 import { formatAddress } from '../../../sim/address';
@@ -121,10 +123,16 @@ export function describeAnswer({ request }: OutcomeScope): Sentence {
 }
 
 /** What a leader saves shows only from its second slot on. */
-export function describeBallotReuse({ snapshot, request }: OutcomeScope): string | null {
+export function describeBallotReuse(scope: OutcomeScope): string | null {
+  const { snapshot, request, trace, eventIndex } = scope;
   if (!request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
   const { slot, ballot } = request.choice;
   const [previous] = getSlotFacts(snapshot.facts, slot - 1).chosen;
   if (!previous || !isSameBallot(previous.ballot, ballot)) return null;
+  // The first slot of a new configuration needs the promises of its acceptors.
+  const hasRunPhase1 = listSentBetween(trace, request.first.sentEventIndex, eventIndex).some(
+    ({ message }) => getMessageCategory(message) === 'prepare',
+  );
+  if (hasRunPhase1) return null;
   return `${formatAddress(ballot.server)} reused ballot ${formatBallot(ballot)} without another phase 1`;
 }

@@ -45,7 +45,7 @@ export function describeReadiness({ snapshot, actions }: OutcomeScope): Statemen
 /** A server in a minority has timed out since the requests ended. A repair will let its ballot preempt the others'. */
 export function describeVainAttempt(scope: OutcomeScope): Sentence {
   const { snapshot, trace, eventIndex, requests } = scope;
-  const endedAt = requests[0]?.endedAt ?? Infinity;
+  const endedAt = requests[0]?.endedAt ?? scope.since;
   const [attempt] = sliceBetween(
     trace.attempts,
     ({ startedAt }) => startedAt,

@@ -80,14 +80,18 @@ export const describeLaterLeader = (scope: OutcomeScope): Sentence =>
   scope.takeover?.leader === findConnectedLeader(scope.snapshot) ? null : describeNewLeader(scope);
 
 /** A cut-off leader hears nothing, and in PMMC a leader finds out only when it next proposes. */
-export function describeDeposedLeader({ snapshot }: OutcomeScope): Sentence {
+export function describeDeposedLeader(scope: OutcomeScope): Sentence {
+  const { snapshot, since } = scope;
   const leader = findConnectedLeader(snapshot);
   const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
   if (leader === undefined || deposed === undefined) return null;
+  // One fault may elect two of the followers, one after the other.
+  const { servers } = getStanding(scope, Math.max(0, since - 1));
+  const belief = servers[deposed - 1]?.isLeader
+    ? 'still believes that it leads'
+    : 'also won an election, and believes that it leads';
   const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
-  return cite(`${formatAddress(deposed)} still believes that it leads${limit}`, {
-    server: deposed,
-  });
+  return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
 }
 
 /**

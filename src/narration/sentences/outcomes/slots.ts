@@ -2,9 +2,11 @@
 
 import { greatest, sort } from 'd3-array';
 import { getFirstChosenSlot } from '../../../check/recordFacts';
+import { getConfigurations } from '../../../cluster/members';
 import { decodeOperation } from '../../../paxos/kv';
 import { type PhraseOrString, phrase } from '../../../paxos/phrase';
-import { formatList, formatValue } from '../../../paxos/ruleText';
+import { decodeReconfiguration } from '../../../paxos/reconfiguration';
+import { formatList, formatServers, formatValue } from '../../../paxos/ruleText';
 import { NO_OP } from '../../../paxos/value';
 import { getSlotFacts } from '../../../protocol-api/historyVariables';
 import { getProtocol } from '../../../protocols/registry';
@@ -201,6 +203,29 @@ export function describeUnknownChoice(scope: OutcomeScope): Sentence {
   return cite(
     phrase`${nameValue(choice.value)} is chosen${inSlotIfSeveral(scope, choice.slot)}, but no server knows it`,
     getChoiceEvidence(choice),
+  );
+}
+
+/** A reconfiguration changes nothing at once, so its outcome says when it will. */
+export function describeReconfiguration(scope: OutcomeScope): Sentence {
+  const { snapshot, decisions, run } = scope;
+  const decision = decisions.findLast(({ value }) => decodeReconfiguration(value));
+  if (!decision) return null;
+  const { server, slot } = decision;
+  const configurations = getConfigurations(snapshot.world);
+  const index = configurations.findIndex(
+    ({ since }) => since === slot + run.scenario.cluster.window,
+  );
+  const previous = configurations[index - 1];
+  const next = configurations[index];
+  if (!previous || !next) return null;
+  const { since, acceptors, leaders } = next;
+  const voting = `${formatServers(acceptors)} ${acceptors.length === 1 ? 'is the acceptor' : 'are the acceptors'}`;
+  const hasNewLeaders = String(leaders) !== String(previous.leaders);
+  const leading = hasNewLeaders ? `, and ${formatServers(leaders)} may lead` : '';
+  return cite(
+    phrase`the reconfiguration is decided in ${nameSlots(scope, slot)}, so from ${nameSlots(scope, since)} on, ${voting}${leading}`,
+    { server, slot, state: 'cells' },
   );
 }
 
