@@ -90,10 +90,15 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
       if (hasRequest) run.call();
       run.act({ type: 'heal' });
       const captions = listCaptions(run);
-      expect(captions.filter((one) => one.includes('they missed'))).toEqual([
-        expect.stringMatching(/^S4 and S5 catch up on the (\d+ )?\w+ that they missed/),
-      ]);
-      if (!hasRequest) expect(captions.join()).toContain('catch up on the 6 ');
+      // In Multi-Paxos the catch-up takes one instant, so its stop is the last and has the outcome.
+      const isLastStop = protocol === 'multi' && !hasRequest;
+      expect(captions.filter((one) => one.includes('they missed'))).toEqual(
+        isLastStop
+          ? []
+          : [expect.stringMatching(/^S4 and S5 catch up on the (\d+ )?\w+ that they missed/)],
+      );
+      if (!hasRequest)
+        expect(captions.join()).toMatch(isLastStop ? 'slots 4 to 9' : 'catch up on the 6 ');
       expect(captions.slice(0, -1).join()).not.toContain('caught up');
       expectTrueOutcome(run, /S4 and S5 have caught up/);
     },

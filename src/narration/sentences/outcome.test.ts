@@ -187,7 +187,7 @@ test('a Get with which its server catches up stays in bands', {
   while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
   expect([...new Set(pictures)]).toEqual(['messages']);
   expect(close(run)).toBe(
-    'S3 caught up on instances 0 to 2 from S2 before it answered C1. C1’s Get returned 3.',
+    'S3 caught up on instances 0 to 2 from S2’s promises before it answered C1. C1’s Get returned 3.',
   );
   const { column } = run
     .layout('instances')
@@ -331,7 +331,7 @@ test('a Get that had to try one decided instance ends on that', { tags: ['slow']
   const call = { op: 'get', key: 'a', value: '', servers: [3] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   expect(close(run)).toBe(
-    'S3 caught up on instances 0 and 1 from S1 before it answered C1. C1’s Get returned y.',
+    'S3 caught up on instances 0 and 1 before it answered C1. C1’s Get returned y.',
   );
 });
 
@@ -454,7 +454,7 @@ test('a catch-up is credited to the server whose promise had the value', { tags:
   splitAfter(2);
   const call = { op: 'get', key: 'a', value: '', servers: [5] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
-  expect(close(run)).toContain('S5 caught up on instance 0 from S3');
+  expect(close(run)).toContain('S5 caught up on instance 0 from S3’s promise');
   const names = buildPicture(run.source(), 'instances').columns.columns.map(({ name }) => name);
   expect(names).toContain('S5 catches up on instance 0 from S3');
 });

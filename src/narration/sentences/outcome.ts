@@ -69,7 +69,7 @@ import {
 import { toSentence } from './toSentence';
 
 /** The second sentence is never on a topic that the first has covered. */
-type Topic = 'choice' | 'leader' | 'retry' | 'lag' | 'hole' | 'answer' | 'collection';
+type Topic = 'choice' | 'leader' | 'attempt' | 'retry' | 'lag' | 'hole' | 'answer' | 'collection';
 
 type Row = readonly [describe: (scope: OutcomeScope) => Sentence, ...topics: Topic[]];
 
@@ -93,7 +93,7 @@ const EVENTS: readonly Row[] = [
   [describeLostDisk, 'lag'],
   [describeDuplicate, 'retry'],
   [describeRetry, 'retry'],
-  [describeStall],
+  [describeStall, 'attempt'],
   [describeStepDown],
   [describeUnknownChoice, 'choice'],
   [describeOpenHoles, 'choice', 'hole'],
@@ -123,7 +123,7 @@ const CALM_RESULTS: readonly Row[] = [[describeLogOrder, 'choice']];
 /** What is still wrong, or else a result. */
 const SECOND_SENTENCES: readonly Row[] = [
   [describeWaitingClients, 'answer'],
-  [describeVainAttempt],
+  [describeVainAttempt, 'attempt'],
   [describeGetResult],
   [describeDuplicate, 'retry'],
   [describeLostDisk, 'lag'],

@@ -47,7 +47,7 @@ describe.each(PROTOCOLS)('in %s', (protocol) => {
         run.rest();
         expectOutcome();
         playback.seek(eventIndex);
-        for (let presses = 0; playback.nextPhase(); presses++) expect(presses).toBeLessThan(30);
+        expect(run.goByPhase().length).toBeLessThanOrEqual(30);
         expectOutcome();
       });
     }

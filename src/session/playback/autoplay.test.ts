@@ -83,7 +83,11 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.playback.seek(eventIndex);
     const stepped = [];
     while (session.playback.nextPhase()) stepped.push(caption());
-    expect(stepped.filter((text) => /catches up/.test(text))).toEqual([catchUps[0].text]);
+    // In Multi-Paxos the catch-up takes one instant, so its stop is the last and has the outcome.
+    const outcome = played.at(-1).text;
+    expect(stepped.filter((text) => /catches up|caught up/.test(text))).toEqual(
+      protocol === 'multi' ? [outcome] : [catchUps[0].text, outcome],
+    );
     expect(stepped.length).toBeLessThan(8);
   });
 

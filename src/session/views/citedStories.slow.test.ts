@@ -61,7 +61,7 @@ test('a failed election leaves the winner’s band open, and only a promise that
   expect(listBandNames(layOutCaptioned(run)).at(-1)).toBe('election 1.S2: S2 leads');
   put(run, 'y');
   playAfter(run, restart(3));
-  expect(run.caption()).toContain('learned a=y from S1');
+  expect(run.caption()).toContain('adopted a=y from S1’s promise');
 });
 
 test('a lost majority is told once, with its size', () => {

@@ -11,7 +11,8 @@ import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries'
 import { toSentence } from '../../narration/sentences/toSentence';
 import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { hasPart } from '../../narration/stops/milestones';
-import { findStopToPlay, isAtRest } from '../../narration/stops/rest';
+import { isAtRest } from '../../narration/stops/rest';
+import { findNextStop, isCollectionStop } from '../../narration/stops/stops';
 import type { Action } from '../../run/history/externalEvents';
 import {
   endsWithCollection,
@@ -31,8 +32,8 @@ const OUTCOMES = new WeakMap<
   { readonly scope: OutcomeScope; readonly outcome: Statement | null }
 >();
 
-/** What the next stop brings: nothing, a script's action, or more of the same story. */
-type Sequel = 'rest' | 'action' | 'more';
+/** What follows: nothing, the story's last messages or a script's next action, or another milestone of the story. */
+type Sequel = 'nothing' | 'ending' | 'milestone';
 
 const SEQUELS = new WeakMap<Snapshot, Sequel>();
 
@@ -49,8 +50,11 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
     records.recordAt(index)?.explanations.some(({ rule }) => rule === 'clerk.return') ?? false;
   const isAtAnswer =
     hasReturned(milestone?.eventIndex ?? eventIndex) && !hasBusyClient(snapshot.world);
+  // Stragglers that arrive during a garbage collection get no stop, so the last stop may precede them.
+  const isAtIdleStop = milestone !== null && !state.playing && !hasBusyClient(snapshot.world);
   const mayEnd =
     isAtAnswer ||
+    isAtIdleStop ||
     !hasMessageInFlight(snapshot.world, (to) => isRunning(snapshot.world, to)) ||
     records.eventAt(eventIndex)?.type === 'fire';
   const isKnownToEnd = captionTopic === 'outcome';
@@ -73,7 +77,8 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
   // A run that nobody has touched is described event by event.
   if (!isKnownToEnd && trace.actions.length === 0 && explanation.requests.length === 0) return null;
   // Garbage collection follows the outcome, and is the news of its own stops.
-  const isCollecting = !endsRecovery && endsWithCollection(records, eventIndex);
+  const isCollecting =
+    !endsRecovery && (isCollectionStop({ milestone }) || endsWithCollection(records, eventIndex));
   if (isCollecting && (!isKnownToEnd || trace.actions.length === 0)) return null;
   const isWrongAnswer = harm !== null && isAtAnswer;
   if (!isKnownToEnd && !isWrongAnswer && !endsStory(state, records, isAtAnswer)) return null;
@@ -93,7 +98,7 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
   return outcome ?? (isCollecting ? null : describePlainResult(scope, records));
 }
 
-/** Whether the run rests at the cursor, or goes straight on from an answer to its script's next action. */
+/** Whether the run rests at the cursor. An answer also ends its story if no further milestone follows in it. */
 function endsStory(
   { eventIndex, snapshot }: SessionState,
   records: CurrentBranchReader,
@@ -103,13 +108,14 @@ function endsStory(
   const changed = records.snapshotAt(findLastChange(records, eventIndex)) ?? snapshot;
   const sequel = SEQUELS.get(changed) ?? findSequel({ ...records, eventIndex, length: eventIndex });
   SEQUELS.set(changed, sequel);
-  return sequel === 'rest' || (isAtAnswer && sequel === 'action');
+  return sequel === 'nothing' || (isAtAnswer && sequel === 'ending');
 }
 
 function findSequel(cursor: RunCursor): Sequel {
-  const stop = findStopToPlay(cursor);
-  if (!stop) return 'rest';
-  return hasPart(stop.milestone, 'action') ? 'action' : 'more';
+  const stop = findNextStop(cursor);
+  if (!stop) return 'nothing';
+  if (isCollectionStop(stop)) return isAtRest(cursor) ? 'nothing' : 'milestone';
+  return !stop.milestone || hasPart(stop.milestone, 'action') ? 'ending' : 'milestone';
 }
 
 /** Whatever happened before the run last rested, with its requests over, has had its own outcome. */

@@ -63,16 +63,15 @@ export function describeGet({ clerk, result }: ClerkCall): string {
 }
 
 /**
- * A Get that was answered at once, before a catch-up ended, would seem to have waited for it. One that
- * returned before the latest fault is old news, unless no request has ended since.
+ * A Get that was answered at once, before a catch-up ended, would seem to have waited for it. After a
+ * fault, one that another request has outlasted is old news.
  */
 export function describeGetResult(scope: OutcomeScope): Sentence {
   const { snapshot, requests, catchUps, actions } = scope;
   const recoveredAt = max(catchUps, ({ followsRepair, until }) => (followsRepair ? until : 0)) ?? 0;
-  const actedAt = actions.at(-1)?.eventIndex ?? 0;
   const answered = requests
     .filter(({ endedAt, retry }) => retry || endedAt >= recoveredAt)
-    .filter((one) => one.endedAt > actedAt || one === requests[0]);
+    .filter((one) => actions.length === 0 || one === requests[0]);
   const findRequest = (call: ClerkCall): RequestRoute | undefined =>
     answered.find(({ value }) => value === encodeOperation(call));
   const get = listLatestCalls(snapshot).findLast(

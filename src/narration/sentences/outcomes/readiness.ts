@@ -4,7 +4,7 @@ import { capitalize } from '../../../paxos/protocolLabels';
 import { formatServers } from '../../../paxos/ruleText';
 import { type ClusterWorld, getServerState } from '../../../protocol-api/world';
 import { getProtocolOf } from '../../../protocols/registry';
-import { sliceBetween } from '../../../run/history/traceQueries';
+import { MAX_SLOT_EVENTS, sliceBetween } from '../../../run/history/traceQueries';
 import { listConnected } from '../../../run/snapshot/connectedServers';
 import { listMissingSlots } from '../../../run/snapshot/missingSlots';
 import {
@@ -42,22 +42,24 @@ export function describeReadiness({ snapshot, actions }: OutcomeScope): Statemen
   return cite(`${formatServers(connected)} can still reach a majority`, { server: crashed });
 }
 
-/** A server in a minority has timed out since the requests ended. A repair will let its ballot preempt the others'. */
+/** A server in a minority has begun to try since the requests ended. That is often the run's last stop. */
 export function describeVainAttempt(scope: OutcomeScope): Sentence {
-  const { snapshot, trace, eventIndex, requests } = scope;
-  const endedAt = requests[0]?.endedAt ?? scope.since;
-  const [attempt] = sliceBetween(
+  const { snapshot, trace, since, eventIndex, requests } = scope;
+  const { world } = snapshot;
+  const attempts = sliceBetween(
     trace.attempts,
-    ({ startedAt }) => startedAt,
-    endedAt,
+    (one) => one.startedAt,
+    since,
     eventIndex,
-    1,
+    MAX_SLOT_EVENTS,
   );
-  if (!attempt || listConnected(snapshot).length === 0) return null;
-  const { server, slot, startedAt } = attempt;
-  const isInVain =
-    isTrying(snapshot.world, server) && getCutOffServers(snapshot, [server]).length > 0;
-  if (!isInVain) return null;
+  const latest = attempts.at(-1);
+  if (!latest || listConnected(snapshot).length === 0) return null;
+  const { server, slot, startedAt } = latest;
+  const endedAt = requests[0]?.endedAt ?? since;
+  const hasTriedBefore = attempts.some((one) => one.server === server && one.startedAt < endedAt);
+  const isInVain = isTrying(world, server) && getCutOffServers(snapshot, [server]).length > 0;
+  if (hasTriedBefore || !isInVain) return null;
   const deed =
     slot === null
       ? 'has started an election'
