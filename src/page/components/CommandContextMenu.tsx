@@ -39,7 +39,7 @@ export function ContextMenuTrigger(props: ContextMenu.ContextMenuTriggerProps): 
 
 export function ContextMenuContent({ title, children }: { title: string; children: ReactNode }) {
   return (
-    <ContextMenu.Content className="menu" aria-label={title} collisionPadding={8}>
+    <ContextMenu.Content className="menu context-menu" aria-label={title} collisionPadding={8}>
       <ContextMenu.Label className="menu-title">{title}</ContextMenu.Label>
       {children}
     </ContextMenu.Content>
