@@ -26,6 +26,7 @@ test('Undo and Redo name their action', async () => {
 
 test.each(PROTOCOL_NAMES)(
   'in %s, an experiment says that it has replaced a run only if the user has acted in it',
+  { tags: ['slow'] },
   async (protocol) => {
     const { session, state, frames } = await openTestPage(`view=sandbox&protocol=${protocol}`);
     const [first, second] = offerExperiments(session, state().scenario.cluster);
