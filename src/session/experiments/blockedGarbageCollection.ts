@@ -57,7 +57,7 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
   script.waitFor(isApplied);
   const last = first + 3;
   const evidence = hasLeader
-    ? [...waitForReport(script, witness, leader), { chosen: last }]
+    ? [waitForReport(script, witness, leader), { chosen: last }]
     : [...decidingRound(script, last), sent({ kind: 'decided', to: acceptor }), ...callTo(leader)];
   const { firstKept } = getLogProgress(script.simulate(), script.servers.indexOf(acceptor) + 1);
   const kept = `every ${slotName} from ${firstKept} on`;
@@ -73,17 +73,11 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
   script.point({ server: acceptor, part: 'min' }, ...evidence);
 }
 
-/** Waits until the leader has heard how far a server has applied, and returns the messages that tell it. */
-function waitForReport(
-  script: ScriptBuilder,
-  from: PeerName,
-  to: PeerName,
-): ScriptHighlightTarget[] {
+/** Waits until the leader has heard how far a server has applied, and returns the message that tells it. */
+function waitForReport(script: ScriptBuilder, from: PeerName, to: PeerName): ScriptHighlightTarget {
   // A follower has just answered the heartbeat with the decision. A replica reports when its timer fires.
   const reportsByTimer = getProtocol(script.cluster.protocol).commandRole === 'replica';
   if (reportsByTimer) script.waitForHeartbeat(from, 0);
   script.add('run', { ms: ARRIVAL_MS });
-  return reportsByTimer
-    ? [sent({ kind: 'progress', from, to })]
-    : [sent({ kind: 'heartbeat', to: from }), sent({ kind: 'heartbeat-reply', from, to })];
+  return sent({ kind: reportsByTimer ? 'progress' : 'heartbeat-reply', from, to });
 }

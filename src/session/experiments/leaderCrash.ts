@@ -1,14 +1,13 @@
 import { getProtocol } from '../../protocols/registry';
-import type { ClusterSettings, PeerName } from '../../scenario/format';
+import type { PeerName } from '../../scenario/format';
 import { haveApplied } from './conditions';
 import { sent } from './points';
 import {
-  createScriptBuilder,
+  CHECK_TIMER,
   dropBroadcast,
   hasPings,
-  missPongs,
-  PING_TIMER,
   type ScriptBuilder,
+  timeOutFirst,
 } from './scriptBuilder';
 
 /** The leader crashes, and the next one learns from a promise of the value that it has missed. */
@@ -16,9 +15,7 @@ export function writeLeaderCrash(script: ScriptBuilder): void {
   const old = script.electLeader();
   const others = script.servers.filter((server) => server !== old);
   const pings = hasPings(script);
-  const next = others.findLast(
-    (server) => pings || winsAfterMissingPut(script.cluster, server),
-  ) as PeerName;
+  const next = others.at(-1) as PeerName;
   crashAfterPut(script, old, next);
   const silence = pings ? 'it stops answering their pings' : 'its heartbeats stop';
   const ping = [sent({ kind: 'ping', from: next }), sent({ kind: 'pong', to: next })];
@@ -27,7 +24,7 @@ export function writeLeaderCrash(script: ScriptBuilder): void {
     { leader: null },
   );
   script.point(...(pings ? ping : [sent({ kind: 'heartbeat', from: old })]), { chosen: 1 });
-  if (pings) missPongs(script, next);
+  timeOutFirst(script, next);
   script.waitForLeader();
   script.add('expect', { not: { kv: { peer: next, key: 'a', allowed: ['1'] } } });
   script.say(
@@ -85,7 +82,7 @@ function crashAfterPut(script: ScriptBuilder, leader: PeerName, absent: PeerName
  */
 function showLeaderAlive(script: ScriptBuilder, leader: PeerName, follower: PeerName): void {
   if (hasPings(script)) {
-    script.add('fire', { peer: follower, timer: PING_TIMER });
+    script.add('fire', { peer: follower, timer: CHECK_TIMER });
     script.add('run', { ms: 4 });
     script.add('deliver', { kind: 'ping', from: follower, to: leader, nth: 1 });
     script.add('run', { ms: 4 });
@@ -95,11 +92,4 @@ function showLeaderAlive(script: ScriptBuilder, leader: PeerName, follower: Peer
   script.add('run', { ms: 4 });
   for (const to of script.servers)
     if (to !== leader) script.add('deliver', { kind: 'heartbeat', from: leader, to, nth: 1 });
-}
-
-/** The timeouts decide who is elected, so only a trial run can tell. */
-function winsAfterMissingPut(cluster: ClusterSettings, server: PeerName): boolean {
-  const trial = createScriptBuilder(cluster);
-  crashAfterPut(trial, trial.electLeader(), server);
-  return trial.waitForLeader() === server;
 }

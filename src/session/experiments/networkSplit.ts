@@ -3,7 +3,7 @@ import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, PeerName } from '../../scenario/format';
 import { haveApplied, isChosen, isOpen, PUT_A, PUT_B } from './conditions';
 import { decidingRound } from './points';
-import { beginningWith, hasPings, missPongs, type ScriptBuilder } from './scriptBuilder';
+import { beginningWith, hasPings, type ScriptBuilder, timeOutFirst } from './scriptBuilder';
 
 /** Retries before the repair would add nothing but stops. */
 export const withPatientClients = (cluster: ClusterSettings): ClusterSettings => ({
@@ -28,7 +28,7 @@ export function writeNetworkSplit(script: ScriptBuilder): void {
     `${hasLeader ? `The leader ${alone}` : alone} is cut off, so its **a=x** cannot reach a majority.`,
   );
   script.add('run', { ms: 15 });
-  if (hasPings(script)) missPongs(script, others.at(-1) as PeerName);
+  if (hasPings(script)) timeOutFirst(script, others.at(-1) as PeerName);
   const proposer = hasLeader ? script.waitForLeader(others) : (others.at(-1) as PeerName);
   if (hasLeader) script.waitFor({ not: { leader: alone } });
   script.startPut('C2', 'b', 'y', beginningWith(script, proposer));

@@ -141,16 +141,21 @@ export function dropBroadcast(script: ScriptBuilder, kind: MessageKindName, from
 export const hasPings = ({ cluster }: ScriptBuilder): boolean =>
   getProtocol(cluster.protocol).messageKinds.includes('ping');
 
-export const PING_TIMER = 'heartbeatCheck';
+/** With it a follower checks for heartbeats, and a waiting leader of PMMC pings. */
+export const CHECK_TIMER = 'heartbeatCheck';
+/** One check finds the leader's last sign of life, and two more miss the next. */
+const MAX_CHECKS = 3;
 
 /**
- * A waiting leader pings twice in vain, and then sends out its scout. Its timer runs fast, because
- * two leaders that time out together would both campaign, and distract from the experiment's point.
+ * This server is the first to miss the leader, and campaigns. Its timer runs fast, because two
+ * servers that time out together would both campaign, and distract from the experiment's point.
  */
-export function missPongs(script: ScriptBuilder, peer: PeerName): void {
-  for (let timeouts = 0; timeouts < 3; timeouts++) {
-    script.add('run', { ms: 50 });
-    script.add('fire', { peer, timer: PING_TIMER });
+export function timeOutFirst(script: ScriptBuilder, peer: PeerName): void {
+  const countCampaigns = (): number => script.simulate().facts.campaigns.length;
+  const before = countCampaigns();
+  for (let checks = 0; checks < MAX_CHECKS && countCampaigns() === before; checks++) {
+    script.add('run', { ms: checks === 0 ? 5 : 50 });
+    script.add('fire', { peer, timer: CHECK_TIMER });
   }
 }
 

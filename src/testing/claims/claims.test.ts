@@ -66,7 +66,7 @@ const PMMC_CLUSTERS = [
   { preemption: 'wait', window: 1 },
   { preemption: 'retry', window: 2 },
   { preemption: 'backoff', improvements: ['one-value', 'clearing'] },
-  { preemption: 'wait', improvements: ['clearing'] },
+  { preemption: 'wait', improvements: ['clearing'], monitor: 'promised' },
   { preemption: 'wait', improvements: ['lease'] },
 ].map((settings) => ({ protocol: 'pmmc', ...settings }));
 
