@@ -276,6 +276,8 @@ export function getArrowCandidates(
   const offset =
     isToOrFromClient && lanes.gap >= SPACIOUS_GAP ? ARROW_OFFSET.spacious : ARROW_OFFSET.tight;
   const mayBeginAtStar = arrow.category === 'accepted';
+  // The label of a rejection may have taken the room on the right of an accept.
+  const mayEndAtSender = arrow.category === 'accept';
   const isPointedAt = arrow.focus === 'pointed';
   const isBulky = rows.length > 1 || height >= MAX_SHARE_OF_GAP * lanes.gap;
   const isCramped = isNarrow || isBulky || lanes.gap < NARROW_GAP;
@@ -305,6 +307,7 @@ export function getArrowCandidates(
         align ? width - 0.3 : 0.3,
         width / 2,
         ...(mayBeginAtStar && !align ? [-STAR_CLEARANCE, width + STAR_CLEARANCE] : []),
+        ...(mayEndAtSender && !align ? [width] : []),
       ])
         boxes.push({ x: Math.max(0, xOf(step) - left), y, width, height, align, isAtEnd: true });
     return boxes;
