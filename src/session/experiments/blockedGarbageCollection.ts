@@ -61,8 +61,9 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
     : [...decidingRound(script, last), sent({ kind: 'decided', to: acceptor }), ...callTo(leader)];
   const { firstKept } = getLogProgress(script.simulate(), script.servers.indexOf(acceptor) + 1);
   const kept = `every ${slotName} from ${firstKept} on`;
+  const report = commandRole === 'replica' ? 'progress report' : 'heartbeat reply';
   const effect = hasLeader
-    ? `${witness} reports that it has applied **d=4** in slot ${last}, but ${victim} is silent, so ${kept} is kept`
+    ? `${witness}’s ${report} says that it has applied **d=4**, but ${victim} is silent, so ${kept} is kept`
     : `the others choose **d=4** in ${slotName} ${last}, but keep ${kept}`;
   script.say(
     `${victim} blocks garbage collection: ${effect}. Restart ${victim} and send more requests to free them.`,
