@@ -173,7 +173,7 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await user.send('Put', 'a=y ok');
   await expect(store(user, 'S3', 'a: x')).toBeVisible();
   const sum = (name) => user.panel('Log').getByRole('img', { name });
-  await user.playUntil(sum(/knows Done \d, \d, −1, so Min = lowest \+ 1 = 0/));
+  await user.playUntil(sum(/knows Done .*none for .*S3, so Min stays 0/));
   await control('Restart server S3').click();
   await user.playUntil(store(user, 'S3', 'a: y'));
   await user.send('Put', 'a=z ok');

@@ -353,8 +353,11 @@ test('the timeline has its new width in the same render that moves the log’s e
     }).observe(picture, { attributeFilter: ['style'] });
     return found;
   });
-  await sandbox.put(2);
-  expect(await errors.jsonValue()).toEqual([0, 0]);
+  const keepSending = page.getByRole('switch', { name: 'Keep sending' });
+  await keepSending.click();
+  await keepSending.click();
+  await sandbox.button('Put').click();
+  await expect.poll(() => errors.jsonValue()).toEqual([0, 0]);
 });
 
 test.describe('on a phone', () => {

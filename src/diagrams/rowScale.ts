@@ -181,6 +181,27 @@ function fitRows(
 const countRowForms = ({ gap }: LaneScale): number =>
   [LABELLED_ROW, TWO_LINE_ROW].filter((form) => getMinHeight(form) <= gap).length;
 
+/** What the log and its panels get of a picture's width, in em. */
+function getLogWidth(log: LogMeasures, width: number, rowHeight: number, padding: number): number {
+  const { fixedMinWidth, timelineWidth = SLIDE_TIMELINE_WIDTH } = log;
+  if (fixedMinWidth !== undefined)
+    return Math.min(width / 2, Math.max(fixedMinWidth, width - timelineWidth));
+
+  const { minWidth, compactWidth = minWidth, foldRoom = 0 } = log;
+  const forLowRows = rowHeight < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
+  const forPanels = getPanelsWidth(padding, log.storeGap);
+  const added = forLowRows + forPanels;
+  const overhang = log.hasSpareBeforeStore && forLowRows === 0 ? getSpareOverhang(padding) : 0;
+  const narrowest = foldRoom > 0 ? compactWidth + foldRoom : compactWidth - overhang;
+  const least = Math.max(
+    narrowest + added,
+    Math.min(minWidth - overhang + added, width - STORY_WIDTH),
+  );
+  const gridWidth = Math.min(log.width - overhang + forLowRows, width - timelineWidth, width / 2);
+  const wanted = Math.max(least, gridWidth + forPanels);
+  return Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
+}
+
 /**
  * Divides a box between the timeline and the log, and gives every server a row of the same height.
  * The clients' lanes share their height with the log's headings.
@@ -194,7 +215,7 @@ export function layoutSharedRows(
   log: LogMeasures,
   room: TimelineRoom = SLIDE_ROOM,
 ): SharedRows {
-  const { enlargingWidth, headers, logShare } = room;
+  const { enlargingWidth, headers } = room;
   const fitUnder = (header: Header, fontSize: number): LaneScale =>
     fitRows(box.height / fontSize, lanes, serverCount, log, room, header);
   const fontSize =
@@ -212,26 +233,11 @@ export function layoutSharedRows(
   const scale = fitUnder(headers.find(canSpare) ?? BARE_HEADER, fontSize);
 
   const width = box.width / fontSize;
-  const {
-    minWidth,
-    compactWidth = minWidth,
-    foldRoom = 0,
-    timelineWidth = SLIDE_TIMELINE_WIDTH,
-  } = log;
-  const forLowRows = scale.gap < getMinHeight(LABELLED_ROW) ? (log.lowRowsWidth ?? 0) : 0;
   const panelPadding = getPanelPadding(width, room.minWidthForPanels);
-  const forPanels = getPanelsWidth(panelPadding, log.storeGap);
-  const added = forLowRows + forPanels;
-  const overhang = log.hasSpareBeforeStore && forLowRows === 0 ? getSpareOverhang(panelPadding) : 0;
-  const narrowest = foldRoom > 0 ? compactWidth + foldRoom : compactWidth - overhang;
-  const least = Math.max(
-    narrowest + added,
-    Math.min(minWidth - overhang + added, width - STORY_WIDTH),
-  );
-  const gridWidth = Math.min(log.width - overhang + forLowRows, width - timelineWidth, width / 2);
-  const wanted = Math.max(least, gridWidth + forPanels);
-  const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
-  const usedWidth = logShare === undefined ? logWidth : logShare * width + forPanels;
+  const usedWidth =
+    room.logShare === undefined
+      ? getLogWidth(log, width, scale.gap, panelPadding)
+      : room.logShare * width + getPanelsWidth(panelPadding, log.storeGap);
   // With the edge on a whole pixel, each diagram can tell its width without measuring it.
   const share = Math.round((usedWidth / width) * box.width) / box.width;
   return { fontSize, scale, pictureWidth: width, logShare: share, panelPadding };

@@ -124,6 +124,8 @@ export const getHeadHeight = (model: LogShape): number =>
 
 /** The room that the log needs beside a timeline's lanes. */
 export interface LogMeasures {
+  /** The log and its panels take what the timeline leaves, but at least this much and at most half, whatever they hold. */
+  readonly fixedMinWidth?: number;
   readonly minWidth: number;
   /** It gives way down to this for a timeline that has no room for any column. */
   readonly compactWidth?: number;

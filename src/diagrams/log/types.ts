@@ -51,14 +51,14 @@ export interface MinSum {
   /** Which of the terms counts, such as "lowest". */
   readonly rule: string;
   readonly min: number;
-  /** For example, "so it forgets up to 2". */
-  readonly consequence: string;
+  /** For example, "so it forgets up to 2". Null if the term that counts is missing, so that there is nothing to add. */
+  readonly consequence: string | null;
 }
 
 export interface MinTerm {
   readonly server: string;
-  /** One below the first slot if nothing is known of that server. */
-  readonly done: number;
+  /** Null if none has been heard from that server. */
+  readonly done: number | null;
   readonly isDecisive: boolean;
   /** A fault keeps it from rising. */
   readonly isStuck: boolean;
@@ -241,9 +241,7 @@ export const getCellText = (cell: LogCell | undefined): string =>
   [cell?.value?.text, cell?.detail, cell?.status, cell?.isHole].join();
 
 export interface LogNote {
-  /** It says what has been forgotten, so the cells need not. */
-  readonly explainsHatching?: boolean;
-  readonly kind: 'hole' | 'gc' | 'store' | 'window' | 'info';
+  readonly kind: 'hole' | 'gc' | 'store' | 'window' | 'info' | 'key';
   /** Precedes the text. */
   readonly value?: LogValue;
   readonly text: string;

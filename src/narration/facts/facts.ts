@@ -37,7 +37,7 @@ export type HolderFact =
   | { readonly kind: 'holderBehind' }
   | {
       readonly kind: 'holderUnheard';
-      readonly observer: Address;
+      readonly isDown: boolean;
     };
 
 /** Nothing more can be forgotten without these servers. */

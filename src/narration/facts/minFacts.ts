@@ -113,12 +113,12 @@ export function findHolderFact(
   server: Address,
 ): HolderFact | null {
   if (!listHolders(standing, 'fault').includes(server)) return null;
-  const { min, observer } = standing;
+  const { min } = standing;
   const { hasLeader } = getProtocol(snapshot.protocol);
   const { applied, done } = getLogProgress(snapshot, server);
   const progress = (hasLeader ? applied : done) ?? -1;
   if (progress < min) return { kind: 'holderBehind' };
-  return { kind: 'holderUnheard', observer };
+  return { kind: 'holderUnheard', isDown: !isUp(snapshot.world, server) };
 }
 
 /** Null unless the observer is done with slots that it has to keep for a server that is out of reach. */

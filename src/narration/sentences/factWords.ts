@@ -61,7 +61,7 @@ const FACT_WORDS: FactWords = {
   },
   // These two follow the label of the server's bar in the log.
   holderBehind: (_fact, { hasLeader }) => (hasLeader ? 'holds clearing back' : 'holds Min back'),
-  holderUnheard: ({ observer }) => `has not reached ${formatAddress(observer)}`,
+  holderUnheard: ({ isDown }) => `unheard while ${isDown ? 'down' : 'cut off'}`,
 
   newHoles: ({ slots, later }, terms) =>
     phrase`${describeHoles(slots, terms)}, because ${terms.position} ${later} is decided first`,

@@ -1,16 +1,13 @@
 /* What the sandbox's log shows, as functions of the session's state. */
 
+import { measureRunningLog } from '../../diagrams/log/model/logEdge';
 import type { LogSource } from '../../diagrams/log/model/logSource';
 import { listSumServers } from '../../diagrams/log/model/minSum';
-import { needsWideTimeline } from '../../diagrams/log/model/needsWideTimeline';
-import {
-  listBandSlots,
-  listKeptColumns,
-  measureRunningLog,
-} from '../../diagrams/log/model/runningLog';
+import { listBandSlots, listKeptColumns } from '../../diagrams/log/model/runningLog';
 import { inviteFirstRequest, SANDBOX_NOTES } from '../../diagrams/log/model/sandboxNotes';
 import type { LogMeasures } from '../../diagrams/log/sizes';
 import type { LogGridModel } from '../../diagrams/log/types';
+import { divideIntoBands, isRecovering } from '../../narration/facts/divideIntoBands';
 import { NO_EVIDENCE } from '../../narration/facts/evidence';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { getHighestSlot } from '../../run/snapshot/logCells';
@@ -19,7 +16,6 @@ import type { CurrentBranchReader } from '../../session/state/currentBranchReade
 import type { SessionState } from '../../session/state/state';
 import { resolveCaption } from '../../session/views/caption';
 import { listNamedSlots } from '../../session/views/namedSlots';
-import { getEdgePosition } from './edgePosition';
 import { type FieldSettings, isEssentialField, listLogFields } from './logFieldChoice';
 
 /** What the page's address and menus have chosen. */
@@ -63,9 +59,12 @@ function getChosenSource(
 
 const DETAILED_NOTES = [...SANDBOX_NOTES, inviteFirstRequest];
 
-export type MinSubject = Pick<LogSource, 'sumServers' | 'isCaptionOnMin' | 'hasOtherFocus'>;
+export type MinSubject = Pick<
+  LogSource,
+  'sumServers' | 'isCaptionOnMin' | 'isRecovering' | 'isServerPointedAt'
+>;
 
-/** Whose Min the log works out: the server under the pointer, or else the caption's or the usual one. */
+/** Whose Min the log works out: the server under the pointer, or else the caption's, or the one that acts. */
 export function getMinSubject(state: SessionState, record: CurrentBranchReader): MinSubject {
   // At full speed no caption can be read, and the sum would flicker between servers.
   const isRushing = state.playing && state.captionTopic === 'event';
@@ -74,7 +73,8 @@ export function getMinSubject(state: SessionState, record: CurrentBranchReader):
   return {
     sumServers: [...pointed, ...listSumServers(state, evidence)],
     isCaptionOnMin: evidence.state === 'min',
-    hasOtherFocus: needsWideTimeline(state, state.keepsSending),
+    isRecovering: isRecovering(state, divideIntoBands(state).bands),
+    isServerPointedAt: pointed.length > 0,
   };
 }
 
@@ -85,11 +85,14 @@ export function getLogMeasures(
   settings: LogSettings,
 ): LogMeasures {
   const fields = listLogFields(state, settings).filter((id) => isEssentialField(id, settings));
-  const run = { ...state, ...getEdgePosition(state, record) };
-  const measures = measureRunningLog(getChosenSource(run, settings, fields), run);
-  if (!settings.isDetailed) return measures;
-  // Scripts look for the latest slots' cells, and that timeline has no columns or tallies to lose.
-  return { ...measures, compactWidth: measures.minWidth, foldRoom: 0 };
+  const latestRequest = state.trace.requests.at(-1);
+  return measureRunningLog(getChosenSource(state, settings, fields), {
+    ...state,
+    // A click on a column keeps the edge that it found, so that the column stays under the pointer.
+    eventIndex: state.visitOrigin?.eventIndex ?? state.eventIndex,
+    hasOwnRequest: latestRequest !== undefined && record.isDeparture(latestRequest.eventIndex),
+    isDetailed: settings.isDetailed,
+  });
 }
 
 /** The slots that the caption and the timeline's bands name, the most important first. */

@@ -1,11 +1,8 @@
 import { type ReactElement, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
-import {
-  listKeptColumns,
-  measureRunningLog,
-  RUNNING_LOG_OPTIONS,
-} from '../../diagrams/log/model/runningLog';
+import { buildLogModel, getLogShape } from '../../diagrams/log/model/buildLogModel';
+import { listKeptColumns, RUNNING_LOG_OPTIONS } from '../../diagrams/log/model/runningLog';
+import { measureLog } from '../../diagrams/log/sizes';
 import { LogGrid } from '../../diagrams/log/view/LogGrid';
 import type { TimelineRoom } from '../../diagrams/rowScale';
 import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
@@ -90,7 +87,8 @@ function JoinedDiagrams({ run }: LiveProps): ReactElement {
   const log = useSession(
     useShallow((state) => {
       const { snapshot, scenario } = state;
-      return measureRunningLog({ snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS }, state);
+      const shape = getLogShape({ snapshot, scenario, labels, ...RUNNING_LOG_OPTIONS });
+      return measureLog(shape, 1, 'compact');
     }),
   );
   return (

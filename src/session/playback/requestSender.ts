@@ -57,7 +57,7 @@ export function createRequestSender(core: SessionCore): RequestSender {
       callsAtStart = branch().snapshotAt(branch().length)?.facts.calls.length ?? 0;
       undoableAtStart = store.getState().undoable;
       // A selection would keep the panels on an earlier slot.
-      store.setState({ keepsSending: true, selection: null });
+      store.setState({ keepsSending: true, hasWideLog: true, selection: null });
     },
     switchOff,
     isRequestDue: () => findDueClient() !== undefined,

@@ -77,6 +77,7 @@ export function createSessionCore(
     player: 'ready',
     playing: false,
     keepsSending: false,
+    hasWideLog: false,
     isPlayedByHand: false,
     requestOptions: DEFAULT_REQUEST_OPTIONS,
     work: null,
@@ -285,6 +286,7 @@ export function createSessionCore(
         lesson: { ...lesson, stepping },
         work: null,
         keepsSending: false,
+        hasWideLog: false,
         // Breakpoints are kept when the same scenario is reopened.
         breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
         selection: null,

@@ -88,6 +88,8 @@ export interface SessionState {
   readonly playing: boolean;
   /** Whether Keep sending is on. It stays on during a pause, and is never saved. */
   readonly keepsSending: boolean;
+  /** Keep sending widens the log, until the user next sends a request by hand. */
+  readonly hasWideLog: boolean;
   /** The user delivers the messages, so a new request does not start playback. It ends when the run plays. */
   readonly isPlayedByHand: boolean;
   readonly requestOptions: RequestOptions;

@@ -6,7 +6,7 @@
 import { rollups, sort } from 'd3-array';
 import { toPlainText } from '../../diagrams/cluster/types';
 import { fitCell } from '../../diagrams/log/layout/fitCell';
-import { fitConsequence, formatDone } from '../../diagrams/log/layout/fitMinSum';
+import { formatDone } from '../../diagrams/log/layout/fitMinSum';
 import { placeStubLabel } from '../../diagrams/timeline/layout/placeStubLabel';
 import { formatTimelineKey } from '../../diagrams/timeline/layout/timelineKey';
 import { getText } from '../../diagrams/timeline/types/marks';
@@ -100,14 +100,11 @@ export function describeLog(picture) {
   ];
 }
 
-function describeSum({ model: { minSum }, sumForm, panels }) {
+function describeSum({ model: { minSum }, sumForm }) {
   if (!sumForm) return [];
-  const terms = minSum.terms.map(
-    (term) => `${sumForm.namesServers ? `${term.server}: ` : ''}${formatDone(term)}`,
-  );
-  const result = `${minSum.minName} ${sumForm.formula} ${minSum.min}`;
-  const consequence = fitConsequence(minSum, sumForm, panels) ?? '';
-  return [`sum: ${sumForm.lead} ${terms.join(', ')} / ${result}${consequence}`];
+  const terms = minSum.terms.map((term) => `${term.server}: ${formatDone(term)}`);
+  const result = `${minSum.minName} ${sumForm.formula} ${minSum.min}${sumForm.ending}`;
+  return [`sum: ${sumForm.lead} ${terms.join(', ')} / ${result}`];
 }
 
 function describeRow({ model, cells, labels, layout }, index) {

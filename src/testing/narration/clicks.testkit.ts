@@ -1,5 +1,6 @@
 import { describeMessage } from '../../cluster/presenters';
-import { measureRunningLog, RUNNING_LOG_OPTIONS } from '../../diagrams/log/model/runningLog';
+import { measureRunningLog } from '../../diagrams/log/model/logEdge';
+import { RUNNING_LOG_OPTIONS } from '../../diagrams/log/model/runningLog';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../diagrams/rowScale';
 import { measurePlot } from '../../diagrams/timeline/layout/geometry/geometry';
 import { layoutTimeline } from '../../diagrams/timeline/layout/layout';

@@ -8,6 +8,7 @@ import {
   foldLog,
   getDefaultStart,
   getStartShowing,
+  hasColumn,
   holdColumn,
   listWindow,
   type Track,
@@ -46,6 +47,9 @@ export interface ColumnWindow {
   readonly isScrolledAway: boolean;
 }
 
+/** A hole means something only beside the slot that waits for it. */
+const ESSENTIAL_COLUMNS = 2;
+
 /** @param hasSpareColumn an empty column after the last can be reached, if need be by scrolling */
 export function selectWindow(
   model: LogGridModel,
@@ -72,7 +76,15 @@ export function selectWindow(
     if (anchor && heldTracks) return { tracks: heldTracks, cellWidth: anchor.cellWidth };
     const cellWidth = fitCellWidth(model, keptColumns, layout);
     const extent = { ...model, narrowCount: model.forgottenCount ?? 0 };
-    return { tracks: foldLog(extent, keptColumns, { ...layout, cellWidth }), cellWidth };
+    const room = { ...layout, cellWidth };
+    const tracks = foldLog(extent, keptColumns, room);
+    const essential = [...new Set(keptColumns)].slice(0, ESSENTIAL_COLUMNS);
+    const isSufficient = (some: readonly Track[]): boolean =>
+      essential.every((column) => hasColumn(some, column));
+    if (isSufficient(tracks)) return { tracks, cellWidth };
+    // The fold before them gives way too, since the log also offers those entries as "earlier".
+    const cut = foldLog({ ...extent, forgottenCount: Math.min(...essential) }, keptColumns, room);
+    return { tracks: isSufficient(cut) ? cut : tracks, cellWidth };
   }
   function scroll(): Pick<ColumnWindow, 'tracks' | 'cellWidth'> {
     const window = listWindow(start, visible, layout);

@@ -1,44 +1,47 @@
 import { expect, test } from 'vitest';
-import { fitConsequence, fitMinSum, toSumNote } from './fitMinSum';
+import { fitMinSum, toSumNote } from './fitMinSum';
 
-const createSum = (known) => ({
-  server: 'S1',
-  progressName: 'Done',
-  minName: 'Min',
-  terms: known.map((done, i) => ({ server: `S${i + 1}`, done, isDecisive: done === 0 })),
-  rule: 'lowest',
-  min: 1,
-  consequence: 'so it forgets only 0',
-});
+function createSum(known) {
+  const lowest = known.includes(null) ? null : Math.min(...known);
+  return {
+    server: 'S1',
+    progressName: 'Done',
+    minName: 'Min',
+    terms: known.map((done, i) => ({ server: `S${i + 1}`, done, isDecisive: done === lowest })),
+    rule: 'lowest',
+    min: (lowest ?? -1) + 1,
+    consequence: lowest === null ? null : 'so it forgets only 0',
+  };
+}
 
 function describeForm(known, logWidth, height) {
   const sum = createSum(known);
   const panels = { logWidth, padding: 0.5, titleTop: 0, headTop: 1.4 + height };
   const form = fitMinSum(sum, panels);
   if (!form) return 'none';
-  const terms = form.namesServers ? 'S1: 3' : '3';
-  const lines = [
-    `${form.lead} ${terms}…`,
-    `Min ${form.formula} 1${fitConsequence(sum, form, panels)}`,
-  ];
+  const lines = [`${form.lead} …`, `Min ${form.formula} ${sum.min}${form.ending}`];
   return `${form.isBoxed ? 'box: ' : ''}${lines.join(form.lineCount === 2 ? ' / ' : ' ')}`;
 }
 
 test.each([
-  [3, 26, 4, 'box: S1 knows Done S1: 3… / Min = lowest + 1 = 1, so it forgets only 0'],
-  [3, 26, 3, 'S1 knows Done S1: 3… / Min = lowest + 1 = 1, so it forgets only 0'],
-  [3, 19.5, 3, 'S1 knows Done S1: 3… / Min = lowest + 1 = 1'],
-  [3, 17, 3, 'S1 knows S1: 3… / Min = lowest Done + 1 = 1'],
-  [3, 32, 1.5, 'S1 knows Done S1: 3… Min = lowest + 1 = 1'],
-  [5, 18, 3, 'S1 knows Done 3… / Min = lowest + 1 = 1'],
-  [3, 9, 4, 'none'],
-  [3, 40, 1, 'none'],
-])('with %i servers, a room of %d × %d em shows: %s', (count, width, height, form) => {
-  expect(describeForm([3, 2, 0, 2, 2].slice(0, count), width, height)).toBe(form);
+  [[3, 2, 0], 26, 4, 'box: S1 knows Done … / Min = lowest + 1 = 1, so it forgets only 0'],
+  [[3, 2, 0], 26, 3, 'S1 knows Done … / Min = lowest + 1 = 1, so it forgets only 0'],
+  [[3, 2, 0], 19.5, 3, 'S1 knows Done … / Min = lowest + 1 = 1'],
+  [[3, 2, 0], 17, 3, 'S1 knows … / Min = lowest Done + 1 = 1'],
+  [[3, 2, 0], 32, 1.5, 'S1 knows Done … Min = lowest + 1 = 1'],
+  [[3, 2, null], 26, 3, 'S1 knows Done … / Min stays 0: no Done from S3'],
+  [[3, 2, null], 19, 3, 'S1 knows … / Min stays 0: no Done from S3'],
+  [[3, 2, 0, 2, 2], 18, 3, 'none'],
+  [[3, 2, 0], 9, 4, 'none'],
+  [[3, 2, 0], 40, 1, 'none'],
+])('for %j, a room of %d × %d em shows: %s', (known, width, height, form) => {
+  expect(describeForm(known, width, height)).toBe(form);
 });
 
-test('as a sentence, the sum has the same numbers', () => {
-  expect(toSumNote(createSum([3, 2, 0])).text).toBe(
-    'S1 knows Done 3, 2, 0, so Min = lowest + 1 = 1.',
-  );
+test.each([
+  [[3, 3, 0], 'S1 knows Done 3 for S1 and S2, 0 for S3, so Min = lowest + 1 = 1.'],
+  [[0, 0, 0], 'S1 knows Done 0 for all, so Min = lowest + 1 = 1.'],
+  [[1, 0, null], 'S1 knows Done 1 for S1, 0 for S2, none for S3, so Min stays 0.'],
+])('as a sentence, the sum of %j names each server', (known, text) => {
+  expect(toSumNote(createSum(known)).text).toBe(text);
 });

@@ -1,7 +1,8 @@
 /* Words Min's sum for the room between the log's title and its grid. */
 
-import { sum } from 'd3-array';
+import { cross, groups, sum } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
+import { formatList } from '../../../paxos/ruleText';
 import { getTextWidth } from '../../textWidth';
 import { LINE } from '../sizes';
 import type { LogNote, MinSum, MinTerm } from '../types';
@@ -10,9 +11,9 @@ import type { LogPanels } from './layoutPanels';
 export interface SumForm {
   /** Precedes the terms. */
   readonly lead: string;
-  readonly namesServers: boolean;
-  /** Stands between Min's name and its value. */
+  /** These stand between Min's name and its value, and after the value. */
   readonly formula: string;
+  readonly ending: string;
   readonly lineCount: 1 | 2;
   readonly isBoxed: boolean;
 }
@@ -23,7 +24,7 @@ const TERM_ROOM = 0.85;
 /** Most of the sum is lighter than the text that the estimate is for. */
 const REGULAR_SHARE = 0.95;
 
-export const formatDone = ({ done }: MinTerm): string => String(done).replace('-', '−');
+export const formatDone = ({ done }: MinTerm): string => String(done ?? 'none');
 
 /** The height below the title. */
 export const getSumRoom = ({ titleTop, headTop }: LogPanels): number =>
@@ -36,43 +37,41 @@ export const getSumSpacing = (panels: LogPanels): number =>
 /** All digits count alike, so that the wording holds still while the numbers change. */
 const measure = (text: string): number => REGULAR_SHARE * getTextWidth(text.replaceAll('1', '0'));
 
-/** What follows from the sum, if its line has room for that. */
-export function fitConsequence(
-  { minName, min, consequence }: MinSum,
-  form: SumForm,
-  panels: LogPanels,
-): string {
-  const width = measure(`${minName} ${form.formula} ${min}, ${consequence}`);
-  const fits =
-    form.lineCount === 2 && width + 2 * (panels.padding + BOX.padding) <= panels.logWidth;
-  return fits ? `, ${consequence}` : '';
+type Wording = Pick<SumForm, 'lead' | 'formula' | 'ending'>;
+
+/** The fullest first. Each says Done in one of its two lines. */
+function listWordings(minSum: MinSum): readonly Wording[] {
+  const { server, progressName, terms, rule, consequence } = minSum;
+  const lead = `${server} knows ${progressName}`;
+  const briefLead = `${server} knows`;
+  if (consequence === null) {
+    const silent = terms.filter(({ done }) => done === null).map((term) => term.server);
+    const ending = `: no ${progressName} from ${formatList(silent)}`;
+    return [
+      { lead, formula: 'stays', ending },
+      { lead: briefLead, formula: 'stays', ending },
+      { lead, formula: 'stays', ending: '' },
+      { lead: briefLead, formula: 'stays', ending: ` without ${progressName}` },
+    ];
+  }
+  const formula = `= ${rule} + 1 =`;
+  return [
+    { lead, formula, ending: `, ${consequence}` },
+    { lead, formula, ending: '' },
+    { lead: briefLead, formula: `= ${rule} ${progressName} + 1 =`, ending: '' },
+  ];
 }
 
 /** The fullest form that fits; undefined if none does. */
 export function fitMinSum(minSum: MinSum, panels: LogPanels): SumForm | undefined {
-  const { server, progressName, minName, terms, rule, min } = minSum;
+  const { minName, terms, min } = minSum;
   const height = getSumRoom(panels);
-  const whole = { lead: `${server} knows ${progressName}`, formula: `= ${rule} + 1 =` };
-  const balanced = { lead: `${server} knows`, formula: `= ${rule} ${progressName} + 1 =` };
-  const brief = { lead: `${server} knows`, formula: whole.formula };
-  const forms = ([2, 1] as const).flatMap((lineCount) =>
-    [true, false].flatMap((namesServers) =>
-      [true, false].flatMap((isBoxed) =>
-        [whole, balanced, ...(namesServers ? [] : [brief])].map((words) => ({
-          ...words,
-          namesServers,
-          isBoxed,
-          lineCount,
-        })),
-      ),
-    ),
+  const termsWidth = sum(terms, (one) => measure(`${one.server}: ${formatDone(one)}`) + TERM_ROOM);
+  const forms = cross([2, 1] as const, [true, false]).flatMap(([lineCount, isBoxed]) =>
+    listWordings(minSum).map((wording) => ({ ...wording, isBoxed, lineCount })),
   );
-  return forms.find(({ lead, formula, namesServers, isBoxed, lineCount }) => {
-    const termsWidth = sum(
-      terms,
-      (term) => measure(`${namesServers ? `${term.server}: ` : ''}${formatDone(term)}`) + TERM_ROOM,
-    );
-    const lines = [measure(lead) + termsWidth, measure(`${minName} ${formula} ${min}`)];
+  return forms.find(({ lead, formula, ending, isBoxed, lineCount }) => {
+    const lines = [measure(lead) + termsWidth, measure(`${minName} ${formula} ${min}${ending}`)];
     const width = lineCount === 2 ? Math.max(...lines) : sum(lines) + TERM_ROOM;
     const margins = 2 * (panels.padding + (isBoxed ? BOX.padding : 0));
     return (
@@ -82,18 +81,13 @@ export function fitMinSum(minSum: MinSum, panels: LogPanels): SumForm | undefine
 }
 
 /** The sum as a sentence, for a log with no room above its grid and for screen readers. */
-export function toSumNote({ server, progressName, minName, terms, rule, min }: MinSum): LogNote {
-  const known = terms.map(formatDone).join(', ');
-  const decisive = formatDone(terms.find(({ isDecisive }) => isDecisive) as MinTerm);
-  return {
-    kind: 'gc',
-    text: `${server} knows ${progressName} ${known}, so ${minName} = ${rule} + 1 = ${min}.`,
-    briefText: `${server}: ${minName} = ${rule} known ${progressName} ${decisive} + 1.`,
-  };
-}
-
-/** A hole or a wrong store is more urgent than the sum, which in turn says more than any other note on Min. */
-export function withSumNote(notes: readonly LogNote[], minSum: MinSum): readonly LogNote[] {
-  const others = notes.filter(({ kind }) => kind !== 'gc');
-  return [...others, toSumNote(minSum), ...notes.filter(({ kind }) => kind === 'gc')];
+export function toSumNote(minSum: MinSum): LogNote {
+  const { server, progressName, minName, terms, rule, min, consequence } = minSum;
+  const known = groups(terms, formatDone).map(([done, alike]) => {
+    const isOfAll = terms.length > 1 && alike.length === terms.length;
+    return `${done} for ${isOfAll ? 'all' : formatList(alike.map((term) => term.server))}`;
+  });
+  const start = `${server} knows ${progressName} ${known.join(', ')}, so ${minName}`;
+  if (consequence === null) return { kind: 'gc', text: `${start} stays ${min}.` };
+  return { kind: 'gc', text: `${start} = ${rule} + 1 = ${min}.`, briefText: `${start} = ${min}.` };
 }

@@ -7,8 +7,8 @@ import { getTextWidth } from '../../textWidth';
 import { hasSecondHeadRow } from '../sizes';
 import type { LogCell, LogDensity, LogGridModel, LogNote } from '../types';
 import { type ColumnWindow, selectWindow, type WindowOptions } from './columnWindow';
-import type { CellRoom } from './fitCell';
-import { fitMinSum, type SumForm, withSumNote } from './fitMinSum';
+import { type CellRoom, fitCell } from './fitCell';
+import { fitMinSum, type SumForm, toSumNote } from './fitMinSum';
 import { type FittedNotes, fitNotes, fitNotesOnLine } from './fitNotes';
 import { type LogLayout, layoutLogGrid } from './layout';
 import {
@@ -18,6 +18,7 @@ import {
   NOTE_LINES_IN_PANEL,
 } from './layoutPanels';
 import { type LabelSource, type LogLabels, placeLabels } from './placeLabels';
+import { type Members, placeMembers } from './placeMembers';
 import { isSpare } from './selectColumns';
 import { createSlotScale } from './slotScale';
 
@@ -54,6 +55,7 @@ export interface LogPicture extends LabelSource {
   readonly panels: LogPanels | undefined;
   readonly window: ColumnWindow;
   readonly labels: LogLabels;
+  readonly members: Members | undefined;
   /** By row and track. A fold has no cell. */
   readonly cells: readonly (readonly (PlacedCell | undefined)[])[];
   /** Undefined if there is no sum above the grid. */
@@ -90,18 +92,27 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
     labelsEnd: panels && panels.storeMargin > 0 ? panels.logWidth - panels.padding : undefined,
     termPlace: getTermPlace(model, layout, hasTitle, hasEarlierButton),
   };
-  const labels = placeLabels(source);
+  const members = placeMembers(source, density);
+  const labels = placeLabels(source, members?.headingPlace === 'below');
+
+  const cells = placeCells(source, labels);
 
   const sumForm = model.minSum && panels && fitMinSum(model.minSum, panels);
-  const notes = model.minSum && !sumForm ? withSumNote(model.notes, model.minSum) : model.notes;
+  const sumNote = model.minSum && !sumForm ? toSumNote(model.minSum) : undefined;
+  const keys = listKeys(model, labels, cells);
+  const footer = addSumNote({ ...model, notes: [...keys, ...model.notes] }, sumNote, (notes) => ({
+    notes,
+    ...fitFooter(notes, source, panels, options, hasNewestButton),
+  }));
   return {
     ...source,
     panels,
     window,
     labels,
-    cells: placeCells(source, labels),
+    members,
+    cells,
     sumForm,
-    footer: { notes, ...fitFooter(notes, source, panels, options, hasNewestButton) },
+    footer,
     hasTitle,
     hasEarlierButton,
     hasNewestButton,
@@ -149,6 +160,37 @@ function placeCells(
   );
 }
 
+/** The hatching is named by a label, else by its cells, and in rows too low for either by a note. */
+function listKeys(
+  { forgottenTerm }: LogGridModel,
+  labels: LogLabels,
+  cells: LogPicture['cells'],
+): readonly LogNote[] {
+  if (!forgottenTerm || !labels.lacksForgottenTerm) return [];
+  const hatched = cells.flat().flatMap((one) => (one?.cell.kind === 'forgotten' ? one : []));
+  const parts = hatched.flatMap((one) => fitCell(one.cell, one).flat());
+  const isNamed = hatched.length === 0 || parts.some(({ text }) => text === forgottenTerm);
+  return isNamed ? [] : [{ kind: 'key', text: `Hatched: ${forgottenTerm}.` }];
+}
+
+/**
+ * A hole or a wrong store is more urgent than the sum, which in turn says more than any other note on
+ * Min. A sum without room is left to screen readers, and displaces the key only while Min is the topic.
+ */
+function addSumNote(
+  { notes, isMinInFocus }: LogGridModel,
+  sumNote: LogNote | undefined,
+  toFooter: (notes: readonly LogNote[]) => Footer,
+): Footer {
+  const withoutSum = toFooter(notes);
+  if (!sumNote) return withoutSum;
+  const urgent = notes.filter(({ kind }) => kind !== 'gc');
+  const withSum = toFooter([...urgent, sumNote, ...notes.filter(({ kind }) => kind === 'gc')]);
+  const isShown = withSum.texts.length > urgent.length;
+  const hasRoom = isShown && (withSum.reach !== 'over key' || isMinInFocus);
+  return hasRoom ? withSum : { ...withoutSum, notes: [...notes, sumNote] };
+}
+
 /** The notes share a line with the timeline's key, or lie inside the log's panel, or under a bare grid. */
 function fitFooter(
   notes: readonly LogNote[],
@@ -159,7 +201,8 @@ function fitFooter(
 ): Omit<Footer, 'notes'> {
   if (rows) {
     const isSlide = density === 'presentation';
-    const neededCount = isSlide ? notes.length : 1;
+    const keyCount = notes.filter(({ kind }) => kind === 'key').length;
+    const neededCount = isSlide ? notes.length : keyCount + 1;
     const keyWidth = isSlide ? SLIDE_KEY_WIDTH : USUAL_KEY_WIDTH;
     return fitNotesOnLine(notes, layout.gridWidth, rows.pictureWidth - keyWidth, neededCount);
   }

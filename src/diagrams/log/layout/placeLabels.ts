@@ -71,6 +71,8 @@ function createLine(from: number, to: number) {
     left >= from - 0.01 &&
     left + width <= to + overhang + 0.01 &&
     labels.every((one) => left + width <= one.left + 0.01 || left >= one.left + one.width - 0.01);
+  const listPlacesBeside = (width: number): number[] =>
+    labels.flatMap((one) => [one.left - width - LABEL_GAP, one.left + one.width + LABEL_GAP]);
   return {
     labels,
     to,
@@ -87,20 +89,21 @@ function createLine(from: number, to: number) {
       if (left !== undefined) labels.push({ kind, text, left, width, owner });
       return left !== undefined;
     },
-    listPlacesBeside: (width: number): number[] =>
-      labels.flatMap((one) => [one.left - width - LABEL_GAP, one.left + one.width + LABEL_GAP]),
+    listPlacesBeside,
+    listAllPlaces: (width: number): number[] => sort([from, ...listPlacesBeside(width)]),
     getEnd: (): number => Math.max(from, ...labels.map(({ left, width }) => left + width)),
   };
 }
 
 type Line = ReturnType<typeof createLine>;
 
-export function placeLabels(source: LabelSource): LogLabels {
+/** @param namesMembers the row of acceptors has no room for its own heading */
+export function placeLabels(source: LabelSource, namesMembers = false): LogLabels {
   const { model, layout, tracks, scale } = source;
   const from = scale.getEdge(scale.start);
   const head = createLine(
     Math.min(0, from),
-    hasSecondHeadRow(model) ? from + layout.slotsWidth : 0,
+    hasSecondHeadRow(model) ? Math.min(from + layout.slotsWidth, source.labelsEnd ?? Infinity) : 0,
   );
   const rows = model.rows.map(() =>
     createLine(from, layout.hasRowLabels ? (source.labelsEnd ?? layout.gridWidth) : from),
@@ -118,6 +121,8 @@ export function placeLabels(source: LabelSource): LogLabels {
   for (const [i, row] of model.rows.entries()) placeProgress(source, row, rows[i] as Line);
   const hasForgottenTerm = placeForgottenTerm(source, head, rows);
 
+  if (namesMembers) head.add('remark', `↑ ${model.membersHeading}`, head.listAllPlaces);
+
   const earlier = scale.start - (model.forgottenCount ?? 0);
   const later = model.columnCount - scale.end;
   if (earlier > 0) head.add('remark', `${earlier} earlier`, () => [from, head.getEnd()]);
@@ -133,7 +138,7 @@ export function placeLabels(source: LabelSource): LogLabels {
   return {
     head: head.labels.filter(({ kind }) => kind !== 'chosen'),
     rows: rows.map(({ labels }) => labels),
-    lacksForgottenTerm: !hasForgottenTerm && !model.notes[0]?.explainsHatching,
+    lacksForgottenTerm: !hasForgottenTerm,
   };
 }
 
@@ -231,16 +236,17 @@ function placeProgress({ model, layout, scale }: LabelSource, row: LogRow, line:
   const text = `${model.fields[index]?.heading} ${progressCount > 0 ? number : 'none'}`;
   const end = scale.getEdge(progressCount) - layout.gap / 2;
   const start = scale.getEdge(scale.start) + layout.gap / 2;
-  // A label moves left along its bar to make room for the reason that follows it.
-  const reasonWidth = holdUp ? getTextWidth(holdUp) + PADDING['hold-up'] : 0;
+  // A label moves left along its bar to make room for the reason that follows it, if both fit.
+  const wantedWidth = holdUp ? getTextWidth(holdUp) + PADDING['hold-up'] : 0;
+  const fitsReason = start + getTextWidth(text) + PADDING.progress + wantedWidth <= line.to;
+  const reasonWidth = fitsReason ? wantedWidth : 0;
   if (progressCount > 0 || layout.namesEveryState)
     line.add('progress', text, (width) => [
       Math.max(start, Math.min(end, line.to - reasonWidth) - width),
       line.getEnd() + layout.gap,
       (line.labels[0]?.left ?? 0) - width,
     ]);
-  if (holdUp && layout.hasRowLabels)
-    line.add('hold-up', holdUp, () => [line.getEnd()], undefined, layout.gridWidth - line.to);
+  if (holdUp) line.add('hold-up', holdUp, () => [line.getEnd()]);
 }
 
 /** The word stands at the forgotten cells: above the first row, or else under a row that has some. Returns whether it found room. */

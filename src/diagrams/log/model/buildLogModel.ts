@@ -49,15 +49,18 @@ export function buildLogModel(source: LogSource): LogGridModel {
   const isIdle = source.explainsMin === 'at rest' && columnCount <= 1 && !hasProgress;
   const hasMinMoved = rows.some(({ progress }) => progress.firstKept > labels.first);
   const isMinWaiting = standing !== null && findHeldSlots(snapshot, standing) !== null;
-  const isAboutMin =
-    (hasMinMoved || isMinWaiting || source.isCaptionOnMin === true) && !isBesideThePoint(source);
-  const hidesLine = source.explainsMin === 'at rest' && !isAboutMin;
+  const isCaptionOnMin = source.isCaptionOnMin === true;
+  const isAboutMin = (hasMinMoved || isMinWaiting || isCaptionOnMin) && !isBesideThePoint(source);
+  const hidesLine = source.explainsMin === 'at rest' && !isAboutMin && !hasMinMoved;
+  const isQuiet = source.isRecovering === true && !isCaptionOnMin && !source.isServerPointedAt;
   const rowSource = {
     ...source,
     ...(hidesLine && { showsGarbageCollection: false }),
     ...(isIdle && { reservedFields: source.fields }),
   };
-  const gridRows = rows.map((row) => buildRow(rowSource, shape.fields, row, standing));
+  const gridRows = rows.map((row) =>
+    buildRow(rowSource, shape.fields, row, isQuiet ? null : standing),
+  );
   function getColumn(index: number): LogColumn {
     const slot = slots?.[index] ?? labels.first + index;
     const change = changes.find((one) => one.slot === slot);
@@ -81,9 +84,10 @@ export function buildLogModel(source: LogSource): LogGridModel {
     forgottenTerm: source.hidesForgotten ? undefined : labels.forgotten,
     firstHole: min(rows, (row) => findFirstHole(source, row)),
     hasBareNames: source.hasBareNames,
-    progressKey: explainProgress(source, gridRows),
-    minSum: isAboutMin ? findMinSum(source, rows) : undefined,
-    isMinInFocus: source.isCaptionOnMin === true || (isMinWaiting && !source.hasOtherFocus),
+    // The room of a sum that keeps quiet stays empty, since other words there would draw the eye.
+    progressKey: isAboutMin && isQuiet ? undefined : explainProgress(source, gridRows),
+    minSum: isAboutMin && !isQuiet ? findMinSum(source, rows) : undefined,
+    isMinInFocus: isCaptionOnMin || (isMinWaiting && !source.isRecovering),
     notes,
     ...source.footer,
   };
@@ -239,7 +243,7 @@ function measureValue(text: string): number {
 }
 
 /** Any slot may come to hold a no-op. */
-export const MIN_VALUE_WIDTH = getChipWidth(formatValueLabel(NO_OP));
+const MIN_VALUE_WIDTH = getChipWidth(formatValueLabel(NO_OP));
 
 const valueWidths = new WeakMap<Scenario, number>();
 

@@ -1,8 +1,16 @@
-import { cross, pairs, range } from 'd3-array';
+import { cross, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { getLogMeasures } from '../../../panels/log/sandboxLog';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
 import { getProtocolLabels } from '../../../run/snapshot/protocolLabels';
+import {
+  createExperimentScenario,
+  getExperiments,
+  playExperiment,
+} from '../../../session/experiments/experiments';
+import { openNewRun } from '../../../session/sandbox/newRun';
 import { listNamedSlots } from '../../../session/views/namedSlots';
+import { layOutSandboxLog, PICTURE_BOXES } from '../../../testing/diagrams/sandboxPicture.testkit';
 import { sampleCases } from '../../../testing/lib/scale.testkit';
 import {
   buildPicture,
@@ -10,123 +18,152 @@ import {
   listBandNames,
   openRun,
 } from '../../../testing/narration/clicks.testkit';
+import { openBusySandbox } from '../../../testing/session/busySandbox.testkit';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../rowScale';
-import { layoutSharedLog } from '../layout/layout';
-import { foldLog } from '../layout/selectColumns';
-import { buildLogModel } from './buildLogModel';
-import { listKeptColumns, measureRunningLog, RUNNING_LOG_OPTIONS } from './runningLog';
+import { hasColumn } from '../layout/selectColumns';
 
 /** The joined picture beside Details, and in windows of three sizes, in px. */
 const WIDTHS = [880, 980, 1232, 1318];
 const HEIGHT = 380;
 const EM = 14;
+const SLOW = { tags: ['slow'] };
 
-function getSource(run) {
-  const { snapshot, scenario } = run.state();
-  return {
-    snapshot,
-    scenario,
-    labels: getProtocolLabels(snapshot.protocol),
-    ...RUNNING_LOG_OPTIONS,
-  };
-}
-
-/** The log's width in em, in each picture. */
-function measure(run) {
-  const log = measureRunningLog(getSource(run), run.state());
-  return WIDTHS.map((width) => {
-    const box = { width, height: HEIGHT };
-    return (layoutSharedRows(box, EM, [101, 1, 2, 3], 3, log, SANDBOX_ROOM).logShare * width) / EM;
+/** The log's width in whole em, in a picture of each of these widths. */
+function measure({ session, state }) {
+  const labels = getProtocolLabels(state().snapshot.protocol);
+  const log = getLogMeasures(state(), session.record, { labels, toggled: {}, isDetailed: false });
+  return [42, 63, 73, 83, 110].map((width) => {
+    const box = { width: width * EM, height: HEIGHT };
+    return Math.round(
+      layoutSharedRows(box, EM, [101, 1, 2, 3], 3, log, SANDBOX_ROOM).logShare * width,
+    );
   });
 }
+const USUAL = [21, 22, 28, 38, 55];
+const WIDE = [21, 32, 37, 38, 55];
 
 function expectNamedSlotsInView(run): void {
-  const source = getSource(run);
-  const { first } = source.labels;
-  const model = buildLogModel(source);
-  const named = listNamedSlots(run.state(), run.session.record).map((slot) => slot - first);
-  const inCaption = [...run.caption().matchAll(/(?:instance|slot) (\d+)/gi)]
-    .map(([, slot]) => slot - first)
-    .filter((column) => column < model.columnCount);
-  for (const width of measure(run)) {
-    const layout = layoutSharedLog(model, { width, density: 'compact' }, 5);
-    const tracks = foldLog(model, listKeptColumns(model, named), layout);
-    const shown = tracks.filter(({ isFold }) => !isFold).map(({ last }) => last);
-    expect(shown, `${run.caption()} (${width} em)`).toEqual(expect.arrayContaining(inCaption));
+  const named = [...run.caption().matchAll(/(?:instance|slot) (\d+)/gi)].map(([, slot]) => +slot);
+  for (const width of WIDTHS.slice(0, 2)) {
+    const { model, tracks, layout } = layOutSandboxLog(run.session, {
+      width,
+      height: HEIGHT,
+      em: EM,
+    });
+    const first = model.getColumn(0).slot;
+    const columns = [...named.map((slot) => slot - first), model.firstHole];
+    const hidden = columns.filter((one) => one < model.columnCount && !hasColumn(tracks, one));
+    expect(hidden, `${run.caption()} (${layout.gridWidth} em)`).toEqual([]);
   }
 }
 
-/** Returns how often the edge has moved on the way. */
-function finish(run) {
-  const edges = [measure(run).join()];
-  while (run.goByPhase(1).length > 0) {
-    edges.push(measure(run).join());
+function finish(run, edge = USUAL) {
+  do {
+    expect(measure(run), run.caption()).toEqual(edge);
     expectNamedSlotsInView(run);
-  }
-  return pairs(edges).filter(([a, b]) => a !== b).length;
+  } while (run.goByPhase(1).length > 0);
 }
 
 function put(run, count): void {
   for (const value of range(count)) {
-    run.call(0, 'put', String(value));
+    run.call(0, 'put', String(10 ** (value % 3)));
     finish(run);
   }
 }
 
-function expectGrownFrom(widths, run): void {
-  for (const [index, width] of measure(run).entries())
-    expect(width).toBeGreaterThanOrEqual(widths[index]);
-}
-
-function actInPlace(run, event): void {
-  const before = measure(run);
-  run.act(event);
-  expect(measure(run), event.type).toEqual(before);
-}
+const crash = (run, node) => run.act({ type: 'crash', node, storage: 'kept' });
 
 describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
-  for (const [node, steps] of sampleCases(cross([1, 2, 3], [0, 2, 5, 8])))
-    test(`gives way at most once to faults at S${node} after ${steps} events, and returns`, {
-      tags: ['slow'],
-    }, () => {
+  for (const [node, steps] of sampleCases(cross([1, 3], [0, 2, 5])))
+    test(
+      `stays through faults at S${node} after ${steps} events, and in every picture`,
+      SLOW,
+      () => {
+        const run = openRun({ protocol, peers: 3 });
+        put(run, 4);
+        run.call();
+        run.step(steps);
+        const wire = run.state().snapshot.world.wires.find(({ to }) => to === node);
+        if (wire) run.act({ type: 'drop', wire: wire.id });
+        crash(run, node);
+        finish(run);
+        put(run, 2);
+        run.act({ type: 'restart', node });
+        finish(run);
+        put(run, 2);
+        for (const picture of ['ballots', 'instances']) {
+          run.session.choosePicture(picture);
+          expect(measure(run)).toEqual(USUAL);
+        }
+      },
+    );
+
+  for (const experiment of sampleCases(getExperiments(protocol)))
+    test(`is one in “${experiment.title}”, until the user sends a request`, SLOW, () => {
       const run = openRun({ protocol, peers: 3 });
-      put(run, 4);
-      const usual = measure(run);
+      playExperiment(
+        run.session,
+        createExperimentScenario(experiment, run.state().scenario.cluster),
+      );
+      const edge = measure(run);
+      run.session.playback.pause();
+      for (const _ of range(12)) {
+        run.session.playback.nextPhase();
+        expect(measure(run)).toEqual(edge);
+      }
+      crash(run, 2);
+      run.goByPhase(5);
+      expect(measure(run)).toEqual(edge);
       run.call();
-      run.step(steps);
-      const wire = run.state().snapshot.world.wires.find(({ to }) => to === node);
-      if (wire) actInPlace(run, { type: 'drop', wire: wire.id });
-      actInPlace(run, { type: 'crash', node, storage: 'kept' });
-      expect(finish(run)).toBeLessThan(2);
-      put(run, 2);
-      expectGrownFrom(usual, run);
-      run.act({ type: 'restart', node });
-      expect(finish(run)).toBeLessThan(2);
-      // A replica of PMMC catches up only during the next request, which is then not routine.
-      put(run, protocol === 'pmmc' ? 3 : 2);
-      expectGrownFrom(usual, run);
+      expect(measure(run)).toEqual(USUAL);
     });
+
+  test('stays wide through an outage under Keep sending, and shows five slots', SLOW, () => {
+    const run = openBusySandbox({ protocol });
+    const expectWide = () => expect(measure(run)).toEqual(WIDE);
+    run.playRequests(3, expectWide);
+    crash(run, 3);
+    run.playRequests(7, expectWide);
+    const { model, tracks } = layOutSandboxLog(run.session, PICTURE_BOXES['1280×720']);
+    const slots = tracks.filter(({ isFold, first }) => !isFold && first < model.columnCount);
+    expect(slots.length).toBeGreaterThanOrEqual(5);
+    run.act({ type: 'restart', node: 3 });
+    run.playRequests(3, expectWide);
+  });
 });
 
-test('beside columns, a full log’s edge does not follow the width of its values', {
-  tags: ['slow'],
-}, () => {
-  const run = openRun({ protocol: 'multi', peers: 3 });
-  put(run, 5);
-  const shares = ['1', '100000', '111', '88888'].map((value) => {
-    run.call(0, 'put', value);
-    run.rest();
-    const log = measureRunningLog(getSource(run), { ...run.state(), picture: 'instances' });
-    return layoutSharedRows(
-      { width: 1232, height: HEIGHT },
-      EM,
-      [101, 1, 2, 3],
-      3,
-      log,
-      SANDBOX_ROOM,
-    ).logShare;
+test('Keep sending widens the log until a request is sent by hand, or a new run begins', () => {
+  const run = openRun({});
+  const switchOnAndOff = () => [true, false].map(run.session.playback.setKeepSending);
+  expect(measure(run)).toEqual(USUAL);
+  switchOnAndOff();
+  crash(run, 3);
+  expect(measure(run)).toEqual(WIDE);
+  run.call();
+  expect(measure(run)).toEqual(USUAL);
+  switchOnAndOff();
+  expect(measure(run)).toEqual(WIDE);
+  openNewRun(run.session, {});
+  expect(measure(run)).toEqual(USUAL);
+});
+
+test('under Keep sending, a no-op takes the width for its three bands, once', SLOW, () => {
+  const run = openBusySandbox({ protocol: 'basic' });
+  run.playRequests(4);
+  run.awaitMessage('promise');
+  crash(run, run.state().trace.attempts.at(-1).server);
+  const edges = [measure(run)];
+  let bandCount = 0;
+  run.playRequests(2, () => {
+    const edge = measure(run);
+    if (`${edge}` !== `${edges.at(-1)}`) edges.push(edge);
+    if (!run.caption().startsWith('A no-op filled')) return;
+    const source = { ...run.state(), records: run.session.record, vocabulary: 'papers' };
+    bandCount ||= layOut(buildPicture(source, 'messages'), source, PICTURE_BOXES['1280×720']).bands
+      .length;
   });
-  expect(new Set(shares).size).toBe(1);
+  expect(edges).toEqual([WIDE, USUAL, WIDE]);
+  expect(bandCount).toBe(3);
 });
 
 test('a single event’s slot counts as named, also if it is not the current one', () => {
@@ -155,10 +192,10 @@ test.each(WIDTHS)(
     const model = buildPicture(run.source(), 'messages');
     const layout = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
     const names = listBandNames(layout).join();
-    expect(names).toContain('instance 11');
     expect(layout.model.notes.flatMap(({ kinds }) => kinds)).toContain('crash');
-    // The narrowest picture hides the proposal that the crash has cut short.
-    if (width > WIDTHS[0]) expect(names).toMatch(/^instance 10 tried a=x: unfinished/);
+    // The narrowest picture has room only for the no-op's own band.
+    const bands = width > WIDTHS[0] ? /^instance 10 tried a=x: unfinished.*instance 11/ : /no-op/;
+    expect(names).toMatch(bands);
     expect(layout.phases).toHaveLength(2);
   },
 );
@@ -176,36 +213,3 @@ test('the closed bands of a hole keep the word “instance” at every width', (
     expect(names, `${width} px`).toEqual(['instance 0', 'instance 1', 'instance 0']);
   }
 });
-
-test('an empty store narrows beside Ballots, and keeps its column', () => {
-  const run = openRun({ protocol: 'basic', peers: 3 });
-  const source = getSource(run);
-  const { width, minWidth } = measureRunningLog(source, { ...run.state(), picture: 'ballots' });
-  const [usual, narrow] = [width, minWidth].map((room) =>
-    layoutSharedLog(buildLogModel(source), { width: room, density: 'compact' }, 5).fields.find(
-      ({ role }) => role === 'store',
-    ),
-  );
-  expect(narrow.width).toBeLessThan(usual.width);
-});
-
-test.each(PROTOCOL_NAMES)(
-  '%s: a routine log hides no slot until it has half the picture',
-  { tags: ['slow'] },
-  (protocol) => {
-    const run = openRun({ protocol, peers: 3 });
-    for (const count of range(1, 7)) {
-      if (count === 4)
-        run.act({ type: 'crash', node: protocol === 'basic' ? 3 : 1, storage: 'kept' });
-      put(run, 1);
-      const model = buildLogModel(getSource(run));
-      const layout = layoutSharedLog(model, { width: measure(run).at(-1), density: 'compact' }, 5);
-      const tracks = foldLog(
-        { ...model, narrowCount: model.forgottenCount },
-        listKeptColumns(model, []),
-        layout,
-      );
-      expect(tracks.slice(0, count).map(({ last }) => last)).toEqual(range(count));
-    }
-  },
-);

@@ -33,11 +33,12 @@ export interface LogSource {
   readonly reservesBoundary?: boolean;
   /** When a note says why Min is what it is. A hold-up is explained in each case. */
   readonly explainsMin?: 'always' | 'at rest' | 'when waiting' | undefined;
-  /** The sum is that of the first of these servers that has one. */
+  /** The sum is that of the first of these servers that runs and hears of the others' progress. */
   readonly sumServers?: readonly Address[];
   readonly isCaptionOnMin?: boolean;
-  /** The timeline shows a recovery or a contest, from which Min must not distract. */
-  readonly hasOtherFocus?: boolean;
+  /** The timeline shows a recovery, from which Min must not distract unless the user points at a server. */
+  readonly isRecovering?: boolean;
+  readonly isServerPointedAt?: boolean;
   /** The user has halted the run, so a note on the steps of the Min line can be read even during a request. */
   readonly isHalted?: boolean;
   /** Lessons leave forgotten cells blank, since their questions turn on what is gone. */

@@ -12,6 +12,7 @@ import { hasBusyClient } from '../../../run/history/visibleChanges';
 import { getHighestSlot, getLogCell } from '../../../run/snapshot/logCells';
 import { getHighestMin, getLogProgress } from '../../../run/snapshot/logMarkers';
 import { findMinStanding, type MinStanding } from '../../../run/snapshot/minStanding';
+import type { Scenario } from '../../../scenario/format';
 import type { Address } from '../../../sim/address';
 import type { LogNote } from '../types';
 import { formatFact, formatFactSentence } from './logNotes';
@@ -39,21 +40,23 @@ export function findExplainedStanding(source: LogSource): MinStanding | null {
 }
 
 /**
- * A Min that has never moved is left out of a recovery or a contest. An experiment speaks of Min only
+ * A Min that has never moved is left out of a recovery. An experiment speaks of Min only
  * if its script points there, or once the user sends further requests.
  */
 export function isBesideThePoint(source: LogSource): boolean {
-  const { scenario, snapshot, labels, explainsMin, isCaptionOnMin, hasOtherFocus } = source;
+  const { scenario, snapshot, labels, explainsMin, isCaptionOnMin, isRecovering } = source;
   if (isCaptionOnMin) return false;
   const hasMinMoved = getHighestMin(snapshot) > labels.first;
-  if (hasOtherFocus && !hasMinMoved && explainsMin === 'at rest') return true;
+  if (isRecovering && !hasMinMoved && explainsMin === 'at rest') return true;
   if (!isExperiment(scenario)) return false;
-  const pointsAtMin = scenario.script
+  const scriptedCalls = scenario.script.filter(({ verb }) => verb === 'call');
+  return !pointsAtMin(scenario) && snapshot.facts.calls.length <= scriptedCalls.length;
+}
+
+export const pointsAtMin = ({ script }: Scenario): boolean =>
+  script
     .flatMap((step) => (step.verb === 'say' ? (step.arg.point ?? []) : []))
     .some((target) => 'part' in target && (target.part === 'min' || target.part === 'blocking'));
-  const scriptedCalls = scenario.script.filter(({ verb }) => verb === 'call');
-  return !pointsAtMin && snapshot.facts.calls.length <= scriptedCalls.length;
-}
 
 /** Follows the label of a bar. A server may be further than the others know. */
 export function describeHoldUp(
@@ -107,5 +110,5 @@ export function explainForgetting(source: NoteContext): readonly LogNote[] {
   const reason = `all have ${labels.applied} it`;
   const verb = servers.length > 1 ? 'have' : 'has';
   const text = `${formatServers(servers)} ${verb} ${labels.forgotten} ${slot}, since ${reason}.`;
-  return [{ kind: 'gc', text, explainsHatching: true }];
+  return [{ kind: 'gc', text }];
 }

@@ -1,39 +1,60 @@
 import { descending, sort } from 'd3-array';
 import { getPresenter } from '../../../cluster/presenters';
+import { findConnectedLeader } from '../../../narration/facts/busyRunQueries';
 import type { Evidence } from '../../../narration/facts/evidence';
 import type { LogRowView } from '../../../paxos/viewModels';
-import { getStanding, listFaultsBetween, type Position } from '../../../run/history/traceQueries';
-import { listServers } from '../../../run/snapshot/connectedServers';
+import { listFaultsBetween, type Position, sliceBetween } from '../../../run/history/traceQueries';
+import { listConnected } from '../../../run/snapshot/connectedServers';
 import { canCall } from '../../../run/snapshot/obstacles';
 import { type Address, formatAddress } from '../../../sim/address';
 import type { MinSum } from '../types';
 import { getProgressMarker } from './logFields';
 import type { LogSource } from './logSource';
 
-/** A caption on Min names the server. Otherwise it is the one that has been up the longest, which changes only when that one fails. */
+/** The candidates for the sum: the server that a caption on Min names, the one that acts, and then the others that are connected. */
 export function listSumServers(run: Position, { state, server }: Evidence): readonly Address[] {
+  const connected = listConnected(run.snapshot);
   const faults = listFaultsBetween(run.trace, 0, run.eventIndex);
-  const { servers } = getStanding(run, run.eventIndex);
-  const steadiest = sort(
-    listServers(run.snapshot),
-    (one) => servers[one - 1]?.isCutOff,
-    (one) => faults.findLastIndex((fault) => fault.kind === 'crash' && fault.server === one),
+  // The server that has been up the longest changes only when it fails.
+  const steadiest = sort(connected, (one) =>
+    faults.findLastIndex((fault) => fault.kind === 'crash' && fault.server === one),
   );
-  return state === 'min' && server !== null ? [server, ...steadiest] : steadiest;
+  const named = state === 'min' ? server : null;
+  const actor = findConnectedLeader(run.snapshot) ?? findLatestProposer(run, connected);
+  return [named, actor, ...steadiest].filter((one) => typeof one === 'number');
+}
+
+/** Bounds the search in a long run. */
+const MAX_ATTEMPTS = 50;
+
+/** Undefined with several clients, whose servers take turns too quickly for the sum to follow. */
+function findLatestProposer(run: Position, connected: readonly Address[]): Address | undefined {
+  const { trace, eventIndex, snapshot } = run;
+  if (snapshot.world.clerks.length > 1) return undefined;
+  const attempts = sliceBetween(
+    trace.attempts,
+    (one) => one.startedAt,
+    0,
+    eventIndex,
+    MAX_ATTEMPTS,
+  );
+  // The rounds of a server that catches up serve no request.
+  return attempts.findLast(
+    ({ server, succeededAt, isRedundant }) =>
+      succeededAt <= eventIndex && !isRedundant && connected.includes(server),
+  )?.server;
 }
 
 const RANKS = ['highest', '2nd highest', '3rd highest', '4th highest', '5th highest'];
 
-/** Undefined if no running server's numbers give its real Min, as with a bug or under a new leader. */
+/** Undefined if the server's numbers do not give its real Min, as with a bug or under a new leader. */
 export function findMinSum(source: LogSource, rows: readonly LogRowView[]): MinSum | undefined {
   const { snapshot, scenario, sumServers = [] } = source;
   if (getPresenter(snapshot.protocol).log.keepsEverything?.(scenario.cluster)) return undefined;
-  for (const server of sumServers) {
-    const row = rows[server - 1];
-    const sum = row?.status === 'up' ? buildSum(source, row) : undefined;
-    if (sum) return sum;
-  }
-  return undefined;
+  const row = sumServers
+    .map((server) => rows[server - 1])
+    .find((one) => one?.status === 'up' && one.heardProgress.length > 0);
+  return row && buildSum(source, row);
 }
 
 function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
@@ -56,7 +77,7 @@ function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
     minName,
     terms: known.map(({ server, done }) => ({
       server: formatAddress(server),
-      done,
+      done: done < labels.first ? null : done,
       isDecisive: done === decisive,
       isStuck:
         needsAll &&
@@ -66,11 +87,10 @@ function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
     })),
     rule: needsAll ? 'lowest' : (RANKS[neededCount - 1] as string),
     min: progress.firstKept,
-    consequence: describeConsequence(labels.first, decisive),
+    consequence: decisive < labels.first ? null : describeConsequence(labels.first, decisive),
   };
 }
 
 function describeConsequence(first: number, last: number): string {
-  if (last < first) return 'so it keeps all';
   return `so it forgets ${last === first ? 'only' : 'up to'} ${last}`;
 }

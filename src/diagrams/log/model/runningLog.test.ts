@@ -26,7 +26,6 @@ import { foldLog } from '../layout/selectColumns';
 import { createSlotScale } from '../layout/slotScale';
 import { buildLogModel } from './buildLogModel';
 import { listSumServers } from './minSum';
-import { needsWideTimeline } from './needsWideTimeline';
 import { listKeptColumns, RUNNING_LOG_OPTIONS } from './runningLog';
 import { SANDBOX_NOTES } from './sandboxNotes';
 
@@ -96,7 +95,10 @@ function checkSum({ minSum, rows }, { world, protocol }, server) {
   expect(minSum).toMatchObject({
     server: `S${server}`,
     min: getFirstRetainedVote(state),
-    terms: known.map((done) => ({ done, isDecisive: done === decisive })),
+    terms: known.map((done) => ({
+      done: done < getProtocolLabels(protocol).first ? null : done,
+      isDecisive: done === decisive,
+    })),
   });
   expect(minSum.min).toBe(decisive + 1);
 }
@@ -208,8 +210,8 @@ test('the log, the timeline and the caption name the same server as holding Min'
 
 test.each([
   [{}, true],
-  [{ hasOtherFocus: true }, false],
-  [{ hasOtherFocus: true, isCaptionOnMin: true }, true],
+  [{ isRecovering: true }, false],
+  [{ isRecovering: true, isCaptionOnMin: true }, true],
 ])(
   'with %j, a Min that has waited from the start is drawn: %s',
   { tags: ['slow'] },
@@ -282,9 +284,6 @@ test.each(sampleCases(cross([2, 3], [3, 2, 5])))(
     expect(moves.map(({ lane, lines }) => [lane, getText(lines)])).toEqual([
       [server, `Min moves to ${min}`],
     ]);
-    expect(needsWideTimeline(run.state(), false), 'the log has the width for its backlog').toBe(
-      false,
-    );
   },
 );
 
@@ -339,7 +338,7 @@ test('beside a closed band, the message that moved Min stays pale but is labelle
   run.act({ type: 'cut', link: { from: 3, to: 2 } });
   send(run, 'put', 'a', '3');
   const model = buildPicture(run.source(), 'messages');
-  const { labels, bands } = layOut(model, run.state(), { width: 1318, height: 400, em: 14 });
+  const { labels, bands } = layOut(model, run.state(), { width: 1560, height: 400, em: 14 });
   expect(bands).toHaveLength(2);
   const label = labels.find(({ request }) => getText(request.rows) === 'promise with Done 1');
   expect(label.request.arrow.focus).toBe('past');

@@ -190,8 +190,8 @@ function getWindowLegend({ labels, model }: NoteContext): readonly LogNote[] {
 }
 
 /** Explains why applying a bare value, such as pear, has left the store empty. */
-function getEmptyStoreNotes({ snapshot, hasOtherFocus }: LogSource): readonly LogNote[] {
-  if (hasOtherFocus) return [];
+function getEmptyStoreNotes({ snapshot, isRecovering }: LogSource): readonly LogNote[] {
+  if (isRecovering) return [];
   const { world, facts } = snapshot;
   if (world.clerks.length === 0 || facts.calls.length > 0) return [];
   const hasApplied = world.nodes.some(

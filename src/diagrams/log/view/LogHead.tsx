@@ -15,7 +15,7 @@ export function renderHead(context: RowContext): ReactNode {
   const { model, labels } = context;
   return (
     <div className="log-head">
-      {model.membersHeading && renderMembers(context)}
+      {renderMembers(context)}
       <div className="log-headings" data-two-lines={hasSecondHeadRow(model) || undefined}>
         {renderBoundary(context, 0)}
         {renderHeadings(context)}
@@ -107,29 +107,19 @@ function renderStar({ chosen }: LogColumn): ReactNode {
   );
 }
 
-/** One label for each stretch of slots with the same acceptors. The column headers say the same. */
-function renderMembers({ model, tracks, layout }: RowContext): ReactNode {
-  const columns = tracks.map(({ column, isFold }) => ({ members: isFold ? '…' : column.members }));
-  const starts = columns.flatMap(({ members }, i) =>
-    members === columns[i - 1]?.members ? [] : i,
-  );
-  // Bare names leave the heading no room, so it goes into the first band.
-  const hasHeading = layout.nameWidth <= 0 || !model.hasBareNames;
+/** The column headers say the same. */
+function renderMembers({ model, members }: RowContext): ReactNode {
+  if (!members) return null;
   return (
     <div className="log-row log-members" aria-hidden="true">
-      <div className="log-row-heading">{hasHeading && model.membersHeading}</div>
-      {starts.map((first, i) => {
-        const span = (starts[i + 1] ?? columns.length) - first;
-        const members = columns[first]?.members;
-        const named = `${model.membersHeading} ${members}`;
-        const isNamed =
-          !hasHeading && first === 0 && getTextWidth(named) <= span * layout.cellWidth;
-        return (
-          <b key={first} style={{ gridColumn: `span ${span}` }}>
-            {isNamed ? named : members}
-          </b>
-        );
-      })}
+      <div className="log-row-heading">
+        {members.headingPlace === 'before' && model.membersHeading}
+      </div>
+      {members.stretches.map(({ start, span, text }) => (
+        <b key={start} style={{ gridColumn: `span ${span}` }}>
+          {text}
+        </b>
+      ))}
     </div>
   );
 }

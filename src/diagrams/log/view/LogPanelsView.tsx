@@ -1,12 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 import { getTextWidth } from '../../textWidth';
-import {
-  fitConsequence,
-  formatDone,
-  getSumRoom,
-  type SumForm,
-  toSumNote,
-} from '../layout/fitMinSum';
+import { formatDone, getSumRoom, type SumForm, toSumNote } from '../layout/fitMinSum';
 import type { LogPanels } from '../layout/layoutPanels';
 import { LINE } from '../sizes';
 import type { LogGridModel, MinSum } from '../types';
@@ -52,7 +46,7 @@ export function LogHeader({ model, panels, sumForm, earlierButton }: LogHeaderPr
         </span>
         {earlierButton}
       </div>
-      {minSum && sumForm && <MinSumView sum={minSum} form={sumForm} panels={panels} />}
+      {minSum && sumForm && <MinSumView sum={minSum} form={sumForm} />}
       {progressKey && showsKey && (
         <p className="log-key">
           <b>{progressKey.name}</b>
@@ -66,10 +60,9 @@ export function LogHeader({ model, panels, sumForm, earlierButton }: LogHeaderPr
 interface MinSumViewProps {
   readonly sum: MinSum;
   readonly form: SumForm;
-  readonly panels: LogPanels;
 }
 
-function MinSumView({ sum, form, panels }: MinSumViewProps): ReactElement {
+function MinSumView({ sum, form }: MinSumViewProps): ReactElement {
   return (
     <div
       className="log-sum"
@@ -87,7 +80,7 @@ function MinSumView({ sum, form, panels }: MinSumViewProps): ReactElement {
             data-decisive={term.isDecisive || undefined}
             data-stuck={term.isStuck || undefined}
           >
-            {form.namesServers && `${term.server}: `}
+            {`${term.server}: `}
             <b>{formatDone(term)}</b>
           </span>
         ))}
@@ -96,7 +89,7 @@ function MinSumView({ sum, form, panels }: MinSumViewProps): ReactElement {
         <b>{sum.minName}</b>
         {` ${form.formula} `}
         <b>{sum.min}</b>
-        {fitConsequence(sum, form, panels)}
+        {form.ending}
       </p>
     </div>
   );

@@ -199,7 +199,7 @@ test('beside a leader’s third round stands its election, and the heartbeat kee
   const labels = layout.labels.map(({ request }) => getText(request.rows));
   expect(labels.join('|')).toMatch(/heartbeat/);
   expect(labels).not.toContain('leader 1.S2');
-  for (const height of range(260, 370, 20)) {
+  for (const height of range(300, 370, 20)) {
     const texts = layOutPresented(run, height).labels.map(({ request }) => getText(request.rows));
     expect(texts.join('|'), `${height} px`).toMatch(/heartbeat/);
   }

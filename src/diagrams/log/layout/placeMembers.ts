@@ -1,0 +1,64 @@
+/* Words the row that names each slot's acceptors, with one label for each stretch of slots that share them. */
+
+import { sum } from 'd3-array';
+import { getTextWidth } from '../../textWidth';
+import type { LogDensity } from '../types';
+import type { LabelSource } from './placeLabels';
+
+interface Stretch {
+  /** Its first track, and the number of its tracks. */
+  readonly start: number;
+  readonly span: number;
+  /** In em. */
+  readonly width: number;
+  readonly text: string;
+}
+
+export interface Members {
+  readonly stretches: readonly Stretch[];
+  /** The heading stands before the row, inside a stretch, or among the labels below. */
+  readonly headingPlace: 'before' | 'inside' | 'below';
+}
+
+const FOLDED = '…';
+
+/** "S1, S2, S4" narrows to "S1,S2,S4" and then to "S1,2,4". */
+const listWordings = (members: string): readonly string[] => [
+  members,
+  members.replaceAll(', ', ','),
+  members.replaceAll(', S', ','),
+];
+
+export function placeMembers(source: LabelSource, density: LogDensity): Members | undefined {
+  const { model, layout } = source;
+  const heading = model.membersHeading;
+  if (!heading) return undefined;
+  const stretches = listStretches(source);
+
+  const besideNames = !model.hasBareNames && getTextWidth(heading) <= layout.nameWidth;
+  // A slide's timeline leaves the room above its lanes free. In a run, its bands reach up to the log.
+  const aboveLanes = layout.nameWidth === 0 && density === 'presentation';
+  if (besideNames || aboveLanes) return { stretches, headingPlace: 'before' };
+
+  const headed = stretches.find(
+    ({ text, width }) => text !== FOLDED && getTextWidth(`${heading} ${text}`) <= width,
+  );
+  if (!headed) return { stretches, headingPlace: 'below' };
+  return {
+    stretches: stretches.map((one) =>
+      one === headed ? { ...one, text: `${heading} ${one.text}` } : one,
+    ),
+    headingPlace: 'inside',
+  };
+}
+
+function listStretches({ tracks, layout }: LabelSource): readonly Stretch[] {
+  const texts = tracks.map(({ column, isFold }) => (isFold ? FOLDED : (column.members ?? '')));
+  const starts = texts.flatMap((text, i) => (text === texts[i - 1] ? [] : i));
+  return starts.map((start, i) => {
+    const covered = tracks.slice(start, starts[i + 1]);
+    const width = sum(covered, (track) => track.width + layout.gap) - layout.gap;
+    const text = listWordings(texts[start] as string).find((one) => getTextWidth(one) <= width);
+    return { start, span: covered.length, width, text: text ?? FOLDED };
+  });
+}
