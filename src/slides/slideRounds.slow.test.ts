@@ -1,7 +1,10 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getText } from '../diagrams/timeline/types/marks';
 import { boxesOverlap } from '../lib/geometry';
+import { scaleCount } from '../testing/lib/scale.testkit';
 import { getBundledScenarios } from '../testing/scenario/bundledScenarios.testkit';
+import { scenario as createScenario } from '../testing/scenario/cluster.testkit';
 import { layoutRun, RUNS } from './courseTimelines.testkit';
 
 const NAMED_RUNS = [...RUNS].filter(([, frames]) => frames[0]?.options.showsRounds);
@@ -85,4 +88,54 @@ test('a round with messages in flight is not called unfinished when another begi
   const scenario = getBundledScenarios('course').load('05-replicated-log-store.json');
   const [first] = layoutRun({ ...scenario, playback: { namedRounds: true } });
   expect(describeRounds(first)).toBe('instance 0 k=a |  | ');
+});
+
+/** The labels that reach into a round in which nothing of what they describe lies. */
+function listStrayLabels({ layout: { labels, bands } }) {
+  const countBegun = (step) => bands.slice(1).filter(({ band }) => band.firstStep <= step).length;
+  const strays = labels.filter(({ request: { arrow, wait, note, step }, box }) => {
+    const first = countBegun((arrow?.sent ?? wait?.from ?? note?.at)?.step ?? step);
+    const last = countBegun((arrow?.end ?? wait?.to ?? note?.at)?.step ?? step);
+    const others = bands.filter((_, i) => i < first || i > last);
+    return others.some(
+      ({ ground }) => box.x < ground.x + ground.width && box.x + box.width > ground.x,
+    );
+  });
+  return strays.map(({ request }) => getText(request.rows));
+}
+
+const ROUNDS = fc.record({
+  peers: fc.constantFrom(3, 5),
+  proposers: fc.array(fc.constantFrom('S1', 'S2', 'S3'), { minLength: 2, maxLength: 3 }),
+  firstValue: fc.constantFrom('a', 'apple', 'blueberry'),
+  show: fc.constantFrom(['timeline'], ['timeline', 'log']),
+  growingTimeline: fc.boolean(),
+  seed: fc.integer({ min: 1, max: 1000 }),
+});
+
+/** Plain rounds, one after the other, with a slide for each. */
+function createRounds({ peers, proposers, firstValue, show, growingTimeline, seed }) {
+  const values = [firstValue, 'pear', 'fig'];
+  const script = proposers.flatMap((peer, seq) => [
+    { start: { peer, seq, value: values[seq] } },
+    { until: { when: { decided: { seq, peers } }, within: 1000 } },
+    { say: { text: `Round ${seq}.`, show } },
+  ]);
+  const playback = { namedRounds: true, growingTimeline };
+  return { ...createScenario(script, { edition: 3, peers, seed }), playback };
+}
+
+describe('a label stays within its round', () => {
+  test.each(NAMED_RUNS)('in %s', (_, frames) => {
+    expect(frames.flatMap(listStrayLabels)).toEqual([]);
+  });
+
+  test('in generated scenarios', () => {
+    const staysWithin = fc.property(ROUNDS, (rounds) => {
+      const frames = layoutRun(createRounds(rounds));
+      expect(frames).toHaveLength(rounds.proposers.length);
+      expect(frames.flatMap(listStrayLabels)).toEqual([]);
+    });
+    fc.assert(staysWithin, { numRuns: scaleCount(24) });
+  });
 });

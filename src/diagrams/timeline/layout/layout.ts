@@ -15,6 +15,7 @@ import { fitToPlan } from './axis/fitToPlan';
 import type { LayoutOptions } from './axis/layoutOptions';
 import { moveCrosses } from './axis/moveCrosses';
 import { fitStory, type StoryFit } from './bands/fitStory';
+import { keepInRounds } from './bands/keepInRounds';
 import { openCitedBandIfNarrow } from './bands/packClosedBands';
 import {
   getBoxLeftOf,
@@ -109,7 +110,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     ...phases.flatMap(({ heading, tally }) => [widen(heading), tally]),
     ...brackets.map(getBracketBox),
     ...placeStars({ model, phases, lanes, xOf }).map(getStarBox),
-    ...(bands.length > 0 ? getCrashBoxes(model, lanes, xOf) : []),
+    ...getCrashBoxes(model, lanes, xOf),
     ...bands.flatMap(({ title, result }) => (result ? [title.box, result.box] : title.box)),
   ];
   const area = {
@@ -150,7 +151,9 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     ...area,
     labels: openLabels,
   });
-  const labels = [...closedLabels, ...openLabels];
+  const labels = model.rounds
+    ? keepInRounds(bands, lanes, drawnXOf, { ...openArea, labels: openLabels })
+    : [...closedLabels, ...openLabels];
   const firstStep = bands[0]?.band.firstStep ?? model.firstStep;
   const edges = bands.map(({ band }) => band.firstStep - 1);
   const steps = sort(
