@@ -142,6 +142,8 @@ export interface ProposerRound extends QuorumTally {
   readonly phase: 'preparing' | 'accepting' | 'outvoted';
   /** The value that it proposes unless a promise reports a vote. */
   readonly own: Value | null;
+  /** The value that it proposes in phase 2. */
+  readonly value: Value | null;
 }
 
 // ---- logs ----

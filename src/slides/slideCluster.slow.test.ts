@@ -418,6 +418,14 @@ test.each([
   expect(toPlainText(rows.map(({ parts }) => parts))).toContain(text);
 });
 
+test('a proposer that shares its ballot with another names the value that it sends', () => {
+  const { servers } = showSlide('course/03-unique-ballots', 1).model;
+  expect(servers.flatMap(({ intent }) => (intent ? toPlainText([intent]) : []))).toEqual([
+    'proposes apple',
+    'proposes banana',
+  ]);
+});
+
 test('a tally does not answer the question of how many promises are needed', () => {
   expect(showSlide('course/01-why-consensus-paxos', 3).card(1)).toMatch(/●○○ has 1 promise$/);
 });

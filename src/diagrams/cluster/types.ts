@@ -184,3 +184,7 @@ export const FATE_LINES = {
 
 export const toPlainText = (lines: readonly TextLine[]): string =>
   lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');
+
+/** Ends a phrase that another follows. */
+export const withComma = (words: readonly string[]): readonly string[] =>
+  words.map((word, i) => (i === words.length - 1 ? `${word},` : word));

@@ -15,7 +15,7 @@ import type { Violation } from '../../../protocol-api/properties/property';
 import { formatStatus } from '../../../run/snapshot/statusLabel';
 import { type Address, formatAddress } from '../../../sim/address';
 import { findLastHeld } from '../../log/model/logColumns';
-import type { CardRow, ServerModel, TextLine, TextPart } from '../types';
+import { type CardRow, type ServerModel, type TextLine, type TextPart, withComma } from '../types';
 
 /** What is needed to put servers and messages into words. */
 export interface TextContext {
@@ -95,11 +95,11 @@ export function getServerModel(
     name,
     accessibleName: `${name}, ${status}${deaf ? ', deaf' : ''}`,
     status,
-    tags: [
-      ...(status === 'up' ? [] : [formatStatus(status)]),
-      ...(deaf ? ['deaf'] : []),
-      ...getRoleTags(view, groupRoles),
-    ],
+    tags: joinPhrases([
+      status === 'up' ? [] : [formatStatus(status)],
+      deaf ? ['deaf'] : [],
+      getRoleTags(view, groupRoles),
+    ]),
     intent,
     isLeader,
     hasNoVote: !context.acceptors.includes(address),
@@ -109,6 +109,12 @@ export function getServerModel(
     discRows: getDiscRows(view, intent, state, [...processes, ...activity]),
   };
 }
+
+/** Without a comma between them, two phrases of a heading would read as one. */
+const joinPhrases = (phrases: readonly (readonly string[])[]): readonly string[] =>
+  phrases
+    .filter((words) => words.length > 0)
+    .flatMap((words, i, all) => (i < all.length - 1 ? withComma(words) : words));
 
 /** A fault comes first, then what the server is waiting for, and then its state in the slot. */
 function getDiscRows(
@@ -167,14 +173,13 @@ function getEarlierVoteRows(
 /** A proposer wants its own value until phase 2, in which it proposes that or adopts another. */
 function getIntent(
   { round, status }: ServerView,
-  { facts, formatValue }: TextContext,
+  { formatValue }: TextContext,
 ): TextLine | undefined {
   if (!round || round.own === null || status !== 'up') return undefined;
   const own = formatValue(round.own);
-  const asked = facts.asked.findLast(({ ballot }) => isSameBallot(ballot, round.ballot));
-  if (round.phase !== 'accepting' || !asked) return [term('wants'), own];
-  if (asked.value === round.own) return [term('proposes'), own];
-  return [term('adopts'), formatValue(asked.value), { text: `not ${own.text}`, isOptional: true }];
+  if (round.phase !== 'accepting' || round.value === null) return [term('wants'), own];
+  if (round.value === round.own) return [term('proposes'), own];
+  return [term('adopts'), formatValue(round.value), { text: `not ${own.text}`, isOptional: true }];
 }
 
 /** The roles that the diagram does not show otherwise, or else what a leader is doing. */

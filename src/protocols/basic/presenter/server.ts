@@ -27,9 +27,9 @@ function getRound({ instances, servers }: Peer, slot: number): ProposerRound | n
   if (!proposer) return null;
   const phase = proposer.value;
   if (phase !== 'preparing' && phase !== 'accepting' && phase !== 'outvoted') return null;
-  const { ballot, own, promises, acceptances } = proposer.context;
+  const { ballot, own, value, promises, acceptances } = proposer.context;
   const replies = phase === 'accepting' ? acceptances : promises.map(({ from }) => from);
-  return { phase, ballot, own, replies, majority: majoritySize(servers.length) };
+  return { phase, ballot, own, value, replies, majority: majoritySize(servers.length) };
 }
 
 function describeRound(
