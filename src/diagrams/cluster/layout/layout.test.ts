@@ -374,3 +374,15 @@ test('a small card keeps the value and drops the rest', () => {
   expect(fitted(13.2, 3).rows).toEqual(rows);
   expect(fitted(7.4, 1).rows.map(({ parts }) => parts)).toEqual([[value]]);
 });
+
+test.each([
+  [{ hasTimedOut: true }, 'timeout'],
+  [{ hasTimedOut: true, tags: ['leads'] }, 'timeout, leads'],
+  [{ hasTimedOut: true, intent: [{ text: 'wants x' }] }, 'timeout, wants x'],
+  [{ tags: ['deaf'], intent: [{ text: 'wants x' }] }, 'deaf, wants x'],
+])('a heading with %j separates its phrases: %s', (state, heading) => {
+  const card = createCardShape(15, 3);
+  const { timerLabel, tags, intent } = fitCardContent({ ...server(1), ...state }, null, card);
+  const words = [timerLabel ?? [], tags, intent?.map(({ text }) => text) ?? []].flat();
+  expect(words.join(' ')).toBe(heading);
+});

@@ -1,7 +1,7 @@
 import type { Size } from '../../../lib/geometry';
 import { countLines, getTextWidth } from '../../textWidth';
 import type { CardRow, ServerModel, TextLine, TextPart } from '../types';
-import { BOX_LINES, toPlainText } from '../types';
+import { BOX_LINES, toPlainText, withComma } from '../types';
 import type { CenteredBox } from './geometry';
 
 // Text is estimated instead of measured, so that the layout is a pure function of the model. The
@@ -19,6 +19,8 @@ const DOT_WIDTH = 0.74;
 const NAME_WIDTH = 1.4;
 export const ICON_WIDTH = 1.1;
 const TIMEOUT = 'timeout';
+/** Sets the slot apart from what the server is doing, so that "leads" is not read as being about it. */
+const SLOT_GAP = 0.1;
 
 function getPartWidth({ text, kind }: TextPart): number {
   if (kind === 'dots') return text.length * DOT_WIDTH;
@@ -137,19 +139,21 @@ export function fitCardContent(
   const available = card.width - CARD_PADDING;
   const isWide = card.width > 10;
   const hasCrown = server.isLeader && isWide;
-  const getHeadingWidths = (texts: readonly string[]) => [
+  const getHeadingWidths = (texts: readonly string[], slot: string | null = null) => [
     NAME_WIDTH,
+    ...(slot === null ? [] : [getPartWidth({ text: slot })]),
     ...[hasCrown, server.hasTimedOut].filter(Boolean).map(() => ICON_WIDTH),
     ...texts.map((text) => getPartWidth({ text })),
   ];
-  const countHeadingLines = (texts: readonly string[]) =>
-    countLines(getHeadingWidths(texts), available, PART_GAP);
+  const countHeadingLines = (texts: readonly string[], slot: string | null = null) =>
+    countLines(getHeadingWidths(texts, slot), available, PART_GAP);
   // The heading leaves at least one line for a row, and takes none from a box.
   const maxLines = server.rows.some(({ box }) => box) ? 1 : card.lines;
   const fits = (texts: readonly string[]) => countHeadingLines(texts) <= maxLines;
   const tags = fits(server.tags) ? server.tags : server.tags.slice(0, 1).map(withoutComma);
-  const slot = slotLabel !== null && fits([...tags, slotLabel]) ? slotLabel : null;
-  let linesLeft = card.lines + 1 - countHeadingLines(slot === null ? tags : [...tags, slot]);
+  const slot =
+    slotLabel !== null && countHeadingLines(tags, slotLabel) <= maxLines ? slotLabel : null;
+  let linesLeft = card.lines + 1 - countHeadingLines(tags, slot);
 
   const intents = listIntentForms(server.intent);
   const isPreparing = server.rows.some(({ tone }) => tone === 'phase-1');
@@ -191,7 +195,7 @@ export function fitCardContent(
   }
   const rows = server.rows.flatMap((row) => kept.get(row) ?? []);
   const omitted = [...kept.keys()].some(isTally) ? undefined : server.rows.find(isTally);
-  const heading = getHeadingWidths(slot === null ? tags : [...tags, slot]);
+  const heading = getHeadingWidths(tags, slot);
   const fitsHeading = (...widths: number[]): boolean =>
     countLines([...heading, ...widths], available, PART_GAP) ===
     countLines(heading, available, PART_GAP);
@@ -204,10 +208,14 @@ export function fitCardContent(
   const addFirstOf = (forms: readonly TextLine[]): TextLine | null =>
     forms.find((one) => addToHeading(getLineWidth(one))) ?? null;
 
+  if (slot !== null) addToHeading(SLOT_GAP);
   const leastIntent = wrappedIntent ? [] : intents.slice(-1).map(getLineWidth);
+  const isTimerLast = tags.length === 0 && intents.length === 0;
+  // The word stands closer to its icon than other parts do, which leaves room for the comma.
+  const timeout = isTimerLast ? TIMEOUT : `${TIMEOUT},`;
   const hasTimerRoom = !omitted && fitsHeading(getTextWidth(TIMEOUT), ...leastIntent);
   const timerLabel =
-    server.hasTimedOut && hasTimerRoom && addToHeading(getTextWidth(TIMEOUT)) ? TIMEOUT : null;
+    server.hasTimedOut && hasTimerRoom && addToHeading(getTextWidth(TIMEOUT)) ? timeout : null;
   // Cards whose rows line up also keep their names in line, so the icon comes before optional words.
   const keepsIcon = (one: TextLine): boolean =>
     !card.isTrimmed || fitsHeading(getLineWidth(one), ICON_WIDTH);
@@ -217,7 +225,17 @@ export function fitCardContent(
   const tally = omitted && parts ? { ...omitted, parts } : null;
   const hasIcon = !hasCrown && isWide && addToHeading(ICON_WIDTH);
   const usedLines = card.lines - linesLeft;
-  return { tags, slotLabel: slot, intent, hasCrown, hasIcon, timerLabel, tally, rows, usedLines };
+  return {
+    tags: intent ? withComma(tags) : tags,
+    slotLabel: slot,
+    intent,
+    hasCrown,
+    hasIcon,
+    timerLabel,
+    tally,
+    rows,
+    usedLines,
+  };
 }
 
 const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);

@@ -85,12 +85,12 @@ export function ServerCard(props: ServerCardProps) {
           {hasCrown && <Crown aria-hidden />}
           {hasIcon && <Server aria-hidden />}
           <b className="cluster-name">{server.name}</b>
+          {slotLabel && <span className="cluster-slot">{slotLabel}</span>}
           {server.hasTimedOut && <TimerMark label={timerLabel} />}
           {tags.map((tag) => (
             <span key={tag}>{tag}</span>
           ))}
           {intent && <Line parts={intent} tone="intent" />}
-          {slotLabel && <span>{slotLabel}</span>}
           {tally && <Line parts={tally.parts} tone={tally.tone} />}
         </span>
         <span className="cluster-rows">

@@ -4,8 +4,9 @@ import type {
   MessageModel,
   ServerModel,
   TextLine,
+  TextPart,
 } from '../../../../diagrams/cluster/types';
-import { FATE_LINES } from '../../../../diagrams/cluster/types';
+import { FATE_LINES, toPlainText } from '../../../../diagrams/cluster/types';
 import { createStoreField } from '../../../../diagrams/log/storeField';
 import type { LogCell, LogGridModel, LogValue } from '../../../../diagrams/log/types';
 import { getTextWidth } from '../../../../diagrams/textWidth';
@@ -43,10 +44,24 @@ export interface FixedMessage {
 const describeMessage = ({ from, to, words, isDropped }: FixedMessage, sender?: string): string =>
   `${toText(words)} from ${sender ?? formatAddress(from)} to ${formatAddress(to)}${isDropped ? ', dropped' : ''}`;
 
+interface FixedCardRow {
+  /** It stands on the left, and the words on the right. Without it, the words are a sentence. */
+  readonly name?: string;
+  readonly words: Words;
+  readonly tone?: CardRow['tone'];
+}
+
+const toCardParts = ({ name, words }: FixedCardRow): TextLine => [
+  ...toLine(name ? [name] : []),
+  ...words.map(
+    (word): TextPart => (typeof word === 'string' ? { text: word } : { ...word, kind: 'value' }),
+  ),
+];
+
 export interface FixedCard {
   readonly tag?: string;
   readonly isCrashed?: boolean;
-  readonly rows: readonly { readonly words: Words; readonly tone?: CardRow['tone'] }[];
+  readonly rows: readonly FixedCardRow[];
 }
 
 /** @param cards those of S1, S2 and so on */
@@ -61,16 +76,18 @@ export function buildCluster(
     return {
       id: i + 1,
       name,
-      accessibleName: [name, ...tags, ...rows.map(({ words }) => toText(words))].join(', '),
+      accessibleName: [name, ...tags, ...rows.map((row) => toPlainText([toCardParts(row)]))].join(
+        ', ',
+      ),
       status: isCrashed ? 'crashed' : 'up',
       tags,
       isLeader: false,
       showsSlot: false,
       violation: null,
-      rows: rows.map(({ words, tone }, nth) => ({
-        parts: toLine(words),
+      rows: rows.map((row, nth) => ({
+        parts: toCardParts(row),
         priority: rows.length - nth,
-        ...(tone && { tone }),
+        ...(row.tone && { tone: row.tone }),
       })),
     };
   };

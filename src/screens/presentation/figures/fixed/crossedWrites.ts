@@ -76,7 +76,7 @@ const DIVERGED_STORES = buildStores([
 ]);
 
 export const THREE_STORES = buildCluster(
-  SERVERS.map(() => ({ tag: 'server', rows: [{ words: ['store', 'empty'] }] })),
+  SERVERS.map(() => ({ tag: 'server', rows: [{ name: 'store', words: ['empty'] }] })),
   [],
   [C1, C2].map((id) => ({ id, name: formatAddress(id) })),
 );

@@ -39,7 +39,7 @@ const WAITING: FixedCard = { tag: 'blocked', rows: [VOTED, { words: [COMMIT, 'or
 
 export const BLOCKED = buildCluster(
   [
-    { isCrashed: true, rows: [{ words: ['✓ decided', COMMIT], tone: 'decided' }] },
+    { isCrashed: true, rows: [{ name: '✓ decided', words: [COMMIT], tone: 'decided' }] },
     WAITING,
     WAITING,
   ],
