@@ -19,6 +19,7 @@ import {
   placeInCorners,
   placeOnRing,
 } from './nodeLayout';
+import { canSplitStraight } from './partitionLine';
 import { seatClients } from './seatClients';
 import { type CardShape, createCardShape, PADDINGS } from './textLayout';
 
@@ -109,9 +110,13 @@ function addPadding(
   const padded = paddings.map((padding) =>
     arrange(size, counts, createCardShape(width, lines, padding), tight.zoom),
   );
-  return (
-    padded.find((one) => hasRoom(one) && hasRoom({ ...one, clients: [] }, linkLength)) ?? tight
-  );
+  // The usual partition of five servers cuts off the first two, and its line needs room too.
+  const needsLine = counts.servers === 5 && canSplitStraight([0, 1], tight);
+  const leavesRoom = (layout: NodeLayout): boolean =>
+    hasRoom(layout) &&
+    hasRoom({ ...layout, clients: [] }, linkLength) &&
+    (!needsLine || canSplitStraight([0, 1], layout));
+  return padded.find(leavesRoom) ?? tight;
 }
 
 /** Whole cards where they fit without shrinking the text, and otherwise discs. */

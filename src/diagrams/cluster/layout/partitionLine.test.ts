@@ -1,3 +1,4 @@
+import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { isInHull, pathCrossesBox } from './geometry';
 import { layoutNodes } from './layoutNodes';
@@ -32,6 +33,28 @@ test.each([
   const { line, ground } = getPartition({ servers, clients, cuts: cutOff(side) }, nodes);
   expect(nodes.servers.flatMap((box, i) => (isInHull(ground, box) ? i + 1 : []))).toEqual(side);
   expect(nodes.servers.filter((box) => pathCrossesBox(line, box))).toEqual([]);
+});
+
+test.each([[[1]], [[1, 2]]])(
+  'on a slide of any size, a line cuts off servers %j of five',
+  (side) => {
+    const wrong = cross(range(26, 84, 7), range(21, 37, 3)).filter(([width, height]) => {
+      const nodes = layoutNodes({ width, height }, counts, 'presentation');
+      const partition = getPartition({ servers, clients: [], cuts: cutOff(side) }, nodes);
+      return nodes.servers.some(
+        (box, i) =>
+          !partition ||
+          pathCrossesBox(partition.line, box) ||
+          isInHull(partition.ground, box) !== side.includes(i + 1),
+      );
+    });
+    expect(wrong).toEqual([]);
+  },
+);
+
+test('padding leaves the line straight in a laptop’s window', () => {
+  const nodes = layoutNodes({ width: 64, height: 28 }, counts, 'presentation');
+  expect(getPartition({ servers, clients: [], cuts: cutOff([1, 2]) }, nodes).line).toHaveLength(2);
 });
 
 test('whichever server is cut off, each client stays with its own', () => {

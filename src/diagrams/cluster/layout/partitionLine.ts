@@ -57,7 +57,8 @@ export function getPartition(
     (clients.flat().length > 0 ? findBentGround(sides, clients, layout) : null) ??
     findStraightGround(sides, NO_CLIENTS, layout) ??
     findSteppedGround(sides, layout) ??
-    findBentGround(sides, NO_CLIENTS, layout);
+    findBentGround(sides, NO_CLIENTS, layout) ??
+    findWrappedGround(sides, clients, layout);
   const line = ground && getInnerEdge(ground, layout);
   return ground && line ? { ground, sides, line } : null;
 }
@@ -116,6 +117,37 @@ function findBentGround(
     if (!cutsWorkingLink && getInnerEdge(ground, layout)) return ground;
   }
   return null;
+}
+
+/**
+ * As a last resort, the line bends as often as it must: once for each server or client of the
+ * larger side that is in its way, and once for each working link.
+ */
+function findWrappedGround(
+  [smaller, larger]: Sides<number>,
+  clients: Sides<Point>,
+  layout: NodeLayout,
+): Path | null {
+  const inside = [...getCorners(smaller, layout), ...clients[0]];
+  const others = larger.map((i) => layout.servers[i] as CenteredBox);
+  const links = others.flatMap((a, i) => others.slice(0, i).map((b) => [a, b]));
+  const obstacles = [...larger.map((i) => getCorners([i], layout)), clients[1], ...links];
+  const halfPlanes: HalfPlane[] = [];
+  for (const obstacle of obstacles) {
+    const isOutside = ({ normal, limit }: HalfPlane): boolean =>
+      obstacle.every((point) => project(point, normal) > limit);
+    if (obstacle.length === 0 || halfPlanes.some(isOutside)) continue;
+    const halfPlane = findHalfPlane(listCorridors(inside, obstacle));
+    if (!halfPlane) return null;
+    halfPlanes.push(halfPlane);
+  }
+  return halfPlanes.reduce(clip, getPicture(layout));
+}
+
+/** Whether a straight line can pass between these servers and the others. */
+export function canSplitStraight(side: readonly number[], layout: NodeLayout): boolean {
+  const others = range(layout.servers.length).filter((i) => !side.includes(i));
+  return listCorridorsBetween([side, others], layout).length > 0;
 }
 
 /** A client belongs to the only side that it can reach, or else to that of the server near which it stands. */
