@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import { Pause } from 'lucide-react';
+import { EarOff, HardDrive, type LucideIcon, Pause } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { memo } from 'react';
 import { ClusterContextMenu } from '../../page/components/ClusterContextMenu';
@@ -103,7 +103,8 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
             onClick={({ target }) => !isInside(target, 'button') && pickServer(row.address)}
           >
             <th scope="row">
-              <Disc server={row.address} hasName={hasNames} /> {describeStatus(row)}
+              <Disc server={row.address} hasName={hasNames} />
+              {renderStatus(row)}
             </th>
             {SERVER_VARIABLES.map((name) => {
               const isChanged = row.changed.includes(name);
@@ -126,11 +127,18 @@ function Variables({ hasNames }: { readonly hasNames: boolean }): ReactElement {
   );
 }
 
-function describeStatus({ status, deaf }: ServerRow): ReactNode {
-  if (status === 'crashed') return 'disk';
-  if (status === 'paused') return <Pause size="1em" role="img" aria-label="suspended" />;
-  return deaf ? 'deaf' : '';
+/** A word would need the room of the ballot beside it. */
+function renderStatus({ status, deaf }: ServerRow): ReactNode {
+  if (status === 'crashed') return renderSign(HardDrive, 'disk', 'Crashed: the row shows its disk');
+  if (status === 'paused') return renderSign(Pause, 'suspended', 'Suspended');
+  return deaf && renderSign(EarOff, 'deaf', 'Deaf: it receives no requests');
 }
+
+const renderSign = (Icon: LucideIcon, name: string, title: string): ReactElement => (
+  <span className="table-status" role="img" aria-label={name} title={title}>
+    <Icon size="1em" aria-hidden />
+  </span>
+);
 
 function renderVariable(
   { promised, accepted, decided, gone }: ServerRow,
