@@ -139,6 +139,12 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
     [transition, phase, traced],
   );
 
+  const showOmitted = {
+    text: `Show ${omittedCount} other ${omittedCount === 1 ? 'message' : 'messages'}`,
+    className: 'presentation-more-messages',
+    onClick: () => setExpandedAt(current),
+  };
+
   return (
     <section
       className="slide-cluster"
@@ -158,16 +164,8 @@ export function PresentationCluster({ options, spotlight: slideHighlight, seq }:
             <ClickActions target={target} />
           </>
         )}
+        cornerButton={omittedCount > 0 ? showOmitted : undefined}
       />
-      {omittedCount > 0 && (
-        <button
-          type="button"
-          className="presentation-more-messages"
-          onClick={() => setExpandedAt(current)}
-        >
-          Show {omittedCount} other {omittedCount === 1 ? 'message' : 'messages'}
-        </button>
-      )}
     </section>
   );
 }

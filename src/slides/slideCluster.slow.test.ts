@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { findFreeCorner } from '../diagrams/cluster/layout/findFreeCorner';
 import { pathCrossesBox } from '../diagrams/cluster/layout/geometry';
 import { layoutNodes } from '../diagrams/cluster/layout/layoutNodes';
 import { layoutScene } from '../diagrams/cluster/layout/layoutScene';
@@ -364,6 +365,12 @@ test('a crowded slide leaves out the messages that it is not about, and counts t
   const { model, omittedCount } = showSlide('pmmc/takeover', 5);
   expect(model.messages.filter(({ state }) => state === 'in-flight')).toEqual([]);
   expect(omittedCount).toBe(9);
+});
+
+test('the button for the omitted messages finds a corner beside the log', () => {
+  const { layout, scene } = layOutCluster(showSlide('multi/hole-slides', 8).model, SIZES[1], true);
+  const { x, y } = findFreeCorner('Show 2 other messages', layout, scene);
+  expect([x > scene.servers[0].x, y < scene.servers[0].y]).toEqual([true, true]);
 });
 
 /** In em: alone and beside the log at 1280×720, and on a phone. */

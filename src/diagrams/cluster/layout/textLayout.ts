@@ -100,6 +100,8 @@ export const getCardLines = (height: number): number =>
 export interface CardContent {
   readonly tags: readonly string[];
   readonly slotLabel: string | null;
+  /** The slot stands beside the server's name, and otherwise at the heading's end. */
+  readonly isSlotFirst: boolean;
   readonly intent: TextLine | null;
   readonly hasCrown: boolean;
   /** The server's icon takes only room that nothing else needs. */
@@ -139,11 +141,14 @@ export function fitCardContent(
   const available = card.width - CARD_PADDING;
   const isWide = card.width > 10;
   const hasCrown = server.isLeader && isWide;
+  // On a narrow card, a list of roles needs the room beside the name.
+  const isSlotFirst = isWide || server.tags.length < 2;
   const getHeadingWidths = (texts: readonly string[], slot: string | null = null) => [
     NAME_WIDTH,
-    ...(slot === null ? [] : [getPartWidth({ text: slot })]),
+    ...(slot !== null && isSlotFirst ? [getPartWidth({ text: slot })] : []),
     ...[hasCrown, server.hasTimedOut].filter(Boolean).map(() => ICON_WIDTH),
     ...texts.map((text) => getPartWidth({ text })),
+    ...(slot !== null && !isSlotFirst ? [getPartWidth({ text: slot })] : []),
   ];
   const countHeadingLines = (texts: readonly string[], slot: string | null = null) =>
     countLines(getHeadingWidths(texts, slot), available, PART_GAP);
@@ -228,6 +233,7 @@ export function fitCardContent(
   return {
     tags: intent ? withComma(tags) : tags,
     slotLabel: slot,
+    isSlotFirst,
     intent,
     hasCrown,
     hasIcon,

@@ -3,6 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { clamp } from '../../../lib/geometry';
 import { useElementSize } from '../../../ui/useElementSize';
 import { formatClusterKey } from '../layout/clusterKey';
+import { findFreeCorner } from '../layout/findFreeCorner';
 import { layoutNodes } from '../layout/layoutNodes';
 import { layoutScene } from '../layout/layoutScene';
 import type { PlacedMessage } from '../layout/placeMessages';
@@ -36,6 +37,14 @@ interface ClusterDiagramProps {
   readonly getReason?: ((target: ClusterTarget) => string | null) | undefined;
   /** Controls that are laid over a server or message. */
   renderControls?(target: ClusterTarget): ReactNode;
+  /** It stands in a free corner. Without one, its class places it. */
+  readonly cornerButton?: CornerButton | undefined;
+}
+
+interface CornerButton {
+  readonly text: string;
+  readonly className: string;
+  onClick(): void;
 }
 
 /** The width of `.cluster-ruler` in em. */
@@ -50,7 +59,7 @@ const listHomes = ({ clients }: ClusterModel): readonly number[] =>
 
 /** Servers, clients and the messages between them. Fills its positioned parent. */
 export function ClusterDiagram(props: ClusterDiagramProps) {
-  const { model, density, highlight, motion, getButtonProps, renderControls } = props;
+  const { model, density, highlight, motion, getButtonProps, renderControls, cornerButton } = props;
   const [root, size] = useElementSize<HTMLDivElement>();
   const [ruler, rulerSize] = useElementSize<HTMLSpanElement>();
   const em = clamp(rulerSize.width / RULER_WIDTH, 1, 100);
@@ -93,6 +102,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   }
 
   const { bounds, zoom } = layout;
+  const corner = cornerButton && findFreeCorner(cornerButton.text, layout, scene);
   const pointsAtServers =
     options.mutesOtherServers && model.servers.some(({ id }) => highlight?.servers.has(id));
   return (
@@ -185,6 +195,17 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
           );
         })}
       </div>
+      {cornerButton && (
+        <button
+          type="button"
+          className={cornerButton.className}
+          data-placed={corner !== undefined}
+          style={corner && getPointStyle({ x: corner.x * zoom, y: corner.y * zoom })}
+          onClick={cornerButton.onClick}
+        >
+          {cornerButton.text}
+        </button>
+      )}
       {options.hasKey && <p className="cluster-key">{formatClusterKey(model, scene)}</p>}
     </div>
   );

@@ -55,11 +55,8 @@ export const TimerMark = ({ label }: { readonly label?: string | null }): ReactN
 
 export function ServerCard(props: ServerCardProps) {
   const { server, box, buttonProps } = props;
-  const { tags, slotLabel, intent, hasCrown, hasIcon, timerLabel, tally, rows } = fitCardContent(
-    server,
-    props.showsSlot && server.showsSlot ? props.slotLabel : null,
-    box,
-  );
+  const { tags, slotLabel, isSlotFirst, intent, hasCrown, hasIcon, timerLabel, tally, rows } =
+    fitCardContent(server, props.showsSlot && server.showsSlot ? props.slotLabel : null, box);
   const foot = rows.length > 1 ? rows.find(({ isFoot }) => isFoot) : undefined;
   const Element = buttonProps ? 'button' : 'div';
   return (
@@ -85,12 +82,13 @@ export function ServerCard(props: ServerCardProps) {
           {hasCrown && <Crown aria-hidden />}
           {hasIcon && <Server aria-hidden />}
           <b className="cluster-name">{server.name}</b>
-          {slotLabel && <span className="cluster-slot">{slotLabel}</span>}
+          {slotLabel && isSlotFirst && <span className="cluster-slot">{slotLabel}</span>}
           {server.hasTimedOut && <TimerMark label={timerLabel} />}
           {tags.map((tag) => (
             <span key={tag}>{tag}</span>
           ))}
           {intent && <Line parts={intent} tone="intent" />}
+          {slotLabel && !isSlotFirst && <span>{slotLabel}</span>}
           {tally && <Line parts={tally.parts} tone={tally.tone} />}
         </span>
         <span className="cluster-rows">

@@ -1,0 +1,38 @@
+import { getTextWidth } from '../../textWidth';
+import { type CenteredBox, centeredBoxesOverlap, fitBox, pathCrossesBox } from './geometry';
+import type { Scene } from './layoutScene';
+import type { NodeLayout } from './nodeLayout';
+
+/** As shares of the picture's width and height, best first. A ring leaves its top corners free. */
+const PLACES = [
+  { x: 1, y: 0 },
+  { x: 0, y: 0 },
+  { x: 1, y: 1 },
+  { x: 0, y: 1 },
+  { x: 0.5, y: 1 },
+];
+const LINE_HEIGHT = 1.5;
+const EDGE_GAP = 0.5;
+const CLEARANCE = 0.2;
+
+/** A place at the picture's edge where a line of text, which does not grow with the diagram, covers nothing. */
+export function findFreeCorner(
+  text: string,
+  { bounds, zoom, groups }: NodeLayout,
+  scene: Scene,
+): CenteredBox | undefined {
+  const size = { width: getTextWidth(text) / zoom, height: LINE_HEIGHT / zoom };
+  const taken = [
+    ...scene.servers,
+    ...groups.map(({ titleBox }) => titleBox),
+    ...[...scene.clients, ...scene.notes, ...scene.discTexts].map(({ box }) => box),
+    ...scene.messages.map(({ label }) => label),
+  ];
+  const paths = [...scene.messages.map(({ path }) => path), scene.partition?.line ?? []];
+  const isFree = (box: CenteredBox): boolean =>
+    !taken.some((other) => centeredBoxesOverlap(box, other, CLEARANCE)) &&
+    !paths.some((path) => pathCrossesBox(path, box));
+  return PLACES.map(({ x, y }) => ({ x: x * bounds.width, y: y * bounds.height }))
+    .map((point) => fitBox(point, size, bounds, EDGE_GAP))
+    .find(isFree);
+}
