@@ -53,3 +53,11 @@ test('the sheet’s rows move apart only while the lanes can spare the height', 
   expect(arrange(1366, 768, { serverCount: 5 }).isSpacious).toBe(false);
   expect(arrange(1366, 768, { isEmbedded: true }).isSpacious).toBe(false);
 });
+
+test('a second and a third client leave the picture’s switch where it is', () => {
+  const moved = cross(range(570, 1100, 30), range(1, 10)).filter(([height, serverCount]) => {
+    const isTight = (clientCount) => arrange(1366, height, { serverCount, clientCount }).isTight;
+    return isTight(2) !== isTight(1) || isTight(3) !== isTight(1);
+  });
+  expect(moved).toEqual([]);
+});

@@ -51,7 +51,8 @@ const HEIGHTS = {
   banner: 60,
 };
 /** Without a panel, spare height first goes to the whole machines. */
-const LANE_HEIGHTS = { least: 42, spaciousWithPanel: 85, spacious: 97 };
+const LANE_HEIGHTS = { furtherClient: 24, least: 42, spaciousWithPanel: 85, spacious: 97 };
+const EXPECTED_CLIENTS = 3;
 
 export function arrangeSandbox(window: Size, contents: SandboxContents): Arrangement {
   const { isEmbedded, isSidebarFolded, body, serverCount, clientCount, textScale } = contents;
@@ -80,14 +81,15 @@ export function arrangeSandbox(window: Size, contents: SandboxContents): Arrange
   const hasTwoRows = clientCount > 0 && isCrowded;
   const sharesRowWithRequests = clientCount > 0 && !hasTwoRows;
   const toolbarWidth = menus + (sharesRowWithRequests ? requests : 0) + serverCount * server;
-  const laneHeight = getLaneHeight(scaled, contents, hasSidebar);
+  const lanesHeight = getLanesHeight(scaled, contents, hasSidebar);
+  const laneHeight = lanesHeight / (serverCount + clientCount);
   return {
     name: hasSidebar ? 'sidebar' : 'toolbar',
     hasRoomForSidebar,
     hasServerButtons: hasSidebar || rowWidth >= toolbarWidth,
     hasTwoRows,
     sideWidth,
-    isTight: laneHeight < LANE_HEIGHTS.least,
+    isTight: needsTightSheet(lanesHeight, contents),
     isSpacious: laneHeight >= LANE_HEIGHTS[body === 'picture' ? 'spacious' : 'spaciousWithPanel'],
   };
 }
@@ -98,9 +100,21 @@ function getSideWidth({ width, height }: Size, textScale: number): number {
   return Math.min(wanted * textScale, mostOfWidth * width);
 }
 
-/** About what the window leaves for each lane, or 0 if panels need all of its height. */
-function getLaneHeight(window: Size, contents: SandboxContents, hasSidebar: boolean): number {
-  const { body, hasOpenDrawer, hasBanner, serverCount, clientCount } = contents;
+/** Room is kept for a few clients from the start, so that adding one does not move the picture's switch. */
+function needsTightSheet(
+  lanesHeight: number,
+  { serverCount, clientCount }: SandboxContents,
+): boolean {
+  if (clientCount === 0) return lanesHeight < serverCount * LANE_HEIGHTS.least;
+  const furtherClients = Math.max(clientCount, EXPECTED_CLIENTS) - 1;
+  const needed =
+    (serverCount + 1) * LANE_HEIGHTS.least + furtherClients * LANE_HEIGHTS.furtherClient;
+  return lanesHeight < needed;
+}
+
+/** About what the window leaves for one diagram's lanes, or 0 if panels need all of its height. */
+function getLanesHeight(window: Size, contents: SandboxContents, hasSidebar: boolean): number {
+  const { body, hasOpenDrawer, hasBanner } = contents;
   const hasPanel = body === 'side panel';
   const isStacked =
     window.width - SHEET_MARGINS < MIN_JOINED_WIDTH[hasPanel ? 'withPanel' : 'alone'];
@@ -111,5 +125,5 @@ function getLaneHeight(window: Size, contents: SandboxContents, hasSidebar: bool
   if (!hasSidebar) height += HEIGHTS.toolbar;
   if (hasPanel) height += hasOpenDrawer ? HEIGHTS.openDrawer : HEIGHTS.closedDrawer;
   if (hasBanner) height += HEIGHTS.banner;
-  return (window.height - height) / (diagramCount * (serverCount + clientCount));
+  return (window.height - height) / diagramCount;
 }
