@@ -12,7 +12,7 @@ import { toSentence } from '../../narration/sentences/toSentence';
 import { describeViolation } from '../../narration/sentences/violationSummaries';
 import { hasPart } from '../../narration/stops/milestones';
 import { isAtRest } from '../../narration/stops/rest';
-import { findNextStop, isCollectionStop } from '../../narration/stops/stops';
+import { getStops, isCollectionStop } from '../../narration/stops/stops';
 import type { Action } from '../../run/history/externalEvents';
 import {
   endsWithCollection,
@@ -112,10 +112,19 @@ function endsStory(
 }
 
 function findSequel(cursor: RunCursor): Sequel {
-  const stop = findNextStop(cursor);
-  if (!stop) return 'nothing';
-  if (isCollectionStop(stop)) return isAtRest(cursor) ? 'nothing' : 'milestone';
-  return !stop.milestone || hasPart(stop.milestone, 'action') ? 'ending' : 'milestone';
+  let hasPassedCollection = false;
+  for (const stop of getStops(cursor)) {
+    const { milestone, step } = stop;
+    // A milestone's stop comes after the other events of its instant, so it may lie ahead of the cursor.
+    if ((milestone ?? step).eventIndex <= cursor.eventIndex) continue;
+    if (isCollectionStop(stop)) {
+      hasPassedCollection = true;
+      continue;
+    }
+    const isEnding = !milestone || hasPart(milestone, 'action');
+    return isEnding && !hasPassedCollection ? 'ending' : 'milestone';
+  }
+  return 'nothing';
 }
 
 /** Whatever happened before the run last rested, with its requests over, has had its own outcome. */
