@@ -178,6 +178,14 @@ test('dragging the leader in the middle column cuts it off, and dragging it agai
   }
 });
 
+test('Search finds the command to reconfigure', async ({ page }) => {
+  const scope = await beginWithSpare(page);
+  await scope.button('Search').click();
+  await page.getByRole('combobox', { name: 'Search' }).fill('reconfig');
+  await page.getByRole('option', { name: /^Reconfigure…/ }).click();
+  await expect(page.getByRole('dialog', { name: 'Reconfigure at S1' })).toBeVisible();
+});
+
 test('a request made at an acceptor goes to a replica', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('pmmc/roles');

@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getText } from '../../diagrams/timeline/types/marks';
+import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import { NO_OP } from '../../paxos/value';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
@@ -475,4 +476,101 @@ test('a server whose return completes the majority is not said to catch up', () 
   run.goByPhase();
   run.act({ type: 'restart', node: 1 });
   expect(close(run)).toBe('Once a majority was back, ballot 1.S2 got a=x chosen.');
+});
+
+test('a server that decided by a round of its own is not said to have been told', {
+  tags: ['slow'],
+}, () => {
+  const run = openRun({});
+  run.call();
+  run.goByPhase(2);
+  run.act({ type: 'partition', groups: [[3], [1, 2]] });
+  run.goByPhase();
+  run.act({ type: 'heal' });
+  expect(close(run)).toBe(
+    'S3 has caught up on instance 0: it ran a round of its own, and adopted a=x from S1’s promise.',
+  );
+});
+
+test('the election of a cut-off server follows the answer, and is part of the outcome', {
+  tags: ['slow'],
+}, () => {
+  const run = openRun({ protocol: 'multi' });
+  run.call();
+  run.goByPhase(2);
+  run.act({ type: 'partition', groups: [[3], [1, 2]] });
+  expect(
+    run
+      .goByPhase()
+      .slice(-2)
+      .map(({ caption }) => caption),
+  ).toEqual([
+    'C1 gets a reply from S2: a=x is answered.',
+    'A majority had already accepted a=x, so it stays chosen. S3 has started an election, but cannot reach a majority.',
+  ]);
+});
+
+test('a Get that returned before a takeover is not told after it', { tags: ['slow'] }, () => {
+  const run = openRun({ protocol: 'multi', clerks: 2 });
+  run.call(0, 'get');
+  run.goByPhase(3);
+  run.call(1);
+  run.goByPhase(1);
+  run.act({ type: 'crash', node: 2 });
+  expect(close(run)).toMatch(/^S3 took over as leader, [^.]*a=x[^.]*\.$/);
+});
+
+test('a second crash does not retell the takeover that the first has caused', {
+  tags: ['slow'],
+}, () => {
+  const run = openRun({ protocol: 'multi', peers: 5 });
+  run.act({ type: 'crash', node: getLeaders(getWorld(run))[0] });
+  expect(close(run)).toContain('took over');
+  const follower = getWorld(run).nodes.find(
+    ({ address, status }) => status === 'up' && !getLeaders(getWorld(run)).includes(address),
+  );
+  run.act({ type: 'crash', node: follower.address });
+  run.rest();
+  expect(close(run)).toMatch(/^S\d, S\d and S\d can still reach a majority\.$/);
+});
+
+test('an operation that every store has applied twice is named, and no store is said to diverge', {
+  tags: ['slow'],
+}, () => {
+  const run = openRun({});
+  run.act({ type: 'rules', broken: ['append-twice'] });
+  run.call(0, 'append');
+  run.act({ type: 'drop', wire: waitForMessages(run, 'reply')[0].id });
+  run.goByPhase();
+  expect(run.caption()).toBe('Safety violated: S2 applied a+=x twice.');
+});
+
+test('a reconfiguration is told in words, and so is the phase 1 of its first slot', {
+  tags: ['slow'],
+}, () => {
+  const run = openRun({ protocol: 'pmmc', peers: 5 });
+  const value = encodeReconfiguration({ acceptors: [1, 2, 4], leaders: [1, 2, 3, 4, 5] });
+  run.act({ type: 'call', node: 1, request: { type: 'propose', value } });
+  expect(run.goByPhase()[0].caption).toContain('proposes “use S1,S2,S4 led by S1–S5” in slot 1');
+  expect(close(run)).toBe(
+    'The reconfiguration is decided in slot 1, so from slot 6 on, S1, S2 and S4 are the acceptors.',
+  );
+  const stories = range(2, 8).map((slot) => {
+    run.call(0, 'put', `${slot}`);
+    return run
+      .goByPhase()
+      .map(({ caption }) => caption)
+      .join(' ');
+  });
+  expect(stories.map((story) => story.includes('without another phase 1'))).toEqual([
+    true,
+    true,
+    true,
+    true,
+    false,
+    true,
+  ]);
+  expect(stories[4]).toMatch(
+    /^S\d runs phase 1 again, for the new acceptors\. S\d completes phase 1/,
+  );
 });

@@ -3,8 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { hasBusyClient } from '../../run/history/visibleChanges';
 import { listMissingSlots } from '../../run/snapshot/missingSlots';
 import { findFalseSentences, observeRun } from '../../testing/claims/outcome.testkit';
+import { scaleCount } from '../../testing/lib/scale.testkit';
 import { openRun } from '../../testing/narration/clicks.testkit';
 import { OUTAGES, PROTOCOLS } from '../../testing/run/faultyRuns.testkit';
+import { createFaults, createPicker } from '../../testing/run/randomFaults.testkit';
 
 /** The first of the others proposes or leads. */
 const FOLLOWERS = { basic: [3, [1, 2]], multi: [3, [2, 1]], pmmc: [1, [3, 2]] };
@@ -51,4 +53,42 @@ describe.each(PROTOCOLS)('in %s', (protocol) => {
         expectOutcome();
       });
     }
+});
+
+/** S1 proposes apple, S3 proposes pear before it knows the decision, and up to three messages are dropped. */
+function playDuel(seed) {
+  const pick = createPicker(seed);
+  const run = openRun({ clerks: 0 });
+  const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
+  const start = (node, value) =>
+    run.act({ type: 'call', node, request: { type: 'start', seq: 0, value } });
+  start(1, 'apple');
+  run.step(4 + pick(4));
+  start(3, 'pear');
+  for (const _ of range(1 + pick(3))) {
+    run.step(pick(3));
+    faults.drop();
+  }
+  run.goByPhase();
+  return run;
+}
+
+test('a duel with lost messages ends on its values, and an adoption is told as one', {
+  tags: ['slow'],
+}, () => {
+  const captions = range(scaleCount(120)).map((seed) => {
+    const run = playDuel(seed);
+    const caption = run.caption();
+    const about = `seed ${seed}: ${caption}`;
+    const observed = observeRun(run);
+    expect(findFalseSentences(caption, observed), about).toEqual([]);
+    expect(caption, about).toMatch(/apple.*pear|pear.*apple/);
+    const isChosenInPearsBallot = observed.slots[0].chosen.some(
+      ({ ballot, value }) => ballot.server === 3 && value === 'apple',
+    );
+    if (isChosenInPearsBallot) expect(caption, about).toContain('had to adopt apple');
+    return caption;
+  });
+  expect(captions.join()).toContain('had to adopt apple');
+  expect(captions.join()).toContain('learned from S1 that apple was decided');
 });

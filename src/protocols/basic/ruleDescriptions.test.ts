@@ -339,6 +339,14 @@ describe('a value in a sentence', () => {
     expect(formatShortValue(value)).toBe(shown);
   });
 
+  test('a shortened value is shorter than the value', () => {
+    for (let length = 1; length < 50; length++) {
+      const value = 'x'.repeat(length);
+      const shown = formatShortValue(value);
+      if (shown !== value) expect(shown.length).toBeLessThan(length);
+    }
+  });
+
   test('is never cut inside a character', () => {
     expect(formatShortValue(`${'x'.repeat(11)}🍐${'y'.repeat(20)}`)).toBe(
       `${'x'.repeat(11)}… (33 characters)`,
