@@ -116,7 +116,7 @@ test.each<[bug: string, expected: readonly string[]]>([
     'local-read',
     [
       'Rule broken: S3’s reply does not come from the log.',
-      'Safety violated: no order true to real time explains C2’s result.',
+      'Safety violated: C2’s result is not linearizable.',
     ],
   ],
 ])('%s reports its broken rules, and any harm when it happens', (bug, expected) => {

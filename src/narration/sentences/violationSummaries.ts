@@ -136,7 +136,7 @@ const SUMMARIES: Readonly<Record<string, Summarize>> = {
   'KV-done-applied': (who) => `${who} called Done before applying`,
   'KV-memory': (who) => `${who} still caches old replies`,
   'KV-linearizable': (_who, { clerk }) =>
-    `no order true to real time explains ${formatAddress(clerk as Address)}’s result`,
+    `${formatAddress(clerk as Address)}’s result is not linearizable`,
 };
 
 /** The server at fault, usually the one that took the step. Null if there is no single one. */
