@@ -14,6 +14,7 @@ import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNa
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
 import type { VirtualClock } from './playback/clock';
 import { createPlayback, type PlaybackControls } from './playback/playback';
+import { createPuzzlePlayer, type PuzzlePlayer } from './playback/puzzlePlayer';
 import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
 import type { RunLoader } from './playback/runLoader';
 import { createRunLoader } from './playback/runLoader';
@@ -39,6 +40,7 @@ export interface Session extends Pick<RunLoader, 'openRunPath' | 'isPartlyLoaded
   readonly lesson: LessonNavigation;
   readonly lessonPlayer: LessonPlayer;
   readonly exercise: ExercisePlayer;
+  readonly puzzlePlayer: PuzzlePlayer;
   readonly actions: UserActions;
   readonly branches: BranchActions;
   readonly record: CurrentBranchReader;
@@ -136,6 +138,7 @@ export function createSession(
     // A lesson opens at its first slide, even if events precede it.
     const { stepping, slide } = store.getState().lesson;
     if (stepping === 'beats' && slide < 0) lesson.goToSlide(0);
+    puzzlePlayer.showResult();
   }
 
   function choosePicture(picture: PictureName | null): void {
@@ -151,22 +154,28 @@ export function createSession(
     core.changeView({ lookBack: { ...store.getState().lookBack, ...change } });
   }
 
+  const renderScheduler = createRenderScheduler(core, options.frames);
+  const lessonPlayer = createLessonPlayer(core, {
+    lesson,
+    exercise,
+    playback,
+    open,
+    prefersReducedMotion,
+  });
+  const actions = createUserActions(core, playback);
+  const puzzlePlayer = createPuzzlePlayer(core, actions, lessonPlayer.animate);
+
   return {
     store,
     clock: core.clock,
-    renderScheduler: createRenderScheduler(core, options.frames),
+    renderScheduler,
     playback,
     visits,
     lesson,
-    lessonPlayer: createLessonPlayer(core, {
-      lesson,
-      exercise,
-      playback,
-      open,
-      prefersReducedMotion,
-    }),
+    lessonPlayer,
     exercise,
-    actions: createUserActions(core, playback),
+    puzzlePlayer,
+    actions,
     branches: createBranchActions(core),
     record,
     search: createSearchActions(core),

@@ -1,3 +1,4 @@
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
 import type {
   DrawingKeys,
   PeerName,
@@ -56,9 +57,10 @@ export function getSlides({ script }: Scenario): readonly Slide[] {
   );
 }
 
-/** Whether there is no lesson to return to: the run began empty, or as an experiment. */
+/** Whether there is no lesson to return to: the run began empty, or as an experiment or a puzzle. */
 export function isOwnRun(scenario: Scenario): boolean {
-  return isExperiment(scenario) || (!scenario.challenge && scenario.script.length === 0);
+  const isEmpty = !scenario.challenge && scenario.script.length === 0;
+  return isEmpty || isExperiment(scenario) || isPuzzle(scenario);
 }
 
 /** An experiment has a script with captions, but the user sees only a run that plays by itself. */

@@ -2,7 +2,9 @@ import { PROTOCOL_NAMES, PROTOCOLS } from '../../protocols/registry';
 import { type BugCard, getAvailableBugs } from '../bugCatalogue';
 import { getBugLessonId } from '../bugLesson';
 import { listTerms } from '../course/findTerms';
+import { PUZZLES_TITLE } from '../course/puzzles';
 import { FORMER_TOUR, TOUR_ID, TOUR_TITLE } from '../course/tour';
+import { isPuzzle } from '../exercise/isPuzzle';
 import { decodeScenario } from './decode';
 import type { Scenario } from './types';
 
@@ -42,6 +44,7 @@ const GROUPS: Readonly<Record<string, string>> = {
       catalogueHeading ? [[name, catalogueHeading]] : [],
     ),
   ),
+  puzzles: PUZZLES_TITLE,
   bugs: 'The bug lab',
   'mit-paxos': 'MIT 6.824 library tests',
   'mit-kvpaxos': 'MIT 6.824 key/value tests',
@@ -97,7 +100,7 @@ export function buildCatalogue(
         ? { beats: scenario.script.filter(({ verb }) => verb === 'say').length }
         : { events: countEvents(scenario, id) }),
       ...(questions > 0 && { questions }),
-      ...(scenario.challenge && { isExercise: true }),
+      ...(scenario.challenge && !isPuzzle(scenario) && { isExercise: true }),
       ...(terms && { terms }),
       ...(breaks && { breaks }),
     };

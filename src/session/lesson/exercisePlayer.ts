@@ -10,6 +10,7 @@ import {
   settle,
 } from '../../scenario/exercise/attempt';
 import { createExercise, type Exercise, playSteps } from '../../scenario/exercise/exercise';
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
 import type { Snapshot } from '../../scenario/run';
 import type { UntimedClusterEvent } from '../../scenario/sharing/deviations';
 import type { SnapshotId } from '../../sim/history';
@@ -77,6 +78,7 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
   });
 
   function open(): OpenExercise | undefined {
+    if (isPuzzle(branch().run.scenario)) return undefined;
     const exercise = opened.has(branch()) ? null : createExercise(branch().run);
     if (exercise) opened.set(branch(), { exercise, attempts: new Map() });
     return opened.get(branch());

@@ -32,6 +32,8 @@ export interface LessonPlayer
   extends Pick<WhatIfController, 'perform' | 'describeActions' | 'describeStop' | 'findWhatIfEnd'>,
     Pick<PlaylistCursor, 'playlist' | 'followDecks' | 'showFigureStep'>,
     Pick<TransitionPlayer, 'transition'> {
+  /** Moves the messages that follow an event, up to the cursor. */
+  readonly animate: TransitionPlayer['start'];
   next(): void;
   back(): void;
   /** Moves to the run's next stop as a slide does. Returns false if there is none. */
@@ -221,6 +223,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
 
   return {
     transition,
+    animate: motion.start,
     playlist,
     followDecks: cursor.followDecks,
     showFigureStep: cursor.showFigureStep,

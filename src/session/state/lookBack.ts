@@ -5,6 +5,7 @@ import type { Drawing, OpenedRound, PictureName } from '../../narration/facts/pi
 import { getProtocol } from '../../protocols/registry';
 import { isExperiment, isManualExperiment } from '../../run/history/slides';
 import { getHighestSlot } from '../../run/snapshot/logCells';
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
 import type { SessionState } from './state';
 
 /** Where the user has taken the timeline without moving the run. */
@@ -58,8 +59,9 @@ export const getAskedPicture = ({ picture, lookBack }: SessionState): PictureNam
 export function getShownPicture(state: SessionState, showsAllMessages: boolean): PictureName {
   const picture = getAskedPicture(state);
   if (picture !== null && picture !== 'cluster') return picture;
-  // A lesson's captions point at messages.
-  const needsArrows = showsAllMessages || state.lesson.stepping === 'beats';
+  // A lesson's captions point at messages, and a puzzle is played on them.
+  const needsArrows =
+    showsAllMessages || state.lesson.stepping === 'beats' || isPuzzle(state.scenario);
   // A cluster that is kept busy would get another picture with every few requests.
   const holdsStill = state.keepsSending || state.lookBack.round !== null;
   if (needsArrows || holdsStill) return 'messages';

@@ -1,0 +1,111 @@
+/* The series *Try to break it*. Each puzzle's run, goal and texts are in its scenario. */
+
+import type { ProcessName } from '../format';
+
+export const PUZZLES_TITLE = 'Try to break it';
+
+/** The first message of this kind between two nodes. */
+export interface FirstMessage {
+  readonly kind: string;
+  readonly from: ProcessName;
+  readonly to: ProcessName;
+}
+
+/** A message is dropped, or its receiver crashes just after it has arrived. */
+export type Fault = { readonly drop: FirstMessage } | { readonly crashAfter: FirstMessage };
+
+export interface Puzzle {
+  /** The id of its scenario. */
+  readonly id: string;
+  /** Its heading in the list. */
+  readonly group: string;
+  /** Where the course explains it. Both numbers count from 1. */
+  readonly lesson: { readonly number: number; readonly slide: number };
+  /** A solution at par or, if the puzzle has none, the attempt that shows why. */
+  readonly faults: readonly Fault[];
+}
+
+const drop = (kind: string, from: ProcessName, to: ProcessName): Fault => ({
+  drop: { kind, from, to },
+});
+
+const crashAfter = (kind: string, from: ProcessName, to: ProcessName): Fault => ({
+  crashAfter: { kind, from, to },
+});
+
+const ONE_CLIENT = 'One client';
+const TWO_PROPOSERS = 'Two proposers';
+const WITH_BUG = 'One rule removed';
+const WITHOUT_BUG = 'Every rule holds';
+
+export const PUZZLES: readonly Puzzle[] = [
+  {
+    id: 'puzzles/ask-twice',
+    group: ONE_CLIENT,
+    lesson: { number: 7, slide: 2 },
+    faults: [drop('reply', 'S1', 'C1')],
+  },
+  {
+    id: 'puzzles/second-ballot',
+    group: ONE_CLIENT,
+    lesson: { number: 4, slide: 2 },
+    faults: [drop('prepare', 'S1', 'S2'), drop('promise', 'S3', 'S1')],
+  },
+  {
+    id: 'puzzles/chosen-unknown',
+    group: ONE_CLIENT,
+    lesson: { number: 3, slide: 11 },
+    faults: [drop('accepted', 'S2', 'S1'), drop('accepted', 'S3', 'S1')],
+  },
+  {
+    id: 'puzzles/no-op',
+    group: ONE_CLIENT,
+    lesson: { number: 6, slide: 2 },
+    faults: [crashAfter('request', 'C1', 'S1')],
+  },
+  {
+    id: 'puzzles/logged-twice',
+    group: ONE_CLIENT,
+    lesson: { number: 7, slide: 8 },
+    faults: [crashAfter('promise', 'S3', 'S1')],
+  },
+  {
+    id: 'puzzles/min',
+    group: ONE_CLIENT,
+    lesson: { number: 8, slide: 6 },
+    faults: [crashAfter('decided', 'S1', 'S3')],
+  },
+  {
+    id: 'puzzles/adopt',
+    group: TWO_PROPOSERS,
+    lesson: { number: 1, slide: 15 },
+    faults: [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')],
+  },
+  {
+    id: 'puzzles/pear',
+    group: TWO_PROPOSERS,
+    lesson: { number: 3, slide: 2 },
+    faults: [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3'), drop('prepare', 'S3', 'S1')],
+  },
+  {
+    id: 'puzzles/append-thrice',
+    group: WITH_BUG,
+    lesson: { number: 7, slide: 2 },
+    faults: [drop('reply', 'S1', 'C1'), drop('reply', 'S2', 'C1')],
+  },
+  {
+    id: 'puzzles/two-values',
+    group: WITH_BUG,
+    lesson: { number: 2, slide: 2 },
+    faults: [drop('decided', 'S1', 'S3')],
+  },
+  {
+    id: 'puzzles/break-paxos',
+    group: WITHOUT_BUG,
+    lesson: { number: 3, slide: 16 },
+    faults: [drop('accept', 'S1', 'S3'), drop('decided', 'S1', 'S3'), drop('promise', 'S1', 'S3')],
+  },
+];
+
+export const findPuzzle = (id: string | null): Puzzle | undefined =>
+  PUZZLES.find((puzzle) => puzzle.id === id);
