@@ -1,12 +1,13 @@
 import { memo, type ReactElement, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
+import type { SharedRows } from '../../diagrams/rowScale';
 import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
 import { getFocusedLanes } from '../../diagrams/timeline/model/focusedTimeline';
 import { BarePanelsContext } from '../../page/components/Panel';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useSession } from '../../page/hooks/useSession';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
+import { getSandboxRoom } from './sandboxRoom';
 import { TimelinePanel } from './TimelinePanel';
 import './timelineAndLogPanel.css';
 
@@ -26,7 +27,7 @@ function TimelineAndLogPanel({ overlay }: PictureProps): ReactElement {
         lanes={lanes}
         serverCount={serverCount}
         log={useLogMeasures()}
-        room={SANDBOX_ROOM}
+        room={useSession(getSandboxRoom)}
         renderTimeline={(rows) => (
           <>
             <PacedTimeline rows={rows} />

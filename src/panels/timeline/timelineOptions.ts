@@ -3,6 +3,7 @@
 import type { Spacing } from '../../diagrams/timeline/layout/axis/layoutOptions';
 import type { CaptionedOptions } from '../../diagrams/timeline/model/columns/captionedColumns';
 import type { FocusedTimelineOptions } from '../../diagrams/timeline/model/focusedTimeline';
+import { isDrawnWhole } from '../../diagrams/timeline/model/wholeRunTimeline';
 import type { PictureName } from '../../narration/facts/pictures';
 import type { TimelineFilter } from '../../narration/facts/traceSelections';
 import { comparesRequests, isExperiment } from '../../run/history/slides';
@@ -127,7 +128,8 @@ const showsWholeRun = (state: SessionState, { isBesideLog }: TimelineSettings): 
 function showsAllSlots(state: SessionState, settings: TimelineSettings): boolean {
   const isLesson = state.lesson.stepping === 'beats' && followsScript(state);
   const hasOtherAxis = settings.zoom !== 1 || settings.spacing === 'time';
-  return settings.asksForAllSlots || isLesson || hasOtherAxis || showsWholeRun(state, settings);
+  const isWhole = showsWholeRun(state, settings) || isDrawnWhole(state.scenario);
+  return settings.asksForAllSlots || isLesson || hasOtherAxis || isWhole;
 }
 
 /** With all slots shown, or zoomed out, the room that the focus leaves goes to the past. */

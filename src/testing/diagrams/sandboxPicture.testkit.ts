@@ -2,7 +2,7 @@
 
 import { layoutLog } from '../../diagrams/log/layout/layoutLog';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
-import { layoutSharedRows, SANDBOX_ROOM } from '../../diagrams/rowScale';
+import { layoutSharedRows } from '../../diagrams/rowScale';
 import { layoutTimeline } from '../../diagrams/timeline/layout/layout';
 import { fitPlotInBox } from '../../diagrams/timeline/layout/plotInBox';
 import { getFocusedLanes } from '../../diagrams/timeline/model/focusedTimeline';
@@ -13,6 +13,7 @@ import {
   getWantedSlots,
 } from '../../panels/log/sandboxLog';
 import { attachPlan, planTimeline } from '../../panels/timeline/planTimeline';
+import { getSandboxRoom } from '../../panels/timeline/sandboxRoom';
 import { DEFAULT_SETTINGS, getTimelineOptions } from '../../panels/timeline/timelineOptions';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { getShownPicture } from '../../session/state/lookBack';
@@ -34,7 +35,14 @@ function layOutRows({ store, record }, box) {
   const state = store.getState();
   const log = getLogMeasures(state, record, getLogSettings(state));
   const serverCount = state.snapshot.world.nodes.length;
-  return layoutSharedRows(box, box.em, getFocusedLanes(state), serverCount, log, SANDBOX_ROOM);
+  return layoutSharedRows(
+    box,
+    box.em,
+    getFocusedLanes(state),
+    serverCount,
+    log,
+    getSandboxRoom(state),
+  );
 }
 
 /** The timeline's layout, with the size of its em in px. */

@@ -32,6 +32,7 @@ import type { TimelineStyle } from './arrows/timelineStyle';
 import { findAwaitedTimeout } from './arrows/timelineWaits';
 import { countMessages } from './arrows/visibleEvents';
 import { buildStoryTimeline } from './bands/storyTimeline';
+import { buildWholeRunTimeline, isDrawnWhole } from './wholeRunTimeline';
 
 export interface FocusedTimelineOptions {
   readonly filter: TimelineFilter;
@@ -205,6 +206,7 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   } satisfies TimelineOptions;
+  if (isDrawnWhole(source.scenario) && zoom === 1) return buildWholeRunTimeline(source, timeline);
   if (!options.drawsBands) {
     const plain = buildTimelineModel(source, timeline);
     // Without bands, the label of a script's early promise would take the room of the round that follows.
