@@ -75,7 +75,7 @@ test('the run goes along to the sandbox, which the Sandbox tab returns to after 
   await expect(crashed).toBeVisible();
 });
 
-test('a first visit has two buttons, and a click on a chapter plays from there', async ({
+test('a first visit has three buttons, and a click on a chapter plays from there', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -85,6 +85,7 @@ test('a first visit has two buttons, and a click on a chapter plays from there',
   const current = chapters.locator('[aria-current="step"]');
   await expect(page.locator('.hero-actions .button')).toHaveText([
     'Paxos in ten minutes',
+    'Try to break it',
     'Open the sandbox',
   ]);
   await expect(chapters.getByRole('button')).toHaveCount(5);

@@ -3,8 +3,10 @@ export const CONTAINER_SIZES = {
   /** The film keeps 71 em beside the sidebar. */
   'home-sidebar': '(width >= 90em)',
   'no-experiment-summaries': '(height < 276px)',
+  'no-bugs-row': '(height < 168px)',
   'main-experiments-only': '(height < 144px)',
-  'no-card-summaries': '((height < 5.2em) or (width < 80em))',
+  'no-card-summaries': '((height < 5.2em) or (width < 90em))',
+  'six-cards': '(width < 75em)',
   'four-cards': '(width < 66em)',
   'three-cards': '(width < 43em)',
   'no-cards': '(width < 31em)',

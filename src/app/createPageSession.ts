@@ -20,6 +20,7 @@ import {
 } from '../page/layout';
 import { loadCode } from '../page/loadCode';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
+import { withPuzzleRules } from '../page/puzzles/openPuzzle';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../page/safetyPanelStore';
 import { startAutosave } from '../page/saving/autosave';
 import { encodeEarlierRuns } from '../page/saving/earlierRuns';
@@ -165,13 +166,13 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     openSandbox: openLastSandbox,
   });
 
+  const actions = withPuzzleRules(session, layout);
   const page: PageSession = {
     ...session,
     screens,
     actions: {
-      ...session.actions,
-      undo: () =>
-        session.store.getState().undoable > 0 ? session.actions.undo() : screens.undoReplace(),
+      ...actions,
+      undo: () => (session.store.getState().undoable > 0 ? actions.undo() : screens.undoReplace()),
     },
     open: openIn(),
     order: playlistStore,

@@ -4,7 +4,7 @@ import type { Scenario } from '../scenario/format';
 import type { RunPath } from '../scenario/sharing/replay';
 import type { WayBack } from './course/wayBack';
 import { type HomePart, openEditor, type PageView } from './layout';
-import { isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
+import { canUndoReplace, isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
 import type { Navigation } from './url/navigation';
 import type { PageStores, Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
@@ -92,7 +92,7 @@ export function createScreenActions({
       await opened;
     },
     undoReplace(): void {
-      if (!session.store.getState().hasReplacedRun) return;
+      if (!canUndoReplace(session.store.getState())) return;
       visit(runs.restore);
       session.notices.showToast('Your previous run is back.');
     },

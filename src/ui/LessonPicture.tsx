@@ -143,3 +143,15 @@ export function LessonPicture({
     </svg>
   );
 }
+
+/** A round in which a message is dropped. */
+export function PuzzlePicture(): ReactElement {
+  return (
+    <svg viewBox="0 0 88 64" aria-hidden="true">
+      {LANES}
+      {drawLine('M12 14l12 18 12-18M12 14l12 36 16-36', 'var(--ink-3)')}
+      {drawLine('M48 14l16 18M48 14l9 21', FIRST)}
+      {drawLine('M56 37l8 8M64 37l-8 8', RED)}
+    </svg>
+  );
+}

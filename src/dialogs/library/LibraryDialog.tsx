@@ -14,6 +14,7 @@ import { usePageSession, useSessionPart } from '../../page/hooks/useSession';
 import type { LibraryMode } from '../../page/layout';
 import type { CatalogueEntry } from '../../page/scenarios/loadScenario';
 import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
+import { findPuzzle } from '../../scenario/course/puzzles';
 import { TOUR_ID } from '../../scenario/course/tour';
 import { Dialog } from '../../ui/Dialog';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -89,6 +90,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
 
   function choose({ id }: CatalogueEntry): void {
     if (findLesson(id) || id === TOUR_ID) void openInView(id, 'stage');
+    else if (findPuzzle(id)) void openInView(id, 'sandbox');
     else {
       addRecentScenario(id);
       void openById(id);

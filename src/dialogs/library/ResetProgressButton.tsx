@@ -1,12 +1,15 @@
 import { useState } from 'react';
 import { resetProgress } from '../../page/course/courseProgress';
+import { forgetSolvedPuzzles } from '../../page/puzzles/solvedPuzzles';
 
 /** Asks for a second click, because progress cannot be restored. */
 export function ResetProgressButton() {
   const [isAsking, setAsking] = useState(false);
   function onClick(): void {
     setAsking(!isAsking);
-    if (isAsking) resetProgress();
+    if (!isAsking) return;
+    resetProgress();
+    forgetSolvedPuzzles();
   }
   return (
     <button type="button" className="button" onClick={onClick} onBlur={() => setAsking(false)}>

@@ -9,8 +9,10 @@ import { splitWords } from '../../page/course/searchQuery';
 import { getCommandContext } from '../../page/hooks/useCommand';
 import { showDetailsTab, updateDetails } from '../../page/layout';
 import type { PageSession } from '../../page/pageSession';
+import { findFirstUnsolvedPuzzle } from '../../page/puzzles/solvedPuzzles';
 import { getProtocol } from '../../protocols/registry';
 import { isCrashed } from '../../run/history/visibleChanges';
+import { PUZZLES_TITLE } from '../../scenario/course/puzzles';
 import { getSubject } from '../../session/views/subject';
 import { formatAddress } from '../../sim/address';
 
@@ -87,6 +89,12 @@ function listSandboxCommands(session: PageSession): readonly FoundCommand[] {
     else screens.showSandbox().then(perform, session.reportError);
   };
   const general: readonly FoundCommand[] = [
+    {
+      label: PUZZLES_TITLE,
+      hint: 'The first puzzle that you have not solved',
+      keywords: 'puzzles game',
+      perform: () => void session.scenarios.openInView(findFirstUnsolvedPuzzle().id, 'sandbox'),
+    },
     {
       label: 'Show a statechart',
       hint: 'The XState machine that runs a role, in Details',

@@ -15,6 +15,7 @@ import {
   showPlainSandbox,
   showsOnePicture,
 } from '../layout';
+import { canUndoReplace } from '../saving/sandboxRuns';
 import type { Command } from './command';
 
 /** The panel layout and the focused panel. */
@@ -158,7 +159,7 @@ const COMMANDS = [
     label: 'Undo',
     hint: 'Undo the last action',
     keys: 'u Ctrl+z',
-    isEnabled: ({ undoable, hasReplacedRun }) => undoable > 0 || hasReplacedRun,
+    isEnabled: (state) => state.undoable > 0 || canUndoReplace(state),
     perform: ({ actions }) => actions.undo(),
   },
   {

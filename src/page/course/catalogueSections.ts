@@ -7,6 +7,7 @@ import {
   type NumberedLesson,
 } from '../../scenario/course/course';
 import { listTerms } from '../../scenario/course/findTerms';
+import { findPuzzle, PUZZLES, PUZZLES_TITLE } from '../../scenario/course/puzzles';
 import { isTourScenario, TOUR, TOUR_ID, TOUR_TITLE } from '../../scenario/course/tour';
 import { UNLISTED_IDS } from '../../scenario/course/unlisted';
 import type { StoredDraft } from '../drafts/draftStorage';
@@ -14,7 +15,8 @@ import type { CatalogueEntry } from '../scenarios/loadScenario';
 import { parseQuery, type SearchEntry, scoreEntry, splitWords } from './searchQuery';
 
 /** A search for a category's name lists its sections. */
-type CatalogueCategory = 'Tour' | 'Course' | 'Recent' | 'More scenarios' | 'Bugs' | 'Lab tests';
+type CatalogueCategory =
+  'Tour' | 'Course' | 'Recent' | 'Puzzles' | 'More scenarios' | 'Bugs' | 'Lab tests';
 
 /** A group of lessons or scenarios under one heading. */
 export interface CatalogueSection {
@@ -76,12 +78,20 @@ function getTourEntries(catalogue: readonly CatalogueEntry[]): SearchEntry[] {
 /** The listed scenarios outside the course. */
 export function getLibrarySections(catalogue: readonly CatalogueEntry[]): CatalogueSection[] {
   const listed = catalogue.filter(
-    ({ id }) => !UNLISTED_IDS.has(id) && !findLesson(id) && !isTourScenario(id),
+    ({ id }) => !UNLISTED_IDS.has(id) && !findLesson(id) && !isTourScenario(id) && !findPuzzle(id),
   );
   const tests = listed.filter(({ id }) => /^(mit-|dslabs)/.test(id));
   const others = listed.filter((entry) => !entry.breaks && !tests.includes(entry));
   const sections: CatalogueSection[] = [
     { category: 'Tour', title: 'Tour', entries: getTourEntries(catalogue) },
+    {
+      category: 'Puzzles',
+      title: PUZZLES_TITLE,
+      entries: findEntries(
+        catalogue,
+        PUZZLES.map(({ id }) => id),
+      ),
+    },
     { category: 'More scenarios', title: 'More scenarios', entries: others },
     ...Object.entries(BUG_SECTION_TITLES).map(([impact, title]) => ({
       category: 'Bugs' as const,
@@ -168,7 +178,8 @@ export const filterDrafts = (drafts: readonly StoredDraft[], text: string): Stor
   );
 
 /** "8 slides", "about 1200 events", "up to you". */
-export function formatScenarioLength({ beats: slides, events = 0 }: CatalogueEntry): string {
+export function formatScenarioLength({ id, beats: slides, events = 0 }: CatalogueEntry): string {
+  if (findPuzzle(id)) return 'puzzle';
   if (slides) return `${slides} slides`;
   // A scenario with hardly any scripted events is meant for free experimentation.
   if (events < 5) return 'up to you';

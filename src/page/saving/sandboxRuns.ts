@@ -1,5 +1,7 @@
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
 import type { Run } from '../../scenario/run';
 import type { Session } from '../../session/session';
+import type { SessionState } from '../../session/state/state';
 import type { LayoutStore, PageView } from '../layout';
 import { getRunId } from './runIds';
 
@@ -8,6 +10,10 @@ const MAX_KEPT_RUNS = 10;
 
 export const isSandboxView = (view: PageView): boolean =>
   view === 'sandbox' || view === 'bench' || view === 'write';
+
+/** Undo stops at the start of a puzzle, so that one press too many does not leave it. */
+export const canUndoReplace = ({ hasReplacedRun, scenario }: SessionState): boolean =>
+  hasReplacedRun && !isPuzzle(scenario);
 
 /** The user's runs in the sandbox, which are kept when something else is opened. */
 export interface SandboxRuns {
@@ -34,11 +40,13 @@ export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxR
   /** The user's run that was open when they last left the sandbox. */
   let left: Run | null = null;
 
-  /** A lesson that was only looked at in the sandbox is not the user's work. */
-  const isOwnWork = (): boolean =>
-    store.getState().scenario.playback?.step !== 'beats' ||
-    store.getState().undoable > 0 ||
-    record.getCurrentRun().path.deviations.length > 0;
+  /** A puzzle is not the user's work, nor is a lesson that was only looked at in the sandbox. */
+  function isOwnWork(): boolean {
+    const { scenario, undoable } = store.getState();
+    if (isPuzzle(scenario)) return false;
+    const hasActed = undoable > 0 || record.getCurrentRun().path.deviations.length > 0;
+    return hasActed || scenario.playback?.step !== 'beats';
+  }
 
   const isOpen = (): boolean =>
     isSandboxView(layout.getState().view) ? isOwnWork() : record.getCurrentRun().run === left;

@@ -1,4 +1,5 @@
 import { COURSE_LESSONS } from '../../scenario/course/course';
+import { findPuzzle } from '../../scenario/course/puzzles';
 import type { PageView } from '../layout';
 import { parseUrlOptions, type UrlOptions } from './urlHash';
 
@@ -29,7 +30,7 @@ export function getInitialView(visit: VisitInfo): PageView {
   if (hasSavedSession && lastView) return lastView;
   if (link.draft) return 'write';
   if (isFirstVisit(visit)) return 'home';
-  return isBareUrl(link) ? 'sandbox' : 'bench';
+  return isBareUrl(link) || findPuzzle(link.scenario) ? 'sandbox' : 'bench';
 }
 
 /** The theme does not count, because it selects no content. */

@@ -1,5 +1,6 @@
 import { isJsonEqual } from '../../lib/json';
 import { isExperiment, isOwnRun } from '../../run/history/slides';
+import { findPuzzle } from '../../scenario/course/puzzles';
 import type { Run } from '../../scenario/run';
 import type { Session } from '../../session/session';
 import type { Preferences } from '../../session/state/preferences';
@@ -238,6 +239,7 @@ const getPosition = (place: NamedPlace): RunPosition | null =>
 function getView({ layout, drafts, order }: PageStores, place: NamedPlace): PageView {
   if (place.view) return place.view;
   if (place.draft) return isPlaylistDraft(drafts.find(place.draft)) ? 'stage' : 'write';
+  if (findPuzzle(place.scenario)) return 'sandbox';
   if (isBareUrl(place)) return layout.getState().view;
   // Other options apply to the open run, which a new tab would restore.
   return order.getState() && !asksForRun(place) ? 'stage' : 'bench';

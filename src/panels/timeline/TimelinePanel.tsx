@@ -23,6 +23,7 @@ import { clamp } from '../../lib/geometry';
 import type { PictureName } from '../../narration/facts/pictures';
 import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { DETAILS_CLICKS } from '../../page/clicks/detailsClicks';
+import { getPuzzleClicks } from '../../page/clicks/puzzleClicks';
 import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
@@ -30,6 +31,7 @@ import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useShowsAllDetails } from '../../page/hooks/useSession';
 import { useTimelineMotion } from '../../page/hooks/useTransition';
+import { usePuzzle } from '../../page/puzzles/usePuzzle';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import type { SelectionTarget } from '../../run/snapshot/selectionTarget';
 import { isTouch } from '../../ui/isTouch';
@@ -62,9 +64,11 @@ interface TimelinePanelProps {
 /** The sandbox's sequence diagram. */
 export function TimelinePanel({ rows }: TimelinePanelProps) {
   const view = useTimelineView();
+  const puzzle = usePuzzle();
+  const plainClicks = puzzle ? getPuzzleClicks(puzzle.challenge) : SANDBOX_CLICKS;
   return (
     <Panel name="Timeline">
-      <ClickActionsContext value={useHasDetails() ? DETAILS_CLICKS : SANDBOX_CLICKS}>
+      <ClickActionsContext value={useHasDetails() ? DETAILS_CLICKS : plainClicks}>
         <InteractiveTimeline view={view} rows={rows} />
       </ClickActionsContext>
     </Panel>

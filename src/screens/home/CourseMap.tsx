@@ -21,7 +21,7 @@ import {
   type NumberedLesson,
 } from '../../scenario/course/course';
 import { LessonPicture } from '../../ui/LessonPicture';
-import { ContinueCard, TourCard } from './StartCards';
+import { ContinueCard, PuzzlesCard, TourCard } from './StartCards';
 
 /** The parts of the course, each with its lessons and its playlist. */
 export function CourseMap(): ReactElement {
@@ -68,6 +68,7 @@ export function CourseMap(): ReactElement {
       <div className="course-start">
         <ContinueCard />
         <TourCard />
+        <PuzzlesCard />
       </div>
       {parts}
       <p className="course-progress muted">

@@ -5,8 +5,10 @@ import { browserFrameScheduler } from '../../page/browser';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { useContinue } from '../../page/course/useContinue';
 import { useSessionPart } from '../../page/hooks/useSession';
+import { PuzzleLink } from '../../page/puzzles/PuzzleLink';
 import { createHash } from '../../page/url/urlOptions';
 import { COURSE_LESSONS } from '../../scenario/course/course';
+import { PUZZLES_TITLE } from '../../scenario/course/puzzles';
 import { TOUR_ID } from '../../scenario/course/tour';
 import { onPlainClick } from '../../ui/onPlainClick';
 import { CourseMap } from './CourseMap';
@@ -52,6 +54,7 @@ export function Home(): ReactElement {
               >
                 Paxos in ten minutes
               </a>
+              <PuzzleLink className="button button-large">{PUZZLES_TITLE}</PuzzleLink>
               <button
                 type="button"
                 className="button button-large"

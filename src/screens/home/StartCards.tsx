@@ -5,10 +5,13 @@ import { LessonLink } from '../../page/course/LessonLink';
 import { useContinue } from '../../page/course/useContinue';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
+import { PuzzleLink } from '../../page/puzzles/PuzzleLink';
+import { useSolvedPuzzles } from '../../page/puzzles/solvedPuzzles';
 import { FIRST_LESSON_ID } from '../../page/url/initialView';
 import { COURSE_LESSONS } from '../../scenario/course/course';
+import { PUZZLES } from '../../scenario/course/puzzles';
 import { TOUR, TOUR_ID, TOUR_VERSIONS } from '../../scenario/course/tour';
-import { LessonPicture } from '../../ui/LessonPicture';
+import { LessonPicture, PuzzlePicture } from '../../ui/LessonPicture';
 
 /** Leads to where the reader stopped or, without progress, to the first lesson. */
 export function ContinueCard(): ReactElement {
@@ -45,5 +48,25 @@ export function TourCard(): ReactElement {
         </small>
       </span>
     </LessonLink>
+  );
+}
+
+export function PuzzlesCard(): ReactElement {
+  const solved = useSolvedPuzzles();
+  const solvedCount = PUZZLES.filter(({ id }) => solved.includes(id)).length;
+  return (
+    <PuzzleLink className="lesson-card">
+      <PuzzlePicture />
+      <span>
+        <b>Puzzles: get Paxos into trouble</b>{' '}
+        <small>
+          {solvedCount > 0 ? (
+            <em>{`${solvedCount} of ${PUZZLES.length} done`}</em>
+          ) : (
+            `${PUZZLES.length} puzzles`
+          )}
+        </small>
+      </span>
+    </PuzzleLink>
   );
 }

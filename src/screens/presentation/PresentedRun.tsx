@@ -1,10 +1,13 @@
-import type { CSSProperties, ReactElement } from 'react';
+import type { CSSProperties, ReactElement, ReactNode } from 'react';
 import { ActiveForm } from '../../dialogs/forms/ActiveForm';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
 import { HoldUpLine } from '../../page/components/HoldUpLine';
 import { RichText } from '../../page/components/RichText';
 import { RunCaption } from '../../page/components/RunCaption';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { PuzzleBar } from '../../page/puzzles/PuzzleBar';
+import { PuzzleCaption } from '../../page/puzzles/PuzzleCaption';
+import { usePuzzle } from '../../page/puzzles/usePuzzle';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
 import { BareTimelineAndLog } from '../../panels/timeline/TimelineAndLogPanel';
 import { isScriptCaption } from '../../session/views/caption';
@@ -15,10 +18,22 @@ export { RunControls } from './RunControls';
 
 // The parts of the presentation for a run of the user's own. They are the sandbox's, at slide size.
 
+export function RunGoal(): ReactNode {
+  const puzzle = usePuzzle();
+  return puzzle && <PuzzleBar puzzle={puzzle} />;
+}
+
 export function RunHeading(): ReactElement {
   const record = useSessionPart('record');
   const text = useSession((state) => getCaptionBelowHoldUp(state, record));
   const isScripted = useSession((state) => isScriptCaption(state, record));
+  const puzzle = usePuzzle();
+  if (puzzle)
+    return (
+      <p className="presentation-caption" role="status" aria-live="polite">
+        <PuzzleCaption puzzle={puzzle} />
+      </p>
+    );
   return (
     <p className="presentation-caption" role="status" aria-live="polite">
       <HoldUpLine />

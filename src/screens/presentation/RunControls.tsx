@@ -22,6 +22,8 @@ import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../page/hooks/useIsRunOver';
 import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
+import { PuzzleMenu } from '../../page/puzzles/PuzzleMenu';
+import { usePuzzle } from '../../page/puzzles/usePuzzle';
 import { NetworkFaults, NetworkMenu } from '../../panels/cluster/NetworkMenu';
 import { ServerButtons } from '../../panels/cluster/ServerButtons';
 import { KeepSendingSwitch } from '../../panels/key-value/KeepSendingSwitch';
@@ -48,7 +50,11 @@ export function RunControls({
   const { goToSlide } = useSessionPart('lessonPlayer');
   const title = useSession(({ scenario }) => scenario.title);
   const canUndo = useSession(({ undoable }) => undoable > 0);
-  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  // A puzzle is played on the arrows and lanes alone.
+  const puzzle = usePuzzle();
+  const isFree = puzzle === null;
+  const chooser = puzzle ? <PuzzleMenu openId={puzzle.id} /> : <PictureSwitch offersCluster />;
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0) && isFree;
   const isShort = useMediaQuery(BREAKPOINTS.short);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   // An embed has no header, and may not replace its run.
@@ -82,7 +88,7 @@ export function RunControls({
   );
   const viewTools = (
     <div className="presented-run-tools">
-      <PictureSwitch offersCluster />
+      {chooser}
       <MachinesToggle ui={presentation.ui} />
       {undoButton}
       {!hasOneRow && passingButtons}
@@ -95,8 +101,8 @@ export function RunControls({
       {isGrouped && (hasOneRow ? <HeaderTools>{viewTools}</HeaderTools> : viewTools)}
       {!isGrouped && (
         <div className="presented-run-tools">
-          <PictureSwitch offersCluster />
-          {!isPhone && !isEmbedded && (
+          {chooser}
+          {isFree && !isPhone && !isEmbedded && (
             <>
               <ServerButtons isMenu />
               <ExperimentsMenu />
@@ -138,13 +144,17 @@ export function RunControls({
             <>
               {hasOneRow && passingButtons}
               {keepSending}
-              <ServerButtons isMenu={hasManyServers || isVisiting} />
-              <NetworkMenu />
-              <ExperimentsMenu />
+              {isFree && (
+                <>
+                  <ServerButtons isMenu={hasManyServers || isVisiting} />
+                  <NetworkMenu />
+                  <ExperimentsMenu />
+                </>
+              )}
             </>
           ) : (
             <>
-              <NetworkMenu />
+              {isFree && <NetworkMenu />}
               <MachinesToggle ui={presentation.ui} />
               <ControlsToggle startsFolded />
               {undoButton}
@@ -183,6 +193,7 @@ function Transport(): ReactElement {
   const isAtStart = useSession(({ eventIndex }) => eventIndex === 0);
   const isNewRun = useIsNewRun();
   const isOver = useIsRunOver();
+  const isInPuzzle = usePuzzle() !== null;
   return (
     <>
       <DockButton
@@ -200,7 +211,7 @@ function Transport(): ReactElement {
       <DockButton
         shape="words"
         data-stays
-        isPrimary={!isNewRun}
+        isPrimary={!isNewRun && !isInPuzzle}
         data-command="next-phase"
         title={isOver ? NOTHING_WILL_CHANGE : undefined}
         aria-disabled={isOver}

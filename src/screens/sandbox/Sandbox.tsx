@@ -9,6 +9,8 @@ import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { usePageSession } from '../../page/hooks/useSession';
 import { showPlainSandbox } from '../../page/layout';
+import { PuzzleBar } from '../../page/puzzles/PuzzleBar';
+import { usePuzzle } from '../../page/puzzles/usePuzzle';
 import { ActiveBugsBanner } from '../../panels/safety/bugs/ActiveBugsBanner';
 import { useElementSize } from '../../ui/useElementSize';
 import { useMediaQuery } from '../../ui/useMediaQuery';
@@ -23,6 +25,8 @@ import { useArrangement } from './layout/useArrangement';
 import { loadDetails } from './loadDetails';
 import { SandboxPicture } from './picture/SandboxPicture';
 import { PlaybackBar } from './playback/PlaybackBar';
+import { BackToResultButton } from './puzzles/BackToResultButton';
+import { PuzzleSidebar } from './puzzles/PuzzleSidebar';
 import { Controls } from './toolbar/Controls';
 import { HeaderCommands } from './toolbar/HeaderCommands';
 import { MoreMenu } from './toolbar/MoreMenu';
@@ -46,9 +50,12 @@ export function Sandbox(): ReactElement {
   const [hasSideChart, setHasSideChart] = useState(false);
   const arrangement = useArrangement(Boolean(details) || hasSideChart);
   const isCompact = arrangement.name === 'compact';
+  const hasSidebar = arrangement.name === 'sidebar';
+  const puzzle = usePuzzle();
   return (
     <>
-      {!isCompact && !isEditing && (
+      {puzzle && hasSidebar && <PuzzleSidebar openId={puzzle.id} />}
+      {!puzzle && !isCompact && !isEditing && (
         <ErrorBoundary name="The controls">
           <ThrottledRender pace="legible">
             <Controls arrangement={arrangement} />
@@ -59,6 +66,7 @@ export function Sandbox(): ReactElement {
         className="sandbox sheet-top"
         style={{ '--side-width': `${arrangement.sideWidth}px` } as CSSProperties}
         data-arrangement={arrangement.name}
+        data-puzzle={puzzle !== null}
         data-tight={arrangement.isTight}
         data-spacious={arrangement.isSpacious}
         data-side-panel={Boolean(details) || hasSideChart}
@@ -72,20 +80,21 @@ export function Sandbox(): ReactElement {
               </ErrorBoundary>
             </HeaderTools>
             <ErrorBoundary name="The caption">
+              {puzzle && <PuzzleBar puzzle={puzzle} />}
               <div className="sandbox-top">
                 <div className="sandbox-words">
                   <div className="sandbox-caption">
                     <NarrationBar />
                   </div>
-                  {isEmbedded && isPlain && <EmbedHint />}
+                  {isEmbedded && isPlain && !puzzle && <EmbedHint />}
                 </div>
-                <CaptionTools arrangement={arrangement} />
+                {puzzle ? <BackToResultButton /> : <CaptionTools arrangement={arrangement} />}
               </div>
             </ErrorBoundary>
           </ThrottledRender>
         )}
         <ErrorBoundary name="The caption">
-          <ActiveBugsBanner />
+          {!puzzle && <ActiveBugsBanner />}
           {!isEditing && (
             <ThrottledRender pace="legible">
               <LessonCaption />
@@ -100,10 +109,10 @@ export function Sandbox(): ReactElement {
               size.width > 0 && (
                 <SandboxPicture
                   size={size}
-                  hasSidebar={arrangement.name === 'sidebar'}
+                  hasSidebar={hasSidebar}
                   onSideChartChange={setHasSideChart}
                   panel={details && <details.DetailsPanel />}
-                  drawer={details && <details.Drawer hasSidebar={arrangement.name === 'sidebar'} />}
+                  drawer={details && <details.Drawer hasSidebar={hasSidebar} />}
                 />
               )
             ) : (

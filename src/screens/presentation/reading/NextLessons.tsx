@@ -1,9 +1,12 @@
 import type { ReactNode } from 'react';
 import { SHORT_PATH } from '../../../page/course/courseLength';
 import { LessonLink } from '../../../page/course/LessonLink';
+import { PuzzleLink } from '../../../page/puzzles/PuzzleLink';
 import { COURSE_LESSONS, findNextLesson, formatLessonTitle } from '../../../scenario/course/course';
+import { PUZZLES_TITLE } from '../../../scenario/course/puzzles';
+import { isTourScenario } from '../../../scenario/course/tour';
 
-/** On a recap: the lesson that follows and, where the short path skips it, that path's next one. */
+/** On a recap: the lesson that follows and, where the short path skips it, that path's next one. The tour also offers the puzzles. */
 export function NextLessons({ deckId }: { readonly deckId: string }): ReactNode {
   const next = findNextLesson(deckId);
   if (!next) return null;
@@ -19,6 +22,11 @@ export function NextLessons({ deckId }: { readonly deckId: string }): ReactNode 
         <LessonLink id={onShortPath.id}>
           <small>Or, on the short path</small> <b>{formatLessonTitle(onShortPath)}</b>
         </LessonLink>
+      )}
+      {isTourScenario(deckId) && (
+        <PuzzleLink>
+          <small>Or solve some puzzles</small> <b>{PUZZLES_TITLE}</b>
+        </PuzzleLink>
       )}
     </div>
   );

@@ -3,6 +3,8 @@ import { HoldUpLine } from '../../../page/components/HoldUpLine';
 import { RichText } from '../../../page/components/RichText';
 import { RunCaption } from '../../../page/components/RunCaption';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { PuzzleCaption } from '../../../page/puzzles/PuzzleCaption';
+import { usePuzzle } from '../../../page/puzzles/usePuzzle';
 import type { SessionState } from '../../../session/state/state';
 import { isScriptCaption } from '../../../session/views/caption';
 import { getCaptionBelowHoldUp } from '../../../session/views/holdUp';
@@ -24,6 +26,13 @@ export function NarrationBar(): ReactElement {
   const isLesson = useSession(
     ({ lesson }) => lesson.stepping === 'beats' && lesson.leftAtEvent === null,
   );
+  const puzzle = usePuzzle();
+  if (puzzle)
+    return (
+      <p className="narration" role="status" aria-live={silent ? 'off' : 'polite'}>
+        <PuzzleCaption puzzle={puzzle} />
+      </p>
+    );
   return (
     <p
       className={isScripted ? 'narration caption' : 'narration'}

@@ -4,6 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Size } from '../../../lib/geometry';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { hasDetails } from '../../../page/layout';
+import { usePuzzle } from '../../../page/puzzles/usePuzzle';
 import { restoreFocus } from '../../../ui/focusTracking';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
 import { useShowsOnePicture } from '../useShowsOnePicture';
@@ -26,6 +27,7 @@ export function useArrangement(hasSidePanel: boolean): Arrangement {
       hasOpenDrawer: hasDetails(layout) && layout.details.drawer !== 'closed',
     })),
   );
+  const isInPuzzle = usePuzzle() !== null;
   const run = useSession(
     useShallow(({ snapshot: { world }, lesson }) => ({
       serverCount: world.nodes.length,
@@ -36,6 +38,8 @@ export function useArrangement(hasSidePanel: boolean): Arrangement {
   const arrangement = arrangeSandbox(size, {
     ...page,
     ...run,
+    // A puzzle's goal is a banner that takes the room of the titles' row and of the toolbar.
+    hasBanner: run.hasBanner && !isInPuzzle,
     body,
     textScale,
     isPrinted,

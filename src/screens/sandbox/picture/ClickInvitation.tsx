@@ -6,6 +6,7 @@ import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useHasDetails, useSession } from '../../../page/hooks/useSession';
+import { usePuzzle } from '../../../page/puzzles/usePuzzle';
 import { type Invitation, InvitationContext } from '../../../panels/timeline/invitationContext';
 import { isExperiment } from '../../../run/history/slides';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
@@ -42,7 +43,9 @@ export function ClickInvitation({ children }: { readonly children: ReactNode }):
   );
   // With Details open, a click on an arrow that has arrived selects it instead.
   const hasDetails = useHasDetails();
-  const isShown = !isNewRun && !hasOwnPoint && !hasDetails;
+  // In a puzzle it would look like a hint.
+  const isInPuzzle = usePuzzle() !== null;
+  const isShown = !isNewRun && !hasOwnPoint && !hasDetails && !isInPuzzle;
   const isEmbedded = useEmbeddedIn() !== null;
   const invitation = useMemo(
     (): Invitation => ({

@@ -7,6 +7,7 @@ import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { hasDetails } from '../../../page/layout';
+import { usePuzzle } from '../../../page/puzzles/usePuzzle';
 import { FRAME_FORM_ID } from '../../../panels/key-value/ClientCallForm';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { getExpandedServer } from '../../../session/sandbox/expandRoles';
@@ -46,6 +47,7 @@ export function SandboxPicture(props: SandboxPictureProps): ReactElement {
   );
   const offersExperiments = isNewRun && !isEmbedded && !hasOpenDrawer && !hasSidebar;
   const machines = useMachines(size, Boolean(panel));
+  const hasMachines = usePuzzle() === null || machines.fit.hasRoomInPuzzle;
   const hasSideChart = Boolean(machines.side);
   useLayoutEffect(() => onSideChartChange(hasSideChart), [hasSideChart, onSideChartChange]);
   const detailsGiveWay = useDetailsGiveWay(size);
@@ -78,7 +80,7 @@ export function SandboxPicture(props: SandboxPictureProps): ReactElement {
             )}
           </div>
           {showsCluster && offersExperiments && <ExperimentButtons />}
-          {machines.below}
+          {hasMachines && machines.below}
           {fit.isPanelBelow && drawer}
           {detailsGiveWay && side}
         </div>

@@ -8,6 +8,8 @@ export interface PictureFit {
   readonly isPanelBelow: boolean;
   /** The machines take one line, which leaves their height to the lanes. */
   readonly hasBriefStrip: boolean;
+  /** A puzzle is played on the lanes, so the machines get only the height that those can spare. */
+  readonly hasRoomInPuzzle: boolean;
   /** The statecharts have room below the diagrams, in the strip's place. */
   readonly hasRoomForCharts: boolean;
   /** That room is wide enough for five of them. */
@@ -29,6 +31,9 @@ const STACKED_HEIGHTS = { fixed: 295, perRow: 56 };
 const CHARTS_HEIGHT = 345;
 const MIN_CHARTS_WIDTH = 1280;
 const MIN_ALL_CHARTS_WIDTH = 1600;
+
+/** With this much more than their least, the lanes have the phases' names and the log has Min's sum. */
+const SPARE_HEIGHT_IN_PUZZLE = 120;
 
 /** Beside a panel, the lanes get this much more than their least before the strip is whole. */
 const SPARE_HEIGHT_WITH_PANEL = 230;
@@ -53,6 +58,7 @@ export function fitPicture(size: Size, rowCount: number, hasPanel: boolean): Pic
     isStacked,
     isPanelBelow,
     hasBriefStrip: hasPanel ? !isPanelBelow && !isAmple : lacksHeight,
+    hasRoomInPuzzle: !isStacked && spareHeight >= SPARE_HEIGHT_IN_PUZZLE,
     hasRoomForCharts: width >= MIN_CHARTS_WIDTH && spareHeight >= CHARTS_HEIGHT,
     hasRoomForAllCharts: width >= MIN_ALL_CHARTS_WIDTH,
   };

@@ -15,6 +15,7 @@ import { Dock } from '../../../page/components/Dock';
 import { useIsNewRun } from '../../../page/hooks/useIsNewRun';
 import { useIsRunOver } from '../../../page/hooks/useIsRunOver';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { usePuzzle } from '../../../page/puzzles/usePuzzle';
 import { KeepSendingSwitch } from '../../../panels/key-value/KeepSendingSwitch';
 import { RequestBar } from '../../../panels/key-value/RequestBar';
 import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
@@ -77,12 +78,17 @@ export function PlaybackBar({ isCompact }: { readonly isCompact: boolean }): Rea
   );
 }
 
-/** It becomes the black button once there is something to play. Until then, Put is. */
+/** It becomes the black button once there is something to play. Until then, Put is, and in a puzzle the way on. */
 function PlayButton(): ReactElement {
   const isPlaying = useSession((state) => state.playing);
   const isNewRun = useIsNewRun();
+  const isInPuzzle = usePuzzle() !== null;
   return (
-    <PlaybackButton command={isPlaying ? 'pause' : 'play'} shape="round" isPrimary={!isNewRun}>
+    <PlaybackButton
+      command={isPlaying ? 'pause' : 'play'}
+      shape="round"
+      isPrimary={!isNewRun && !isInPuzzle}
+    >
       {isPlaying ? <Pause /> : <Play />}
     </PlaybackButton>
   );

@@ -4,6 +4,8 @@ import { CommandButton } from '../../../page/components/CommandButton';
 import { ControlsToggle } from '../../../page/components/ControlsToggle';
 import { usePageSession, useSessionPart } from '../../../page/hooks/useSession';
 import { showsAllDetails } from '../../../page/layout';
+import { PuzzleMenu } from '../../../page/puzzles/PuzzleMenu';
+import { usePuzzle } from '../../../page/puzzles/usePuzzle';
 import { NetworkMenu } from '../../../panels/cluster/NetworkMenu';
 import { openNewRun } from '../../../session/sandbox/newRun';
 import { BREAKPOINTS } from '../../../ui/breakpoints';
@@ -23,10 +25,13 @@ export function HeaderCommands({
   readonly arrangement: Arrangement;
 }): ReactElement {
   const isCompact = arrangement.name === 'compact';
+  const puzzle = usePuzzle();
   return (
     <div className={isCompact ? 'compact-tools' : 'header-commands'}>
       {arrangement.hasRoomForSidebar && <SidebarToggle isOpen={arrangement.name === 'sidebar'} />}
-      {isCompact ? <CompactControls /> : <UndoButtons />}
+      {puzzle && arrangement.name !== 'sidebar' && <PuzzleMenu openId={puzzle.id} />}
+      {isCompact && !puzzle && <CompactControls />}
+      {!isCompact && <UndoButtons offersNewRun={!puzzle} />}
       <DetailsToggle hasIcon={!isCompact} />
       <CommandButton command="stage" className="button-plain">
         {!isCompact && <Presentation size={16} aria-hidden="true" />}
@@ -55,7 +60,7 @@ function CompactControls(): ReactElement {
   );
 }
 
-function UndoButtons(): ReactElement {
+function UndoButtons({ offersNewRun }: { readonly offersNewRun: boolean }): ReactElement {
   const session = usePageSession();
   return (
     <div className="undo-buttons">
@@ -63,16 +68,18 @@ function UndoButtons(): ReactElement {
         <Undo2 size={16} aria-hidden="true" />
         <span>Undo</span>
       </CommandButton>
-      <button
-        type="button"
-        className="button button-plain"
-        aria-label="Start over"
-        title="Start over with an empty log"
-        onClick={() => openNewRun(session, {})}
-      >
-        <RotateCcw size={16} aria-hidden="true" />
-        <span>Start over</span>
-      </button>
+      {offersNewRun && (
+        <button
+          type="button"
+          className="button button-plain"
+          aria-label="Start over"
+          title="Start over with an empty log"
+          onClick={() => openNewRun(session, {})}
+        >
+          <RotateCcw size={16} aria-hidden="true" />
+          <span>Start over</span>
+        </button>
+      )}
     </div>
   );
 }

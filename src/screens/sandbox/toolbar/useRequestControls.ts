@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { usePuzzle } from '../../../page/puzzles/usePuzzle';
 import { useHasSlideControls } from '../playback/SlideControls';
 import { useShowsOnePicture } from '../useShowsOnePicture';
 
@@ -11,7 +12,9 @@ interface RequestControls {
 }
 
 export function useRequestControls(): RequestControls {
-  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const isInPuzzle = usePuzzle() !== null;
+  // A puzzle's script sends all of its requests.
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0) && !isInPuzzle;
   const hasForm = useShowsOnePicture() && hasClients;
   const isFullSandbox = useStore(
     useSessionPart('layout'),

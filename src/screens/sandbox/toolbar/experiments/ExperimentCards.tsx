@@ -1,8 +1,19 @@
 import type { LucideIcon } from 'lucide-react';
-import { Bug, FlaskConical, Split, SquareDashed, Swords, Trash2, ZapOff } from 'lucide-react';
+import {
+  Bug,
+  FlaskConical,
+  Hammer,
+  Split,
+  SquareDashed,
+  Swords,
+  Trash2,
+  ZapOff,
+} from 'lucide-react';
 import type { ComponentProps, ReactElement } from 'react';
 import { useId } from 'react';
 import { useSession } from '../../../../page/hooks/useSession';
+import { PuzzleLink } from '../../../../page/puzzles/PuzzleLink';
+import { PUZZLES, PUZZLES_TITLE } from '../../../../scenario/course/puzzles';
 import { Menu } from '../../../../ui/Menu';
 import { BugMenuItems } from './BugMenuItems';
 import { MAIN_EXPERIMENT_COUNT, useExperiments } from './useExperiments';
@@ -42,6 +53,7 @@ function Cards(): ReactElement {
   const hasBug = useSession(({ snapshot }) => Boolean(snapshot.world.broken?.length));
   return (
     <div>
+      <PuzzlesCard />
       {experiments.map(({ title, summary, play }, index) => (
         <Card
           key={title}
@@ -64,6 +76,17 @@ function Cards(): ReactElement {
         <BugMenuItems />
       </Menu>
     </div>
+  );
+}
+
+function PuzzlesCard(): ReactElement {
+  const summaryId = useId();
+  return (
+    <PuzzleLink className="experiment-card" aria-label={PUZZLES_TITLE} aria-describedby={summaryId}>
+      <Hammer size={16} aria-hidden="true" />
+      <b>{PUZZLES_TITLE}</b>
+      <span id={summaryId}>{PUZZLES.length} short puzzles</span>
+    </PuzzleLink>
   );
 }
 

@@ -1,6 +1,8 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { usePageSession } from '../../../../page/hooks/useSession';
+import { findFirstUnsolvedPuzzle } from '../../../../page/puzzles/solvedPuzzles';
+import { PUZZLES_TITLE } from '../../../../scenario/course/puzzles';
 import { openNewRun } from '../../../../session/sandbox/newRun';
 import { Menu, MenuGroup, MenuItem } from '../../../../ui/Menu';
 import { BugMenuItems } from './BugMenuItems';
@@ -25,6 +27,10 @@ export function ExperimentsMenu({ isTitle = false }: { readonly isTitle?: boolea
       }
     >
       <MenuItem label="Start over" onSelect={() => openNewRun(session, {})} />
+      <MenuItem
+        label={PUZZLES_TITLE}
+        onSelect={() => void session.scenarios.openInView(findFirstUnsolvedPuzzle().id, 'sandbox')}
+      />
       <MenuGroup title="Try an experiment">
         {experiments.map(({ title, play }) => (
           <MenuItem key={title} label={title} onSelect={play} />
