@@ -152,10 +152,29 @@ test('a stale Get says what it returned, and its request is drawn', { tags: ['sl
   expect(strong.map(({ category }) => category)).toEqual(['request', 'reply']);
 });
 
+/** Each waiting leader watches only the one that preempted it, so a crash elects one after the other. */
+function openRivalPmmcRun(peers) {
+  const run = openRun({ protocol: 'pmmc', peers });
+  const { scenario } = run.state();
+  run.session.open({ ...scenario, cluster: { ...scenario.cluster, monitor: 'preempted' } }, null);
+  run.session.playback.electFirstLeader();
+  return run;
+}
+
+test('a follower that wins an election and is superseded is not said to lead still', {
+  tags: ['slow'],
+}, () => {
+  const run = openRivalPmmcRun(5);
+  run.act({ type: 'crash', node: 5 });
+  expect(close(run)).toBe(
+    'S4 took over as leader. S3 also won an election, and believes that it leads.',
+  );
+});
+
 test('of two PMMC leaders, the subject is the one that got the request chosen', {
   tags: ['slow'],
 }, () => {
-  const run = openRun({ protocol: 'pmmc' });
+  const run = openRivalPmmcRun(3);
   run.call();
   for (const { id } of waitForMessages(run, 'p2a')) run.act({ type: 'hold', wire: id });
   for (let i = 0; i < 3; i++) run.act({ type: 'fire', node: 1, timer: 'heartbeatCheck' });
@@ -573,4 +592,24 @@ test('a reconfiguration is told in words, and so is the phase 1 of its first slo
   expect(stories[4]).toMatch(
     /^S\d runs phase 1 again, for the new acceptors\. S\d completes phase 1/,
   );
+});
+
+test('a retry is not told again while another client waits through a further action', {
+  tags: ['slow'],
+}, () => {
+  const run = openRun({ protocol: 'multi', clerks: 2 });
+  run.act({
+    type: 'partition',
+    groups: [
+      [1, 102],
+      [2, 3, 101],
+    ],
+  });
+  run.call(1, 'put', 'y');
+  run.call(0, 'put', 'x');
+  run.act({ type: 'drop', wire: waitForMessages(run, 'reply')[0].id });
+  expect(close(run)).toMatch(/^C1 retried.* C2 is still waiting\.$/);
+  run.act({ type: 'crash', node: 1 });
+  run.rest();
+  expect(close(run)).not.toContain('C1');
 });

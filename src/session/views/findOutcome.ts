@@ -127,15 +127,23 @@ function findSequel(cursor: RunCursor): Sequel {
   return 'nothing';
 }
 
-/** Whatever happened before the run last rested, with its requests over, has had its own outcome. */
+/** A run that has rested has had its outcome, so what was over by then is no news after the next action. */
 function findScope(source: ExplainedRun, records: CurrentBranchReader): OutcomeScope {
   const { run } = records.getCurrentRun();
-  const beginsStory = ({ eventIndex }: Action): boolean =>
-    source.requests.every(({ endedAt }) => endedAt < eventIndex) &&
-    isAtRest({ ...records, eventIndex: eventIndex - 1, length: eventIndex - 1 });
-  // A story never begins before its first action if the requests are over, so that one needs no look ahead.
-  const start = source.actions.slice(1).findLast(beginsStory);
+  const listOpenRequests = ({ eventIndex }: Action): ExplainedRun['requests'] =>
+    source.requests.filter(({ endedAt }) => endedAt >= eventIndex);
+  function followsOutcome(action: Action): boolean {
+    const open = listOpenRequests(action);
+    const areAllOpen = open.length > 0 && open.length === source.requests.length;
+    const before = action.eventIndex - 1;
+    return !areAllOpen && isAtRest({ ...records, eventIndex: before, length: before });
+  }
+  // Nothing has come of a fault before the first action, so that one needs no look ahead.
+  const start = source.actions.slice(1).findLast(followsOutcome);
   if (!start) return getOutcomeScope(source, run);
+  // A request that is still open keeps its whole story.
+  const requests = listOpenRequests(start);
+  if (requests.length > 0) return getOutcomeScope({ ...source, requests }, run);
   const actions = source.actions.slice(source.actions.indexOf(start));
   return getOutcomeScope({ ...source, actions }, run, start.eventIndex);
 }
