@@ -204,7 +204,7 @@ export interface TimelineWait {
 
 /** A line across all lanes, or a ring on one. */
 export interface TimelineMarker {
-  readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation';
+  readonly kind: 'cursor' | 'network' | 'repair' | 'bug' | 'rule' | 'violation';
   readonly at: Moment;
   readonly label: string;
   readonly importance?: Importance;

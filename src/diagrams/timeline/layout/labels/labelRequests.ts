@@ -177,6 +177,7 @@ function findRepeatedSlots(
 const MARKER_TONES: Readonly<Record<TimelineMarker['kind'], Tone>> = {
   cursor: 'cursor',
   network: 'fault',
+  repair: 'strong',
   bug: 'fault',
   rule: 'warning',
   violation: 'violation',
@@ -188,6 +189,7 @@ function getMarkerRequest(
   isInBand: boolean,
 ): LabelRequest {
   const { kind, at, label, detail, lane } = marker;
+  const isNetworkChange = kind === 'network' || kind === 'repair';
   const getLineCandidates = isInBand ? getBandMarkerCandidates : getMarkerCandidates;
   const texts = isInBand ? label.split(/(?<=^partition) /) : [label];
   const rows = (detail ? [label, detail] : texts).map((text) => [{ text }]);
@@ -197,7 +199,7 @@ function getMarkerRequest(
     step: at.step,
     rows,
     tone: MARKER_TONES[kind],
-    importance: marker.importance ?? (kind === 'network' ? 'normal' : 'essential'),
+    importance: marker.importance ?? (isNetworkChange ? 'normal' : 'essential'),
     getCandidates:
       lane === undefined
         ? getLineCandidates(marker, rows, lanes)

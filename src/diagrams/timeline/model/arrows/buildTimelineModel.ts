@@ -24,7 +24,7 @@ import { focusMarkers, getSafetyMarkers } from './safetyMarkers';
 import { createArrow, shortenDrop } from './timelineArrows';
 import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
 import type { TimelineSource } from './timelineSource';
-import { describeNetworkChange, getSpans } from './timelineSpans';
+import { describeNetworkChange, getNetworkChangeKind, getSpans } from './timelineSpans';
 import { DEFAULT_STYLE, type Emphasis, type TimelineStyle } from './timelineStyle';
 import { getWaits, type WaitFilter } from './timelineWaits';
 import {
@@ -358,7 +358,7 @@ function buildMarkers(
 ): readonly TimelineMarker[] {
   const { records, snapshot, eventIndex, style, getMoment } = timeline;
   const network = getNetworkSteps(timeline).map((step) => ({
-    kind: 'network' as const,
+    kind: getNetworkChangeKind(records.eventAt(step)),
     at: getMoment(step),
     label: describeNetworkChange(records.eventAt(step)),
     ...(style.explainsChoices && step >= timeline.focusStep && { importance: 'evidence' as const }),

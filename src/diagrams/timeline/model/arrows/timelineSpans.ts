@@ -66,6 +66,12 @@ export function getSpans(
   return [...spans, ...open.values()];
 }
 
+/** Red means that something has failed, so a repair of the network is drawn apart from its faults. */
+export function getNetworkChangeKind(event: ClusterEvent | undefined): 'network' | 'repair' {
+  const isRepair = event === undefined || ['heal', 'mend', 'hear'].includes(event.type);
+  return isRepair ? 'repair' : 'network';
+}
+
 /** For example, "partition S1 S2 | S3". */
 export function describeNetworkChange(event: ClusterEvent | undefined): string {
   const list = (addresses: readonly Address[]) => addresses.map(formatAddress).join(' ');

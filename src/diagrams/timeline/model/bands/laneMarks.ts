@@ -13,6 +13,7 @@ import type { TimelineModel } from '../../types/timelineModel';
 import { getLeaseSpans } from '../arrows/leaseSpans';
 import { describeNotable } from '../arrows/timelineNotes';
 import type { TimelineSource } from '../arrows/timelineSource';
+import { getNetworkChangeKind } from '../arrows/timelineSpans';
 import {
   type ColumnSource,
   getStatusColumn,
@@ -42,7 +43,8 @@ export function getFaultMarks(
     if (fault.kind === 'network') {
       // All the members of both sides would be wider than a closed band.
       const label = getText(getStatusColumn(source, fault).heading);
-      markers.push({ kind: 'network', at, label, importance: 'evidence' });
+      const kind = getNetworkChangeKind(source.records.eventAt(at.step));
+      markers.push({ kind, at, label, importance: 'evidence' });
       continue;
     }
     for (const { kind, label } of describeNotable(fault))
