@@ -31,7 +31,7 @@ import { countSlotEvents } from '../../run/history/traceQueries';
 import type { Address } from '../../sim/address';
 import { findLagOf } from './catchUps';
 import { createLaneOrder } from './laneOrder';
-import { joinLongCatchUps } from './longCatchUps';
+import { isInLongCatchUp, joinLongCatchUps } from './longCatchUps';
 import type { RunSource } from './recentEvents';
 
 export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
@@ -50,10 +50,9 @@ export interface DecidedEntry {
   readonly decisions: DecisionEvent[];
 }
 
-/** Decisions that one server learned late. */
+/** Decisions that were learned late. Servers that learn the same slot one after the other share an entry. */
 export interface CatchUpEntry {
   readonly kind: 'catchUp';
-  readonly server: Address;
   readonly decisions: DecisionEvent[];
   /** The value that the server has proposed in vain in each of these slots, which is how it learned them. */
   lostValue: Value | undefined;
@@ -67,6 +66,8 @@ export interface UnfinishedEntry {
   readonly overtakenAt: number;
   /** The entry shows how far the proposal had come by this event. */
   lastEvent: number;
+  /** Its proposer has finished it after all, so the entry of that decision tells the rest. */
+  hasSucceeded?: boolean;
 }
 
 /** A proposal that got no round: its server ignored it, or a PMMC leader took up another replica's. */
@@ -77,6 +78,8 @@ export interface RefusedEntry {
   readonly slot: number;
   readonly value: Value;
   readonly eventIndex: number;
+  /** A lost proposal is known to be so only once its slot is decided. */
+  readonly refusedAt: number;
 }
 
 export interface StatusEntry {
@@ -148,7 +151,6 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   /** These entries still take the messages that were in flight when they were overtaken. */
   let settling: UnfinishedEntry[] = [];
   const lanes = createLaneOrder();
-  let latestNetworkChange = -1;
 
   const push = (entry: HistoryEntry): number => entries.push(entry) - 1;
 
@@ -180,6 +182,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
       (one) => !isWinner(one) && !(one.slot === slot && one.value === value),
     );
     overtake(decision.eventIndex, (one) => one.slot <= slot);
+    for (const entry of settling) entry.hasSucceeded = isWinner(entry.proposal);
     settle(decision.eventIndex - 1);
     if (decision.isFirst) entries.push(...listLostProposals(decision));
     const proposal = proposals.findLast(isWinner);
@@ -201,7 +204,15 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
       const own = describeMessage(message).values[0]?.value ?? value;
       if (eventIndex > decidedAt || drawn.has(own)) return [];
       drawn.add(own);
-      return { kind: 'refused', reason: 'lost', server, slot, value: own, eventIndex };
+      return {
+        kind: 'refused',
+        reason: 'lost',
+        server,
+        slot,
+        value: own,
+        eventIndex,
+        refusedAt: decidedAt,
+      };
     });
   }
 
@@ -232,10 +243,8 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     );
     const entry = entries[position];
     if (entry?.kind === 'decided') {
-      const neededNetworkChange =
-        latestNetworkChange > position && findLagOf(trace, decision) !== null;
       const isRepeated = entry.decisions.some((one) => one.server === server);
-      if (lanes.allows(server, position) && !neededNetworkChange && !isRepeated) {
+      if (lanes.allows(server, position) && !isRepeated) {
         entry.decisions.push(decision);
         return position;
       }
@@ -243,30 +252,54 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     const own = proposals.findLast((one) => one.slot === slot && one.server === server);
     const hasLost = own?.isRedundant && own.value !== value && own.value !== NO_OP;
     const lostValue = hasLost ? own.value : undefined;
-    // Servers that catch up at the same time take turns, and each keeps one entry.
-    for (let at = entries.length - 1; at >= 0; at--) {
-      const latest = entries[at];
-      if (latest?.kind !== 'catchUp') break;
-      if (latest.server !== server) continue;
-      latest.decisions.push(decision);
-      if (latest.lostValue !== lostValue) latest.lostValue = undefined;
-      return at;
-    }
-    return push({ kind: 'catchUp', server, decisions: [decision], lostValue });
+    const at = findCatchUpToJoin(decision, lostValue);
+    const catchUp = entries[at];
+    if (catchUp?.kind !== 'catchUp')
+      return push({ kind: 'catchUp', decisions: [decision], lostValue });
+    catchUp.decisions.push(decision);
+    if (catchUp.lostValue !== lostValue) catchUp.lostValue = undefined;
+    return at;
+  }
+
+  /**
+   * Servers that catch up at the same time take turns, so a decision may join any of the catch-ups
+   * at the end of the list: its server's own, or else one that has its slot. Returns -1 if none fits.
+   */
+  function findCatchUpToJoin(decision: DecisionEvent, lostValue: Value | undefined): number {
+    const first = entries.findLastIndex(({ kind }) => kind !== 'catchUp') + 1;
+    const latest = entries.slice(first) as CatchUpEntry[];
+    const isOwn = ({ server }: DecisionEvent): boolean => server === decision.server;
+    const own = latest.findLast(({ decisions }) => decisions.some(isOwn));
+    const entry =
+      own ??
+      latest.findLast(({ decisions }) => decisions.some(({ slot }) => slot === decision.slot));
+    const fits =
+      entry !== undefined && (entry.decisions.every(isOwn) || mayShare(entry, decision, lostValue));
+    return fits ? first + latest.indexOf(entry) : -1;
+  }
+
+  /** One heading must describe all the servers of an entry. */
+  function mayShare(
+    entry: CatchUpEntry,
+    decision: DecisionEvent,
+    lostValue: Value | undefined,
+  ): boolean {
+    const first = entry.decisions[0] as DecisionEvent;
+    const hasLostProposal = entry.lostValue !== undefined || lostValue !== undefined;
+    const isLong = [decision, ...entry.decisions].some((one) => isInLongCatchUp(trace, one));
+    if (hasLostProposal || isLong) return false;
+    const wasBehind = (one: DecisionEvent): boolean => findLagOf(trace, one) !== null;
+    const wasToldByFirst = trace.messages[(decision.causeId ?? 0) - 1]?.from === first.server;
+    return wasToldByFirst || wasBehind(decision) === wasBehind(first);
   }
 
   function addStatus(event: StatusEvent | NetworkEvent): number {
-    if (event.kind === 'network') {
-      overtake(event.eventIndex, () => true);
-      latestNetworkChange = push({ kind: 'status', event });
-      return latestNetworkChange;
-    }
-    const { kind, server } = event;
-    if (kind === 'lead') overtake(event.eventIndex, () => true);
-    else if (kind === 'crash' || kind === 'pause')
-      overtake(event.eventIndex, (one) => one.server === server);
+    const { kind } = event;
+    if (kind === 'network' || kind === 'lead') overtake(event.eventIndex, () => true);
+    if (kind === 'crash' || kind === 'pause')
+      overtake(event.eventIndex, (one) => one.server === event.server);
     const position = push({ kind: 'status', event });
-    lanes.addMark(server, position);
+    lanes.addTurningPoint(position);
     if (kind === 'restart' || kind === 'resume') settle(event.eventIndex - 1);
     return position;
   }
@@ -281,7 +314,14 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
       }
       if (event.kind === 'ignored') {
         const { server, proposal, eventIndex } = event;
-        return push({ kind: 'refused', reason: 'ignored', server, ...proposal, eventIndex });
+        return push({
+          kind: 'refused',
+          reason: 'ignored',
+          server,
+          ...proposal,
+          eventIndex,
+          refusedAt: eventIndex,
+        });
       }
       if (event.kind === 'proposal') {
         proposals.push(event);

@@ -64,6 +64,8 @@ export interface Column {
   readonly decidedValue?: Value | undefined;
   /** Its dots stand above the footer, where there is room. */
   readonly tally?: Tally | undefined;
+  /** It is a fault, a repair or a new leader, which all lanes have before or after them. */
+  readonly isTurningPoint?: boolean;
   /** A value is chosen in it, which tints it. */
   readonly isChoice?: boolean;
   /** It is a try that has ended without a majority. */
@@ -90,6 +92,11 @@ export interface Column {
    * `cited` column, and a slide points at a `pointed` one.
    */
   readonly importance?: 'minor' | 'kept' | 'cited' | 'pointed' | undefined;
+  /**
+   * What a `minor` column is, if it explains nothing: an election that was superseded, or messages
+   * that came too late to matter. All such columns are folded before any text is shortened.
+   */
+  readonly noise?: 'election' | 'message' | undefined;
   /** Room for marks that may still come, in em, so that later columns need not move. */
   readonly minWidth?: number | undefined;
   /** The lanes of a quorum, which are framed. */

@@ -65,7 +65,7 @@ export function placeKey(
       marks.some(({ reply, text }) => reply === 'lost' && !text.includes(lostReply)),
       'small ✕: only the reply was lost',
     ],
-    [losses.length > 0 && losses.every(({ text }) => text === '✕'), '✕ dropped'],
+    [losses.length > 0 && losses.every(({ text }) => text === '✕'), '✕ lost'],
   ];
   const signs = [
     ...model.key.slice(0, 1),

@@ -113,6 +113,20 @@ export function measureColumn(column: Column, rows: Rows, fullness: Fullness): n
   );
 }
 
+/** Between a tally's dots and the footer beside them. */
+export const DOTS_GAP = 0.25;
+/** From both to their panel's edge, so that neighbouring footers do not run together. */
+export const FOOTER_INSET = 0.3;
+/** Dots that are this far apart can be counted at a glance. */
+export const LEGIBLE_DOT_SPACING = 0.58;
+
+/** The width that a column needs for its tally, if the picture has no row for the tallies. */
+export function measureTallyBesideFooter(column: Column, rows: Rows, fullness: Fullness): number {
+  if (!column.tally || rows.tallyY !== null) return 0;
+  const footer = measureWordings(listFooters(column), fullness);
+  return column.tally.size * LEGIBLE_DOT_SPACING + DOTS_GAP + footer + 2 * FOOTER_INSET;
+}
+
 /** A disc is higher than a line of text. */
 const MIN_PITCH_FOR_DISC = 1.42;
 

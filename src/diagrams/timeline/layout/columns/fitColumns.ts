@@ -4,27 +4,44 @@ import { range, sum } from 'd3-array';
 import { clamp } from '../../../../lib/geometry';
 import { type Column, type ColumnsModel, hasPanel } from '../../types/columns';
 import { PANEL_GAP, type Rows, TOLERANCE } from './columnRows';
-import { type Fullness, measureColumn, UPRIGHT_WIDTH } from './columnWordings';
-import { foldColumns, foldMinorColumns, type ShownColumn } from './foldColumns';
+import {
+  type Fullness,
+  measureColumn,
+  measureTallyBesideFooter,
+  UPRIGHT_WIDTH,
+} from './columnWordings';
+import { foldColumns, foldMinorColumns, isNoise, type ShownColumn } from './foldColumns';
 
 export interface FittedColumn extends ShownColumn {
   readonly width: number;
 }
 
 /** How much each kind of column says. */
-type Form = Readonly<Record<'phase' | 'routine' | 'fault', Fullness>>;
+interface Form extends Readonly<Record<'phase' | 'routine' | 'fault', Fullness>> {
+  /** A low picture has its tallies beside the footers, so the columns must be wide enough for both. */
+  readonly hasTallies?: boolean;
+}
+
+/** Noise keeps its columns while all fit in this form, and are no more than a reader takes in at once. */
+const ROOMY: Form = { phase: 'full', routine: 'plain', fault: 'plain', hasTallies: true };
+const MAX_PANELS = 8;
 
 /** Failed tries keep their columns while all fit in this form. */
 const UNCROWDED: Form = { phase: 'plain', routine: 'full', fault: 'full' };
 const WORDED: Form = { phase: 'plain', routine: 'brief', fault: 'plain' };
 const BRIEF: Form = { phase: 'brief', routine: 'brief', fault: 'brief' };
-/** From the widest to the narrowest. */
-const FORMS: readonly Form[] = [
+const FULL_FORMS: readonly Form[] = [
   { phase: 'full', routine: 'full', fault: 'full' },
   { phase: 'full', routine: 'plain', fault: 'full' },
   { phase: 'full', routine: 'full', fault: 'plain' },
   { phase: 'full', routine: 'plain', fault: 'plain' },
-  { phase: 'plain', routine: 'plain', fault: 'plain' },
+];
+const PLAIN: Form = { phase: 'plain', routine: 'plain', fault: 'plain' };
+/** From the widest to the narrowest. */
+const FORMS: readonly Form[] = [
+  ...[...FULL_FORMS, PLAIN].map((form) => ({ ...form, hasTallies: true })),
+  ...FULL_FORMS,
+  PLAIN,
   WORDED,
   { phase: 'brief', routine: 'brief', fault: 'plain' },
   BRIEF,
@@ -60,7 +77,8 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
     const column = columns[index] as Column;
     const fullness = getFullness(column, form);
     measured[fullness][index] ??= measureColumn(column, rows, fullness);
-    return measured[fullness][index];
+    const forTally = form.hasTallies ? measureTallyBesideFooter(column, rows, fullness) : 0;
+    return Math.max(measured[fullness][index], forTally);
   }
   function getWidth({ first, fold }: ShownColumn, form: Form): number {
     if (!fold) return measureAt(first, form);
@@ -76,13 +94,18 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
     return spare >= 0;
   }
 
-  /** Folds each series of failed tries, from the oldest, until the rest has room. Null if that is not enough. */
+  /** Folds any noise that is in the way, and then each series of failed tries from the oldest, until the rest has room. Null if that is not enough. */
   function foldFailures(): readonly ShownColumn[] | null {
+    const all = foldMinorColumns(model, () => false);
+    const foldsNoise = columns.filter(hasPanel).length > MAX_PANELS || !fits(all, ROOMY);
     const ends = range(columns.length).filter(
       (index) => isFailedTry(columns[index - 1]) && !isFailedTry(columns[index]),
     );
     const foldUpTo = (end: number): readonly ShownColumn[] =>
-      foldMinorColumns(model, (column, index) => index < end && isFailedTry(column));
+      foldMinorColumns(
+        model,
+        (column, index) => (foldsNoise && isNoise(column)) || (index < end && isFailedTry(column)),
+      );
     const fewest = foldUpTo(columns.length);
     if (!fits(fewest, WORDED)) return null;
     const enough = [0, ...ends].find((end) => fits(foldUpTo(end), UNCROWDED));

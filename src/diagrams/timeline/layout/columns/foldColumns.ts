@@ -35,6 +35,10 @@ export interface FoldingRoom {
   readonly isNarrow: boolean;
 }
 
+/** A caption that points at such a column has raised its importance, and it is then no noise. */
+export const isNoise = ({ noise, importance }: Column): boolean =>
+  noise !== undefined && importance === 'minor';
+
 /** Empty if not even the last column fits. */
 export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly ShownColumn[] {
   const { columns, pannedBy = 0 } = model;
@@ -48,7 +52,10 @@ export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly Sh
     );
   // A user who pans wants to see what is next to the edge, important or not.
   if (pannedBy > 0) return foldOldest(end);
-  if (!room.isNarrow) return foldUntilFitting(model, room, end, getFoldingOrder(columns));
+  if (!room.isNarrow) {
+    const noise = range(end - 1).filter((index) => isNoise(columns[index] as Column));
+    return foldUntilFitting(model, room, end, getFoldingOrder(columns), noise);
+  }
 
   const list = (importance: Column['importance']): number[] =>
     range(end).filter((index) => columns[index]?.importance === importance);
@@ -79,12 +86,14 @@ export function foldMinorColumns(
 /**
  * @param end the columns from this one on are folded in any case
  * @param order the steps of folding, each with the indexes of its columns
+ * @param noise these columns are folded in any case too
  */
 function foldUntilFitting(
   model: ColumnsModel,
   { widths, foldWidth, width }: FoldingRoom,
   end: number,
   order: readonly (readonly number[])[],
+  noise: readonly number[] = [],
 ): readonly ShownColumn[] {
   const folded = new Set(range(end, model.columns.length));
   const getWidth = (shown: ShownColumn): number =>
@@ -104,6 +113,7 @@ function foldUntilFitting(
     const shown = listShown(model, folded, end);
     return sum(shown, getWidth) <= width ? shown : null;
   }
+  fold(noise);
   const taken: (readonly number[])[] = [];
   let shown = showIfFitting();
   for (const next of order) {
@@ -159,10 +169,9 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
     );
     const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
     const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
-    const hasOnlyFailures =
-      first >= 0 && first < end && covered.every(({ hasFailed }) => hasFailed);
+    const isWithinModel = first >= 0 && first < end;
     const describe = (): Fold =>
-      hasOnlyFailures ? describeFailures(covered) : describeFold(count, place, model.unit);
+      (isWithinModel && describeAlike(covered)) || describeFold(count, place, model.unit);
     shown.push({
       first,
       last,
@@ -173,9 +182,16 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
   return shown;
 }
 
-function describeFailures(columns: readonly Column[]): Fold {
+/** Names what the columns have in common. Null if they differ. */
+function describeAlike(columns: readonly Column[]): Fold | null {
   const count = new Set(columns.map(({ group, key }) => group ?? key)).size;
-  return { direction: -1, count, rows: [`${count} failed`, count === 1 ? 'try' : 'tries'] };
+  const describe = (...rows: string[]): Fold => ({ direction: -1, count, rows });
+  if (columns.every(({ noise }) => noise === 'election'))
+    return describe(`${count} other`, count === 1 ? 'election' : 'elections');
+  if (columns.every(({ noise }) => noise === 'message')) return describe('late', 'messages');
+  if (columns.every(({ hasFailed }) => hasFailed))
+    return describe(`${count} failed`, count === 1 ? 'try' : 'tries');
+  return null;
 }
 
 function describeFold(count: number, place: 'earlier' | 'more' | 'later', unit: string): Fold {

@@ -99,7 +99,7 @@ export function layoutColumns(
   return {
     columns,
     folds,
-    bars: placeBars(model, columns, rows, width),
+    bars: placeBars(model, places, rows, width),
     stretches: stretches.filter(({ kind }) => kind !== 'cut-off'),
     cutOffs: stretches
       .filter(({ kind }) => kind === 'cut-off')

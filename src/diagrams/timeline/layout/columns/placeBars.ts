@@ -2,12 +2,12 @@
 
 import { greatest } from 'd3-array';
 import type { Box } from '../../../../lib/geometry';
-import type { ColumnsModel } from '../../types/columns';
+import type { Column, ColumnsModel } from '../../types/columns';
 import { getText, type Label } from '../../types/marks';
 import { LINE_HEIGHT } from '../geometry/geometry';
 import { PANEL_GAP, type Rows } from './columnRows';
 import { chooseWording } from './columnWordings';
-import type { PlacedColumn } from './placeColumn';
+import type { ShownColumn } from './foldColumns';
 import { centreText, type Extent, type PlacedText } from './placeTexts';
 
 export interface PlacedBar {
@@ -21,15 +21,15 @@ interface SlotSpan extends Extent {
 }
 
 export function placeBars(
-  { violation }: ColumnsModel,
-  columns: readonly PlacedColumn[],
+  { violation, columns }: ColumnsModel,
+  places: readonly (ShownColumn & Extent)[],
   rows: Rows,
   width: number,
 ): PlacedBar[] {
   const { slotsTop, barHeight: height } = rows;
   if (slotsTop === null) return placeViolationBelow(violation, rows, width);
 
-  const spans = listSlotSpans(columns, width);
+  const spans = listSlotSpans(columns, places, width);
   const widest = greatest(spans, ({ x1, x2 }) => x2 - x1);
   const y = slotsTop + (height - LINE_HEIGHT) / 2;
   function placeSpan(span: SlotSpan): PlacedBar {
@@ -56,13 +56,21 @@ function placeViolationBelow(
   return [{ box: { x: 0, y: keyTop, width, height: LINE_HEIGHT }, texts, isViolation: true }];
 }
 
-/** Faults, folds and the empty rest of the plot lie under the slot to their left. */
-function listSlotSpans(columns: readonly PlacedColumn[], width: number): SlotSpan[] {
-  const named = columns.flatMap(({ column, x1 }) =>
-    column.slotName ? { name: column.slotName, x1 } : [],
-  );
+/** Faults and the empty rest of the plot lie under the slot to their left. A fold of several slots lies under no name. */
+function listSlotSpans(
+  columns: readonly Column[],
+  places: readonly (ShownColumn & Extent)[],
+  width: number,
+): SlotSpan[] {
+  const named = places.flatMap(({ first, last, x1 }) => {
+    const contents = columns.slice(Math.max(0, first), last + 1);
+    const [name, ...others] = contents.flatMap(({ slotName }) => (slotName ? [slotName] : []));
+    if (!name) return [];
+    const isMixed = others.some((other) => getText([other]) !== getText([name]));
+    return { name: isMixed ? [] : name, x1 };
+  });
   const starts = named.filter(
-    ({ name }, index) => getText([name]) !== getText([named[index - 1]?.name ?? []]),
+    ({ name }, index) => index === 0 || getText([name]) !== getText([named[index - 1]?.name ?? []]),
   );
   if (starts.length === 0) return [{ name: [], x1: 0, x2: width }];
   return starts.map(({ name, x1 }, index) => {

@@ -1,5 +1,12 @@
 import { type Box, clamp, type Point, type Size } from '../../../../lib/geometry';
-import { type Column, type ColumnMark, isBare, isSymbol, shorten } from '../../types/columns';
+import {
+  type Column,
+  type ColumnMark,
+  isBare,
+  isSymbol,
+  LOST_MARK,
+  shorten,
+} from '../../types/columns';
 import type { Label } from '../../types/marks';
 import { DOT_SPACING } from '../../types/tally';
 import { getLabelWidth, LINE_HEIGHT } from '../geometry/geometry';
@@ -8,8 +15,11 @@ import {
   chooseWording,
   DISC_RADIUS,
   DISC_WIDTH,
+  DOTS_GAP,
+  FOOTER_INSET,
   fitOptional,
   getDiscServer,
+  LEGIBLE_DOT_SPACING,
   listFooters,
   listHeadings,
   listMarkWordings,
@@ -86,7 +96,6 @@ function placeColumn(
 
 /** In em. Dots that are closer together could not be counted. */
 const MIN_DOT_SPACING = 0.5;
-const DOTS_GAP = 0.25;
 
 /** Dots beside only some footers would suggest that the other columns have no votes. */
 export function placeColumns(
@@ -135,7 +144,11 @@ function placeFoot(
   if (!column.tally || !showsDots) return { footer, dots: null };
 
   const textWidth = tallyY === null && footer[0] ? footer[0].box.width + DOTS_GAP : 0;
-  const spacing = Math.min(DOT_SPACING, (width - textWidth - DOTS_GAP) / column.tally.size);
+  const { size } = column.tally;
+  const getSpacing = (margins: number): number => (width - textWidth - margins) / size;
+  // In a narrow column, the margins shrink before the dots become too small to count.
+  const tight = Math.min(LEGIBLE_DOT_SPACING, getSpacing(DOTS_GAP));
+  const spacing = clamp(getSpacing(2 * FOOTER_INSET), tight, DOT_SPACING);
   if (spacing < MIN_DOT_SPACING) return { footer, dots: null };
   if (tallyY !== null) return { footer, dots: { x, y: tallyY, spacing } };
   return {
@@ -171,10 +184,10 @@ function placeHead(
   };
 }
 
-/** The boxes of a column are of one width. Only the first of its crosses has the word. */
+/** The boxes of a column are of one width. Only the first of its dropped messages has the word. */
 function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows): PlacedMark[] {
   const textRoom = panelWidth - 2 * (MARK_INSET.brief + MARK_PADDING);
-  const firstLoss = marks.find(({ kind }) => kind === 'lost');
+  const firstLoss = marks.find(({ kind, label }) => kind === 'lost' && label === LOST_MARK.label);
   const worded = marks.map((mark) => {
     const lines = chooseWording(listMarkWordings(mark, rows), textRoom);
     const isRepeatedLoss = mark.kind === 'lost' && mark !== firstLoss;

@@ -14,7 +14,7 @@ import {
   placeUprightHeading,
 } from './placeTexts';
 
-export interface PlacedFold extends Extent, Fold {
+export interface PlacedFold extends Extent, Fold, Omit<ShownColumn, 'fold'> {
   readonly texts: readonly PlacedText[];
   readonly top: number;
   readonly bottom: number;
@@ -51,7 +51,17 @@ export function placeFold(
   const forward = Math.max(0, pannedBy - inView);
   const back = Math.max(pannedBy + 1, columns.length - Math.max(last + 1, inView));
   const { top, bottom } = rows;
-  return { ...fold, x1, x2, top, bottom, texts, pannedBy: fold.direction === 1 ? forward : back };
+  return {
+    ...fold,
+    first,
+    last,
+    x1,
+    x2,
+    top,
+    bottom,
+    texts,
+    pannedBy: fold.direction === 1 ? forward : back,
+  };
 }
 
 const listLearners = (columns: readonly Column[]): readonly number[] =>
@@ -94,6 +104,9 @@ function summarize({ rows, count }: Fold, hidden: readonly Column[], room: numbe
     .filter(({ group, hasFailed }) => count === 0 || (group === undefined && !hasFailed))
     .map(getName);
   const whole = [...(count > 0 ? [counted] : []), ...uncounted].join(', ');
-  const labels = [whole, counted].map((text): Label => [{ text }]);
+  // The common name of columns that explain nothing says more than their titles.
+  const isAllNoise = hidden.every(({ noise }) => noise !== undefined && noise === hidden[0]?.noise);
+  const texts = isAllNoise ? [counted] : [whole, counted];
+  const labels = texts.map((text): Label => [{ text }]);
   return labels.find((label) => getLabelWidth(label) <= room) ?? [{ text: 'more' }];
 }

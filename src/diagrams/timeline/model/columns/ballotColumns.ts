@@ -17,15 +17,14 @@ import type { Contest } from '../../../../narration/facts/contest';
 import type { StatusEntry } from '../../../../narration/facts/slotHistory';
 import { formatBallot } from '../../../../paxos/ballot';
 import { formatAddress } from '../../../../sim/address';
-import {
-  type Column,
-  type ColumnsModel,
-  type Delay,
-  type Stretch,
-  shorten,
-} from '../../types/columns';
+import type { Column, ColumnsModel, Delay, Stretch } from '../../types/columns';
 import { type BallotContext, type BallotOptions, createBallotContext } from './ballotContext';
-import { type ColumnSource, getStatusColumn, getStatusStretches } from './columnParts';
+import {
+  type ColumnSource,
+  explainThickLanes,
+  getStatusColumn,
+  getStatusStretches,
+} from './columnParts';
 import { getDecisionColumn } from './decisionColumn';
 import { getPhaseColumn } from './phaseColumn';
 import { PHASE_TONES } from './phaseHeading';
@@ -50,7 +49,7 @@ export function buildBallotColumns(
   }));
   const stretches = getStatusStretches(start, drawnChanges);
   return {
-    columns: columns.map((column, position) => shortenExplainedLosses(column, position, stretches)),
+    columns,
     stretches,
     delays: listDelays(entries, entryColumns),
     headingRows: 3,
@@ -110,39 +109,20 @@ function listDelays(entries: readonly PhaseHistoryEntry[], entryColumns: EntryCo
   });
 }
 
-/** A lane that is cut off already shows why its messages are lost, so a cross there needs no word. */
-function shortenExplainedLosses(
-  column: Column,
-  position: number,
-  stretches: readonly Stretch[],
-): Column {
-  const cutOffLanes = stretches
-    .filter(({ kind }) => kind === 'cut-off')
-    .filter(({ from, to }) => from < position && position < (to ?? Infinity))
-    .map(({ lane }) => lane);
-  if (cutOffLanes.length === 0) return column;
-  const marks = column.marks.map((mark) => {
-    const isExplained = mark.kind === 'lost' && cutOffLanes.includes(mark.lane);
-    return isExplained ? { ...mark, label: shorten(mark.label ?? []) } : mark;
-  });
-  return { ...column, marks };
-}
-
 /** Explains only the symbols that are in the picture. */
 function getKey(
   { ballots }: Contest,
   columns: readonly Column[],
   stretches: readonly Stretch[],
 ): string[] {
-  const key = ['▸ proposer'];
+  const key = ['▸ proposer', ...explainThickLanes(stretches)];
   const hasLateReply = columns.some(({ marks }) => marks.some(({ reply }) => reply === 'late'));
   if (hasLateReply) key.push('pale: late or routine');
-  if (stretches.some(({ kind }) => kind === 'leading')) key.push('thick lane: thinks it leads');
   // The first ballot serves as the example, because it stays the same while the contest goes on.
   const example = ballots[0]?.ballot;
   if (example?.server)
     key.push(
-      `${formatBallot(example)}: round ${example.round} of ${formatAddress(example.server)}`,
+      `${formatBallot(example)}: ballot ${example.round} of ${formatAddress(example.server)}`,
     );
   return key;
 }

@@ -25,7 +25,13 @@ test('a value that a new leader proposes again is no catch-up', () => {
     run.step();
   run.act({ type: 'crash', node: 2 });
   run.rest();
-  expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3', 'learns from S3']);
+  expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3']);
+  const { columns } = buildPicture(run.source(), 'instances').columns;
+  const { marks } = columns.find(({ key }) => key.startsWith('catch-up'));
+  expect(
+    marks.map(({ lane }) => lane),
+    'its follower learns in the same column',
+  ).toEqual([3, 1]);
 });
 
 test('a request that had to wait for a catch-up is labelled in its band', {
@@ -56,7 +62,7 @@ test('after a heal, only the server that was cut off catches up', () => {
   while (getSlotFacts(run.state().snapshot.facts, 1).learned.length === 0) run.step();
   run.act({ type: 'heal' });
   run.rest();
-  expect(listCatchUps(run, 'instances')).toEqual(['catches up from S2']);
+  expect(listCatchUps(run, 'instances')).toEqual(['learns from S2', 'catches up from S2']);
 });
 
 test.each(PROTOCOL_NAMES)(
@@ -79,3 +85,22 @@ test.each(PROTOCOL_NAMES)(
     }
   },
 );
+
+test('a partition is red in every picture, and its repair in none', () => {
+  const run = openRun({});
+  run.call();
+  run.act({ type: 'partition', groups: [[1, 2, 101], [3]] });
+  run.step(6);
+  run.act({ type: 'heal' });
+  run.step(4);
+  const getTones = (parts) =>
+    [/^partition/, /^healed/].map((word) => parts.find(({ text }) => word.test(text)).tone);
+  const labels = run
+    .layout('messages')
+    .labels.flatMap(({ request }) => ({ text: getText(request.rows), tone: request.tone }));
+  expect(getTones(labels)).toEqual(['fault', 'strong']);
+  for (const picture of ['ballots', 'instances']) {
+    const { columns } = buildPicture(run.source(), picture).columns;
+    expect(getTones(columns.flatMap(({ heading }) => heading.flat()))).toEqual(['fault', 'strong']);
+  }
+});

@@ -4,7 +4,7 @@ import { listMessageIds } from './columnParts';
 
 /**
  * Outlines the one column that the caption is about, or that has caused a violation.
- * That and any other with a cited message are folded last.
+ * That and any other with a cited message are folded last, and before them those of the caption's slot and server.
  * @param describedEvent decides if it begins a column, or if no cited message has a mark
  */
 export function withCitedColumns(
@@ -31,8 +31,16 @@ export function withCitedColumns(
     ofSlot.findLast(({ marks }) => marks.some(isDescribed)) ??
     rounds.findLast(({ marks }) => marks.some(({ lane }) => lane === server)) ??
     rounds.at(-1);
+  const crash = model.columns.findLast(({ marks }) =>
+    marks.some(({ kind, lane }) => kind === 'fault' && lane === server),
+  );
+  const isOfNamedSlot = (column: Column): boolean =>
+    column.slot === slot && column.decidedValue !== undefined;
+  const isNamed = (column: Column): boolean =>
+    column.importance !== 'pointed' && (column === crash || isOfNamedSlot(column));
   const columns = model.columns.map((column): Column => {
-    if (column !== outlined && !cited.includes(column)) return column;
+    const isPointed = column === outlined || cited.includes(column);
+    if (!isPointed) return isNamed(column) ? { ...column, importance: 'cited' } : column;
     // A reported vote is the reason for all that follows it.
     const marks = column.marks.map((mark) =>
       mark.isReport && isCited(mark) ? { ...mark, isEmphasized: true } : mark,

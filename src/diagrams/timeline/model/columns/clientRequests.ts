@@ -1,38 +1,103 @@
 import type { Evidence } from '../../../../narration/facts/evidence';
 import { getValueBadge } from '../../../../narration/facts/valueBadges';
 import { decodeOperation, encodeOperation } from '../../../../paxos/kv/operation';
+import { NO_OP } from '../../../../paxos/value';
 import type { ClerkCall } from '../../../../protocol-api/clerkCalls';
+import { createAppendOnlyIndex, getItemsAt } from '../../../../run/history/appendOnlyIndex';
+import type { RunTrace, TracedMessage } from '../../../../run/history/runTrace';
+import type { SlotEvent } from '../../../../run/history/slotTrace';
+import { listBetween } from '../../../../run/history/traceQueries';
 import { formatAddress } from '../../../../sim/address';
 import type { ClientRequest, Column, ColumnsModel } from '../../types/columns';
 import type { Label, LabelPart } from '../../types/marks';
 import type { TimelineSource } from '../arrows/timelineSource';
+import { isTurningPoint } from './turningPoints';
 
 /** The store shows a longer result. */
 const MAX_RESULT_LENGTH = 8;
 
-/** An answer stands under the decision of its request. *Instances* has so many that only the cited ones do. */
+const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
+  message.kind === 'reply' ? `${to} ${message.id}` : null,
+);
+
+/** The replies to a client's request, in the order in which they were sent. */
+export const listReplies = (
+  { messages }: RunTrace,
+  { clerk, id }: Pick<ClerkCall, 'clerk' | 'id'>,
+): readonly TracedMessage[] => getItemsAt(messages, indexReplies(messages).get(`${clerk} ${id}`));
+
+/** Puts answers under the columns. *Instances* has so many that only the cited ones stand there. */
 export function withClients(
   source: TimelineSource,
   model: ColumnsModel,
   evidence: Evidence,
 ): ColumnsModel {
-  const clients = listClientRequests(source, model, evidence);
+  const shown = listShownCalls(source, evidence);
+  const told = model.namesSlots ? listDecidedCalls(source, model) : shown.map(({ call }) => call);
+  const answers = new Map(told.map((call) => [findAnswerColumn(source, model, call), call]));
   const columns = model.columns.map((column) => {
-    const isTold = model.namesSlots || clients.some(({ answeredIn }) => answeredIn === column.key);
-    const operation = isTold && column.decidedValue && decodeOperation(column.decidedValue);
-    if (!operation) return column;
-    const call = source.snapshot.facts.calls.findLast(
-      ({ clerk, id }) => clerk === operation.clerk && id === operation.id,
-    );
-    return call && isAnsweredIn(column, call)
-      ? { ...column, remark: describeAnswer(call) }
-      : column;
+    const call = answers.get(column);
+    return call ? { ...column, remark: describeAnswer(call) } : column;
+  });
+  const clients = shown.map(({ call, isCited }): ClientRequest => {
+    const { text, styleIndex } = getValueBadge(source.scenario, encodeOperation(call));
+    const label: Label = [
+      { text: formatAddress(call.clerk), tone: 'strong' },
+      { kind: 'value', text, styleIndex },
+      { ...describeStatus(source, call), tone: isCited ? 'strong' : 'plain' },
+    ];
+    const answeredIn = model.columns.find((column) => answers.get(column) === call)?.key;
+    return { label, isCited, answeredIn };
   });
   return { ...model, columns, clients };
 }
 
-const isAnsweredIn = ({ decidedValue, footer }: Column, call: ClerkCall): boolean =>
-  call.returnedAt !== null && !footer && decidedValue === encodeOperation(call);
+const listDecidedCalls = ({ snapshot }: TimelineSource, { columns }: ColumnsModel): ClerkCall[] =>
+  columns.flatMap(({ decidedValue }) => {
+    const operation = decidedValue && decodeOperation(decidedValue);
+    if (!operation) return [];
+    const isSame = ({ clerk, id }: ClerkCall): boolean =>
+      clerk === operation.clerk && id === operation.id;
+    return snapshot.facts.calls.findLast(isSame) ?? [];
+  });
+
+/**
+ * An answer usually stands under the decision of its request. But a server answers only once it
+ * knows all earlier slots too, so the answer stands under the last decision that it waited for.
+ * Undefined if the client still waits, if a fault came first, or if that column has no place for it.
+ */
+function findAnswerColumn(
+  { trace }: TimelineSource,
+  { columns }: ColumnsModel,
+  call: ClerkCall,
+): Column | undefined {
+  const value = encodeOperation(call);
+  const decided = columns.find(({ decidedValue }) => decidedValue === value);
+  const reply = listReplies(trace, call).find(
+    ({ fate, endedAt }) => fate === 'received' && endedAt === call.returnedAt,
+  );
+  if (!decided || !reply) return undefined;
+  const events = listBetween(trace.slotEvents, decided.firstStep, reply.sentEventIndex);
+  const decision = events.find((one) => one.kind === 'decision' && one.value === value);
+  if (decision?.kind !== 'decision') return undefined;
+  const isAwaited = (one: SlotEvent): boolean =>
+    one.kind === 'decision' && one.server === reply.from && one.slot <= decision.slot;
+  const awaitedAt = (events.findLast(isAwaited) ?? decision).eventIndex;
+  const hasServersDecision = ({ firstStep, marks }: Column): boolean =>
+    firstStep <= awaitedAt &&
+    marks.some(
+      ({ lane, kind }) => lane === reply.from && (kind === 'decided' || kind === 'learned'),
+    );
+  const column = columns.slice(columns.indexOf(decided)).findLast(hasServersDecision);
+  if (!column || column.footer) return undefined;
+  const isBeforeTurningPoint = events.some(
+    (one) => isTurningPoint(one) && one.eventIndex > column.firstStep,
+  );
+  // Under another request's decision, the answer would be taken for that request's.
+  const isOfOtherRequest =
+    column !== decided && decodeOperation(column.decidedValue ?? NO_OP) !== null;
+  return isBeforeTurningPoint || isOfOtherRequest ? undefined : column;
+}
 
 const hasShortResult = ({ op, result }: ClerkCall): boolean =>
   op === 'get' && result !== null && result.length <= MAX_RESULT_LENGTH;
@@ -51,27 +116,17 @@ function describeAnswer(call: ClerkCall): Label {
 }
 
 /** The latest request of each client that the caption cites, or that is still retrying. */
-function listClientRequests(
-  source: TimelineSource,
-  { columns }: ColumnsModel,
+function listShownCalls(
+  { snapshot, trace }: TimelineSource,
   { citations }: Evidence,
-): readonly ClientRequest[] {
-  const { snapshot, scenario, trace } = source;
-  const { clerks } = snapshot.world;
+): readonly { readonly call: ClerkCall; readonly isCited: boolean }[] {
   const cited = citations.flatMap(({ ids }) => ids.flatMap((id) => trace.messages[id - 1] ?? []));
-  return clerks.flatMap(({ address }) => {
+  return snapshot.world.clerks.flatMap(({ address }) => {
     const call = snapshot.facts.calls.findLast(({ clerk }) => clerk === address);
     if (!call) return [];
-    const { text, styleIndex } = getValueBadge(scenario, encodeOperation(call));
     const isCited = cited.some(({ from, to }) => from === address || to === address);
     const isRetrying = call.returnedAt === null && hasRetried(call);
-    if (!isCited && !isRetrying) return [];
-    const label: Label = [
-      { text: formatAddress(address), tone: 'strong' },
-      { kind: 'value', text, styleIndex },
-      { ...describeStatus(source, call), tone: isCited ? 'strong' : 'plain' },
-    ];
-    return { label, isCited, answeredIn: columns.findLast((one) => isAnsweredIn(one, call))?.key };
+    return isCited || isRetrying ? { call, isCited } : [];
   });
 }
 

@@ -2,6 +2,7 @@ import { describeMessage } from '../../../../cluster/presenters';
 import type { StandingChange } from '../../../../narration/facts/slotHistory';
 import { listMessagesSentAt } from '../../../../narration/facts/traceSelections';
 import type { ProtocolLabels } from '../../../../paxos/protocolLabels';
+import { formatServers } from '../../../../paxos/ruleText';
 import type { Value } from '../../../../paxos/value';
 import type { TracedMessage } from '../../../../run/history/runTrace';
 import type {
@@ -11,13 +12,20 @@ import type {
   ServerStanding,
   StatusEvent,
 } from '../../../../run/history/slotTrace';
-import { formatAddress } from '../../../../sim/address';
-import type { Column, ColumnMark, ColumnMessage, ColumnsModel, Stretch } from '../../types/columns';
+import { type Address, formatAddress } from '../../../../sim/address';
+import {
+  type Column,
+  type ColumnMark,
+  type ColumnMessage,
+  type ColumnsModel,
+  LOST_MARK,
+  type Stretch,
+} from '../../types/columns';
 import type { Label, LabelPart } from '../../types/marks';
 import { getValuePart } from '../arrows/labelParts';
 import { getArrowName } from '../arrows/timelineArrows';
 import type { TimelineSource } from '../arrows/timelineSource';
-import { describeNetworkChange } from '../arrows/timelineSpans';
+import { describeNetworkChange, getNetworkChangeKind } from '../arrows/timelineSpans';
 
 // What the columns of instances and those of ballots have in common.
 
@@ -37,6 +45,16 @@ export const getChip = (source: ColumnSource, value: Value): LabelPart =>
 export const getSlotName = ({ terms }: ColumnSource, slot: number): Label => [
   { text: `${terms.position} ${slot}`, narrowText: String(slot), tone: 'strong' },
 ];
+
+export const getSquare = (source: ColumnSource, { slot, value }: DecisionEvent): LabelPart => ({
+  ...getChip(source, value),
+  text: String(slot),
+});
+
+export const getRoundKey = (slot: number, proposer: Address): string => `round ${slot} ${proposer}`;
+
+export const formatSorted = (servers: readonly Address[]): string =>
+  formatServers(servers.toSorted((a, b) => a - b));
 
 /** The text of a solid mark, which has its value's fill. */
 export function getDecidedLabel(source: ColumnSource, value: Value): Label {
@@ -87,6 +105,10 @@ export function getColumnMessage(
   return { id: traced.id, name: getArrowName(traced, source), description };
 }
 
+/** The partition's divider already says why a message was lost at a cut link, so only a dropped one has a word. */
+export const getLostMark = ({ fate }: Pick<TracedMessage, 'fate'>): typeof LOST_MARK =>
+  fate === 'cut' ? { kind: 'lost', label: [{ text: '✕' }] } : LOST_MARK;
+
 export function announcesDecision({ message }: TracedMessage, slot: number): boolean {
   const { category, values } = describeMessage(message);
   return category === 'decided' && values.some((one) => one.slot === slot);
@@ -113,12 +135,16 @@ export function getStatusColumn(
   event: StatusEvent | NetworkEvent,
 ): Column {
   const { kind, eventIndex } = event;
-  const about = { key: `${kind} ${eventIndex}`, firstStep: eventIndex, lastStep: eventIndex };
+  const about = {
+    key: `${kind} ${eventIndex}`,
+    firstStep: eventIndex,
+    lastStep: eventIndex,
+    isTurningPoint: true,
+  };
   if (kind === 'network') {
     const change = records.eventAt(eventIndex);
     const text = describeNetworkChange(change);
-    const isRepair = change === undefined || ['heal', 'mend', 'hear'].includes(change.type);
-    const tone = isRepair ? 'strong' : 'fault';
+    const tone = getNetworkChangeKind(change) === 'repair' ? 'strong' : 'fault';
     const cutOff = event.after.servers.flatMap(({ isCutOff }, index) =>
       isCutOff ? formatAddress(index + 1) : [],
     );
@@ -167,6 +193,10 @@ export const getStatusStretches = (
   changes: readonly StandingChange[],
 ): readonly Stretch[] =>
   LANE_STRETCHES.flatMap(([kind, read]) => getStretches(kind, read, start, changes));
+
+/** A deposed leader's lane stays thick until it hears of its successor, so two may be thick at once. */
+export const explainThickLanes = (stretches: readonly Stretch[]): string[] =>
+  stretches.some(({ kind }) => kind === 'leading') ? ['thick lane: thinks it leads'] : [];
 
 /** A stretch lasts for as long as its text stays the same. One that ends where it began is left out. */
 export function getStretches(

@@ -77,7 +77,10 @@ export function checkProgress(source, columns) {
 }
 
 /** A proposal is in progress only while its proposer runs, has not learned the result, and has not stepped down. */
-function checkProposer({ snapshot, trace, eventIndex }, { name, proposer, slot }) {
+function checkProposer(
+  { snapshot, trace, eventIndex },
+  { name, repliesTo, proposer = repliesTo, slot },
+) {
   const { learned } = getSlotFacts(snapshot.facts, slot);
   const latestRole = trace.notables.findLast(
     (mark) =>

@@ -4,7 +4,7 @@ import { formatValueLabel } from '../../../../narration/facts/valueBadges';
 import { getMessageFateAt, type TracedMessage } from '../../../../run/history/runTrace';
 import type { DecisionEvent } from '../../../../run/history/slotTrace';
 import { formatAddress } from '../../../../sim/address';
-import { type Column, type ColumnMark, LOST_MARK } from '../../types/columns';
+import type { Column, ColumnMark } from '../../types/columns';
 import type { Label } from '../../types/marks';
 import { getJourney } from '../arrows/timelineArrows';
 import type { BallotContext } from './ballotContext';
@@ -13,6 +13,7 @@ import {
   getChip,
   getColumnMessage,
   getDecidedLabel,
+  getLostMark,
   getSlotName,
   listAnnouncements,
 } from './columnParts';
@@ -36,6 +37,7 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
   ];
   // A server that catches up later must not fold the ballots that explain the choice.
   const isFirst = context.entries.find(({ kind }) => kind === 'decisions') === entry;
+  const isRepetition = !isFirst && contest.choices.length === 1;
   return {
     key: `decided ${first.eventIndex}`,
     name: `${terms.decided} ${formatValueLabel(first.value)}`,
@@ -48,7 +50,8 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
     marks: keepFirstOnEachLane(marks).sort((a, b) => a.lane - b.lane),
     line: { kind: 'solid', tone: 'decided', styleIndex: chip.styleIndex ?? null },
     importance: isFirst ? 'kept' : 'minor',
-    isRoutine: !isFirst && contest.choices.length === 1,
+    noise: isRepetition ? 'message' : undefined,
+    isRoutine: isRepetition,
     decidedValue: isFirst ? first.value : undefined,
     proposer: announcements[0]?.from,
   };
@@ -84,7 +87,7 @@ function getUndeliveredMark(
   if (isDown || fate === 'received' || fate === 'crashed') return null;
   return {
     lane,
-    ...(fate === 'underWay' ? { kind: 'pending' } : LOST_MARK),
+    ...(fate === 'underWay' ? { kind: 'pending' } : getLostMark(announcement)),
     message: getColumnMessage(context, announcement),
     request: getJourney(announcement, context),
   };

@@ -9,16 +9,19 @@ import { isClerk } from '../../../../protocol-api/clerkCalls';
 import type { TracedMessage } from '../../../../run/history/runTrace';
 import { getMessageSlot } from '../../../../run/snapshot/messageTitles';
 import { formatAddress } from '../../../../sim/address';
-import { type Column, type ColumnMark, type ColumnsModel, LOST_MARK } from '../../types/columns';
+import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
 import type { Journey, Label } from '../../types/marks';
 import { getJourney } from '../arrows/timelineArrows';
 import {
   type ColumnSource,
   getChip,
   getColumnMessage,
+  getLostMark,
+  getSlotName,
   insertColumn,
   listMessageIds,
 } from './columnParts';
+import { cutAtTurningPoints, IN_FLIGHT_MARK, type TimedMark } from './turningPoints';
 
 export function addMessageColumns(
   source: ColumnSource,
@@ -39,22 +42,22 @@ export function addMessageColumns(
     missing.flat(),
     ({ sentEventIndex, message }) => `${message.kind} ${sentEventIndex}`,
   )
-    .map(([key, copies]) => getMessageColumn(source, key, copies, slot))
+    .flatMap(([key, copies]) => listMessageColumns(source, key, copies, slot))
     .reduce(insertColumn, model);
 }
 
-const MARKS: Readonly<Record<Journey['status'], Omit<ColumnMark, 'lane'>>> = {
-  pending: { kind: 'pending' },
-  dropped: LOST_MARK,
-  delivered: { kind: 'received', label: [{ text: 'received' }] },
-};
+function getLook(copy: TracedMessage, { status }: Journey): Omit<ColumnMark, 'lane'> {
+  if (status === 'pending') return { kind: 'pending' };
+  if (status === 'dropped') return getLostMark(copy);
+  return { kind: 'received', label: [{ text: 'received' }] };
+}
 
-function getMessageColumn(
+function listMessageColumns(
   source: ColumnSource,
   key: string,
   copies: readonly TracedMessage[],
   slot: number | null,
-): Column {
+): readonly Column[] {
   const first = copies[0] as TracedMessage;
   const { name, ballot, reports } = describeMessage(first.message);
   const title = renderPhrase(toPhrase(name), source.vocabulary);
@@ -63,15 +66,16 @@ function getMessageColumn(
     ...(ballot ? [{ text: formatBallot(ballot) }] : []),
     ...(value ? [value] : []),
   ];
-  const marks = copies.map((copy): ColumnMark => {
+  const sentAt = first.sentEventIndex;
+  const arrivals = copies.map((copy): TimedMark => {
     const request = getJourney(copy, source);
-    return {
-      ...MARKS[request.status],
-      lane: copy.to,
-      request,
-      message: getColumnMessage(source, copy),
-    };
+    const message = getColumnMessage(source, copy);
+    const mark = { ...getLook(copy, request), lane: copy.to, request, message };
+    const step = request.status === 'delivered' ? request.end.step : sentAt;
+    return { mark, step, standIn: IN_FLIGHT_MARK };
   });
+  const [sent, ...later] = cutAtTurningPoints(source.trace, sentAt, arrivals);
+  const marks = [...sent.marks];
   const vote = reports.find((one) => one.slot === slot) ?? reports[0];
   if (vote) {
     const chip = getChip(source, vote.value);
@@ -85,14 +89,29 @@ function getMessageColumn(
       isEmphasized: true,
     });
   }
-  return {
+  const messageSlot = getMessageSlot(first.message);
+  const column: Column = {
     key: `message ${key}`,
     name: `${formatAddress(first.from)} sends ${title}`,
-    firstStep: first.sentEventIndex,
-    lastStep: first.sentEventIndex,
+    firstStep: sentAt,
+    lastStep: sentAt,
     heading: [[{ text: title, tone: 'strong' }], detail],
+    slotName: messageSlot === null ? undefined : getSlotName(source, messageSlot),
     marks,
     line: { kind: 'solid', tone: 'plain' },
     proposer: first.from,
+    importance: 'pointed',
   };
+  const arrivalColumns = later.map(
+    (piece): Column => ({
+      ...column,
+      ...piece,
+      key: `${column.key} ${piece.firstStep}`,
+      name: `${formatAddress(first.from)}’s ${title} arrives`,
+      heading: [[{ text: title, tone: 'strong' }], [{ text: 'arrives' }]],
+      proposer: undefined,
+      isLate: true,
+    }),
+  );
+  return [column, ...arrivalColumns];
 }

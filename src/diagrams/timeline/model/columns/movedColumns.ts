@@ -1,9 +1,9 @@
 import { type Contest, listLosers } from '../../../../narration/facts/contest';
-import { getSlotHistory, type HistoryEntry } from '../../../../narration/facts/slotHistory';
+import { getSlotHistory } from '../../../../narration/facts/slotHistory';
 import { getProtocol } from '../../../../protocols/registry';
 import type { Column, ColumnsModel } from '../../types/columns';
 import { type ColumnSource, getSlotName, insertColumn } from './columnParts';
-import { getColumn } from './instanceColumns';
+import { listEntryColumns } from './instanceColumns';
 
 /** A loser moves on at once, so its next slot is among so many of the latest entries. */
 const RECENT_ENTRIES = { minEntries: 20 };
@@ -23,11 +23,13 @@ export function addMovedColumns(
     });
     return attempts.find(({ kind }) => kind === 'decided') ?? attempts.at(-1) ?? [];
   });
-  return moves.map((entry) => getMovedColumn(source, entry)).reduce(insertColumn, model);
+  return moves
+    .flatMap((entry) => listEntryColumns(source, entry, { ...RECENT_ENTRIES, showsMessages: true }))
+    .map((column) => asMovedColumn(source, column))
+    .reduce(insertColumn, model);
 }
 
-function getMovedColumn(source: ColumnSource, entry: HistoryEntry): Column {
-  const column = getColumn(source, entry, { ...RECENT_ENTRIES, showsMessages: true });
+function asMovedColumn(source: ColumnSource, column: Column): Column {
   const slotName = getSlotName(source, column.slot as number);
   const phases = getProtocol(source.snapshot.protocol).hasLeader ? 'phase 2' : 'all phases';
   return {

@@ -11,7 +11,12 @@ import type { BallotContext } from './ballotContext';
 import { getChip, getSlotName } from './columnParts';
 import { getPhaseHeading, PHASE_TONES } from './phaseHeading';
 import type { PhaseEntry } from './phaseHistory';
-import { getPhaseImportance, hasEndedInPhase1, isUneventfulPrepare } from './phaseImportance';
+import {
+  getPhaseImportance,
+  hasEndedInPhase1,
+  isSupersededElection,
+  isUneventfulPrepare,
+} from './phaseImportance';
 import { isHiddenPhase, listPhaseMarks } from './phaseMarks';
 import {
   agrees,
@@ -53,7 +58,9 @@ export function getPhaseColumn(
   const { footer, briefFooter = footer } = result;
   const hasFooter = footer.length > 0;
 
-  const importance = result.isCited ? 'cited' : getImportance(context, entry, position);
+  const noise = result.isCited ? undefined : findNoise(context, entry, position);
+  const usualImportance = result.isCited ? 'cited' : getPhaseImportance(context, phase);
+  const importance = noise ? 'minor' : usualImportance;
   const isSurplus = !hasFooter && marks.every((mark) => mark.kind !== 'rejected');
   const lacksMajority = !tally.isInProgress && countMissing(tally) > 0;
   return {
@@ -76,6 +83,7 @@ export function getPhaseColumn(
     isLate,
     group: ballotName,
     importance,
+    noise,
     isRoutine: isSurplus || importance === 'minor' || isUneventfulPrepare(context, phase),
     isChoice: footer.some((part) => part.tone === 'chosen'),
     hasFailed: lacksMajority && hasEndedInPhase1(contest, ballot),
@@ -96,14 +104,15 @@ function getLine(context: BallotContext, { kind, ballot }: BallotPhase): ColumnL
 }
 
 /** What arrives after the decision does not explain it, so it must not fold the columns that do. */
-function getImportance(
+function findNoise(
   context: BallotContext,
   { phase, origin }: PhaseEntry,
   position: number,
-): Column['importance'] {
+): Column['noise'] {
+  if (isSupersededElection(context, phase.ballot)) return 'election';
   const earlier = context.entries.slice(0, position);
   const isTooLate = origin !== null && earlier.some(({ kind }) => kind === 'decisions');
-  return isTooLate ? 'minor' : getPhaseImportance(context, phase);
+  return isTooLate ? 'message' : undefined;
 }
 
 /** A phase with late responses has several columns. Each counts its own and those to its left. */
@@ -139,7 +148,16 @@ function describeResult(
     return { footer: describeShortfall(missing), briefFooter: describeBriefShortfall(missing) };
   }
   const higher = findHigherBallot(phase, responses);
-  if (!higher) return { footer: describeFailure(context, phase, count), briefFooter: count };
+  if (!higher) {
+    // An acceptor that only a later resend has reached was out of reach in this column.
+    const isResentLater = (one: AcceptorResponse): boolean =>
+      one.lostRequest !== undefined && !responsesSoFar.includes(one);
+    const phaseSoFar = {
+      ...phase,
+      responses: phase.responses.filter((one) => !isResentLater(one)),
+    };
+    return { footer: describeFailure(context, phaseSoFar, count), briefFooter: count };
+  }
   return {
     footer: [{ text: `${formatBallot(higher)} is higher`, tone: 'fault' }],
     briefFooter: [{ text: 'too low', tone: 'fault' }],

@@ -1,7 +1,7 @@
 /*
  * Puts what happened in one slot into entries, which *Ballots* draws as columns. A response joins
  * the entry of its phase, however late it comes, as long as each acceptor's lane still reads in
- * its true order. Otherwise it opens a late entry:
+ * its true order and no fault or election lies in between. Otherwise it opens a late entry:
  *
  *          accept 1.S1    prepare 1.S3    accept 1.S1, late
  *   S1     accepted
@@ -28,7 +28,6 @@ import type {
 } from '../../../../narration/facts/slotHistory';
 import type { DecisionEvent, SlotEvent } from '../../../../run/history/slotTrace';
 import { countRequests, countSlotEvents } from '../../../../run/history/traceQueries';
-import type { Address } from '../../../../sim/address';
 
 export type PhaseHistoryEntry = PhaseEntry | DecisionsEntry | StatusEntry;
 
@@ -131,11 +130,8 @@ function createBuilder() {
   const firstPositions = new Map<BallotPhase, number>();
   const latestPositions = new Map<BallotPhase, number>();
   const lanes = createLaneOrder();
-  /** By acceptor: the latest entry in which it came back. */
-  const latestReturns = new Map<Address, number>();
   let latestPhaseOrFault = -1;
   let latestChoice = -1;
-  let latestNetworkChange = -1;
 
   const push = (entry: PhaseHistoryEntry): number => entries.push(entry) - 1;
   const getPhaseEntry = (position: number): PhaseEntry => entries[position] as PhaseEntry;
@@ -145,9 +141,9 @@ function createBuilder() {
   /** Whether a response would read as happening too early in the entry at this position. */
   function isTooLateFor(position: number, phase: BallotPhase, response: AcceptorResponse): boolean {
     const { acceptor, result } = response;
+    if (lanes.isClosed(position)) return true;
     if (!hasArrived(response)) return false;
     if (response.lostRequest && position === firstPositions.get(phase)) return true;
-    if ((latestReturns.get(acceptor) ?? -1) > position) return true;
     const isOvertaken = !lanes.allows(acceptor, position);
     // The star of a choice spans all lanes, so it must also follow the phases and faults that this acceptor has not seen.
     const isOvertakenChoice = findDecidingVote(phase) === response && latestPhaseOrFault > position;
@@ -170,6 +166,13 @@ function createBuilder() {
     return position;
   }
 
+  /** The position of the last entry of a server's latest phase 1, or else of its phase 2. */
+  function findElection(server: number): number | undefined {
+    const own = [...latestPositions.keys()].filter(({ ballot }) => ballot.proposer === server);
+    const phase = own.findLast(({ kind }) => kind === 'prepare') ?? own.at(-1);
+    return phase && latestPositions.get(phase);
+  }
+
   function addDecision(decision: DecisionEvent): void {
     const { server } = decision;
     const position = entries.findLastIndex(({ kind }) => kind === 'decisions');
@@ -182,7 +185,6 @@ function createBuilder() {
       !hasProposedSince &&
       entry?.kind === 'decisions' &&
       lanes.allows(server, position) &&
-      latestNetworkChange < position &&
       entry.decisions[0]?.value === decision.value;
     if (fits) entry.decisions.push(decision);
     lanes.addMark(server, fits ? position : push({ kind: 'decisions', decisions: [decision] }));
@@ -209,12 +211,12 @@ function createBuilder() {
     /** Returns the event's position. */
     addEvent(event: SlotEvent, slot: number): number {
       if (event.kind === 'decision' && event.slot === slot) addDecision(event);
-      // A prepare's footer already says that its proposer leads.
-      const isDrawnElection =
-        event.kind === 'lead' &&
-        (entries.length === 0 ||
-          [...firstPositions.keys()].some(({ ballot }) => ballot.proposer === event.server));
-      if (isDrawnElection) return entries.length - 1;
+      if (event.kind === 'lead') {
+        // A prepare's footer already says that its proposer leads.
+        const election = findElection(event.server);
+        if (election !== undefined) lanes.addTurningPoint(election);
+        if (election !== undefined || entries.length === 0) return entries.length - 1;
+      }
       const hasNoEntry =
         event.kind === 'quiet' ||
         event.kind === 'proposal' ||
@@ -223,10 +225,7 @@ function createBuilder() {
       if (hasNoEntry) return entries.length - 0.5;
       const position = push({ kind: 'status', event });
       if (event.kind !== 'lead') latestPhaseOrFault = position;
-      if (event.kind === 'network') latestNetworkChange = position;
-      else lanes.addMark(event.server, position);
-      if (event.kind === 'restart' || event.kind === 'resume')
-        latestReturns.set(event.server, position);
+      lanes.addTurningPoint(position);
       return position;
     },
   };

@@ -31,6 +31,25 @@ export function getPhaseImportance(
   return hasLost ? 'cited' : 'kept';
 }
 
+/**
+ * When a leader fails, several servers may stand for election at once. A ballot that a higher one
+ * replaced before it got a vote has changed nothing, and its accepts fold together with it.
+ */
+export function isSupersededElection(context: BallotContext, ballot: ContestBallot): boolean {
+  if (ballot.ownValue !== null) return false;
+  const phases = context.entries.flatMap((entry) =>
+    entry.kind === 'phase' && entry.phase.ballot === ballot ? entry.phase : [],
+  );
+  const isElection = phases.some(({ kind }) => kind === 'prepare');
+  const hasVote = phases.some(({ responses }) =>
+    responses.some(({ result }) => result === 'accepted'),
+  );
+  const hasSuccessor = context.contest.ballots.some(
+    (other) => other.proposal !== null && compareBallots(other.ballot, ballot.ballot) > 0,
+  );
+  return isElection && hasSuccessor && !hasVote && !hasAcceptInFlight(context, ballot);
+}
+
 export const hasEndedInPhase1 = ({ choices }: Contest, ballot: ContestBallot): boolean =>
   ballot.proposal === null && (ballot.supersededAt !== null || choices.length > 0);
 

@@ -3,7 +3,11 @@
  * the acceptor did, and takes the clicks that the request's arrow would.
  */
 
-import type { AcceptorResponse, BallotPhase } from '../../../../narration/facts/phases';
+import {
+  type AcceptorResponse,
+  type BallotPhase,
+  findDecidingVote,
+} from '../../../../narration/facts/phases';
 import { formatValueLabel } from '../../../../narration/facts/valueBadges';
 import { compareBallots, formatBallot } from '../../../../paxos/ballot';
 import type { Vote } from '../../../../paxos/vote';
@@ -11,13 +15,14 @@ import { getProtocol } from '../../../../protocols/registry';
 import { getMessageFateAt } from '../../../../run/history/runTrace';
 import { isUnscripted } from '../../../../run/history/slides';
 import { formatAddress } from '../../../../sim/address';
-import { type ColumnMark, LOST_MARK } from '../../types/columns';
+import type { ColumnMark } from '../../types/columns';
 import { getJourney } from '../arrows/timelineArrows';
 import type { BallotContext } from './ballotContext';
-import { getChip, getColumnMessage } from './columnParts';
+import { getChip, getColumnMessage, getLostMark } from './columnParts';
 import type { PhaseEntry } from './phaseHistory';
 import { agrees } from './phaseTally';
 import { wasIgnored } from './rejections';
+import { IN_FLIGHT_MARK } from './turningPoints';
 
 /** The shape and the words of a mark. */
 type Look = Omit<ColumnMark, 'lane'>;
@@ -53,9 +58,8 @@ function getDelayedMark(
   context: BallotContext,
   { acceptor: lane, lostRequest }: AcceptorResponse,
 ): ColumnMark {
-  if (!lostRequest)
-    return { lane, kind: 'pending', label: [{ text: 'in flight', narrowText: '…' }] };
-  return { ...LOST_MARK, lane, message: getColumnMessage(context, lostRequest) };
+  if (!lostRequest) return { ...IN_FLIGHT_MARK, lane };
+  return { ...getLostMark(lostRequest), lane, message: getColumnMessage(context, lostRequest) };
 }
 
 function getResponseMark(
@@ -107,7 +111,7 @@ function getLook(
     case 'inFlight':
       return { kind: 'pending' };
     case 'lost':
-      return LOST_MARK;
+      return response.request && getLostMark(response.request);
     case 'unreachable':
       return mayStillArrive(context, response) ? { kind: 'pending' } : null;
   }
@@ -179,8 +183,12 @@ function getRejectionLook(
   entry: PhaseEntry,
   response: AcceptorResponse,
 ): Look {
-  // A late column is there to show that the acceptor refused, so it is strong whoever still listened.
-  const isPale = entry.origin === null && response.reply && wasIgnored(context, response.reply);
+  const { phase, origin } = entry;
+  // A late column is there to show that the acceptor refused, and the rejections of a failed accept
+  // are why its value was not chosen. Both are strong, whether or not the proposer still listened.
+  const isFailedAccept = phase.kind === 'accept' && findDecidingVote(phase) === undefined;
+  const isCause = origin !== null || isFailedAccept;
+  const isPale = !isCause && response.reply && wasIgnored(context, response.reply);
   const reason = explainRejection(context, entry, response);
   return {
     kind: 'rejected',

@@ -36,6 +36,7 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
       heading: [],
       marks: [{ lane: server, kind: 'preempted', word: 'preempted', message }],
       importance: 'minor',
+      noise: 'message',
     };
     // The latest column may have a later decision of this server, and its lane must read in order.
     const learnsLater = current.columns[begun - 1]?.marks.some(

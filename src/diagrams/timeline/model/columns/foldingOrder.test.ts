@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { getLeaders } from '../../../../run/snapshot/requestOutlook';
+import {
+  layOutSandboxTimeline,
+  PICTURE_BOXES,
+} from '../../../../testing/diagrams/sandboxPicture.testkit';
+import { openRun } from '../../../../testing/narration/clicks.testkit';
+import { layoutTimeline } from '../../layout/layout';
+import { buildBallotsTimeline } from './columnTimeline';
+
+const listNames = ({ columns }) => columns.columns.map(({ column }) => column.name);
+
+/** The leader crashes with its accepts dropped, and three followers stand for election at once. */
+function crowdElection() {
+  const run = openRun({ protocol: 'multi', peers: 5 });
+  const getWorld = () => run.state().snapshot.world;
+  run.call();
+  run.goByPhase(1);
+  for (const { id } of getWorld().wires) run.act({ type: 'drop', wire: id });
+  run.act({ type: 'crash', node: 2 });
+  for (const node of [3, 4, 5]) {
+    const isCandidate = () =>
+      getWorld().wires.some(({ from, message }) => from === node && message.kind === 'p1a');
+    for (let tries = 0; tries < 3 && !isCandidate(); tries++)
+      run.act({
+        type: 'fire',
+        node,
+        timer: getWorld().timers.find((one) => one.node === node).name,
+      });
+  }
+  run.goByPhase();
+  return run;
+}
+
+test('a takeover shows the election that won, and folds the others only if room is short', () => {
+  const model = buildBallotsTimeline(crowdElection().source(), 1);
+  const layOutAt = (width) =>
+    layoutTimeline(model, { width, height: 24, zoom: 1, maxStretch: 4, spacing: 'even' });
+  const listElections = (layout) => listNames(layout).filter((name) => name.startsWith('prepare'));
+  expect(listElections(layOutAt(100))).toHaveLength(3);
+  const narrow = layOutAt(42);
+  expect(listElections(narrow)).toEqual(['prepare 1.S5, election, S5 is leader']);
+  expect(narrow.columns.folds.map(({ rows }) => rows.join(' '))).toEqual(['2 other elections']);
+});
+
+test.each(['multi', 'pmmc'])(
+  'in %s, Slots keeps the latest slots through a crash, a restart, a partition and its repair',
+  { tags: ['slow'] },
+  (protocol) => {
+    const run = openRun({ protocol, peers: 5 });
+    const getLeader = () => getLeaders(run.state().snapshot.world).at(-1);
+    function act(event, value) {
+      run.act(event);
+      run.goByPhase();
+      run.call(0, 'put', value);
+      run.goByPhase();
+    }
+    const node = getLeader();
+    act({ type: 'crash', node }, 'a');
+    act({ type: 'restart', node }, 'b');
+    const others = [1, 2, 3, 4, 5].filter((one) => one !== getLeader());
+    act({ type: 'partition', groups: [[getLeader()], [...others, 101]] }, 'c');
+    run.act({ type: 'heal' });
+    run.goByPhase();
+    run.session.choosePicture('instances');
+    const names = listNames(layOutSandboxTimeline(run.session, PICTURE_BOXES['1366×768']));
+    const partition = names.findIndex((name) => name.startsWith('Network: partition'));
+    expect(names.slice(partition + 1, partition + 4)).toEqual([
+      expect.stringMatching(/^S\d became leader/),
+      expect.stringMatching(/^Slot 3: a=c, proposed/),
+      'Network: healed',
+    ]);
+  },
+);
