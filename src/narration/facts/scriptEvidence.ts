@@ -3,7 +3,7 @@ import { getMessageCategory, isRejection } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { NO_OP } from '../../paxos/value';
 import { getMessageFateAt, type TracedMessage } from '../../run/history/runTrace';
-import { getMessageSlot } from '../../run/snapshot/messageTitles';
+import { getMessageSlot, isHeartbeat } from '../../run/snapshot/messageTitles';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import { type Citation, citeCopies, citeMessage, MAX_CITATIONS } from './evidence';
 import type { RunSource } from './recentEvents';
@@ -41,7 +41,7 @@ export function getScriptEvidence(
   return { slot, messages, citations: selectCitations(messages, slot) };
 }
 
-/** In a whole round, the headings and tallies tell all but what the promises have reported, and why a ballot was rejected. */
+/** In a whole round, the headings and tallies tell all but the rejections, the heartbeats and what the promises have reported. */
 function selectCitations(
   messages: readonly TracedMessage[],
   slot: number | null,
@@ -52,8 +52,12 @@ function selectCitations(
   );
   if (sends.length <= MAX_CITATIONS) return sends.flatMap(([, copies]) => citeCopies(copies));
   const rejections = messages.filter(({ message }) => isRejection(message));
-  if (rejections.length > 0)
-    return rejections.slice(0, MAX_CITATIONS).flatMap((one) => citeMessage(one, 'higherBallot'));
+  const heartbeats = messages.filter(({ message }) => isHeartbeat(message));
+  const untold = [
+    ...rejections.flatMap((one) => citeMessage(one, 'higherBallot')),
+    ...heartbeats.flatMap((one) => citeMessage(one)),
+  ];
+  if (untold.length > 0) return untold.slice(0, MAX_CITATIONS);
   const promises = messages.filter(({ message }) => getMessageCategory(message) === 'promise');
   const [promise] = prefer(promises, ({ message }) => describeMessage(message).reports.length > 0);
   const proposesNoOp = messages.some(({ message }) =>

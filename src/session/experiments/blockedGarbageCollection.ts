@@ -56,9 +56,9 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
   const isApplied: Condition = { kv: { peer: witness, key: 'd', allowed: ['4'] } };
   script.waitFor(isApplied);
   const last = first + 3;
-  const evidence = hasLeader
-    ? [waitForReport(script, witness, leader), { chosen: last }]
-    : [...decidingRound(script, last), sent({ kind: 'decided', to: acceptor }), ...callTo(leader)];
+  const progress = hasLeader
+    ? waitForReport(script, witness, leader)
+    : sent({ kind: 'decided', to: acceptor });
   const { firstKept } = getLogProgress(script.simulate(), script.servers.indexOf(acceptor) + 1);
   const kept = `every ${slotName} from ${firstKept} on`;
   const report = commandRole === 'replica' ? 'progress report' : 'heartbeat reply';
@@ -71,7 +71,16 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
     { chosen: { slot: last } },
     { not: { min: { peer: acceptor, test: { atLeast: firstKept + 1 } } } },
   );
-  script.point({ server: acceptor, part: 'min' }, ...evidence);
+  const viaReplica = [
+    sent({ kind: 'propose', from: witness, to: leader }),
+    sent({ kind: 'decision', to: witness }),
+  ];
+  script.point(
+    { server: acceptor, part: 'min' },
+    ...decidingRound(script, last),
+    progress,
+    ...(commandRole === 'replica' ? [...callTo(witness), ...viaReplica] : callTo(leader)),
+  );
 }
 
 /** Waits until the leader has heard how far a server has applied, and returns the message that tells it. */

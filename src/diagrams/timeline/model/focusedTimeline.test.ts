@@ -146,7 +146,7 @@ describe('a Put', () => {
         ],
         [
           "request C1>S2, accept S2>S1 lost, accept S2>S3 lost, accept S2>S1, accept S2>S3, accepted S1>S2, reply S2>C1, heartbeat S2>S1, heartbeat S2>S3",
-          "leader 1.S2 | request a=x | accept dropped | accept a=x | accept dropped | accept a=x | ★ chosen by S1, S2 | accepted | reply ok | heartbeat decided ≤ 1",
+          "leader 1.S2 | request a=x | accept dropped | accept 1.S2 a=x slot 1 | accept dropped | accept 1.S2 a=x | ★ chosen by S1, S2 | accepted | reply ok | heartbeat decided ≤ 1",
         ],
         [
           "request C1>S3, accept S3>S1 lost, accept S3>S2 lost, accept S3>S1, accept S3>S2, accepted S1>S3, decided S3>S1, decided S3>S2, reply S3>C1",
@@ -247,7 +247,7 @@ test('without a slide, a race has its rejected round and a hole the round that f
       "leader 1.S3 | request b=y | preempted | request a=x | ★ b=y chosen by S1, S3 | accept b=y slot 1 | ★ a=x chosen by S1, S3 | accept a=x slot 2 | reply ok | reply ok",
       "accept dropped | request b=y | ★ b=y chosen by S1, S2 | crashed | timed out | prepare 1.S3 | promise 1.S3 accepted 1.S2 b=y slot 2 | leader 1.S3 | ★ no-op chosen by S1, S3 | accept 1.S3 no-op slot 1 b=y slot 2 | timed out | timed out | already applied | reply ok | reply ok",
       "leader 0.S3 | request b=y | propose b=y slot 1 | ★ b=y chosen by S1, S3 | accept b=y | reply ok | propose a=x slot 2 | ★ a=x chosen by S1, S3 | accept a=x | reply ok",
-      "leader 0.S3 | dropped | request a=x | dropped | propose dropped | request b=y | crashed | propose b=y slot 2 | ★ b=y chosen by S2, S3 | timed out | ★ no-op chosen by S2, S3 | reply ok | timed out | retry a=x | ★ a=x chosen by S2, S3 | reply ok",
+      "leader 0.S3 | request dropped | request a=x | propose dropped | request b=y | crashed | ★ b=y chosen by S2, S3 | timed out | ★ no-op chosen by S2, S3 | reply ok | timed out | retry a=x | ★ a=x chosen by S2, S3 | reply ok",
     ]
   `);
 });
