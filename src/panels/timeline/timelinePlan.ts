@@ -10,6 +10,10 @@ import {
 } from '../../diagrams/timeline/model/focusedTimeline';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
 import { findBandEnd } from '../../narration/facts/divideIntoBands';
+import type { Evidence } from '../../narration/facts/evidence';
+import { explainRun } from '../../narration/facts/explainRun';
+import { getOutcomeScope } from '../../narration/facts/outcomeScope';
+import { describeOutcome } from '../../narration/sentences/outcome';
 import { comparesRequests, getSlides } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';
 import type { Forecast } from '../../session/views/forecast';
@@ -77,9 +81,18 @@ function getPlanAt(
     vocabulary,
   };
   const plannedSlide = openSlot === undefined ? futureSlide : slide;
-  const plan = buildFocusedTimeline(future, { ...view, openSlot, slide: plannedSlide });
+  const endsFreeRun = end === forecast.eventIndex && !plannedSlide && !isBusy;
+  const evidence = endsFreeRun ? findOutcomeEvidence(forecast) : undefined;
+  const plan = buildFocusedTimeline(future, { ...view, openSlot, slide: plannedSlide, evidence });
   plans.set(openSlot, plan);
   return plan;
+}
+
+/** The closing caption of a run with faults may cite a message that would otherwise have no place. */
+function findOutcomeEvidence(forecast: Forecast): Evidence | undefined {
+  const explanation = explainRun(forecast);
+  if (explanation.actions.length === 0) return undefined;
+  return describeOutcome(getOutcomeScope({ ...forecast, ...explanation }, forecast.run))?.evidence;
 }
 
 function getKnownPlans(forecast: Forecast, inputs: readonly unknown[]): KnownPlans['bySlot'] {

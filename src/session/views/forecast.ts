@@ -5,11 +5,13 @@ import type { BranchStep } from '../../run/history/branch';
 import type { BranchRecords } from '../../run/history/branchRecords';
 import { isAction } from '../../run/history/externalEvents';
 import { createRunTraceBuilder } from '../../run/history/runTrace';
+import type { Run } from '../../scenario/run';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 
 /** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
 export interface Forecast extends RunSource {
   readonly records: BranchRecords;
+  readonly run: Run;
 }
 
 /** A run that takes longer to rest has no forecast. */
@@ -105,6 +107,7 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
   const getStep = (eventIndex: number): BranchStep | undefined =>
     steps[eventIndex - start.eventIndex - 1];
   const forecast = {
+    run,
     trace: trace.snapshot(),
     eventIndex: start.eventIndex + length,
     snapshot: steps.at(-1)?.after ?? start.snapshot,
