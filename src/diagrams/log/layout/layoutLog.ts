@@ -68,6 +68,8 @@ export interface LogPicture extends LabelSource {
 
 /** What the button Newest takes of the notes' width, in em. */
 const BUTTON_ROOM = 6;
+/** Widths are estimates, and in a panel a line too many would lie on the last row's labels. In em. */
+const WRAP_MARGIN = 1;
 
 /** @param box in em. With an infinite height, the log takes what it needs. */
 export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): LogPicture {
@@ -206,8 +208,10 @@ function fitFooter(
     const keyWidth = isSlide ? SLIDE_KEY_WIDTH : USUAL_KEY_WIDTH;
     return fitNotesOnLine(notes, layout.gridWidth, rows.pictureWidth - keyWidth, neededCount);
   }
-  if (panels)
-    return { texts: fitNotes(notes, panels.logWidth - 2 * panels.padding, NOTE_LINES_IN_PANEL) };
+  if (panels) {
+    const width = panels.logWidth - 2 * panels.padding - WRAP_MARGIN;
+    return { texts: fitNotes(notes, width, NOTE_LINES_IN_PANEL) };
+  }
   const buttonRoom = hasNewestButton ? BUTTON_ROOM : 0;
   const lineCount = hasNewestButton || model.minSum ? model.footerLines : Infinity;
   return { texts: fitNotes(notes, layout.footerWidth - buttonRoom, lineCount), buttonRoom };
