@@ -4,10 +4,13 @@ import { sum } from 'd3-array';
 import { NO_OP } from '../../../paxos/value';
 import { listBetween, type Position, sliceBetween } from '../../../run/history/traceQueries';
 import { getHighestSlot } from '../../../run/snapshot/logCells';
+import { getHighestMin } from '../../../run/snapshot/logMarkers';
 import type { Scenario } from '../../../scenario/format';
 import { createRun, type Snapshot } from '../../../scenario/run';
 import {
   FOLD_WIDTH,
+  GAP,
+  getForgottenWidth,
   getHeadHeight,
   type LogMeasures,
   measureLog,
@@ -92,13 +95,17 @@ function measureLastPicture(source: LogSource, { isDetailed }: EdgeChoices): Log
   const measure = (count: number): LogMeasures =>
     measureLog({ ...shape, fields }, count, 'compact');
   const needed = measure(used);
+  // The slots before Min are narrow, apart from the last, which some servers may still keep.
+  const forgotten = getHighestMin(snapshot) - 1 - labels.first;
+  const wideCount = Math.max(COLUMNS.ample, used - Math.max(0, forgotten));
+  const narrowWidth = Math.max(0, used - wideCount) * (getForgottenWidth(shape) + GAP.compact);
   const mayFold = used > COLUMNS.least && !isDetailed;
   return {
     ...needed,
     compactWidth: mayFold ? measure(COLUMNS.least).minWidth : needed.minWidth,
     // In the narrowest log, a fold takes the place of the empty column.
     foldRoom: mayFold ? FOLD_WIDTH - SPARE_WIDTH : 0,
-    width: measure(Math.max(used, COLUMNS.ample)).minWidth,
+    width: measure(wideCount).minWidth + narrowWidth,
     timelineWidth: pointsAtMin(scenario) ? TIMELINE_WIDTHS.besideMin : TIMELINE_WIDTHS.story,
     // The user may change the acceptors, which adds a line to the head.
     headHeight: Math.max(needed.headHeight, getHeadHeight(getLogShape(source))),
