@@ -23,6 +23,7 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
   const isTitle = slide.kind === 'title';
   const { layout, hasReader } = useSlideMode();
   const isReading = layout === 'reading';
+  const isReadInSmallWindow = hasReader && !isReading;
   const note = useReaderNote();
   const deck = useStore(useSessionPart('order'));
   const endsLesson = deck?.lesson !== undefined && !hasFollowingSlide(deck) && !isEmbedded;
@@ -31,16 +32,12 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
     <main className="presentation-text" data-recap={endsLesson} tabIndex={0}>
       {/* Following a link within an embed would replace the embedded slides. */}
       <TextSlideBody slide={slide} target={isEmbedded ? '_blank' : undefined}>
+        {isReadInSmallWindow && note && <p className="presentation-aside slide-note">{note}</p>}
+        {isReadInSmallWindow && endsLesson && <MissedQuestions deck={deck} />}
         {lesson &&
           !isEmbedded &&
           (isTitle ? <HowToContinue lesson={lesson} /> : <RelatedScenarios lesson={lesson} />)}
-        {hasReader && !isReading && note && <p className="presentation-aside slide-note">{note}</p>}
-        {endsLesson && hasReader && !isReading && (
-          <>
-            <MissedQuestions deck={deck} />
-            <NextLessons deckId={deck.lesson} />
-          </>
-        )}
+        {isReadInSmallWindow && endsLesson && <NextLessons deckId={deck.lesson} />}
       </TextSlideBody>
       {isTitle && lesson && <LessonPicture number={lesson.number} />}
       {endsLesson && isReading && (
