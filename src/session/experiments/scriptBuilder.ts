@@ -143,18 +143,16 @@ export const hasPings = ({ cluster }: ScriptBuilder): boolean =>
 
 /** With it a follower checks for heartbeats, and a waiting leader of PMMC pings. */
 export const CHECK_TIMER = 'heartbeatCheck';
-/** One check finds the leader's last sign of life, and two more miss the next. */
-const MAX_CHECKS = 3;
+/** One check finds the leader's last sign of life, and the next is the first miss. */
+const EARLY_CHECKS = 2;
 
 /**
- * This server is the first to miss the leader, and campaigns. Its timer runs fast, because two
- * servers that time out together would both campaign, and distract from the experiment's point.
+ * Gives this server a head start, because two that time out together would both campaign and distract
+ * from the experiment's point. Its last wait runs in full, since the timeline draws it.
  */
 export function timeOutFirst(script: ScriptBuilder, peer: PeerName): void {
-  const countCampaigns = (): number => script.simulate().facts.campaigns.length;
-  const before = countCampaigns();
-  for (let checks = 0; checks < MAX_CHECKS && countCampaigns() === before; checks++) {
-    script.add('run', { ms: checks === 0 ? 5 : 50 });
+  for (let checks = 0; checks < EARLY_CHECKS; checks++) {
+    script.add('run', { ms: 5 });
     script.add('fire', { peer, timer: CHECK_TIMER });
   }
 }
