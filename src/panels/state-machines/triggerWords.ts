@@ -28,6 +28,7 @@ const TRIGGERS: Readonly<Record<string, string>> = {
   HEARTBEAT_REPLY: 'a follower answered',
   ADOPTED: 'its scout reported success',
   PREEMPTED: 'told of another ballot',
+  PROMISED: 'its own acceptor promised',
   PING: 'a rival asked if it is up',
   PONG: 'its rival answered',
   PROGRESS: 'a progress report arrived',

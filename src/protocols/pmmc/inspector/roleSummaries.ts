@@ -25,6 +25,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
       'its rival is not in the configuration': 'its rival was removed',
       'take over': 'its scout won a majority',
       PREEMPTED: 'it saw a higher ballot',
+      PROMISED: 'it watches a new rival',
       'second miss in a row': 'its rival does not answer',
       'its rival waits for it': 'its rival is waiting too',
       BACKOFF: 'it has waited long enough',
