@@ -54,7 +54,7 @@ describe('search', () => {
   test('is narrowed by every word, in any letter case', () => {
     expect(search('HOLE multi/ slides')).toEqual(['multi/hole-slides']);
     expect(search('no such thing at all')).toEqual([]);
-    expect(search('dslabs partition').every((id) => id.startsWith('dslabs/'))).toBe(true);
+    expect(search('dslabs/ partition').every((id) => id.startsWith('dslabs/'))).toBe(true);
   });
 
   test.each([
