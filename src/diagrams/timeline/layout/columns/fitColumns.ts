@@ -25,6 +25,8 @@ interface Form extends Readonly<Record<'phase' | 'routine' | 'fault', Fullness>>
 /** Noise keeps its columns while all fit in this form, and are no more than a reader takes in at once. */
 const ROOMY: Form = { phase: 'full', routine: 'plain', fault: 'plain', hasTallies: true };
 const MAX_PANELS = 8;
+/** As many as those panels have with three servers. */
+const MAX_MARKS = 3 * MAX_PANELS;
 
 /** Failed tries keep their columns while all fit in this form. */
 const UNCROWDED: Form = { phase: 'plain', routine: 'full', fault: 'full' };
@@ -63,6 +65,11 @@ const isFailedTry = (column: Column | undefined): boolean =>
 const isLongDuel = (columns: readonly Column[]): boolean =>
   columns.filter(({ repliesTo }) => repliesTo !== undefined).length > 2 * USUAL_COLUMNS;
 
+function isTooMuchToRead(columns: readonly Column[]): boolean {
+  const panels = columns.filter(hasPanel);
+  return panels.length > MAX_PANELS || sum(panels, ({ marks }) => marks.length) > MAX_MARKS;
+}
+
 function getFullness(column: Column, form: Form): Fullness {
   if (column.repliesTo !== undefined) return form.phase;
   return hasPanel(column) ? form.routine : form.fault;
@@ -97,7 +104,7 @@ export function fitColumns(model: ColumnsModel, rows: Rows, plotWidth: number): 
   /** Folds any noise that is in the way, and then each series of failed tries from the oldest, until the rest has room. Null if that is not enough. */
   function foldFailures(): readonly ShownColumn[] | null {
     const all = foldMinorColumns(model, () => false);
-    const foldsNoise = columns.filter(hasPanel).length > MAX_PANELS || !fits(all, ROOMY);
+    const foldsNoise = isTooMuchToRead(columns) || !fits(all, ROOMY);
     const ends = range(columns.length).filter(
       (index) => isFailedTry(columns[index - 1]) && !isFailedTry(columns[index]),
     );

@@ -43,20 +43,16 @@ export const isNoise = ({ noise, importance }: Column): boolean =>
 export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly ShownColumn[] {
   const { columns, pannedBy = 0 } = model;
   const end = Math.max(1, columns.length - pannedBy);
-  const foldOldest = (last: number): readonly ShownColumn[] =>
-    foldUntilFitting(
-      model,
-      room,
-      last,
-      range(last - 1).map((index) => [index]),
-    );
+  const listOldest = (last: number): number[][] => range(last - 1).map((index) => [index]);
+  const listNoise = (last: number): number[] =>
+    range(last - 1).filter((index) => isNoise(columns[index] as Column));
   // A user who pans wants to see what is next to the edge, important or not.
-  if (pannedBy > 0) return foldOldest(end);
-  if (!room.isNarrow) {
-    const noise = range(end - 1).filter((index) => isNoise(columns[index] as Column));
-    return foldUntilFitting(model, room, end, getFoldingOrder(columns), noise);
-  }
+  if (pannedBy > 0) return foldUntilFitting(model, room, end, listOldest(end));
+  if (!room.isNarrow)
+    return foldUntilFitting(model, room, end, getFoldingOrder(columns), listNoise(end));
 
+  const foldOldest = (last: number): readonly ShownColumn[] =>
+    foldUntilFitting(model, room, last, [listNoise(last), ...listOldest(last)]);
   const list = (importance: Column['importance']): number[] =>
     range(end).filter((index) => columns[index]?.importance === importance);
   const pointed = list('pointed');

@@ -4,6 +4,7 @@ import type { Column, ColumnsModel } from '../../types/columns';
 import { getText, type Label } from '../../types/marks';
 import { getLabelWidth, LINE_HEIGHT } from '../geometry/geometry';
 import { type Rows, TOLERANCE } from './columnRows';
+import { fitOptional } from './columnWordings';
 import { FOLD_WIDTH } from './fitColumns';
 import type { Fold, ShownColumn } from './foldColumns';
 import {
@@ -85,7 +86,8 @@ function getTitle({ heading, fullHeading = heading, name, slot }: Column): strin
 function placeDecisions(hidden: readonly Column[], x: number, { lanes }: Rows): PlacedText[] {
   const decision = hidden.find((column) => listLearners([column]).length > 0);
   if (!decision) return [];
-  const label = [{ text: getTitle(decision) }];
+  const value = decision.marks.find(({ kind }) => kind === 'learned')?.label;
+  const [label = [{ text: getTitle(decision) }]] = fitOptional(value, FOLD_WIDTH);
   return listLearners(hidden).map((lane) =>
     centreText('word', label, x, lanes.yOf(lane) - LINE_HEIGHT / 2),
   );

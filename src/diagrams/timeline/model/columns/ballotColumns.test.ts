@@ -303,7 +303,7 @@ test('a fold shows which servers decide in it', () => {
     { ...model, columns: { ...model.columns, pannedBy: 1 } },
     { width: 60, height: 20, zoom: 1, maxStretch: 1, spacing: 'even' },
   );
-  const checks = columns.folds[0].texts.filter(({ label }) => getText([label]) === 'decided');
+  const checks = columns.folds[0].texts.filter(({ label }) => getText([label]) === '✓ X');
   expect(checks.map(({ box }) => box.y + box.height / 2)).toEqual(
     [1, 2].map((lane) => expect.closeTo(lanes.yOf(lane))),
   );
@@ -399,7 +399,7 @@ test('messages that arrive after the choice do not fold the column that chose', 
   run.goByPhase();
   const layout = run.layout('ballots');
   expect(layout.columns.folds).not.toEqual([]);
-  expect(listNames(layout)).toContainEqual(expect.stringMatching(/★ chosen: S1 S2$/));
+  expect(listNames(layout)).toContain('accept 1.S2, from client a=x, ★ chosen');
 });
 
 test.each(['basic', 'multi', 'pmmc'])(

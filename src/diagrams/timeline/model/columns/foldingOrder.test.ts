@@ -8,6 +8,8 @@ import { openRun } from '../../../../testing/narration/clicks.testkit';
 import { layoutTimeline } from '../../layout/layout';
 import { buildBallotsTimeline } from './columnTimeline';
 
+const PLOT = { width: 56, height: 24, zoom: 1, maxStretch: 4, spacing: 'even' };
+
 const listNames = ({ columns }) => columns.columns.map(({ column }) => column.name);
 
 /** The leader crashes with its accepts dropped, and three followers stand for election at once. */
@@ -32,15 +34,15 @@ function crowdElection() {
   return run;
 }
 
-test('a takeover shows the election that won, and folds the others only if room is short', () => {
-  const model = buildBallotsTimeline(crowdElection().source(), 1);
-  const layOutAt = (width) =>
-    layoutTimeline(model, { width, height: 24, zoom: 1, maxStretch: 4, spacing: 'even' });
+test('a takeover shows the election that won, and a click on the fold shows the others', () => {
+  const source = crowdElection().source();
+  const layOut = (pannedBy) => layoutTimeline(buildBallotsTimeline(source, 1, { pannedBy }), PLOT);
   const listElections = (layout) => listNames(layout).filter((name) => name.startsWith('prepare'));
-  expect(listElections(layOutAt(100))).toHaveLength(3);
-  const narrow = layOutAt(42);
-  expect(listElections(narrow)).toEqual(['prepare 1.S5, election, S5 is leader']);
-  expect(narrow.columns.folds.map(({ rows }) => rows.join(' '))).toEqual(['2 other elections']);
+  const layout = layOut(0);
+  expect(listElections(layout)).toEqual(['prepare 1.S5, election, S5 is leader']);
+  const { folds } = layout.columns;
+  expect(folds.map(({ rows }) => rows.join(' '))).toEqual(['2 other elections']);
+  expect(listElections(layOut(folds[0].pannedBy))).toHaveLength(3);
 });
 
 test.each(['multi', 'pmmc'])(

@@ -125,7 +125,7 @@ function listRankedColumns(
     }
     return listEntryColumns(source, entry, options).map((column) => {
       const isBeforeStory = index < storyStart && !column.footer && !isBusy;
-      return { ...column, ...ranks[index], ...(isBeforeStory && { isRoutine: true }) };
+      return { ...ranks[index], ...column, ...(isBeforeStory && { isRoutine: true }) };
     });
   });
 }

@@ -211,6 +211,8 @@ function getPieceColumn(
   const ending = wasRejected ? 'preempted' : 'unfinished';
   const state = isChosen ? terms.chosen : isRunning ? 'in progress' : ending;
   const about = `${terms.Position} ${slot}, ${state}: ${hidesValue ? 'phase 1' : formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
+  // Unlike a late vote, a late promise leaves nothing that a later proposer could adopt.
+  const isInVain = isLate && !isRunning && marks.every(({ kind }) => kind === 'promised');
   const detail: Label = isLate ? [{ text: 'arrives' }, chip] : [chip];
   return {
     key: `unfinished ${slot} ${proposal.eventIndex}${piece === pieces[0] ? '' : ` ${firstStep}`}`,
@@ -229,6 +231,7 @@ function getPieceColumn(
     repliesTo: isLate ? server : undefined,
     isLate,
     slot,
+    ...(isInVain && { importance: 'minor', noise: 'message', isRoutine: true }),
   };
 }
 
