@@ -26,6 +26,8 @@ const WAIT_HEIGHT = 0.45;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
 const RING_RADIUS = 0.55;
+/** Without bands, labels stand close to a lane, and a crash's sign at full size would touch them. */
+const SMALL_CRASH_SCALE = 0.8;
 const STUB_CROSS = 0.22;
 
 const isDown = (kind: TimelineSpan['kind']): boolean => kind === 'crashed' || kind === 'paused';
@@ -192,7 +194,7 @@ export function Lanes({ layout, width, nameWidth, shownStep, fontSize }: LanesPr
               className="timeline-crash"
               data-step={at.step}
               {...getWaiting(at.step)}
-              transform={`translate(${x} ${y})`}
+              transform={`translate(${x} ${y}) scale(${bands.length > 0 ? 1 : SMALL_CRASH_SCALE})`}
             >
               <circle r={px(0.6)} />
               <path d={POWER_SIGN} transform={`scale(${fontSize})`} />
