@@ -235,22 +235,6 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       );
     });
 
-    test('five servers and two clients fit', async ({ page }) => {
-      const scope = await openSandbox(page);
-      await scope.select('Servers', '5');
-      await scope.withControls(async () => {
-        await scope.button('C1 Requests and clients').click();
-        await scope.button('+ Client').click();
-        await expect(page.getByRole('combobox', { name: 'Client' })).toBeVisible();
-        await page.keyboard.press('Escape');
-      });
-      await put(scope, 'a');
-      await scope.select('Client', 'C2');
-      await put(scope, 'b');
-      expect.soft(await findDamagedTexts(page)).toEqual([]);
-      expect(await findLayoutProblems(page)).toEqual([]);
-    });
-
     test('Present shows a whole request, and holds still', async ({ page }) => {
       const scope = await openSandbox(page);
       if (isPhone) await scope.button('Controls').click();

@@ -1,17 +1,21 @@
 import type { Page } from '@playwright/test';
 import { keyedHash, randomIntBetween } from '../../src/lib/random';
+import { findLastingBlemishes } from '../support/blemishes';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
 /** `MONKEY_SEEDS=4,5,6` tries other seeds. */
 const SEEDS = (process.env.MONKEY_SEEDS ?? '1,2,3').split(',').map(Number);
 const ACTIONS = 80;
+/** Judging a picture costs more than an action, and a blemish tends to stay for several. */
+const ACTIONS_PER_PICTURE = 5;
 const PROTOCOLS = ['basic', 'multi', 'pmmc'];
+const SERVER_COUNTS = ['3', '5', '3', '7', '5'];
 const VIEWPORTS = [
-  { width: 1280, height: 720 },
-  { width: 1440, height: 900 },
-  { width: 390, height: 844 },
   { width: 1920, height: 1080 },
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+  { width: 1280, height: 650 },
 ];
 const KEYS = [
   ...'Space ArrowRight ArrowRight ArrowLeft ArrowDown ArrowUp PageDown PageUp Home End'.split(' '),
@@ -113,8 +117,16 @@ async function actAtRandom(page: Page, draw: (count: number) => number): Promise
   return `click ${name} ${JSON.stringify(options)}`;
 }
 
+/** Presses a button if it is there, also behind an open menu, which is to stay open. */
+async function pressIfThere(page: Page, name: string): Promise<void> {
+  await page.evaluate((wanted) => {
+    const buttons = [...document.querySelectorAll('button')];
+    buttons.find((one) => (one.ariaLabel ?? one.textContent.trim()) === wanted)?.click();
+  }, name);
+}
+
 for (const seed of SEEDS) {
-  test(`random actions cause no error, broken text or violation: seed ${seed}`, async ({
+  test(`random actions cause no error, broken text, blemish or violation: seed ${seed}`, async ({
     page,
   }) => {
     const scope = new Paxoscope(page);
@@ -124,6 +136,7 @@ for (const seed of SEEDS) {
     await page.clock.install();
     await page.goto(`./#view=sandbox&protocol=${PROTOCOLS[seed % PROTOCOLS.length]}`);
     await expect(scope.button('Put')).toBeVisible();
+    await scope.select('Servers', SERVER_COUNTS[seed % SERVER_COUNTS.length]);
     await scope.stopClock();
     let draws = 0;
     const draw = (count: number): number =>
@@ -147,6 +160,12 @@ for (const seed of SEEDS) {
       if (!/bugs? enabled/i.test(text))
         expect(text, after).not.toMatch(/Safety violated|Rule broken/);
       expect(errors, after).toEqual([]);
+      if (done.length % ACTIONS_PER_PICTURE !== 0) continue;
+      // Labels and messages pass each other while they move, so only a still picture is judged.
+      await pressIfThere(page, 'Pause');
+      // Otherwise, few requests would get far enough to fill the picture.
+      if (draw(2) === 0) await pressIfThere(page, 'Go to end');
+      expect.soft(await findLastingBlemishes(page), after).toEqual([]);
     }
     expect(furthest, 'events that the actions caused').toBeGreaterThan(0);
   });

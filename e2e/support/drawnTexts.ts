@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { JSHandle, Page } from '@playwright/test';
 
 /** A piece of text that is drawn, and why it cannot be read in full, if it cannot. */
 export interface DrawnText {
@@ -6,12 +6,25 @@ export interface DrawnText {
   readonly problem: 'clipped' | 'covered' | 'overlapped' | 'scrolled away' | null;
 }
 
+/** One line of a drawn text, for further checks within the page. */
+export interface TextPiece extends DrawnText {
+  readonly element: Element;
+  readonly box: DOMRect;
+  /** The element that clips, covers or overlaps it. */
+  readonly cause?: Element;
+}
+
 /**
  * Every text that is drawn in the elements of `selector`, judged by where its letters are. Tests of
  * the DOM alone also pass for text that is hidden, cut off or behind something else.
  */
 export async function findDrawnTexts(page: Page, selector: string): Promise<DrawnText[]> {
-  return page.evaluate((rootSelector) => {
+  const pieces = await findTextPieces(page, selector);
+  return pieces.evaluate((all) => all.map(({ text, problem }) => ({ text, problem })));
+}
+
+export function findTextPieces(page: Page, selector: string): Promise<JSHandle<TextPiece[]>> {
+  return page.evaluateHandle((rootSelector) => {
     const TOLERANCE = 1.5;
 
     /** Most texts share their ancestors, and reading a style or a box is slow. */
@@ -59,7 +72,10 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
     });
 
     /** Whether an ancestor cuts the text off, hides all of it, or can scroll to it. */
-    function findClipping(element: Element, box: DOMRect): DrawnText['problem'] | 'hidden' {
+    function findClipping(
+      element: Element,
+      box: DOMRect,
+    ): Pick<TextPiece, 'problem' | 'cause'> | 'hidden' | null {
       for (const ancestor of getAncestors(element)) {
         const { overflowX, overflowY, display, position } = getStyle(ancestor);
         const hasBox = display !== 'contents' && display !== 'inline';
@@ -71,8 +87,8 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
           [overflowY, excessY, box.height],
         ] as const) {
           if (!hasBox || overflow === 'visible' || excess <= TOLERANCE) continue;
-          if (overflow === 'auto') return 'scrolled away';
-          return excess >= size ? 'hidden' : 'clipped';
+          if (overflow === 'auto') return { problem: 'scrolled away', cause: ancestor };
+          return excess >= size ? 'hidden' : { problem: 'clipped', cause: ancestor };
         }
         if (position === 'fixed') break;
       }
@@ -102,7 +118,8 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
     }
     const wantedLines = lines.filter(({ isWanted }) => isWanted);
 
-    const pieces: ((typeof lines)[number] & Pick<DrawnText, 'problem'>)[] = [];
+    const pieces: ((typeof lines)[number] & { problem: DrawnText['problem']; cause?: Element })[] =
+      [];
     for (const line of lines) {
       const { node, box, isWanted } = line;
       // Any other text matters only where it lies on a wanted one.
@@ -114,15 +131,26 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
       // A toast lies on the header by design.
       if (cover?.closest('.toast') && element.closest('.app-header')) continue;
 
-      pieces.push({ ...line, problem: cover ? 'covered' : clipping });
+      pieces.push({ ...line, problem: cover ? 'covered' : null, cause: cover, ...clipping });
     }
     const readable = pieces.filter(({ problem }) => problem === null);
-    for (const piece of readable)
-      if (readable.some(({ node, box }) => node !== piece.node && overlaps(box, piece.box)))
-        piece.problem = 'overlapped';
+    for (const piece of readable) {
+      const other = readable.find(
+        ({ node, box }) => node !== piece.node && overlaps(box, piece.box),
+      );
+      if (!other) continue;
+      piece.problem = 'overlapped';
+      piece.cause = other.node.parentElement;
+    }
     return pieces
       .filter(({ isWanted }) => isWanted)
-      .map(({ node, problem }) => ({ text: node.textContent.trim(), problem }));
+      .map(({ node, box, problem, cause }) => ({
+        text: node.textContent.trim(),
+        element: node.parentElement,
+        box,
+        problem,
+        cause,
+      }));
   }, selector);
 }
 
