@@ -12,7 +12,7 @@ const findTopmost = (element: Locator): Promise<string> =>
   element.evaluate((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();
     return document.elementFromPoint(x + width / 2, y + height / 2).closest('.menu, .toast')
-      ?.className;
+      ?.classList[0];
   });
 
 test('queued requests are counted and drawn, and an answer names its request', async ({ page }) => {
