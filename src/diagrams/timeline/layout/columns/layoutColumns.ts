@@ -181,7 +181,10 @@ function labelStretches(
   const said = new Set<string>();
   const isFree = ({ box }: PlacedText): boolean =>
     [...taken, ...placed.map((one) => one.box)].every((other) => !boxesOverlap(box, other, -0.01));
-  for (const { label: text = '', lane, x1 } of stretches) {
+  const edges = columns.flatMap(({ x1, x2 }) => [x1, x2]);
+  const avoidsEdges = ({ box }: PlacedText): boolean =>
+    edges.every((edge) => edge <= box.x || edge >= box.x + box.width);
+  for (const { label: text = '', lane, x1, x2 } of stretches) {
     // One label serves all lanes on which the same stretch begins.
     const key = `${text} ${x1}`;
     if (said.has(key)) continue;
@@ -191,7 +194,13 @@ function labelStretches(
     const offset = isUnderLine ? TEXT_OFFSET : -getLabelWidth(label) / 2;
     const x = clamp(x1 + offset, 0, width - getLabelWidth(label));
     const tops = [-markHeight / 2 - LINE_HEIGHT, markHeight / 2];
-    const free = tops.map((top) => placeText('stretch', label, x, y + top)).find(isFree);
+    // A label that is too long for its column's panel begins after it, further along its stretch.
+    const afterPanel = (columns.find((one) => one.x === x1)?.x2 ?? x) + PANEL_GAP + TEXT_OFFSET;
+    const fitsAfterPanel = afterPanel + getLabelWidth(label) <= Math.min(width, x2);
+    const candidates = (fitsAfterPanel ? [x, afterPanel] : [x])
+      .flatMap((left) => tops.map((top) => placeText('stretch', label, left, y + top)))
+      .filter(isFree);
+    const free = candidates.find(avoidsEdges) ?? candidates[0];
     if (!free) continue;
     placed.push(free);
     said.add(key);
