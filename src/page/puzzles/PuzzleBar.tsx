@@ -13,6 +13,7 @@ import { useEmbeddedIn } from '../hooks/useEmbeddedIn';
 import { usePageSession, useSession } from '../hooks/useSession';
 import { SEARCH } from './describeEnding';
 import type { OpenPuzzle } from './openPuzzle';
+import { PuzzleMenu } from './PuzzleMenu';
 import { markSolved } from './solvedPuzzles';
 import { useEnding } from './useEnding';
 import { usePuzzleHelp } from './usePuzzleHelp';
@@ -22,8 +23,13 @@ interface PuzzleProps {
   readonly puzzle: OpenPuzzle;
 }
 
+interface PuzzleBarProps extends PuzzleProps {
+  /** Neither a sidebar nor the header has room for the list of puzzles. */
+  readonly hasMenu?: boolean;
+}
+
 /** The goal, the score and the verdict. Its height is the same in every state, so that the picture holds still. */
-export function PuzzleBar({ puzzle }: PuzzleProps): ReactElement {
+export function PuzzleBar({ puzzle, hasMenu = false }: PuzzleBarProps): ReactElement {
   const { id, challenge, faultCount, isSolved, summary } = puzzle;
   const { hintCount, isRevealed } = usePuzzleHelp(puzzle);
   const isOver = isSolved || isRevealed;
@@ -51,6 +57,7 @@ export function PuzzleBar({ puzzle }: PuzzleProps): ReactElement {
         <span role="status">{!isOver && faultCount > 0 && <b>Not solved</b>}</span>
         <FaultsMenu puzzle={puzzle} />
         <PuzzleButtons puzzle={puzzle} />
+        {hasMenu && <PuzzleMenu openId={id} />}
       </div>
     </section>
   );

@@ -80,7 +80,7 @@ export function Sandbox(): ReactElement {
               </ErrorBoundary>
             </HeaderTools>
             <ErrorBoundary name="The caption">
-              {puzzle && <PuzzleBar puzzle={puzzle} />}
+              {puzzle && <PuzzleBar puzzle={puzzle} hasMenu={arrangement.name === 'toolbar'} />}
               <div className="sandbox-top">
                 <div className="sandbox-words">
                   <div className="sandbox-caption">

@@ -33,7 +33,7 @@ const MIN_CHARTS_WIDTH = 1280;
 const MIN_ALL_CHARTS_WIDTH = 1600;
 
 /** With this much more than their least, the lanes have the phases' names and the log has Min's sum. */
-const SPARE_HEIGHT_IN_PUZZLE = 120;
+const SPARE_HEIGHT_IN_PUZZLE = 170;
 
 /** Beside a panel, the lanes get this much more than their least before the strip is whole. */
 const SPARE_HEIGHT_WITH_PANEL = 230;

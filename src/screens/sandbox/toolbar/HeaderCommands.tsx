@@ -29,7 +29,7 @@ export function HeaderCommands({
   return (
     <div className={isCompact ? 'compact-tools' : 'header-commands'}>
       {arrangement.hasRoomForSidebar && <SidebarToggle isOpen={arrangement.name === 'sidebar'} />}
-      {puzzle && arrangement.name !== 'sidebar' && <PuzzleMenu openId={puzzle.id} />}
+      {puzzle && isCompact && <PuzzleMenu openId={puzzle.id} />}
       {isCompact && !puzzle && <CompactControls />}
       {!isCompact && <UndoButtons offersNewRun={!puzzle} />}
       <DetailsToggle hasIcon={!isCompact} />
