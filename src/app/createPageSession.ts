@@ -46,6 +46,7 @@ import { createRunLinks } from '../page/url/runLinks';
 import type { UrlOptions } from '../page/url/urlHash';
 import { showsRun } from '../page/url/urlOptions';
 import { isOwnRun } from '../run/history/slides';
+import { findPuzzle } from '../scenario/course/puzzles';
 import type { ClusterSettings, Scenario } from '../scenario/format';
 import { hasDraftEdits, type LessonDraft } from '../session/drafts/lessonDraft';
 import { toSavedPlaylist } from '../session/lesson/savedPlaylist';
@@ -187,7 +188,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       },
       load: loadScenario,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
-      openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
+      async openInView(id, inView) {
+        // The save that waits for an idle moment would find the puzzle, and leave an older state of the user's run.
+        if (findPuzzle(id) && runs.isOpen()) await keep();
+        await openingBy(openIn(inView)).openById(id);
+      },
       openLesson: (place) => goTo(createPlace({ view: 'stage', ...getSlideAddress(place) })),
       openPlaylist: (playlist) => goTo(createPlace({ view: 'stage', playlist })),
       async follow(link) {
