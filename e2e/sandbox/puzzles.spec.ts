@@ -21,7 +21,12 @@ async function findPoint(page: Page, arrow: RegExp, share: number) {
 async function click(page: Page, arrow: RegExp, label: string, share = 0.8, offset = 0) {
   await expect(async () => {
     const { x, y } = await findPoint(page, arrow, share);
-    await page.mouse.move(x + offset, y);
+    // An arrow's line ends short of the lane, which takes clicks only nearby.
+    const lanes = await page
+      .locator('.timeline-lane')
+      .evaluateAll((all) => all.map((lane) => lane.getBoundingClientRect().y));
+    const laneY = lanes.find((one) => Math.abs(one - y) < 20) ?? y;
+    await page.mouse.move(x + offset, offset === 0 ? y : laneY);
     await expect(page.locator(':is(.timeline-pointer, .reason-card) .click-label')).toHaveText(
       label,
       { timeout: 1000 },
@@ -120,7 +125,7 @@ test('the whole series is played with clicks, and the user’s own run is still 
   await expect(
     page.getByRole('complementary', { name: 'Lesson' }).locator('[aria-current]'),
   ).toContainText('Why it is safe');
-  await page.goBack();
+  await scope.button('Back to the puzzle').click();
   await expect(scope.button('3 drops')).toBeVisible();
 
   await scope.button('Back to the sandbox').click();

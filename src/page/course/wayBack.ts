@@ -1,7 +1,9 @@
 import { isOwnRun } from '../../run/history/slides';
 import { findLesson } from '../../scenario/course/course';
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
 import { isRunSlide } from '../../session/lesson/playlistSlides';
 import type { LivePlace, StoredPlace } from '../url/place';
+import { showsRun } from '../url/urlOptions';
 
 type Place = LivePlace | StoredPlace;
 
@@ -11,6 +13,8 @@ export interface WayBack {
   readonly slide: Place | null;
   /** The latest slide of a lesson or playlist, which may have linked to the other one. */
   readonly deck: Place | null;
+  /** The puzzle that was left last, until the user leaves something other than a lesson. */
+  readonly puzzle?: Place;
 }
 
 export interface WayBackOffer {
@@ -18,8 +22,15 @@ export interface WayBackOffer {
   readonly place: Place;
 }
 
+export function afterLeaving({ puzzle, ...slides }: WayBack, place: LivePlace): WayBack {
+  const isLesson = place.view === 'stage' && place.deck !== null;
+  const leavesPuzzle = showsRun(place.view) && !place.deck && isPuzzle(place.scenario);
+  if (leavesPuzzle) return { ...slides, puzzle: place };
+  return { ...afterLeavingSlide(slides, place), ...(isLesson && puzzle && { puzzle }) };
+}
+
 /** The presentation of an experiment is part of an excursion, and does not count. */
-export function afterLeaving(wayBack: WayBack, place: LivePlace): WayBack {
+function afterLeavingSlide(wayBack: WayBack, place: LivePlace): WayBack {
   const { view, deck, imported, lesson, scenario } = place;
   if (view !== 'stage' || imported) return wayBack;
   if (deck) return { slide: place, deck: place };

@@ -5,6 +5,7 @@ import { NO_OP } from '../../../paxos/value';
 import { listBetween, type Position, sliceBetween } from '../../../run/history/traceQueries';
 import { getHighestSlot } from '../../../run/snapshot/logCells';
 import { getHighestMin } from '../../../run/snapshot/logMarkers';
+import { isPuzzle } from '../../../scenario/exercise/isPuzzle';
 import type { Scenario } from '../../../scenario/format';
 import { createRun, type Snapshot } from '../../../scenario/run';
 import {
@@ -35,12 +36,15 @@ export interface EdgeChoices {
 
 /** The least width of a free run's log and store, in em. With all details it has four slots, which scripts look for. */
 const LOG_WIDTHS = { usual: 22, detailed: 31, wide: 38 };
+/** A puzzle's faults add slots, or a second chosen value, that its script's last picture lacks. */
+const PUZZLE_LOG_WIDTHS = { withStore: 25, withoutStore: 12 };
 /** What the timeline keeps in em: in a free run, for a script's story, and if that story is about Min. */
 const TIMELINE_WIDTHS = { free: 45, story: 68, besideMin: 36 };
 
 /** The room for the log beside the timeline. */
 export function measureRunningLog(source: LogSource, run: Position & EdgeChoices): LogMeasures {
   const { scenario, requestedFields = [] } = source;
+  if (isPuzzle(scenario) && !run.hasOwnRequest && !run.isDetailed) return measurePuzzleLog(source);
   const isScripted = scenario.script.length > 0 && !run.hasOwnRequest;
   const isWide = run.hasWideLog === true && !showsNoOp(run);
   const scripted = isScripted && !run.hasWideLog && measureLastPicture(source, run);
@@ -57,6 +61,15 @@ export function measureRunningLog(source: LogSource, run: Position & EdgeChoices
     ...measureLog(shape, 1, 'compact'),
     fixedMinWidth: (needsSlots ? LOG_WIDTHS.wide : usualWidth) + sum(added, ({ width }) => width),
     timelineWidth: TIMELINE_WIDTHS.free,
+  };
+}
+
+function measurePuzzleLog(source: LogSource): LogMeasures {
+  const hasStore = source.scenario.cluster.clerks > 0;
+  return {
+    ...measureLog(getLogShape(source), 1, 'compact'),
+    fixedMinWidth: hasStore ? PUZZLE_LOG_WIDTHS.withStore : PUZZLE_LOG_WIDTHS.withoutStore,
+    timelineWidth: TIMELINE_WIDTHS.story,
   };
 }
 

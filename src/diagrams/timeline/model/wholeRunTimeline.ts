@@ -3,6 +3,7 @@ import { describeMessage } from '../../../cluster/presenters';
 import type { TracedMessage } from '../../../run/history/runTrace';
 import { isPuzzle } from '../../../scenario/exercise/isPuzzle';
 import type { Scenario } from '../../../scenario/format';
+import type { TimelineArrow } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
 import type { TimelineSource } from './arrows/timelineSource';
@@ -45,5 +46,13 @@ export function buildWholeRunTimeline(
   });
   // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
   const harm = model.markers.filter(({ kind }) => kind !== 'rule');
-  return { ...model, markers: harm };
+  return { ...model, arrows: model.arrows.map(shortenReport), markers: harm };
+}
+
+/** With both ballots, the label of a reported vote has three lines, and hides the arrows that follow. */
+function shortenReport(arrow: TimelineArrow): TimelineArrow {
+  const value = arrow.lines.flat().find(({ kind }) => kind === 'value');
+  const name = arrow.lines[0]?.[0];
+  if (arrow.category !== 'promise' || !name || !value) return arrow;
+  return { ...arrow, lines: [[name], [{ text: 'has', kind: 'term' }, value]] };
 }

@@ -5,6 +5,7 @@ import { LessonLink } from '../../../page/course/LessonLink';
 import { listTickedSections } from '../../../page/course/sectionTicks';
 import { useCourseProgress } from '../../../page/course/useCourseProgress';
 import { useSessionPart } from '../../../page/hooks/useSession';
+import { BackToPuzzleButton } from '../../../page/puzzles/BackToPuzzleButton';
 import { createHash, getHomeUrlOptions } from '../../../page/url/urlOptions';
 import {
   COURSE_LESSONS,
@@ -28,6 +29,7 @@ export function LessonSidebar({ options }: { readonly options: SlideOptions }): 
   const next = findNextLesson(deck.lesson);
   return (
     <aside className="sidebar frame lesson-sidebar" aria-label="Lesson">
+      <BackToPuzzleButton />
       <div>
         <p className="sidebar-title">
           {lesson ? `Lesson ${lesson.number} of ${COURSE_LESSONS.length}` : 'Start here'}
