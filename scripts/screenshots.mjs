@@ -1,4 +1,4 @@
-// `npm run screenshots`: takes the manual's pictures of the built page.
+// `npm run screenshots`: takes the manual's pictures of the built page. File names as arguments select some.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,14 +16,41 @@ const FRAME_MS = 100;
 const MAX_FRAMES = 600;
 const POINTING_FRAMES = 12;
 
+/** Long enough for any transition to end. */
+const SETTLE_MS = 3000;
+
+/** @typedef {import('playwright-core').Page} Page */
+/** @typedef {import('playwright-core').Locator} Locator */
+
+/** Each function sets the page up, and returns what is to be in the picture. */
+const STILLS = {
+  'sandbox.png': sandbox,
+  'lesson.png': readingLayout,
+  'presentation.png': lectureLayout,
+  'puzzle.png': puzzle,
+  'messages.png': messages,
+  'bands.png': bands,
+  'ballots.png': ballots,
+  'instances.png': instances,
+  'log.png': log,
+  'cluster.png': cluster,
+  'votes.png': votes,
+  'state-machines.png': stateMachines,
+};
+const FILM = 'sandbox.gif';
+
+const allFiles = [...Object.keys(STILLS), FILM];
+const files = process.argv.length > 2 ? process.argv.slice(2) : allFiles;
+const unknown = files.find((file) => !allFiles.includes(file));
+if (unknown) throw new Error(`${unknown} is not one of ${allFiles.join(', ')}`);
+
 const address = await serve(await buildPage('start'));
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 
 try {
-  await animateSandbox();
-  await sandbox();
-  await readingLayout();
-  await lectureLayout();
+  for (const [file, setUp] of Object.entries(STILLS))
+    if (files.includes(file)) await saveStill(await setUp(), file);
+  if (files.includes(FILM)) await animateSandbox();
 } finally {
   await browser.close();
 }
@@ -58,7 +85,7 @@ async function animateSandbox() {
       await page.clock.runFor(FRAME_MS);
     }
   }
-  /** @param {import('playwright-core').Locator} locator */
+  /** @param {Locator} locator */
   async function recordUntil(locator) {
     while (!(await locator.isVisible())) {
       if (pictures.length > MAX_FRAMES) throw new Error(`The run never showed ${locator}`);
@@ -67,7 +94,7 @@ async function animateSandbox() {
   }
   /**
    * Points for a moment first, so that the film shows what the click will do.
-   * @param {import('playwright-core').Locator} locator
+   * @param {Locator} locator
    */
   async function click(locator) {
     await locator.hover({ force: true });
@@ -80,10 +107,10 @@ async function animateSandbox() {
   }
 
   await click(page.getByRole('switch', { name: 'Keep sending' }));
-  const log = page.getByRole('region', { name: 'Log' });
-  await recordUntil(log.locator('[data-server="3"][data-seq="2"][data-state="promised"]'));
+  const grid = getPanel(page, 'Log');
+  await recordUntil(grid.locator('[data-server="3"][data-seq="2"][data-state="promised"]'));
   await click(page.getByRole('button', { name: /^S1 in the timeline/ }));
-  await recordUntil(log.locator('[data-server="3"][data-seq="4"][data-state="applied"]'));
+  await recordUntil(grid.locator('[data-server="3"][data-seq="4"][data-state="applied"]'));
   await record(2000);
 
   const { width = 0, height = 0 } = pictures[0] ?? {};
@@ -91,39 +118,145 @@ async function animateSandbox() {
     data: new Uint8ClampedArray(data),
     delay: FRAME_MS,
   }));
-  await writeFile(join(docs, 'sandbox.gif'), Buffer.from(await encode({ width, height, frames })));
+  await writeFile(join(docs, FILM), Buffer.from(await encode({ width, height, frames })));
   await page.close();
 }
 
 /** The sandbox, where the proposer of a Put has crashed and a no-op has filled the hole that it left. */
-async function sandbox() {
-  const page = await open('view=sandbox');
-  await page.getByRole('button', { name: 'Make a hole' }).click();
-  await page.clock.runFor(40_000);
-  await saveStill(page, 'sandbox.png');
+function sandbox() {
+  return runInSandbox('Make a hole');
 }
 
 /** A lesson as a student reads it, at the moment when a majority of the cluster has voted. */
-async function readingLayout() {
-  const page = await open('view=stage&scenario=course/01-first-customer&slide=14');
-  await saveStill(page, 'lesson.png');
+function readingLayout() {
+  return open('view=stage&scenario=course/01-first-customer&slide=14');
 }
 
 /** A lesson as a class sees it. */
 async function lectureLayout() {
   const page = await open('view=stage&scenario=course/10-takeover&slide=7');
-  await page.getByRole('button', { name: 'Large slides' }).click();
-  await saveStill(page, 'presentation.png');
+  await press(page, 'Large slides');
+  return page;
+}
+
+/** A puzzle before the first move, so that the picture gives no solution away. */
+function puzzle() {
+  return open('view=sandbox&scenario=puzzles/pear');
+}
+
+/** One round without a fault. */
+async function messages() {
+  return getPanel(await runInSandbox('Put'), 'Timeline');
+}
+
+async function bands() {
+  return getPanel(await runInSandbox('Make a hole'), 'Timeline');
+}
+
+async function ballots() {
+  const page = await runInSandbox('Race two proposers');
+  await choosePicture(page, 'Ballots');
+  // The log's note reaches under the timeline, and would be cut off.
+  await getPanel(page, 'Log').evaluate((panel) => panel.style.setProperty('opacity', '0'));
+  return getPanel(page, 'Timeline');
+}
+
+async function instances() {
+  const page = await runInSandbox('Block garbage collection');
+  await choosePicture(page, 'Instances');
+  return getPanel(page, 'Timeline');
+}
+
+/** A crashed server holds Min back. */
+async function log() {
+  return getPanel(await runInSandbox('Block garbage collection'), 'Log');
+}
+
+/** A Put at the moment when its value is chosen. */
+async function cluster() {
+  const page = await open('view=sandbox');
+  await choosePicture(page, 'Cluster');
+  await press(page, 'Put');
+  await stepPhases(page, 3);
+  return getPanel(page, 'Cluster');
+}
+
+async function votes() {
+  const page = await runInSandbox('Race two proposers');
+  await page.getByRole('columnheader', { name: 'Instance 0' }).press('Enter');
+  await page.clock.runFor(SETTLE_MS);
+  await press(page, 'Why this value?');
+  const dialog = page.getByRole('dialog');
+  // The dialog's code is downloaded first, and React shows it only while the clock runs.
+  await page.clock.resume();
+  await dialog.getByRole('list', { name: 'Ballots' }).waitFor();
+  return dialog;
+}
+
+/** A Put at the moment when its proposer has a majority of promises. */
+async function stateMachines() {
+  const page = await open('view=sandbox');
+  await press(page, 'Put');
+  await stepPhases(page, 2);
+  return getPanel(page, 'State machines');
 }
 
 /**
- * Lets the page come to rest, saves its picture and closes it.
- * @param {import('playwright-core').Page} page
+ * Presses a button in a new sandbox, and goes to the end of the run.
+ * @param {string} button
+ */
+async function runInSandbox(button) {
+  const page = await open('view=sandbox');
+  await press(page, button);
+  await press(page, 'Go to end');
+  await page.clock.runFor(SETTLE_MS);
+  return page;
+}
+
+/**
+ * @param {Page} page
+ * @param {number} count
+ */
+async function stepPhases(page, count) {
+  for (let phase = 0; phase < count; phase++) {
+    await press(page, 'Next phase');
+    await page.clock.runFor(SETTLE_MS);
+  }
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+function press(page, name) {
+  return page.getByRole('button', { name, exact: true }).click();
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+function choosePicture(page, name) {
+  return page.getByRole('radio', { name, exact: true }).click();
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+function getPanel(page, name) {
+  return page.getByRole('region', { name, exact: true });
+}
+
+/**
+ * Lets the page come to rest, saves the picture of the page or of one part, and closes the page.
+ * @param {Page | Locator} subject
  * @param {string} file
  */
-async function saveStill(page, file) {
+async function saveStill(subject, file) {
+  const page = 'mouse' in subject ? subject : subject.page();
   await page.mouse.move(0, 0);
-  await page.clock.runFor(3000);
-  await page.screenshot({ path: join(docs, file), animations: 'disabled' });
+  await page.clock.runFor(SETTLE_MS);
+  await subject.screenshot({ path: join(docs, file), animations: 'disabled' });
   await page.close();
 }
