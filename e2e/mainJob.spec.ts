@@ -252,6 +252,20 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await user.playUntil(user.button('Next'));
     await expect(user.lane('S1', 'restart')).toBeVisible();
   });
+
+  await test.step('9. Solve the first puzzle', async () => {
+    const puzzle = user.panel('Puzzle');
+    await user.button('Exit').click();
+    await page.getByRole('link', { name: 'Try to break it' }).click();
+    await user.playUntil(puzzle.filter({ hasText: 'Make C1 send its request a second time' }));
+    await page.clock.runFor(2000);
+    await expect(puzzle).not.toContainText('Solved');
+    await user.pointAtArrow(/^reply C1\.1/);
+    await page.mouse.down();
+    await page.mouse.up();
+    await user.playUntil(puzzle.filter({ hasText: 'Solved with 1 drop' }));
+    await expect(user.button('Next puzzle')).toBeVisible();
+  });
 });
 
 test('a rival proposal, a hole and a crash are added to a finished Put', async ({ page }) => {

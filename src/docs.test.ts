@@ -10,6 +10,7 @@ import { PMMC_RULE_DESCRIPTIONS } from './protocols/pmmc/ruleDescriptions';
 import { PROTOCOL_NAMES } from './protocols/registry';
 import { getAvailableBugs } from './scenario/bugCatalogue';
 import { COURSE_LESSONS, COURSE_PARTS } from './scenario/course/course';
+import { PUZZLES } from './scenario/course/puzzles';
 import { decodeScenario } from './scenario/format';
 import { SCRIPT_VERBS } from './scenario/format/stepSchemas';
 import { runToVerdict } from './scenario/verdict';
@@ -111,6 +112,16 @@ describe('docs/course-topics.md', () => {
       expect(reachable, topic).toEqual(expect.arrayContaining(ids.split(', ')));
     }
   });
+});
+
+test('docs/puzzles.md lists each puzzle with its title, par and lesson', () => {
+  const listed = tableUnder(read('docs/puzzles.md'), 'The puzzles');
+  expect(listed.map(([, title, id, , par, lesson]) => [title, id, par, lesson])).toEqual(
+    PUZZLES.map(({ id, lesson }) => {
+      const { title, challenge } = JSON.parse(read(`public/scenarios/${id}.json`));
+      return [title, id, String(challenge.par ?? 'impossible'), String(lesson.number)];
+    }),
+  );
 });
 
 describe('the manual', () => {
