@@ -102,10 +102,15 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
   const sumForm = model.minSum && panels && fitMinSum(model.minSum, panels);
   const sumNote = model.minSum && !sumForm ? toSumNote(model.minSum) : undefined;
   const keys = listKeys(model, labels, cells);
-  const footer = addSumNote({ ...model, notes: [...keys, ...model.notes] }, sumNote, (notes) => ({
-    notes,
-    ...fitFooter(notes, source, panels, options, hasNewestButton),
-  }));
+  const footer = addSumNote(
+    { ...model, notes: [...keys, ...model.notes] },
+    sumNote,
+    layout,
+    (notes) => ({
+      notes,
+      ...fitFooter(notes, source, panels, options, hasNewestButton),
+    }),
+  );
   return {
     ...source,
     panels,
@@ -182,6 +187,7 @@ function listKeys(
 function addSumNote(
   { notes, isMinInFocus }: LogGridModel,
   sumNote: LogNote | undefined,
+  { hasRowLabels }: LogLayout,
   toFooter: (notes: readonly LogNote[]) => Footer,
 ): Footer {
   const withoutSum = toFooter(notes);
@@ -189,7 +195,9 @@ function addSumNote(
   const urgent = notes.filter(({ kind }) => kind !== 'gc');
   const withSum = toFooter([...urgent, sumNote, ...notes.filter(({ kind }) => kind === 'gc')]);
   const isShown = withSum.texts.length > urgent.length;
-  const hasRoom = isShown && (withSum.reach !== 'over key' || isMinInFocus);
+  // In a low picture, the timeline may use the key's line for labels of its own.
+  const mayReach = hasRowLabels && (withSum.reach === 'beside key' || isMinInFocus);
+  const hasRoom = isShown && (withSum.reach === undefined || mayReach);
   return hasRoom ? withSum : { ...withoutSum, notes: [...notes, sumNote] };
 }
 
