@@ -127,7 +127,9 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       expect(frameCount / FRAMES_PER_SECOND).toBeLessThanOrEqual(5);
       playRequests(1);
       const { entries } = getSlotHistory(state(), { minEntries: 50 });
-      const catchUps = entries.filter(({ kind, server }) => kind === 'catchUp' && server === 1);
+      const catchUps = entries.filter(
+        ({ kind, decisions }) => kind === 'catchUp' && decisions.some(({ server }) => server === 1),
+      );
       expect(catchUps).toHaveLength(1);
       expect(playRequests(3) / FRAMES_PER_SECOND / 3).toBeCloseTo(4, 0);
     });
