@@ -46,6 +46,8 @@ export interface ColumnsLayout {
   /** The empty panel after the last column. */
   readonly rest: Box | null;
   readonly markHeight: number;
+  /** The picture is so low that the columns also take the line below the panels, which usually has the key. */
+  readonly takesKeyLine: boolean;
   /** From the picture's left edge to the plot. */
   readonly nameWidth: number;
 }
@@ -122,6 +124,7 @@ export function layoutColumns(
     bottom,
     rest: right < width ? { x: right, y: top, width: width - right, height: bottom - top } : null,
     markHeight,
+    takesKeyLine: rows.keyTop === null,
     nameWidth: room.nameWidth,
   };
 }
