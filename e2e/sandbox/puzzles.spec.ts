@@ -23,8 +23,12 @@ async function click(page: Page, arrow: RegExp, label: string, share = 0.8, offs
     const { x, y } = await findPoint(page, arrow, share);
     // An arrow's line ends short of the lane, which takes clicks only nearby.
     const lanes = await page
-      .locator('.timeline-lane')
-      .evaluateAll((all) => all.map((lane) => lane.getBoundingClientRect().y));
+      .locator('.timeline-lane-controls')
+      .evaluateAll((names) =>
+        names
+          .map((name) => name.getBoundingClientRect())
+          .map(({ top, height }) => top + height / 2),
+      );
     const laneY = lanes.find((one) => Math.abs(one - y) < 20) ?? y;
     await page.mouse.move(x + offset, offset === 0 ? y : laneY);
     await expect(page.locator(':is(.timeline-pointer, .reason-card) .click-label')).toHaveText(

@@ -84,6 +84,7 @@ export function getLibrarySections(catalogue: readonly CatalogueEntry[]): Catalo
   const others = listed.filter((entry) => !entry.breaks && !tests.includes(entry));
   const sections: CatalogueSection[] = [
     { category: 'Tour', title: 'Tour', entries: getTourEntries(catalogue) },
+    { category: 'More scenarios', title: 'More scenarios', entries: others },
     {
       category: 'Puzzles',
       title: PUZZLES_TITLE,
@@ -92,7 +93,6 @@ export function getLibrarySections(catalogue: readonly CatalogueEntry[]): Catalo
         PUZZLES.map(({ id }) => id),
       ),
     },
-    { category: 'More scenarios', title: 'More scenarios', entries: others },
     ...Object.entries(BUG_SECTION_TITLES).map(([impact, title]) => ({
       category: 'Bugs' as const,
       title,

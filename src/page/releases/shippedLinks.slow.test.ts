@@ -1,14 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { getSlides } from '../../run/history/slides';
+import { findPuzzle } from '../../scenario/course/puzzles';
 import { openTestPage } from '../../testing/app/createPageSession.testkit';
 import { createPlace } from '../url/place';
 import { parseUrlOptions } from '../url/urlHash';
 
 const { scenarios } = JSON.parse(readFileSync('public/scenarios/index.json', 'utf8'));
 
-// The lab tests have few slides, and long runs before their first note.
-const lessons = scenarios.map(({ id }) => id).filter((id) => !/^(mit-|dslabs)/.test(id));
+// The lab tests have few slides, and long runs before their first note. Puzzles have none.
+const lessons = scenarios
+  .map(({ id }) => id)
+  .filter((id) => !/^(mit-|dslabs)/.test(id) && !findPuzzle(id));
 
 for (const id of lessons) {
   test(`a link to ${id} presents its first slide, and can be shared`, async () => {
