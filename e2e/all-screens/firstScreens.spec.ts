@@ -169,7 +169,7 @@ for (const viewport of [WINDOWS[0], WINDOWS.at(-1)])
 test('a bug’s run fits a laptop, and Start over brings the requests back', async ({ page }) => {
   await page.setViewportSize(WINDOWS[0]);
   const scope = await openSandbox(page);
-  await scope.choose('See a bug', 'The proposer keeps its own value');
+  await scope.choose('Experiments', 'The proposer keeps its own value');
   await expect(scope.button('Put')).toBeHidden();
   await scope.toEnd();
   await expect(page.locator('.safety-status')).toContainText('Safety violated');
