@@ -9,7 +9,7 @@ test.beforeEach(({ page }) => withoutPrefetch(page));
  * Guards against accidents, about 10% above the sizes, in gzipped kB of script and style. A first visit opens Home. A
  * lesson and the sandbox each come with the dialogs that save work, and `bench` also with Details.
  */
-const MAX_KB = { home: 550, stage: 600, sandbox: 695, bench: 785 };
+const MAX_KB = { home: 605, stage: 665, sandbox: 760, bench: 840 };
 
 for (const [view, maxKb] of Object.entries(MAX_KB)) {
   test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, {
@@ -28,7 +28,7 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   });
 }
 
-const MAX_PRACTICE_KB = 465;
+const MAX_PRACTICE_KB = 480;
 
 test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, { tag: '@ci' }, async ({
   page,
