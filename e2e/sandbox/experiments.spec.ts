@@ -199,7 +199,7 @@ test('arrows slide when their room changes during play', async ({ page }) => {
   await user.playUntil(caption(user, 'is now chosen'));
   const picture = page.locator('.timeline > svg');
   const width = await picture.getAttribute('width');
-  await page.setViewportSize({ width: 1200, height: 768 });
+  await page.setViewportSize({ width: 1800, height: 768 });
   await expect(picture).not.toHaveAttribute('width', width ?? '');
   const places = new Set();
   for (let frame = 0; frame < 4; frame++) {
