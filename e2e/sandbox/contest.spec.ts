@@ -296,6 +296,8 @@ for (const [width, height, pictureWidth] of [
   });
 
 test('an exported timeline has the marks and their key', async ({ page }) => {
+  // In a narrower window, the eight columns have only short words.
+  await page.setViewportSize({ width: 1920, height: 800 });
   const board = await proposeX(page, 3);
   await board.propose('S3', 'Y');
   await board.nextUntil(OUTCOME);
