@@ -8,7 +8,9 @@ import { findLessonPractice } from '../../page/url/practiceLink';
 import { findLesson, type NumberedLesson } from '../../scenario/course/course';
 import { hasFollowingSlide } from '../../session/lesson/playlistPlayer';
 import type { TextSlide } from '../../session/lesson/playlistSlides';
+import { BREAKPOINTS } from '../../ui/breakpoints';
 import { LessonPicture } from '../../ui/LessonPicture';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { TextSlideBody } from './lecture/TextSlideBody';
 import { MissedQuestions } from './reading/MissedQuestions';
 import { NextLessons } from './reading/NextLessons';
@@ -24,6 +26,9 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
   const { layout, hasReader } = useSlideMode();
   const isReading = layout === 'reading';
   const isReadInSmallWindow = hasReader && !isReading;
+  // On a phone the note and the links to lessons would not fit. Why? opens the one, and Next leads on.
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
+  const hasRoomForAsides = isReadInSmallWindow && !isPhone;
   const note = useReaderNote();
   const deck = useStore(useSessionPart('order'));
   const endsLesson = deck?.lesson !== undefined && !hasFollowingSlide(deck) && !isEmbedded;
@@ -32,12 +37,12 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
     <main className="presentation-text" data-recap={endsLesson} tabIndex={0}>
       {/* Following a link within an embed would replace the embedded slides. */}
       <TextSlideBody slide={slide} target={isEmbedded ? '_blank' : undefined}>
-        {isReadInSmallWindow && note && <p className="presentation-aside slide-note">{note}</p>}
+        {hasRoomForAsides && note && <p className="presentation-aside slide-note">{note}</p>}
         {isReadInSmallWindow && endsLesson && <MissedQuestions deck={deck} />}
         {lesson &&
           !isEmbedded &&
           (isTitle ? <HowToContinue lesson={lesson} /> : <RelatedScenarios lesson={lesson} />)}
-        {isReadInSmallWindow && endsLesson && <NextLessons deckId={deck.lesson} />}
+        {hasRoomForAsides && endsLesson && <NextLessons deckId={deck.lesson} />}
       </TextSlideBody>
       {isTitle && lesson && <LessonPicture number={lesson.number} />}
       {endsLesson && isReading && (
