@@ -268,6 +268,8 @@ test('the invited crash plays its outcome, unless Back stops it', async ({ page 
 });
 
 test('the recap leads to lesson 1, and the tour is no progress in the course', async ({ page }) => {
+  // A reader who has only jumped to the last slide would continue with the tour's first chapter.
+  await page.addInitScript(() => localStorage.setItem('paxoscope.progress', 'finished:why-paxos'));
   await openSlide(page, 'Min is the lowest Done');
   await next(page);
   await page.getByRole('button', { name: 'Start lesson 1' }).click();
