@@ -8,16 +8,17 @@ import type { Stop } from './stops';
 import { getStops, isCollectionStop } from './stops';
 
 /**
- * The stops between the cursor and the place where the run rests. A leader garbage-collects soon
+ * Whether Play goes on from the event `eventIndex` to this stop. A leader garbage-collects soon
  * after each request, which would clear the log before anyone has read it. The policy is therefore
  * that a collection is no reason to play on. If nothing follows it, the run rests before it, and
  * leaves it to the next press of Play or Next phase.
  */
+export const isStopToPlay = (stop: Stop, eventIndex: number): boolean =>
+  stop.step.eventIndex > eventIndex && !isCollectionStop(stop);
+
+/** The stops between the cursor and the place where the run rests. */
 export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
-  for (const stop of getStops(cursor)) {
-    const isAhead = stop.step.eventIndex > cursor.eventIndex;
-    if (isAhead && !isCollectionStop(stop)) yield stop;
-  }
+  for (const stop of getStops(cursor)) if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
 }
 
 /** Null at rest. */

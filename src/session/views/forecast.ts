@@ -1,10 +1,12 @@
 import { isJsonEqual } from '../../lib/json';
 import type { RunSource } from '../../narration/facts/recentEvents';
-import { getStopsUntilRest } from '../../narration/stops/rest';
+import { isStopToPlay } from '../../narration/stops/rest';
+import { getStops, type Stop } from '../../narration/stops/stops';
 import type { BranchStep } from '../../run/history/branch';
 import type { BranchRecords } from '../../run/history/branchRecords';
 import { isAction } from '../../run/history/externalEvents';
 import { createRunTraceBuilder } from '../../run/history/runTrace';
+import { MAX_ROUTINE_EVENTS } from '../../run/history/visibleChanges';
 import type { Run } from '../../scenario/run';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 
@@ -12,12 +14,14 @@ import type { CurrentBranchReader } from '../state/currentBranchReader';
 export interface Forecast extends RunSource {
   readonly records: BranchRecords;
   readonly run: Run;
+  /** Where Next phase stops, from the latest request on. */
+  readonly stops: readonly Stop[];
 }
 
 /** A run that takes longer to rest has no forecast. */
 const MAX_STEPS_TO_REST = 400;
-/** The further steps show whether it stays at rest. */
-const MAX_STEPS = MAX_STEPS_TO_REST + 100;
+/** The further steps show whether it stays at rest, or retries in vain. */
+const MAX_STEPS = MAX_STEPS_TO_REST + MAX_ROUTINE_EVENTS;
 
 interface Attempt {
   readonly start: RunSource;
@@ -65,40 +69,50 @@ function isOnCourse(
 }
 
 /** The steps after the cursor that belong in the current picture. */
-function readAhead(record: CurrentBranchReader, start: RunSource): BranchStep[] {
-  const steps: BranchStep[] = [];
+function* readAhead(record: CurrentBranchReader, start: RunSource): Generator<BranchStep> {
   for (const step of record.stepsAfter(start.eventIndex)) {
     // The next request gets a picture of its own, but a fault that a what-if has kept is part of this one.
     const beginsRequest = step.after.facts.calls.length > step.before.facts.calls.length;
     const isUnknownAction = isAction(step) && !start.trace.actions.includes(step.eventIndex);
     const isUsers = (beginsRequest || isUnknownAction) && !step.experiment;
-    if (isUsers || steps.length === MAX_STEPS) break;
-    steps.push(step);
+    if (isUsers || step.eventIndex > start.eventIndex + MAX_STEPS) return;
+    yield step;
   }
-  return steps;
 }
 
-/** The event at which the run rests, if it ends with these steps. */
-function findRest(
+/** The stops around the cursor, and the steps after it that had to be read to find the last one. */
+function lookAhead(
   record: CurrentBranchReader,
-  eventIndex: number,
-  ahead: readonly BranchStep[],
-): number {
+  start: RunSource,
+): { readonly stops: readonly Stop[]; readonly steps: BranchStep[] } {
+  const { eventIndex, trace } = start;
+  const steps: BranchStep[] = [];
   function* stepsAfter(from: number): Generator<BranchStep> {
     for (const step of record.stepsAfter(from)) {
       if (step.eventIndex > eventIndex) break;
       yield step;
     }
-    yield* ahead;
+    for (const step of readAhead(record, start)) {
+      steps.push(step);
+      yield step;
+    }
   }
-  const cursor = { ...record, eventIndex, stepsAfter, length: eventIndex + ahead.length + 1 };
-  return [...getStopsUntilRest(cursor)].at(-1)?.step.eventIndex ?? eventIndex;
+  const cursor = {
+    ...record,
+    eventIndex,
+    stepsAfter,
+    length: Math.max(eventIndex, trace.actions.at(-1) ?? 0),
+    // What a script does after a long wait is too far away to belong in this picture.
+    isScriptOver: () => true,
+  };
+  return { stops: [...getStops(cursor)], steps };
 }
 
 function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
   const { run } = record.getCurrentRun();
-  const steps = readAhead(record, start);
-  const length = findRest(record, start.eventIndex, steps) - start.eventIndex;
+  const { stops, steps } = lookAhead(record, start);
+  const rest = stops.findLast((stop) => isStopToPlay(stop, start.eventIndex));
+  const length = rest ? rest.step.eventIndex - start.eventIndex : 0;
   if (length > MAX_STEPS_TO_REST) return { start, steps, forecast: null };
   steps.length = length;
   const trace = createRunTraceBuilder(run, start);
@@ -108,6 +122,7 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
     steps[eventIndex - start.eventIndex - 1];
   const forecast = {
     run,
+    stops,
     trace: trace.snapshot(),
     eventIndex: start.eventIndex + length,
     snapshot: steps.at(-1)?.after ?? start.snapshot,
