@@ -27,8 +27,8 @@ interface WaitWindow {
 
 /** Bounds the searches through waits and messages. */
 const MAX_SCANNED = 400;
-/** After the steps of the messages in flight. */
-const RUNNING_STEP_OFFSET = 2;
+/** After the steps of the messages in flight. A whole step would be taken for a later event of the plan. */
+const RUNNING_STEP_OFFSET = 2.6;
 
 /**
  * The timers to draw as bars. By default these are the waits that matter: one that ran out and
