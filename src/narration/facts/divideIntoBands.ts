@@ -117,14 +117,22 @@ export function isRecovering(
   );
 }
 
-/** The last event before another band opens than the one that is open at `step`, or else the cursor. */
-export function findBandEnd(position: Position, slot: number | null, step: number): number {
+/**
+ * The last event before another band opens than the one that is open at `step`, or else the cursor.
+ * @param openedAt the first step of that band, as it is drawn at `step`
+ */
+export function findBandEnd(
+  position: Position,
+  slot: number | null,
+  step: number,
+  openedAt: number,
+): number {
   const { trace, eventIndex } = position;
   const { bands } = divideIntoBands(position, slot);
   const requestedAt = getRequestedAt(trace, step);
   const openings = bands.flatMap(({ firstStep, subject, others }) => {
     // A request or a repair has opened its band already, before anything began in it.
-    const isAwaited = subject.kind === 'catchUp' ? firstStep <= step : firstStep <= requestedAt;
+    const isAwaited = firstStep <= Math.max(requestedAt, openedAt);
     const start = Math.min(subject.start, ...others.map((one) => one.start));
     return isAwaited ? [] : Math.max(firstStep, start);
   });

@@ -134,7 +134,12 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     expect(forecast).not.toBeNull();
     const options = { filter: FILTER, drawsBands: true };
     const model = buildFocusedTimeline(source, options);
-    const eventIndex = findBandEnd(forecast, model.openSlot, source.eventIndex);
+    const eventIndex = findBandEnd(
+      forecast,
+      model.openSlot,
+      source.eventIndex,
+      model.story.open.firstStep,
+    );
     const snapshot = forecast.records.snapshotAt(eventIndex);
     const plan = buildFocusedTimeline({ ...source, ...forecast, eventIndex, snapshot }, options);
     return layOut({ ...model, plan }, source);

@@ -1,12 +1,10 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { divideIntoBands } from '../../narration/facts/divideIntoBands';
 import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
 } from '../../session/experiments/experiments';
-import { resolveCaption } from '../../session/views/caption';
 import {
   layOutSandboxTimeline,
   PICTURE_BOXES,
@@ -30,13 +28,6 @@ function listMovedArrows(before, after) {
   });
 }
 
-/** Whether another round or a catch-up overlaps the open band's attempt, or the caption is about one. */
-function sharesBand({ state, session }, { model }) {
-  const { slot } = resolveCaption(state(), session.record).evidence;
-  const isAboutOtherSlot = slot !== null && slot !== model.openSlot;
-  return isAboutOtherSlot || divideIntoBands(state()).bands.at(-1)?.others.length > 0;
-}
-
 /** Presses Next phase, and returns each pair of stops in one band that has no action between them. */
 function listPairsOfStops(run, box, presses) {
   const stops = [];
@@ -48,7 +39,7 @@ function listPairsOfStops(run, box, presses) {
       caption: run.caption(),
       band: layout.model.story?.open.firstStep,
       lastAction: trace.actions.findLast((at) => at <= eventIndex),
-      isShared: sharesBand(run, layout),
+      slot: layout.model.openSlot ?? null,
     });
   }
   return stops
@@ -82,12 +73,19 @@ test.each(sampleCases(cross([3, 5], BOXES)))(
   },
 );
 
-// Where the rounds of several servers share a band, a caption may turn to another round. That one
-// then needs room for its labels, which matters more than keeping the pale arrows in place.
-test.each(sampleCases(cross([3, 5], BOXES, range(3))))(
-  'no arrow moves within the band of one attempt in free runs, with %i servers at %s, batch %i',
+// Where rounds for two slots share a band, a caption may turn to the other one. That round then needs
+// room for its labels, which matters more than keeping the pale arrows in place.
+const turnsToOtherRound = ({ before, after }) =>
+  before.slot !== null && after.slot !== null && before.slot !== after.slot;
+
+// A band that is too long for the plot loses its beginning, rather than have its labels crushed.
+const losesBeginning = ({ before, after }) =>
+  after.layout.model.firstStep > before.layout.model.firstStep;
+
+test.each(sampleCases(cross([3, 5], BOXES, range(6))))(
+  'no arrow moves within a band of a free run, with %i servers at %s, batch %i',
   (peers, box, batch) => {
-    const pairs = range(5 * batch, 5 * batch + 5).flatMap((seed) => {
+    const pairs = range(10 * batch, 10 * batch + 10).flatMap((seed) => {
       const pick = createPicker('basic', peers, seed);
       const run = openRun({ protocol: 'basic', peers });
       run.session.choosePicture('messages');
@@ -100,8 +98,8 @@ test.each(sampleCases(cross([3, 5], BOXES, range(3))))(
         return listPairsOfStops(run, box, pick([1, 2, 3, 12]));
       });
     });
-    const ofOneAttempt = pairs.filter(({ before, after }) => !before.isShared && !after.isShared);
-    expect(ofOneAttempt.length).toBeGreaterThan(10);
-    expect(listMoves(ofOneAttempt)).toEqual([]);
+    const usual = pairs.filter((pair) => !turnsToOtherRound(pair) && !losesBeginning(pair));
+    expect(usual.length).toBeGreaterThan(Math.max(40, 0.9 * pairs.length));
+    expect(listMoves(usual)).toEqual([]);
   },
 );

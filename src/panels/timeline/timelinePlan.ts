@@ -13,6 +13,8 @@ import { findBandEnd } from '../../narration/facts/divideIntoBands';
 import type { Evidence } from '../../narration/facts/evidence';
 import { explainRun } from '../../narration/facts/explainRun';
 import { getOutcomeScope } from '../../narration/facts/outcomeScope';
+import { describeFold } from '../../narration/sentences/describeFold';
+import { explainMilestone } from '../../narration/sentences/describeMilestone';
 import { describeOutcome } from '../../narration/sentences/outcome';
 import { comparesRequests, getSlides } from '../../run/history/slides';
 import type { Scenario } from '../../scenario/format';
@@ -25,10 +27,10 @@ import type { TimelineOptions } from './timelineOptions';
  */
 const MIN_SHARE_AFTER_FAULT = 0.65;
 
-/** The plans that were last asked of a forecast, by the slot whose band they open. */
+/** The plans that were last asked of a forecast, by the band that they open. */
 interface KnownPlans {
   readonly key: string;
-  readonly bySlot: Map<number | undefined, TimelineModel>;
+  readonly byOpening: Map<string, TimelineModel>;
 }
 
 /** A plan is slow to build and to fit, so the steps of one band must get the same object. */
@@ -44,11 +46,16 @@ export function findPlan(
   const { lastStep, drawsBands } = options.messages;
   if (model.hasOnlyColumns || lastStep !== undefined) return null;
   const openSlot = model.openSlot ?? null;
-  const end = drawsBands ? findBandEnd(forecast, openSlot, source.eventIndex) : forecast.eventIndex;
+  const latestBand = model.story?.later.at(-1) ?? model.story?.open;
+  const end = drawsBands
+    ? findBandEnd(forecast, openSlot, source.eventIndex, latestBand?.firstStep ?? 0)
+    : forecast.eventIndex;
   const lastPicture = getPlanAt(end, source, options, forecast);
   // The run may be about another slot by then, whose picture has no places for this round's arrows.
   const hasMovedOn = openSlot !== null && lastPicture.openSlot !== openSlot;
-  const plan = hasMovedOn ? getPlanAt(end, source, options, forecast, openSlot) : lastPicture;
+  const plan = hasMovedOn
+    ? getPlanAt(end, source, options, forecast, { openSlot, openStep: model.story?.open.startStep })
+    : lastPicture;
   const minShare = options.isSteppingAfterFault && !drawsBands ? MIN_SHARE_AFTER_FAULT : 0;
   return model.arrows.length >= minShare * plan.arrows.length ? plan : null;
 }
@@ -59,12 +66,13 @@ function getPlanAt(
   { scenario, vocabulary }: TimelineSource,
   { messages, followsScript }: TimelineOptions,
   forecast: Forecast,
-  openSlot?: number,
+  opening: Pick<FocusedTimelineOptions, 'openSlot' | 'openStep'> = {},
 ): TimelineModel {
+  const { openSlot } = opening;
   const { filter, zoom, minMessages, isBare, drawsBands, isBusy, slide = null } = messages;
   const view = { filter, zoom, minMessages, isBare, drawsBands, isBusy };
   const plans = getKnownPlans(forecast, [end, view, slide, vocabulary, followsScript]);
-  const known = plans.get(openSlot);
+  const known = plans.get(JSON.stringify(opening));
   if (known) return known;
 
   // What a script's caption will point at needs room for its labels.
@@ -83,9 +91,33 @@ function getPlanAt(
   const plannedSlide = openSlot === undefined ? futureSlide : slide;
   const endsFreeRun = end === forecast.eventIndex && !plannedSlide && !isBusy;
   const evidence = endsFreeRun ? findOutcomeEvidence(forecast) : undefined;
-  const plan = buildFocusedTimeline(future, { ...view, openSlot, slide: plannedSlide, evidence });
-  plans.set(openSlot, plan);
+  const planned = { ...view, ...opening, slide: plannedSlide, evidence };
+  const lastPicture = buildFocusedTimeline(future, planned);
+  const earlierEvidence = isBusy ? [] : listUndrawnEvidence(forecast, lastPicture, end);
+  const plan =
+    earlierEvidence.length > 0
+      ? buildFocusedTimeline(future, { ...planned, earlierEvidence })
+      : lastPicture;
+  plans.set(JSON.stringify(opening), plan);
   return plan;
+}
+
+/** What the captions of a band's stops cite, and its last picture no longer draws in it. */
+function listUndrawnEvidence(
+  forecast: Forecast,
+  { story, arrows }: TimelineModel,
+  end: number,
+): readonly Evidence[] {
+  if (!story) return [];
+  const isDrawn = (id: number): boolean => arrows.some((arrow) => arrow.id === id);
+  return forecast.stops.flatMap(({ milestone, step: { eventIndex, after } }) => {
+    const isInBand = story.open.firstStep <= eventIndex && eventIndex <= end;
+    if (!milestone || !isInBand) return [];
+    const source = { ...forecast, eventIndex, snapshot: after };
+    const { evidence } = describeFold(milestone, source) ?? explainMilestone(milestone, source);
+    const citations = evidence.citations.filter(({ ids }) => !ids.some(isDrawn));
+    return citations.length > 0 ? { ...evidence, citations } : [];
+  });
 }
 
 /** The closing caption of a run with faults may cite a message that would otherwise have no place. */
@@ -95,13 +127,13 @@ function findOutcomeEvidence(forecast: Forecast): Evidence | undefined {
   return describeOutcome(getOutcomeScope({ ...forecast, ...explanation }, forecast.run))?.evidence;
 }
 
-function getKnownPlans(forecast: Forecast, inputs: readonly unknown[]): KnownPlans['bySlot'] {
+function getKnownPlans(forecast: Forecast, inputs: readonly unknown[]): KnownPlans['byOpening'] {
   const key = JSON.stringify(inputs);
   const known = KNOWN_PLANS.get(forecast);
-  if (known?.key === key) return known.bySlot;
-  const bySlot: KnownPlans['bySlot'] = new Map();
-  KNOWN_PLANS.set(forecast, { key, bySlot });
-  return bySlot;
+  if (known?.key === key) return known.byOpening;
+  const byOpening: KnownPlans['byOpening'] = new Map();
+  KNOWN_PLANS.set(forecast, { key, byOpening });
+  return byOpening;
 }
 
 /** What the script's caption will point at when a round ends, unless a later caption leads back to an earlier round. */

@@ -51,9 +51,13 @@ export interface FocusedTimelineOptions {
   readonly isStepping?: boolean;
   /** What the caption cites is drawn and labelled, whether it matters in the end or not. */
   readonly evidence?: Evidence | undefined;
+  /** A plan also has places for what the captions on the way to it cite. */
+  readonly earlierEvidence?: readonly Evidence[];
   /** Draws the story in bands. Unless `openSlot` picks another, the latest is open. */
   readonly drawsBands?: boolean | undefined;
   readonly openSlot?: number | undefined;
+  /** The band of this event is open, even if an earlier one is about `openSlot` too. */
+  readonly openStep?: number | undefined;
   /** Whether Keep sending is on. */
   readonly isBusy?: boolean | undefined;
 }
@@ -110,11 +114,13 @@ export function buildFocusedTimeline(
   // The user who picks a slot asks for that slot, whatever the caption is about.
   const caption = (filter.slot === null && options.evidence) || NO_EVIDENCE;
   // A plan has no caption, but keeps room for what the script will cite.
-  const { citations } = options.evidence || !pointed ? caption : pointed;
+  const { citations: current } = options.evidence || !pointed ? caption : pointed;
+  const { earlierEvidence = [] } = options;
+  const citations = [...current, ...earlierEvidence.flatMap((one) => one.citations)];
   const told = citations.flatMap(({ ids }) => ids);
   // Several bands can spare no width for a label that no caption asks for.
   const isRoomy = options.drawsBands && divideIntoBands(seen).bands.length <= 1;
-  const doneCarriers = findDoneCarriers(seen, caption, focus.messages);
+  const doneCarriers = findDoneCarriers(seen, [caption, ...earlierEvidence], focus.messages);
   const strongCarriers = isRoomy ? [...doneCarriers.keys()] : [];
   const strong = [...new Set([...focus.messages, ...told, ...strongCarriers])].flatMap(
     (id) => trace.messages[id - 1] ?? [],
@@ -216,12 +222,13 @@ export function buildFocusedTimeline(
     return nameOwnVote({ ...plain, arrows }, explanation);
   }
   const pointedSlot = scripted && pointed ? pointed.slot : null;
-  const citedSlot = told.length > 0 || options.isBusy ? caption.slot : null;
+  const citedSlot = current.length > 0 || options.isBusy ? caption.slot : null;
   const expectedSlot = openSlot ?? explanation.slot;
   const model = buildStoryTimeline(source, timeline, {
     slot: options.openSlot ?? pointedSlot ?? citedSlot ?? expectedSlot,
     expectedSlot,
     isPicked: (options.openSlot ?? filter.slot ?? pointedSlot) !== null,
+    openStep: options.openStep,
     isBusy: options.isBusy ?? false,
     citations,
     adoptions: new Set([whole, explanation].flatMap(({ adoption }) => adoption?.promise?.id ?? [])),

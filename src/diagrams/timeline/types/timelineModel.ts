@@ -91,6 +91,8 @@ export interface TimelineStory {
   readonly hasBothPhases: boolean;
   /** The open band draws one round in thick arrows for many, each with a long label. */
   readonly hasBundledRound?: boolean;
+  /** Another attempt overlaps the open band's subject. */
+  readonly hasOtherAttempt?: boolean;
   /** The faults and repairs throughout the story. */
   readonly notes: readonly TimelineNote[];
   readonly markers: readonly TimelineMarker[];

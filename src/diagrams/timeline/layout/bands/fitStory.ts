@@ -45,7 +45,7 @@ export function fitStory(
   lanes: LaneLayout,
   options: LayoutOptions,
 ): StoryFit {
-  const packed = packClosedBands(story, options.width);
+  const packed = packClosedBands(story, whole.plan?.story, options.width);
   const xs = new Map<number, number>();
   const placeFrom = (start: number, bands: readonly PackedBand[]): readonly FittedBand[] =>
     bands.map((one, index) => {

@@ -60,10 +60,11 @@ export function openCitedBandIfNarrow(model: TimelineModel, plotWidth: number): 
 
 const isCited = ({ arrows }: ClosedBand): boolean => arrows.some((arrow) => arrow.isCited);
 
-function getOpenWidth({ open, hasBothPhases, hasBundledRound }: TimelineStory): number {
-  if (open.kind === 'catchUp')
-    return hasBundledRound ? OPEN_WIDTH.bundledRound : OPEN_WIDTH.catchUp;
-  return hasBothPhases ? OPEN_WIDTH.twoPhases : OPEN_WIDTH.onePhase;
+function getOpenWidth(story: TimelineStory): number {
+  const isCatchUp = story.open.kind === 'catchUp';
+  if (isCatchUp && story.hasBundledRound) return OPEN_WIDTH.bundledRound;
+  if (isCatchUp && !story.hasOtherAttempt) return OPEN_WIDTH.catchUp;
+  return story.hasBothPhases ? OPEN_WIDTH.twoPhases : OPEN_WIDTH.onePhase;
 }
 
 export function packLaterBands(story: TimelineStory, plotWidth: number): readonly PackedBand[] {
@@ -77,7 +78,38 @@ export function packLaterBands(story: TimelineStory, plotWidth: number): readonl
     : later;
 }
 
-export function packClosedBands(story: TimelineStory, plotWidth: number): readonly PackedBand[] {
+/** The bands before the open one have the widths that they will have in the plan, if that shows the same past. */
+export function packClosedBands(
+  story: TimelineStory,
+  planned: TimelineStory | undefined,
+  plotWidth: number,
+): readonly PackedBand[] {
+  const hasPlan = planned?.open.firstStep === story.open.firstStep;
+  return (
+    (hasPlan && followPlan(story, packStory(planned, plotWidth))) || packStory(story, plotWidth)
+  );
+}
+
+/** Null if the plan has a band that the story lacks, or lacks one that the caption cites. */
+function followPlan(
+  story: TimelineStory,
+  planned: readonly PackedBand[],
+): readonly PackedBand[] | null {
+  const packed = planned.flatMap((one) => {
+    if (one.band.kind === 'earlier') return one;
+    const band = story.closed.find(
+      ({ firstStep, lastStep }) =>
+        firstStep === one.band.firstStep && lastStep === one.band.lastStep,
+    );
+    return band ? { ...packBand(story, band, 'brief'), width: one.width, shares: one.shares } : [];
+  });
+  const hasAllCited = story.closed
+    .filter(isCited)
+    .every((cited) => packed.some(({ band }) => band === cited));
+  return packed.length === planned.length && hasAllCited ? packed : null;
+}
+
+function packStory(story: TimelineStory, plotWidth: number): readonly PackedBand[] {
   const { closed, faultStep } = story;
   const cited = closed.filter(isCited);
   if (plotWidth < MIN_PLOT_WIDTH || closed.length === 0)

@@ -18,11 +18,13 @@ const MAX_EARLIER_MESSAGES = 200;
  */
 export function findDoneCarriers(
   source: TimelineSource,
-  { state, citations }: Evidence,
+  evidence: readonly Evidence[],
   focus: ReadonlySet<number>,
 ): ReadonlyMap<number, CarriedDone> {
   const { trace, records, snapshot } = source;
-  const cited = state === 'min' ? citations.flatMap(({ ids }) => ids) : [];
+  const cited = evidence
+    .filter(({ state }) => state === 'min')
+    .flatMap(({ citations }) => citations.flatMap(({ ids }) => ids));
   const told = cited.flatMap((id) => trace.messages[id - 1]?.endEventIndex ?? []);
   const carriers = new Map<number, CarriedDone>();
   for (const movedAt of told.length > 0 ? told : findProposersMove(source, focus)) {

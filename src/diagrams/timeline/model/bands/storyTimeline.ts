@@ -38,8 +38,8 @@ interface StoryOptions {
   readonly citations: readonly Citation[];
   /** The ids of the promises from which the latest request's values were adopted. */
   readonly adoptions: ReadonlySet<number>;
-  /** Opens the band of this event, where there is room for only one. */
-  readonly openStep?: number;
+  /** Opens the band of this event, whichever slot is picked. */
+  readonly openStep?: number | undefined;
 }
 
 /** This many bands after a picked one show what came of it. */
@@ -147,6 +147,7 @@ export function buildStoryTimeline(
       hasBundledRound: model.arrows.some(
         ({ isBundle, category }) => isBundle && category === 'prepare',
       ),
+      hasOtherAttempt: band.others.some(({ kind }) => kind === 'attempt'),
       spans,
       ...getFaultMarks(seen, firstStep, lastStep),
     },
