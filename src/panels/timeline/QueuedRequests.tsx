@@ -16,6 +16,8 @@ interface QueuedRequestsProps {
 /** The requests that the clients have not sent yet, as chips on their lanes. */
 export function QueuedRequests({ clients, drawing }: QueuedRequestsProps): ReactNode {
   const { layout, fontSize, nameWidth } = drawing;
+  // In the pictures with columns, the clients have no lanes.
+  if (layout.columns) return null;
   const queues = clients
     .filter((client) => getQueueLength(client) > 0)
     .map((client) => ({
@@ -23,8 +25,7 @@ export function QueuedRequests({ clients, drawing }: QueuedRequestsProps): React
       requests: formatQueuedCalls(client, MAX_CHIPS),
       length: getQueueLength(client),
     }));
-  // In the pictures with columns, the clients have no lanes.
-  if (queues.length === 0 || layout.columns) return null;
+  if (queues.length === 0) return null;
   return placeQueues(layout, drawing, queues).map(({ lane, length, parts }) => (
     <div
       key={lane}
