@@ -8,6 +8,7 @@ import { openTab, reload } from '../testing/app/tab.testkit';
 beforeEach(() => localStorage.clear());
 
 const ID = 'puzzles/pear';
+const OTHER_ID = 'puzzles/second-ballot';
 const SOLVED = { id: ID, faultCount: 3, isSolved: true };
 const getPuzzle = ({ session }) => getOpenPuzzle(session, session.layout.getState());
 const isS2Down = ({ state }) => state().snapshot.world.nodes[1].status === 'crashed';
@@ -51,4 +52,25 @@ test('a link without a view opens a puzzle without Details, on its finished run'
   expect(getPuzzle(tab)).toMatchObject({ id: ID, faultCount: 0 });
   expect(tab.state().snapshot.world.wires).toEqual([]);
   expect(tab.state().eventIndex).toBeGreaterThan(10);
+});
+
+test('after a reload, Back and Forward return to each puzzle with its faults', {
+  tags: ['slow'],
+}, async () => {
+  let tab = await solveAfterOwnRun();
+  const solved = tab.shown();
+  await tab.session.scenarios.openInView(OTHER_ID, 'sandbox');
+  tab.session.puzzlePlayer.setFaults(getPuzzle(tab).faults, '');
+  const otherSolved = { id: OTHER_ID, faultCount: getPuzzle(tab).faults.length, isSolved: true };
+  tab = await reload(tab);
+  await tab.navigate(() => tab.history.go(-1));
+  expect(getPuzzle(tab)).toMatchObject(SOLVED);
+  expect(tab.shown()).toEqual(solved);
+
+  tab.session.puzzlePlayer.setFaults(getPuzzle(tab).faults.slice(0, 1), '');
+  await tab.navigate(() => tab.history.go(1));
+  tab = await reload(tab);
+  expect(getPuzzle(tab)).toMatchObject(otherSolved);
+  await tab.navigate(() => tab.history.go(-1));
+  expect(getPuzzle(tab)).toMatchObject({ id: ID, faultCount: 1, isSolved: false });
 });

@@ -1,6 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { isOwnRun } from '../../run/history/slides';
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
 import type { ClusterSettings } from '../../scenario/format';
+import type { Deviation } from '../../scenario/sharing/deviations';
 import { type SavedPlaylist, toSavedPlaylist } from '../../session/lesson/savedPlaylist';
 import { getDrawing } from '../../session/state/lookBack';
 import { afterLeaving, type WayBack } from '../course/wayBack';
@@ -44,6 +46,8 @@ export interface HistoryEntry extends Bookmark {
   readonly ownRun?: { readonly key: string; readonly view: PageView } | null;
   /** The run that the user can work on here, which may be saved when the page is reloaded. */
   readonly run?: EntryRun | null;
+  /** The player's faults. Storage has room for only one run besides the user's, so each entry keeps its own. */
+  readonly puzzleFaults?: readonly Deviation[];
 }
 
 interface EntryRun {
@@ -87,6 +91,8 @@ export interface Navigation {
   /** Calls back when the page has come to show its content at another URL. */
   onArrive(listener: () => void): void;
 }
+
+const MAX_PUZZLE_FAULTS = 30;
 
 export function createNavigation(options: NavigationOptions): Navigation {
   const { page, history, originalCluster } = options;
@@ -169,7 +175,23 @@ export function createNavigation(options: NavigationOptions): Navigation {
     wayBack: slideBookmark,
     ownRun: showsOwnRun(view) ? { key: runKey, view } : null,
     run: showsWork(view) ? { id: getRunId(session.store.getState().scenario), view } : null,
+    ...(showsPuzzle(view) && { puzzleFaults: session.record.getCurrentRun().path.deviations }),
   });
+
+  /** A puzzle that the user has gone on with as an ordinary run may be too large for a history entry. */
+  const showsPuzzle = (view: PageView): boolean =>
+    showsRun(view) &&
+    isPuzzle(session.store.getState().scenario) &&
+    session.record.getCurrentRun().path.deviations.length <= MAX_PUZZLE_FAULTS;
+
+  async function restorePuzzleFaults(deviations: readonly Deviation[]): Promise<void> {
+    const { scenario, scenarioId } = session.store.getState();
+    const lastFault = deviations.at(-1);
+    if (!lastFault || !isPuzzle(scenario)) return;
+    const length = lastFault.eventIndex + 1;
+    await session.openRunPath(scenario, scenarioId, { deviations, length }, length, null);
+    session.puzzlePlayer.showResult();
+  }
 
   function replace(hash: string): void {
     if (isSettled) history.replace(hash, entry());
@@ -228,9 +250,14 @@ export function createNavigation(options: NavigationOptions): Navigation {
     // After a reload, the entry's address would open the run without the user's actions.
     const run = known && !places.has(key) ? getEntryRun(known) : null;
     if (run && (await options.openOwnRun(run.id, run.view))) return;
-    if (place) await options.open(place);
-    else
-      session.notices.showToast('The file or run that was open here did not survive the reload.');
+    if (!place)
+      return session.notices.showToast(
+        'The file or run that was open here did not survive the reload.',
+      );
+    const before = session.record.getCurrentRun().run;
+    await options.open(place);
+    const isOpenedAnew = place.kind !== 'live' && session.record.getCurrentRun().run !== before;
+    if (isOpenedAnew) await restorePuzzleFaults(known?.puzzleFaults ?? []);
   }
 
   async function returnTo(place: Place): Promise<void> {
@@ -305,6 +332,11 @@ export function createNavigation(options: NavigationOptions): Navigation {
     const [drawing, earlier] = [getDrawing(now), getDrawing(before)];
     if (drawing.picture !== earlier.picture || drawing.round !== earlier.round)
       replace(setHashDrawing(history.hash(), drawing));
+  });
+  session.store.subscribe(({ trace, undoable }, before) => {
+    // An entry that is left by Back or Forward can no longer be written.
+    const hasOtherFaults = trace !== before.trace || undoable !== before.undoable;
+    if (hasOtherFaults && showsPuzzle(layout.getState().view)) replace(history.hash());
   });
   drafts.store.subscribe(({ openId }, before) => {
     if (openId !== null || before.openId !== null) followDraft();
