@@ -26,6 +26,7 @@ import { startAutosave } from '../page/saving/autosave';
 import { encodeEarlierRuns } from '../page/saving/earlierRuns';
 import { getRunId } from '../page/saving/runIds';
 import { keepSandboxRuns } from '../page/saving/sandboxRuns';
+import { createSavedSandbox } from '../page/saving/savedSandbox';
 import type { CatalogueEntry } from '../page/scenarios/loadScenario';
 import { createScenarioOpener } from '../page/scenarios/scenarioOpener';
 import { createScreenActions } from '../page/screenActions';
@@ -36,6 +37,7 @@ import { createNavigation } from '../page/url/navigation';
 import { type Enter, openPlace } from '../page/url/openPlace';
 import {
   createPlace,
+  getRunPosition,
   type PageStores,
   type Place,
   type RunPosition,
@@ -46,7 +48,6 @@ import { createRunLinks } from '../page/url/runLinks';
 import type { UrlOptions } from '../page/url/urlHash';
 import { showsRun } from '../page/url/urlOptions';
 import { isOwnRun } from '../run/history/slides';
-import { findPuzzle } from '../scenario/course/puzzles';
 import type { ClusterSettings, Scenario } from '../scenario/format';
 import { hasDraftEdits, type LessonDraft } from '../session/drafts/lessonDraft';
 import { toSavedPlaylist } from '../session/lesson/savedPlaylist';
@@ -188,11 +189,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       },
       load: loadScenario,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
-      async openInView(id, inView) {
-        // The save that waits for an idle moment would find the puzzle, and leave an older state of the user's run.
-        if (findPuzzle(id) && runs.isOpen()) await keep();
-        await openingBy(openIn(inView)).openById(id);
-      },
+      openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
       openLesson: (place) => goTo(createPlace({ view: 'stage', ...getSlideAddress(place) })),
       openPlaylist: (playlist) => goTo(createPlace({ view: 'stage', playlist })),
       async follow(link) {
@@ -201,11 +198,14 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     },
     sharing: {
       share: links.share,
-      saveNow: () => keep(),
+      async saveNow() {
+        await keep();
+        await savedSandbox.whenSaved();
+      },
       getLifetime: () => lastSession.getLifetime?.() ?? null,
       async reset() {
         lastSession.save(null);
-        lastSession.saveSandbox?.(null);
+        savedSandbox.discard();
         if (layout.getState().view === 'sandbox') await page.scenarios.openSandbox();
         else await opening.openById(DEFAULT_SCENARIO_ID);
       },
@@ -258,15 +258,21 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const ready = options.isEmbedded ? arrival : whenShown(session, arrival);
   await Promise.all([catalogueLoad, ready]);
   presentDraftOnViewChange(layout, session, draft);
+  // A draft is saved as a script of its own, which the earlier runs would not fit.
+  const isDraft = (): boolean =>
+    hasDraftEdits(draft.getState(), session.record.getCaptionedBranch());
+  const savedSandbox = createSavedSandbox(session, lastSession, () => {
+    if (!runs.isOpen() || isDraft()) return null;
+    const position = getRunPosition(session.store.getState());
+    return { link: links.encodeRunNow(), details: getDetails(session, position, true) };
+  });
   const autosaveStorage = {
     ...lastSession,
     save(text: string | null, position: RunPosition): void {
       const isOwnWork = runs.isOpen() || isOwnRun(session.store.getState().scenario);
-      // A draft is saved as a script of its own, which the earlier runs would not fit.
-      const isDraft = hasDraftEdits(draft.getState(), session.record.getCaptionedBranch());
-      const details = getDetails(session, position, isOwnWork && !isDraft);
+      const details = getDetails(session, position, isOwnWork && !isDraft());
       lastSession.save(text, details);
-      if (runs.isOpen()) lastSession.saveSandbox?.(text, details);
+      if (runs.isOpen()) savedSandbox.save(text, details);
     },
   };
   const keep = startAutosave(

@@ -17,6 +17,8 @@ interface RunLinksOptions {
 export interface RunLinks {
   share(): Promise<EncodedLink>;
   encodeForAutosave(pack?: Deflate): Promise<EncodedLink>;
+  /** Leaves out the draft, and reads the run before it returns, so that another may replace it at once. */
+  encodeRunNow(): Promise<EncodedLink>;
 }
 
 export function createRunLinks({ session, draft, loadOriginal }: RunLinksOptions): RunLinks {
@@ -32,8 +34,9 @@ export function createRunLinks({ session, draft, loadOriginal }: RunLinksOptions
   const encodeDraft = () => encodeDraftLinkIfEdited(session, draft.getState());
 
   return {
-    share: async () => (await encodeDraft()) ?? encodeSessionLink(session, await originOf()),
+    share: async () => (await encodeDraft()) ?? encodeSessionLink(session, originOf()),
     encodeForAutosave: async (pack) =>
-      (await encodeDraft()) ?? encodeSessionForAutosave(session, await originOf(), { pack }),
+      (await encodeDraft()) ?? encodeSessionForAutosave(session, originOf(), { pack }),
+    encodeRunNow: () => encodeSessionForAutosave(session, originOf()),
   };
 }

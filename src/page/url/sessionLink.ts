@@ -35,25 +35,25 @@ export const selectionTargetSchema = v.variant('kind', [
 /** The unmodified bundled scenario that a run came from. */
 export type BundledOrigin = { readonly id: string; readonly scenario: Scenario } | null;
 
-/** Encodes the current branch, cursor and selection. */
-export function encodeSessionLink(
+/** Encodes the branch, cursor and selection as they are at the call, even if the origin takes time to load. */
+export async function encodeSessionLink(
   session: Session,
-  origin: BundledOrigin,
+  origin: BundledOrigin | Promise<BundledOrigin>,
   pack?: Deflate,
 ): Promise<EncodedLink> {
   const { scenario, snapshot, eventIndex, selection } = session.store.getState();
   const { path } = session.record.getCurrentRun();
   return encodeSharedRun(
-    { scenario, origin, path, cursor: eventIndex, snapshot, selection },
+    { scenario, origin: await origin, path, cursor: eventIndex, snapshot, selection },
     selectionTargetSchema,
     pack,
   );
 }
 
 /** Truncates a very long run to the length that can be reopened. */
-export function encodeSessionForAutosave(
+export async function encodeSessionForAutosave(
   session: Session,
-  origin: BundledOrigin,
+  origin: BundledOrigin | Promise<BundledOrigin>,
   {
     max = MAX_RUN_EVENTS,
     pack,
@@ -67,7 +67,7 @@ export function encodeSessionForAutosave(
   const there = eventIndex === cursor ? snapshot : (session.record.snapshotAt(cursor) ?? snapshot);
   const truncated = { deviations, length: max };
   return encodeSharedRun(
-    { scenario, origin, path: truncated, cursor, snapshot: there, selection },
+    { scenario, origin: await origin, path: truncated, cursor, snapshot: there, selection },
     selectionTargetSchema,
     pack,
   );
