@@ -18,8 +18,8 @@ export interface LogGridModel {
   getColumn(index: number): LogColumn;
   /** How many of the first columns every server has forgotten. */
   readonly forgottenCount?: number;
-  /** The lowest column that is a hole on a running server. */
-  readonly firstHole?: number | undefined;
+  /** The columns that are a hole on a running server, the lowest first. */
+  readonly holes?: readonly number[];
   /** Names the hatched cells, where forgotten cells show their last value instead of that word. */
   readonly forgottenTerm?: string | undefined;
   /** The room in em for a cell's value, and for what a row says below its name. */

@@ -3,12 +3,12 @@
 import { measureRunningLog } from '../../diagrams/log/model/logEdge';
 import type { LogSource } from '../../diagrams/log/model/logSource';
 import { listSumServers } from '../../diagrams/log/model/minSum';
-import { listBandSlots, listKeptColumns } from '../../diagrams/log/model/runningLog';
+import { listKeptColumns } from '../../diagrams/log/model/runningLog';
 import { inviteFirstRequest, SANDBOX_NOTES } from '../../diagrams/log/model/sandboxNotes';
 import type { LogMeasures } from '../../diagrams/log/sizes';
 import type { LogGridModel } from '../../diagrams/log/types';
 import { divideIntoBands, isRecovering } from '../../narration/facts/divideIntoBands';
-import { NO_EVIDENCE } from '../../narration/facts/evidence';
+import { type Evidence, NO_EVIDENCE } from '../../narration/facts/evidence';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { getHighestSlot } from '../../run/snapshot/logCells';
 import { getApparentSpeed } from '../../session/playback/pace';
@@ -16,6 +16,7 @@ import type { CurrentBranchReader } from '../../session/state/currentBranchReade
 import type { SessionState } from '../../session/state/state';
 import { resolveCaption } from '../../session/views/caption';
 import { listNamedSlots } from '../../session/views/namedSlots';
+import { type BandSlots, listBandSlots } from './bandSlots';
 import { type FieldSettings, isEssentialField, listLogFields } from './logFieldChoice';
 
 /** What the page's address and menus have chosen. */
@@ -64,11 +65,15 @@ export type MinSubject = Pick<
   'sumServers' | 'isCaptionOnMin' | 'isRecovering' | 'isServerPointedAt'
 >;
 
+/** At full speed no caption can be read, and a log that followed each one would flicker. */
+function getEvidence(state: SessionState, record: CurrentBranchReader): Evidence {
+  const isRushing = state.playing && state.captionTopic === 'event';
+  return isRushing ? NO_EVIDENCE : resolveCaption(state, record).evidence;
+}
+
 /** Whose Min the log works out: the server under the pointer, or else the caption's, or the one that acts. */
 export function getMinSubject(state: SessionState, record: CurrentBranchReader): MinSubject {
-  // At full speed no caption can be read, and the sum would flicker between servers.
-  const isRushing = state.playing && state.captionTopic === 'event';
-  const evidence = isRushing ? NO_EVIDENCE : resolveCaption(state, record).evidence;
+  const evidence = getEvidence(state, record);
   const pointed = state.hover && 'server' in state.hover ? [state.hover.server] : [];
   return {
     sumServers: [...pointed, ...listSumServers(state, evidence)],
@@ -96,15 +101,14 @@ export function getLogMeasures(
 }
 
 /** The slots that the caption and the timeline's bands name, the most important first. */
-interface WantedSlots {
+interface WantedSlots extends BandSlots {
   readonly named: readonly number[];
-  readonly ofBands: readonly number[];
 }
 
 export function getWantedSlots(state: SessionState, record: CurrentBranchReader): WantedSlots {
   // A selected slot is revealed only once, so that Newest can leave it.
   const named = getSelectedSlot(state) === null ? listNamedSlots(state, record) : [];
-  return { named, ofBands: listBandSlots(state) };
+  return { named, ...listBandSlots(state, getEvidence(state, record)) };
 }
 
 /** The slot of what was selected, perhaps in another view. */
@@ -115,12 +119,16 @@ export const getSelectedSlot = ({ selection, getCurrentSlot }: SessionState): nu
 export function getKeptColumns(
   model: LogGridModel,
   { snapshot, labels }: Pick<LogSource, 'snapshot' | 'labels'>,
-  { named, ofBands }: WantedSlots,
+  { named, ofOpenBand, ofClosedBands }: WantedSlots,
 ): readonly number[] {
   const toColumn = (slot: number): number => slot - labels.first;
   const newest = model.columnCount - 1;
   // The end of the log comes first if a reconfiguration takes effect there.
   const followsEnd = newest > toColumn(getHighestSlot(snapshot));
   const first = followsEnd ? [newest] : [];
-  return listKeptColumns(model, [...first, ...named.map(toColumn)], ofBands.map(toColumn));
+  return listKeptColumns(model, {
+    ofCaption: [...first, ...named.map(toColumn)],
+    ofOpenBand: ofOpenBand.map(toColumn),
+    ofClosedBands: ofClosedBands.map(toColumn),
+  });
 }

@@ -155,7 +155,7 @@ function LiveLog({ rows }: RowsProps): ReactElement {
         model={model}
         density="compact"
         rows={rows}
-        keptColumns={listKeptColumns(model, [currentSlot - labels.first])}
+        keptColumns={listKeptColumns(model, { ofCaption: [currentSlot - labels.first] })}
         pace={isPlaying ? 'watched' : 'still'}
         folds
         wantsPanels

@@ -94,7 +94,7 @@ describe.each(PROTOCOL_NAMES)('at every stop of a run with outages in %s', (prot
       playWithOutages(protocol, peers, seed, (run) => {
         const pictures = layOutLogs(run.session);
         for (const picture of pictures) {
-          const { firstHole } = picture.model;
+          const [firstHole] = picture.model.holes;
           checkLabels(picture);
           checkHatching(picture);
           if (firstHole !== undefined)

@@ -42,8 +42,8 @@ test('going back to any drawn column leaves it where it was', () => {
 test('a column is not held if the log has grown, the room has shrunk, or a hole would be hidden', () => {
   const drawn = foldLog({ columnCount: 20, forgottenCount: 1 }, [19, 1], getRoom(34));
   const hold = (log, width = 34) => holdColumn(17, drawn, log, getRoom(width));
-  expect(hold({ columnCount: 18, firstHole: 16 })).not.toBeNull();
-  expect(hold({ columnCount: 18, firstHole: 9 })).toBeNull();
+  expect(hold({ columnCount: 18, holes: [16] })).not.toBeNull();
+  expect(hold({ columnCount: 18, holes: [9] })).toBeNull();
   expect(hold({ columnCount: 19 })).toBeNull();
   expect(hold({ columnCount: 18 }, 15)).toBeNull();
 });
@@ -84,7 +84,9 @@ test('cells get narrower rather than fold a kept column, but never narrower than
     ]) {
       const cellWidth = fitCellWidth(log, kept, getRoom(width));
       const tracks = foldLog(log, kept, { ...getRoom(width), cellWidth });
-      expect(tracks.map(({ isFold }) => isFold)).toEqual([false, false, false]);
+      // From this width, three of the narrowest cells leave room for the column to propose in.
+      const count = width > 15.55 ? 4 : 3;
+      expect(tracks.map(({ first, isFold }) => !isFold && first)).toEqual(range(count));
     }
   expect(fitCellWidth(log, [2, 0], getRoom(14))).toBe(5);
   expect(fitCellWidth({ ...log, valueWidth: 4.9 }, [0, 1, 2], getRoom(14))).toBe(5);

@@ -95,7 +95,7 @@ function listTracks(columns: readonly number[], extent: Extent, room: Room): rea
 }
 
 /**
- * Narrows the cells if that saves a kept column from being folded, as long as their values still fit.
+ * Narrows the cells if that saves a kept column or the empty one, as long as their values still fit.
  * @param kept the most important first
  */
 export function fitCellWidth(
@@ -108,7 +108,10 @@ export function fitCellWidth(
   const widths = range(columns.length, 0, -1).map((count) => {
     const tracks = listTracks(columns.slice(0, count), model, room);
     const free = getFreeWidth(tracks, room);
-    return free >= 0 ? room.cellWidth : room.cellWidth + (free - TOLERANCE) / count;
+    const leaving = (rest: number): number =>
+      free >= rest ? room.cellWidth : room.cellWidth + (free - rest - TOLERANCE) / count;
+    const withSpare = leaving(getSpareWidth(room) + room.gap);
+    return withSpare >= least ? withSpare : leaving(0);
   });
   const forKept = widths.find((width) => width >= least) ?? room.cellWidth;
 
@@ -165,12 +168,13 @@ export function foldLog(extent: Extent, kept: readonly number[], room: Room): re
 export function holdColumn(
   column: number,
   drawn: readonly Track[],
-  { columnCount, firstHole }: Pick<LogGridModel, 'columnCount' | 'firstHole'>,
+  { columnCount, holes = [] }: Pick<LogGridModel, 'columnCount' | 'holes'>,
   room: Room,
 ): readonly Track[] | null {
   const isNewest = column === columnCount - 1 || column === columnCount;
   if (!isNewest || !hasColumn(drawn, column)) return null;
   const tracks = [...drawn.filter(({ last }) => last < column), toTrack(column, room.cellWidth)];
+  const [firstHole] = holes;
   const hidesHole = firstHole !== undefined && !hasColumn(tracks, firstHole);
   if (hidesHole || getFreeWidth(tracks, room) < 0) return null;
   return addEmptyColumns(tracks, column + 1, room);

@@ -1,7 +1,7 @@
-import { max, min, range } from 'd3-array';
+import { max, min, range, sort } from 'd3-array';
 import { getSlotFacts } from '../../../check/recordFacts';
 import { getPresenter } from '../../../cluster/presenters';
-import { getFirstRetainedSlot, getSlotStatus, isHole } from '../../../cluster/serverQueries';
+import { getFirstRetainedSlot, getLastDecidedSlot, isHole } from '../../../cluster/serverQueries';
 import { findHeldSlots } from '../../../narration/facts/minFacts';
 import { formatValueLabel, getProposedLabels } from '../../../narration/facts/valueBadges';
 import { encodeOperation, NO_OP } from '../../../paxos/kv';
@@ -82,7 +82,7 @@ export function buildLogModel(source: LogSource): LogGridModel {
       : (min(rows, (row) => getFirstHeldSlot(source, row)) ?? 0) - labels.first,
     detailWidth: max(rows, ({ roles }) => getTextWidth(formatLogRoles(roles))) ?? 0,
     forgottenTerm: source.hidesForgotten ? undefined : labels.forgotten,
-    firstHole: min(rows, (row) => findFirstHole(source, row)),
+    holes: sort(new Set(rows.flatMap((row) => listHoles(source, row)))),
     hasBareNames: source.hasBareNames,
     // The room of a sum that keeps quiet stays empty, since other words there would draw the eye.
     progressKey: isAboutMin && isQuiet ? undefined : explainProgress(source, gridRows),
@@ -108,16 +108,17 @@ function explainProgress(source: LogSource, rows: readonly LogRow[]): LogGridMod
 /** Without a store nothing is applied, so the search for a hole needs a bound. */
 const MAX_SEARCHED_SLOTS = 50;
 
-function findFirstHole(
+function listHoles(
   { snapshot, labels }: LogSource,
   { server, progress }: LogRowView,
-): number | undefined {
+): readonly number[] {
   const data = findServer(snapshot.world, server)?.state;
-  if (!data) return undefined;
-  let slot = Math.max(progress.firstKept, (progress.applied ?? -1) + 1);
-  const end = slot + MAX_SEARCHED_SLOTS;
-  while (slot < end && getSlotStatus(data, slot).fate === 'decided') slot++;
-  return isHole(data, slot) ? slot - labels.first : undefined;
+  if (!data) return [];
+  const start = Math.max(progress.firstKept, (progress.applied ?? -1) + 1);
+  const end = Math.min(start + MAX_SEARCHED_SLOTS, getLastDecidedSlot(data));
+  return range(start, end)
+    .filter((slot) => isHole(data, slot))
+    .map((slot) => slot - labels.first);
 }
 
 /** What decides the room that the log needs. It seldom changes in a run. */

@@ -51,7 +51,7 @@ function expectNamedSlotsInView(run): void {
       em: EM,
     });
     const first = model.getColumn(0).slot;
-    const columns = [...named.map((slot) => slot - first), model.firstHole];
+    const columns = [...named.map((slot) => slot - first), model.holes[0]];
     const hidden = columns.filter((one) => one < model.columnCount && !hasColumn(tracks, one));
     expect(hidden, `${run.caption()} (${layout.gridWidth} em)`).toEqual([]);
   }

@@ -105,7 +105,7 @@ function checkSum({ minSum, rows }, { world, protocol }, server) {
 
 function checkLabels(model, width, rowHeight) {
   const layout = layoutSharedLog(model, { width, density: 'compact' }, rowHeight);
-  const tracks = foldLog(model, listKeptColumns(model, []), layout).map((track) => ({
+  const tracks = foldLog(model, listKeptColumns(model, { ofCaption: [] }), layout).map((track) => ({
     ...track,
     column: model.getColumn(track.last),
   }));

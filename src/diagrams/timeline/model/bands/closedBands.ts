@@ -13,6 +13,7 @@ import type { TracedMessage } from '../../../../run/history/runTrace';
 import {
   listActionsBetween,
   listFaultsBetween,
+  type Position,
   wasMessageTouched,
 } from '../../../../run/history/traceQueries';
 import type { ClosedBand } from '../../types/bands';
@@ -98,8 +99,8 @@ export function buildClosedBands(
 }
 
 /** Each series is a block, or else a single band. A fault or repair begins a new one. */
-function findSeries(
-  source: ColumnSource,
+export function findSeries(
+  source: Position,
   bands: readonly Band[],
   isCited: (band: Band) => boolean,
 ): readonly (readonly Band[])[] {
@@ -118,7 +119,7 @@ function findSeries(
   });
 }
 
-function isRoutineRound(source: ColumnSource, band: Band): boolean {
+function isRoutineRound(source: Position, band: Band): boolean {
   const { trace } = source;
   const { subject, others, firstStep, lastStep } = band;
   // A block has no arrows on which a drop could be seen, or between which a crash could stand.
