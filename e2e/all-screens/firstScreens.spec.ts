@@ -78,6 +78,25 @@ async function put(scope: Paxoscope, key: string): Promise<void> {
   await expect(scope.narration).toContainText(new RegExp(`${key}=. is answered`));
 }
 
+/** The controls of which the notice covers any part. */
+const listControlsUnderNotice = (page: Page): Promise<string[]> =>
+  page.locator('.toast').evaluate((toast) => {
+    const cover = toast.getBoundingClientRect();
+    function isCovered(control: Element): boolean {
+      const box = control.getBoundingClientRect();
+      const left = Math.max(box.left, cover.left);
+      const right = Math.min(box.right, cover.right);
+      const top = Math.max(box.top, cover.top);
+      const bottom = Math.min(box.bottom, cover.bottom);
+      if (right - left < 1 || bottom - top < 1) return false;
+      // A control that is scrolled out of view is not in the stack.
+      return document.elementsFromPoint((left + right) / 2, (top + bottom) / 2).includes(control);
+    }
+    return [...document.querySelectorAll('button, select, input, a[href], [role=button]')]
+      .filter((control) => !toast.contains(control) && isCovered(control))
+      .map((control) => control.ariaLabel ?? control.textContent);
+  });
+
 /** Plays a request by `next` and drops its reply. Neither that nor its notice may move the screen. */
 async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): Promise<void> {
   const { page } = scope;
@@ -102,7 +121,11 @@ async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): 
   await scope.onTimeline(/^reply/).press('Enter');
   await expect(scope.button('Undo this')).toBeInViewport({ ratio: 1 });
   expect(await getBoxes(steady)).toEqual(boxes);
-  const isLaptop = page.viewportSize().width >= 1280;
+  // On a small phone, and in Present, the notice still lies on the header's links.
+  const { width } = page.viewportSize();
+  const isSandbox = await page.locator('.sandbox-layout').isVisible();
+  if (isSandbox && width >= 380) expect(await listControlsUnderNotice(page)).toEqual([]);
+  const isLaptop = width >= 1280;
   if (isLaptop)
     for (const link of await page.getByRole('banner').getByRole('link').all())
       await link.click({ trial: true });

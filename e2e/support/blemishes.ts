@@ -9,8 +9,11 @@ const DESIGN = {
   floating: '.toast, [role=tooltip], .reason-card, .click-label, .timeline-token',
   controls: 'button, select, input, summary, a[href], [role=tab], [role^=menuitem]',
   allowedCovers: [
-    // In a narrow window, a notice has no other place.
-    { control: '.app-header :is(a, [aria-haspopup=dialog])', cover: '.toast' },
+    // In a narrow window, a notice has no other place, unless the sandbox's picture gives it one.
+    {
+      control: '.app:not(:has(.sandbox-layout)) .app-header :is(a, [aria-haspopup=dialog])',
+      cover: '.toast',
+    },
     // Messages pass each other.
     { control: '.cluster-message', cover: '.cluster-message' },
   ],
