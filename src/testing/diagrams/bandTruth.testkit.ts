@@ -130,6 +130,35 @@ function isTrue(source, band) {
   return ['', '★ chosen', 'unfinished'].includes(result);
 }
 
+/** The copies of the request that a message answers, in the order of their sending. Empty if it is no reply. */
+function listRequests({ trace, records }, { message, to, sentEventIndex }) {
+  if (message.kind === 'reply')
+    return trace.messages.filter(
+      (one) => one.from === to && one.message.operation?.id === message.id,
+    );
+  const cause = records.recordAt(sentEventIndex)?.ended?.wire;
+  return isReplyMessage(message) && cause?.from === to ? [trace.messages[cause.id - 1]] : [];
+}
+
+/** A drawn reply has its request drawn, unless that ended where the picture has no arrows. */
+export function findMissingRequests(source, { arrows, bands, model }) {
+  const ids = arrows.map(({ arrow }) => arrow.id);
+  const isInView = (step) =>
+    bands.some(({ band, isOpen }) => {
+      const hasArrows = band.kind !== 'earlier' && band.kind !== 'block';
+      // An open band that is too long has lost its beginning.
+      const firstStep = isOpen ? Math.max(band.firstStep, model.firstStep) : band.firstStep;
+      return hasArrows && firstStep <= step && step <= band.lastStep;
+    });
+  return arrows.flatMap(({ arrow }) => {
+    const requests = listRequests(source, source.trace.messages[arrow.id - 1]);
+    if (requests.length === 0 || requests.some(({ id }) => ids.includes(id))) return [];
+    const firstCopies = requests.filter((one) => one.sentEventIndex === requests[0].sentEventIndex);
+    const isExcused = firstCopies.some(({ endEventIndex }) => !isInView(endEventIndex));
+    return isExcused ? [] : `${arrow.name} lacks its request`;
+  });
+}
+
 /** Empty if all is well. */
 export function findBandProblems(source, layout) {
   const { records, snapshot, eventIndex } = source;
@@ -165,18 +194,7 @@ export function findBandProblems(source, layout) {
   const ids = layout.arrows.map(({ arrow }) => arrow.id);
   if (new Set(ids).size < ids.length) problems.push('an arrow is drawn twice');
 
-  for (const { arrow } of layout.arrows) {
-    const reply = source.trace.messages[arrow.id - 1];
-    const request = records.recordAt(reply.sentEventIndex)?.ended?.wire;
-    const isAnswer = isReplyMessage(reply.message) && request?.from === reply.to;
-    // A reply that comes from an earlier band, or from beyond the edge, is only seen to arrive.
-    const isWithinBand = shown.some(
-      ({ band }) =>
-        band.firstStep <= arrow.sent.step && Math.min(arrow.end.step, eventIndex) <= band.lastStep,
-    );
-    if (isAnswer && isWithinBand && !ids.includes(request.id))
-      problems.push(`${arrow.name} lacks its request`);
-  }
+  problems.push(...findMissingRequests(source, layout));
 
   const checked = [...source.trace.actions.flatMap((at) => [at - 1, at]), eventIndex];
   for (const at of checked.filter((one) => one >= firstStep && one <= eventIndex))

@@ -14,6 +14,7 @@ import {
   findLastResort,
   findPosition,
   type Obstacles,
+  PAST_ARROW_COST,
   type PlacedLabel,
   STRONG_ARROW_COST,
 } from '../labels/placement';
@@ -136,8 +137,14 @@ export function placeClosedLabels(
     function place(request: LabelRequest): PlacedLabel | null {
       const anywhere = { ...area, labels, avoidsNeighbours: false };
       const inside = { ...anywhere, blocked, width: x2 };
+      const within = findPosition(endBefore(x2, request), xOf, inside, STRONG_ARROW_COST);
+      // All arrows of a closed band count as pale, but a label that the story depends on should cover none.
+      const seeksClearPlace =
+        request.arrow?.focus === 'pointed' && within !== null && within.cost >= PAST_ARROW_COST;
+      const clear = seeksClearPlace ? findPosition(request, xOf, anywhere, PAST_ARROW_COST) : null;
       return (
-        findPosition(endBefore(x2, request), xOf, inside, STRONG_ARROW_COST) ??
+        clear ??
+        within ??
         findPosition(request, xOf, anywhere) ??
         findLastResort(request, xOf, anywhere)
       );

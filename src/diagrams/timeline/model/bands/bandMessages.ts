@@ -196,7 +196,7 @@ function listRefusals(
 const isVote = ({ message }: TracedMessage): boolean => getMessageCategory(message) === 'accepted';
 
 /** The messages that bring a few missed decisions. A vote would make no sense without the rest of its round. */
-function listCarriers(source: TimelineSource, band: Band): readonly number[] {
+export function listCarriers(source: TimelineSource, band: Band): readonly number[] {
   const { trace } = source;
   const arrived = listLagsBetween(trace, band.firstStep, band.lastStep)
     .filter(({ missed }) => !isLongCatchUp(missed.length))
@@ -290,7 +290,10 @@ function describeRounds(
 }
 
 /** The message with which the server has shown that it is behind, if one led to the first decision. */
-function findTrigger(source: TimelineSource, catchUp: CatchUpActivity): TracedMessage | undefined {
+export function findTrigger(
+  source: TimelineSource,
+  catchUp: CatchUpActivity,
+): TracedMessage | undefined {
   const first =
     source.trace.messages[(catchUp.learned[0]?.causeId ?? 0) - 1] ??
     listComingDecisions(source, catchUp)[0];

@@ -25,6 +25,7 @@ import { DEFAULT_STYLE } from '../arrows/timelineStyle';
 import { describeExpiry } from '../arrows/timelineWaits';
 import { findRequestOf } from '../arrows/visibleEvents';
 import type { ColumnSource } from '../columns/columnParts';
+import { listAnsweredRequests } from './answeredRequests';
 import { isSentToAbsentServer, listStepDowns, selectBandMessages } from './bandMessages';
 import { describeBand, describeBlock } from './bandTexts';
 import { createLaneNote, getMoment } from './laneMarks';
@@ -176,7 +177,10 @@ function closeBand(source: ColumnSource, band: Band, wanted: WantedLabels): Clos
   const requests = wantedMessages
     .filter(({ sentEventIndex }) => sentEventIndex >= band.firstStep)
     .flatMap((one) => findRequestOf(source, one) ?? []);
-  const messages = [...new Set([...wantedMessages, ...requests])].sort((a, b) => a.id - b.id);
+  const answered = listAnsweredRequests(source, band, wanted.citations, wantedMessages);
+  const messages = [...new Set([...wantedMessages, ...requests, ...answered])].sort(
+    (a, b) => a.id - b.id,
+  );
   const own = messages.filter(({ id }) => roles.get(id) === 'own');
   const reports = own.filter(({ message }) => {
     const { length } = describeMessage(message).reports;
