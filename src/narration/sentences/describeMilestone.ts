@@ -9,8 +9,8 @@ import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { summarizeEvent } from './eventSummary';
 import { describeFact } from './factWords';
-import { getPartEvidence } from './milestoneEvidence';
-import { getWording, isInMinority, type Wording } from './milestoneWords';
+import { citeCopiedReply, getPartEvidence } from './milestoneEvidence';
+import { describeCopiedReply, getWording, isInMinority, type Wording } from './milestoneWords';
 import { countArticles } from './nameValue';
 import { describeSummaryItem } from './narrator';
 import { toSentence } from './toSentence';
@@ -18,10 +18,15 @@ import { toSentence } from './toSentence';
 /** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
 const MAX_WORDS = 14;
 
+/** A remark on a copied reply may make it this long. */
+const MAX_WORDS_WITH_COPY = 16;
+
 /** A sentence, and the parts of its milestone that it tells. */
 interface Summary {
   readonly text: PhraseOrString;
   readonly told: readonly MilestonePart[];
+  /** It says that the first part's copied reply counts once. */
+  readonly tellsOfCopy?: boolean;
 }
 
 /** A milestone's caption stays for many events. */
@@ -41,14 +46,15 @@ export const describeMilestone = (milestone: Milestone, vocabulary: VocabularyNa
 export function explainMilestone(milestone: Milestone, source: RunSource): Statement {
   const first = milestone.parts[0] as MilestonePart;
   const vote = first.kind === 'accept' ? findHighestVote(source, milestone.eventIndex) : null;
-  const { text, told } = vote
+  const { text, told, tellsOfCopy }: Summary = vote
     ? { text: `${renderPhrase(describeFact(vote, source.snapshot.protocol))}.`, told: [first] }
     : summarize(milestone);
+  const evidence = told
+    .map((part) => getPartEvidence(part, source, milestone.parts))
+    .reduce(joinEvidence);
   return {
     text,
-    evidence: told
-      .map((part) => getPartEvidence(part, source, milestone.parts))
-      .reduce(joinEvidence),
+    evidence: tellsOfCopy ? citeCopiedReply(evidence, told[0] as MilestonePart) : evidence,
   };
 }
 
@@ -58,13 +64,37 @@ function summarizeParts(parts: readonly MilestonePart[]): Summary {
   const main = findMainPart(parts);
   const first = getWording(main, parts);
   if (!first) return { text: describeEvent(main), told: [main] };
+  const whole = addSecondPart(first, main, parts) ?? { text: first.full, told: [main] };
+  const summary = addCopiedReply(whole, first, main) ?? whole;
+  return { ...summary, text: toSentence(summary.text) };
+}
+
+/** Null if no other part fits. */
+function addSecondPart(
+  first: Wording,
+  main: MilestonePart,
+  parts: readonly MilestonePart[],
+): Summary | null {
   // A routine forgetting is plain from the log.
   for (const other of parts.filter((part) => part !== main && part.kind !== 'min')) {
     const pair = join(first, getWording(other, parts), other.kind === main.kind);
     if (pair && countWords(pair) - countArticles(pair) <= MAX_WORDS)
-      return { text: toSentence(pair), told: [main, other] };
+      return { text: pair, told: [main, other] };
   }
-  return { text: toSentence(first.full), told: [main] };
+  return null;
+}
+
+/** The main part may take its brief wording to make room. An adoption, or another event, is bigger news. */
+function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart): Summary | null {
+  const { copiedReply, step, slot = -1 } = main;
+  if (!copiedReply || !brief) return null;
+  const tellsOtherEvent = whole.told.some((part) => part.step !== step);
+  if (tellsOtherEvent || isAdopted(step.outcome, slot)) return null;
+  const remark = describeCopiedReply(copiedReply);
+  const fitting = [whole, { text: brief, told: [main] }]
+    .map(({ text, told }) => ({ text: phrase`${text}, and ${remark}`, told, tellsOfCopy: true }))
+    .find(({ text }) => countWords(text) <= MAX_WORDS_WITH_COPY);
+  return fitting ?? null;
 }
 
 /** A hole is bigger news than the decision that leaves it, and a notable forgetting than a routine phase. */

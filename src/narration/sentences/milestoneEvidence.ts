@@ -8,7 +8,13 @@ import { getMessageFateAt } from '../../run/history/runTrace';
 import { listSentBetween } from '../../run/history/traceQueries';
 import { getNotableKind, isRunning } from '../../run/history/visibleChanges';
 import { getMessageSlot } from '../../run/snapshot/messageTitles';
-import { type Citation, citeCopies, citeMessage, type Evidence } from '../facts/evidence';
+import {
+  type Citation,
+  citeCopies,
+  citeMessage,
+  type Evidence,
+  MAX_CITATIONS,
+} from '../facts/evidence';
 import { findForgetting } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { prefer } from '../facts/rounds';
@@ -39,6 +45,17 @@ export function getPartEvidence(
     citations,
     state: kind === 'hole' ? 'cells' : undefined,
   };
+}
+
+/** The copied reply is cited instead of the like one that has completed the majority. */
+export function citeCopiedReply(
+  evidence: Evidence,
+  { step, copiedReply }: MilestonePart,
+): Evidence {
+  const lastId = step.outcome.ended?.wire.id ?? 0;
+  const others = evidence.citations.filter(({ ids }) => !ids.includes(lastId));
+  const citations = [...citeCopies(copiedReply ?? []), ...others].slice(0, MAX_CITATIONS);
+  return { ...evidence, citations };
 }
 
 /** Min may move twice at one instant, and the caption tells the move that took it furthest. */

@@ -23,6 +23,7 @@ import { findTakeover, isAdopted } from '../facts/adoptionFacts';
 import { toFault } from '../facts/faults';
 import { findForgetting } from '../facts/minFacts';
 import { isUndecided, listHolesBelow, listOwnHoles } from '../facts/slotFacts';
+import type { CopiedReply } from '../stops/copiedReplies';
 import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts';
 import { describeLostSlot } from './describeLostSlot';
 import { describeFact } from './factWords';
@@ -325,6 +326,11 @@ function describeAbandonment({ outcome, parts, node, name }: Context): Wording {
   );
   const deed = hasJustSent ? 'sends accept, but abandons' : 'abandons';
   return { full: `${name} ${deed} ballot ${ballot}: too many have rejected it` };
+}
+
+export function describeCopiedReply([{ from, message }]: CopiedReply): string {
+  const reply = getMessageCategory(message) === 'promise' ? 'promise' : 'vote';
+  return `${formatAddress(from)}’s copied ${reply} counts once`;
 }
 
 function describeChoice({ after, slot, place, where, hasBug }: Context): Wording | null {

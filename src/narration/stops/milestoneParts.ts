@@ -21,6 +21,7 @@ import { getLeaders } from '../../run/snapshot/requestOutlook';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
+import type { CopiedReply } from './copiedReplies';
 import type { Backlog, StepLags } from './followLags';
 
 /** In order of importance: a caption that is too long leaves out the later ones. */
@@ -56,6 +57,8 @@ export interface MilestonePart {
   readonly sent?: Envelope<ClusterMessage> | undefined;
   /** For a part that learns or asks for a slot that its server has missed: who is behind just before it. */
   readonly backlogs?: readonly Backlog[];
+  /** For a part that completes a phase: a reply that it has counted, and the network's copy of it. */
+  readonly copiedReply?: CopiedReply;
   /** Set if the part also stands for the milestones that follow it (`foldRounds.ts`). */
   readonly fold?:
     | { readonly kind: 'round' }

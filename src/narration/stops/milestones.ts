@@ -12,6 +12,7 @@ import {
 } from '../../run/history/visibleChanges';
 import { getCutOffServers } from '../../run/snapshot/obstacles';
 import { findEnvelope } from '../../sim/world';
+import { createCopyFinder } from './copiedReplies';
 import { createCatchUpFolder, createRoutineRoundFolder } from './foldRounds';
 import { followLags } from './followLags';
 import {
@@ -107,6 +108,7 @@ export function createMilestoneFinder(trace: RunTrace): MilestoneFinder {
   const shown = new Set<string>();
   const foldRoutineRound = createRoutineRoundFolder();
   const foldCatchUp = createCatchUpFolder();
+  const noteCopiedReplies = createCopyFinder();
   const getLagsBefore = followLags(trace);
 
   function isNew(part: MilestonePart): boolean {
@@ -127,7 +129,8 @@ export function createMilestoneFinder(trace: RunTrace): MilestoneFinder {
   }
 
   return (group) => {
-    const all = group.flatMap((step) => findParts(step, getLagsBefore(step)));
+    const found = group.flatMap((step) => findParts(step, getLagsBefore(step)));
+    const all = noteCopiedReplies(group, found);
     // After an action, the same attempt may end differently, so it is worth seeing again.
     if (group.some(isAction)) shown.clear();
     const folded = foldCatchUp(group, foldRoutineRound(all));

@@ -38,6 +38,8 @@ const WORDINGS = [
     /^A majority (?:had already )?accepted(?!.*never)|^The votes of|^Once a majority/,
     { category: 'accept', hasArrived: true },
   ],
+  [/(?<from>S\d)’s copied promise/, { category: 'promise', hasArrived: true }],
+  [/(?<from>S\d)’s copied vote/, { category: 'accepted', hasArrived: true }],
   [/^The promises of/, { category: 'promise', hasArrived: true }],
   [/the (?:delayed|late) (?<category>prepare|promise|accept)/, {}],
 ];

@@ -98,6 +98,36 @@ const hasRejectedCopy = (run, server, ballot) =>
   run.messages.some(
     (one) => one.uncounted && one.to === Number(server) && formatBallot(one.ballot) === ballot,
   );
+
+/**
+ * Whether the proposer has counted a reply of this server, has received the network's copy of it by
+ * this stop, and has a majority of different servers.
+ */
+function hasCountedOnce(run, server, word) {
+  const category = word === 'vote' ? 'accepted' : 'promise';
+  return run.parts.some(({ step }) => {
+    const last = run.messages.find(({ endEventIndex }) => endEventIndex === step.eventIndex);
+    if (last?.category !== category) return false;
+    const replies = run.messages.filter(
+      (one) =>
+        one.category === category &&
+        one.to === last.to &&
+        one.fate === 'received' &&
+        one.endEventIndex <= run.steps.length &&
+        isSameBallot(one.ballot, last.ballot) &&
+        String(one.slots) === String(last.slots),
+    );
+    const counted = replies.filter(({ endEventIndex }) => endEventIndex <= step.eventIndex);
+    const voters = new Set([last.to, ...counted.map(({ from }) => from)]);
+    const hasCopy = counted.some(
+      (reply) =>
+        reply.from === Number(server) &&
+        replies.some((one) => one !== reply && one.message === reply.message),
+    );
+    return hasCopy && 2 * voters.size > run.world.nodes.length;
+  });
+}
+
 const getEvent = (run) => run.parts[0].step.event;
 const hasDisk = (run, server) => run.world.nodes[server - 1].disk != null;
 
@@ -148,6 +178,7 @@ const CLAUSES = [
     pattern(`The network loses ${MESSAGE}`),
     (run, ...names) => run.sent.some((one) => one.fate === 'lost' && isNamed(one, ...names)),
   ],
+  [pattern('S(\\d)’s copied (promise|vote) counts once'), hasCountedOnce],
   [pattern('S(\\d) rejects a copy of prepare (\\S+)'), hasRejectedCopy],
   [
     pattern('S(\\d) has already promised (\\S+), so it rejects a copy of that prepare'),
