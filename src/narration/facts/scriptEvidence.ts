@@ -1,6 +1,7 @@
 import { groups } from 'd3-array';
 import { getMessageCategory, isRejection } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
+import { formatBallot } from '../../paxos/ballot';
 import { NO_OP } from '../../paxos/value';
 import { getMessageFateAt, type TracedMessage } from '../../run/history/runTrace';
 import { getMessageSlot, isHeartbeat } from '../../run/snapshot/messageTitles';
@@ -41,6 +42,18 @@ export function getScriptEvidence(
   return { slot, messages, citations: selectCitations(messages, slot) };
 }
 
+/** The rejections that one ballot gets in one slot say the same, so they are one citation. */
+function citeRejections(rejections: readonly TracedMessage[]): readonly Citation[] {
+  const getKey = ({ message }: TracedMessage): string => {
+    const { ballot, higherBallot } = describeMessage(message);
+    return [getMessageSlot(message), formatBallot(ballot), formatBallot(higherBallot)].join();
+  };
+  return groups(rejections, getKey).map(([, alike]) => ({
+    ids: alike.map(({ id }) => id),
+    fact: 'higherBallot',
+  }));
+}
+
 /** In a whole round, the headings and tallies tell all but the rejections, the heartbeats and what the promises have reported. */
 function selectCitations(
   messages: readonly TracedMessage[],
@@ -53,10 +66,7 @@ function selectCitations(
   if (sends.length <= MAX_CITATIONS) return sends.flatMap(([, copies]) => citeCopies(copies));
   const rejections = messages.filter(({ message }) => isRejection(message));
   const heartbeats = messages.filter(({ message }) => isHeartbeat(message));
-  const untold = [
-    ...rejections.flatMap((one) => citeMessage(one, 'higherBallot')),
-    ...heartbeats.flatMap((one) => citeMessage(one)),
-  ];
+  const untold = [...citeRejections(rejections), ...heartbeats.flatMap((one) => citeMessage(one))];
   if (untold.length > 0) return untold.slice(0, MAX_CITATIONS);
   const promises = messages.filter(({ message }) => getMessageCategory(message) === 'promise');
   const [promise] = prefer(promises, ({ message }) => describeMessage(message).reports.length > 0);

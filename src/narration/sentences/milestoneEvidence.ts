@@ -19,6 +19,7 @@ import { findForgetting } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { prefer } from '../facts/rounds';
 import { getAdoptedBallot } from '../facts/valueRoute';
+import { isSameReply } from '../stops/copiedReplies';
 import type { MilestonePart } from '../stops/milestoneParts';
 
 /** Bounds the search for the promise that reported a vote. */
@@ -96,8 +97,9 @@ function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
     case 'answered':
     case 'chosen':
     case 'decided':
-    case 'abandoned':
       return citeMessage(arrived);
+    case 'abandoned':
+      return citeReceivedRejections(part, source);
     case 'min':
     case 'hole':
     case 'caption':
@@ -135,6 +137,22 @@ function citeReport({ step, slot }: MilestonePart, { trace }: RunSource): readon
       ),
     );
   return citeMessage(promise);
+}
+
+/** All the rejections that have made a proposer give up its ballot. */
+function citeReceivedRejections(
+  { step }: MilestonePart,
+  { trace }: RunSource,
+): readonly Citation[] {
+  const last = step.outcome.ended?.wire;
+  if (!last) return [];
+  const earlier = listSentBetween(trace, 0, step.eventIndex, MAX_PHASE_MESSAGES).filter(
+    (one) =>
+      one.id !== last.id &&
+      getMessageFateAt(one, step.eventIndex) === 'received' &&
+      isSameReply(one, last),
+  );
+  return citeCopies([last, ...earlier]);
 }
 
 /** A rejection comes with what it rejects. A leader may also see a higher ballot in any other message. */

@@ -1,5 +1,6 @@
 import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
+import { majoritySize } from '../../paxos/quorum';
 import type { ProtocolTraits } from '../../protocol-api/protocol';
 import { getProtocol } from '../../protocols/registry';
 import { getActiveLeaders } from '../../run/snapshot/leaderView';
@@ -47,10 +48,12 @@ function raceProposers(script: ScriptBuilder): void {
     isChosen(0, PUT_B),
     isChosen(1, PUT_A),
   );
+  // S1 gives up once a majority has rejected it, and ignores any further rejection.
+  const rejecters = script.servers.slice(1, 1 + majoritySize(script.servers.length));
   script.point(
     sent({ kind: 'prepare', from: 'S1', to: 'S2', seq: 0 }),
     sent({ kind: 'accept', from: 'S1', to: 'S2', seq: 0 }),
-    sent({ kind: 'reject', from: 'S2' }),
+    ...rejecters.map((from) => sent({ kind: 'reject', from })),
     sent({ kind: 'accept', from: rival, seq: 0 }),
     { chosen: 0 },
   );

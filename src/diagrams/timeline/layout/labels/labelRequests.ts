@@ -2,6 +2,7 @@ import type { MessageCategory } from '../../../../paxos/viewModels';
 import {
   getArrowTone,
   getParts,
+  getText,
   type Importance,
   type Label,
   omitParts,
@@ -103,7 +104,14 @@ export function getLabelRequests(
     );
     const isPhaseName =
       model.namesPhases && arrow.focus === undefined && phaseArrows.includes(arrow);
-    if (isPhaseName) return { ...request, importance: 'essential', isPhaseName };
+    const named: LabelRequest = isPhaseName
+      ? { ...request, importance: 'essential', isPhaseName }
+      : request;
+    // Among rivals only its ballot tells whose round an arrow is, so that label tries harder to find a gap.
+    const namesRound = model.story && model.hasRivals && arrow.focus === undefined;
+    if (namesRound && PHASES.includes(arrow.category))
+      return { ...named, shorter: listStackedForms(named, model.arrows, lanes) };
+    if (isPhaseName) return named;
     // A heartbeat's many rows may find no gap, and then its name alone is better than no label.
     const mayShorten = arrow.category === 'heartbeat' && request.importance === 'normal';
     return mayShorten
@@ -139,6 +147,22 @@ export function getLabelRequests(
     ...notes.map(labelNote),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
   ].filter(({ key }) => !omitted.has(key));
+}
+
+/** The label with its ballot in a second row, beside any of the strong arrows that it serves. */
+function listStackedForms(
+  request: LabelRequest,
+  arrows: readonly TimelineArrow[],
+  lanes: LaneLayout,
+): readonly LabelRequest[] {
+  const [name, ballot, ...rest] = getParts(request.rows);
+  if (!name || ballot?.kind !== 'tag') return [];
+  const text = getText(request.arrow?.lines ?? []);
+  const served = arrows.filter(({ lines, focus }) => focus !== 'past' && getText(lines) === text);
+  return served.map((arrow) => {
+    const stacked = getArrowRequest(arrow, [[name], [ballot, ...rest]], lanes, 'stacked');
+    return { ...request, rows: stacked.rows, getCandidates: stacked.getCandidates };
+  });
 }
 
 const getArrowKey = ({ id }: TimelineArrow): string => `arrow ${id}`;

@@ -47,6 +47,8 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
       return false;
     const text = getText(lines);
     if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
+    // A cited label is placed at any cost, so a second one with the same words would cover arrows.
+    if (category === 'reject' && arrow.isCited) return isFirst(`${text} to ${to}`);
     const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
     if (!isReply) return isFirst(`${text} from ${from} at ${sent.step}`);
     const isFirstOfItsKind = isFirst(`${text} to ${to}`);

@@ -297,7 +297,9 @@ export function placeLabels(
   // A phase's name has a second turn, because a later label may have left its reserved position.
   const phaseNames = requests.filter(({ isPhaseName }) => isPhaseName);
   for (const request of [...sort(requests, getTurn), ...phaseNames]) {
-    labels = labels.filter((label) => label.request !== request);
+    labels = labels.filter(
+      (label) => label.request !== request && !request.shorter?.includes(label.request),
+    );
     const peers = labels.filter((label) => getTurn(label.request) <= getTurn(request));
     const whole =
       findPosition(request, xOf, { ...area, labels }) ??

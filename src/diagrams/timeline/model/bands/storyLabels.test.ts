@@ -1,10 +1,13 @@
-import { cross } from 'd3-array';
+import { cross, sort } from 'd3-array';
 import { expect, test } from 'vitest';
+import { isRejection } from '../../../../cluster/messages';
+import { majoritySize } from '../../../../paxos/quorum';
 import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
 } from '../../../../session/experiments/experiments';
+import { resolveCaption } from '../../../../session/views/caption';
 import { listLabels } from '../../../../testing/diagrams/citations.testkit';
 import {
   layOutSandboxTimeline,
@@ -12,6 +15,7 @@ import {
 } from '../../../../testing/diagrams/sandboxPicture.testkit';
 import { buildPicture, openRun, visitStops } from '../../../../testing/narration/clicks.testkit';
 import { playFaultyRun } from '../../../../testing/run/faultyRuns.testkit';
+import { STRONG_ARROW_COST } from '../../layout/labels/placement';
 import { getText } from '../../types/marks';
 
 function openExperiment(protocol, peers, title) {
@@ -30,6 +34,36 @@ test.each([
   const run = openExperiment(protocol, 3, 'Crash the leader');
   expect(listLabels(run.layOut())).toContainEqual(expect.stringMatching(label));
 });
+
+test.each([3, 5])(
+  'with %i servers, the race’s captions cite the rejections that count, and both ballots are named',
+  { tags: ['slow'] },
+  (peers) => {
+    const run = openExperiment('basic', peers, 'Race two proposers');
+    const captions = [];
+    visitStops(run, () => {
+      const { text, evidence } = resolveCaption(run.state(), run.session.record);
+      if (!/was rejected|have rejected/.test(text)) return;
+      captions.push(text);
+      const rejections = run.state().trace.messages.filter(({ message }) => isRejection(message));
+      const counted = rejections.slice(0, majoritySize(peers)).map(({ id }) => id);
+      expect(
+        evidence.citations.map(({ ids }) => sort(ids)),
+        text,
+      ).toEqual([counted]);
+      for (const box of Object.values(PICTURE_BOXES)) {
+        const { labels } = layOutSandboxTimeline(run.session, box);
+        for (const wanted of [`reject 1.S1 promised 1.S${peers}`, 'prepare 1.S1']) {
+          const found = labels.filter(({ request }) => getText(request.rows) === wanted);
+          expect(found.length, `${wanted} at ${box.width}: ${text}`).toBe(1);
+        }
+        const covering = labels.filter(({ cost }) => cost >= STRONG_ARROW_COST);
+        expect(listLabels({ labels: covering }), `at ${box.width}: ${text}`).toEqual([]);
+      }
+    });
+    expect(captions).toHaveLength(2);
+  },
+);
 
 test('the lanes say which servers have no replica, if any has none', () => {
   const listRoles = (run) => buildPicture(run.source(), 'messages').lanes.map(({ roles }) => roles);
