@@ -8,11 +8,18 @@ import { getMessageFateAt } from '../../run/history/runTrace';
 import { listSentBetween } from '../../run/history/traceQueries';
 import { getNotableKind, isRunning } from '../../run/history/visibleChanges';
 import { getMessageSlot } from '../../run/snapshot/messageTitles';
-import { type Citation, citeCopies, citeMessage, type Evidence } from '../facts/evidence';
+import {
+  type Citation,
+  citeCopies,
+  citeMessage,
+  type Evidence,
+  MAX_CITATIONS,
+} from '../facts/evidence';
 import { findForgetting } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { prefer } from '../facts/rounds';
 import { getAdoptedBallot } from '../facts/valueRoute';
+import { isSameReply } from '../stops/copiedReplies';
 import type { MilestonePart } from '../stops/milestoneParts';
 
 /** Bounds the search for the promise that reported a vote. */
@@ -39,6 +46,17 @@ export function getPartEvidence(
     citations,
     state: kind === 'hole' ? 'cells' : undefined,
   };
+}
+
+/** The copied reply is cited instead of the like one that has completed the majority. */
+export function citeCopiedReply(
+  evidence: Evidence,
+  { step, copiedReply }: MilestonePart,
+): Evidence {
+  const lastId = step.outcome.ended?.wire.id ?? 0;
+  const others = evidence.citations.filter(({ ids }) => !ids.includes(lastId));
+  const citations = [...citeCopies(copiedReply ?? []), ...others].slice(0, MAX_CITATIONS);
+  return { ...evidence, citations };
 }
 
 /** Min may move twice at one instant, and the caption tells the move that took it furthest. */
@@ -79,8 +97,9 @@ function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
     case 'answered':
     case 'chosen':
     case 'decided':
-    case 'abandoned':
       return citeMessage(arrived);
+    case 'abandoned':
+      return citeReceivedRejections(part, source);
     case 'min':
     case 'hole':
     case 'caption':
@@ -118,6 +137,22 @@ function citeReport({ step, slot }: MilestonePart, { trace }: RunSource): readon
       ),
     );
   return citeMessage(promise);
+}
+
+/** All the rejections that have made a proposer give up its ballot. */
+function citeReceivedRejections(
+  { step }: MilestonePart,
+  { trace }: RunSource,
+): readonly Citation[] {
+  const last = step.outcome.ended?.wire;
+  if (!last) return [];
+  const earlier = listSentBetween(trace, 0, step.eventIndex, MAX_PHASE_MESSAGES).filter(
+    (one) =>
+      one.id !== last.id &&
+      getMessageFateAt(one, step.eventIndex) === 'received' &&
+      isSameReply(one, last),
+  );
+  return citeCopies([last, ...earlier]);
 }
 
 /** A rejection comes with what it rejects. A leader may also see a higher ballot in any other message. */
