@@ -105,7 +105,7 @@ export function getPanelsWidth(padding: number, storeGap: number | undefined): n
   return 2 * padding + (hasStorePanel ? 2 * padding + PANEL_GAP - storeGap : 0);
 }
 
-/** The column to propose in shows only on pointing, so this much of it costs no slot and no key. See `fitSpare`. */
+/** The column to propose in shows only on pointing, so it may lie in the gap between the log's panel and the store's. */
 export const getSpareOverhang = (padding: number): number =>
   padding > 0 ? Math.min(SPARE_WIDTH, 2 * padding + PANEL_GAP) : 0;
 

@@ -1,7 +1,7 @@
 import { cross, pairs, range, sort } from 'd3-array';
 import { expect, test } from 'vitest';
 import { hasColumn } from '../../diagrams/log/layout/selectColumns';
-import { FOLD_WIDTH, NARROW_CELL_WIDTH, SPARE_WIDTH } from '../../diagrams/log/sizes';
+import { FOLD_WIDTH, NARROW_CELL_WIDTH } from '../../diagrams/log/sizes';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import {
   layOutSandboxLog,
@@ -72,15 +72,8 @@ function listWronglyFolded({ session, state }, box, log) {
   return wanted.filter((column) => !hasColumn(log.tracks, column));
 }
 
-/** How far the last column reaches beyond the log's panel, in em. The style sheet widens a narrow one. */
-function getOverhang({ tracks, scale, layout, panels }) {
-  const { first, width } = tracks.at(-1);
-  const left = panels.padding + scale.getEdge(first) + layout.gap / 2;
-  return left + Math.max(width, SPARE_WIDTH) - panels.logWidth;
-}
-
 test.each(sampleCases(cross(PROTOCOL_NAMES, [1, 3, 5])))(
-  'in %s, seed %i, the log shows its holes and the bands’ slots, and no column leaves its panel',
+  'in %s, seed %i, the log shows its holes and the bands’ slots',
   (protocol, seed) => {
     const problems = [];
     let foldCount = 0;
@@ -88,7 +81,6 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [1, 3, 5])))(
       for (const name of BOXES) {
         const log = layOutSandboxLog(run.session, PICTURE_BOXES[name]);
         const place = `at ${name}, “${run.caption()}”`;
-        if (getOverhang(log) > 0.02) problems.push(`a column leaves the panel ${place}`);
         const showsAll = range(log.model.columnCount).every((one) => hasColumn(log.tracks, one));
         if (showsAll) continue;
         foldCount++;

@@ -62,7 +62,7 @@ interface LayoutOptions {
   readonly density: LogDensity;
   readonly maxColumns?: number | undefined;
   readonly isPhone?: boolean;
-  /** How much of the column to propose in is not counted, if the store follows it. */
+  /** How far the column to propose in may reach towards a store that follows it. */
   readonly spareOverhang?: number;
 }
 

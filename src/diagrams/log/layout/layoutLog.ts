@@ -10,7 +10,6 @@ import { type ColumnWindow, selectWindow, type WindowOptions } from './columnWin
 import { type CellRoom, fitCell } from './fitCell';
 import { fitMinSum, type SumForm, toSumNote } from './fitMinSum';
 import { type FittedNotes, fitNotes, fitNotesOnLine } from './fitNotes';
-import { fitSpare } from './fitSpare';
 import { type LogLayout, layoutLogGrid } from './layout';
 import {
   type LogPanels,
@@ -78,8 +77,7 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
   const panels = layoutPanels(model, box, options);
   const grid = panels?.grid ?? layoutLogGrid(model, { ...box, density, maxColumns, isPhone });
 
-  const selected = selectWindow(model, grid, options, model.isOpenEnded && isInteractive);
-  const window = panels ? fitSpare(selected, model, grid, panels.padding) : selected;
+  const window = selectWindow(model, grid, options, model.isOpenEnded && isInteractive);
   const layout = { ...grid, cellWidth: window.cellWidth };
   const tracks = window.tracks.map((track) => ({ ...track, column: model.getColumn(track.last) }));
   const hasFixedWidth = panels !== undefined && density === 'compact';

@@ -84,9 +84,7 @@ test('cells get narrower rather than fold a kept column, but never narrower than
     ]) {
       const cellWidth = fitCellWidth(log, kept, getRoom(width));
       const tracks = foldLog(log, kept, { ...getRoom(width), cellWidth });
-      // From this width, three of the narrowest cells leave room for the column to propose in.
-      const count = width > 15.55 ? 4 : 3;
-      expect(tracks.map(({ first, isFold }) => !isFold && first)).toEqual(range(count));
+      expect(tracks.map(({ isFold }) => isFold)).toEqual([false, false, false]);
     }
   expect(fitCellWidth(log, [2, 0], getRoom(14))).toBe(5);
   expect(fitCellWidth({ ...log, valueWidth: 4.9 }, [0, 1, 2], getRoom(14))).toBe(5);

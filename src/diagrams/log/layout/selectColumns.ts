@@ -95,7 +95,7 @@ function listTracks(columns: readonly number[], extent: Extent, room: Room): rea
 }
 
 /**
- * Narrows the cells if that saves a kept column or the empty one, as long as their values still fit.
+ * Narrows the cells if that saves a kept column from being folded, as long as their values still fit.
  * @param kept the most important first
  */
 export function fitCellWidth(
@@ -108,10 +108,7 @@ export function fitCellWidth(
   const widths = range(columns.length, 0, -1).map((count) => {
     const tracks = listTracks(columns.slice(0, count), model, room);
     const free = getFreeWidth(tracks, room);
-    const leaving = (rest: number): number =>
-      free >= rest ? room.cellWidth : room.cellWidth + (free - rest - TOLERANCE) / count;
-    const withSpare = leaving(getSpareWidth(room) + room.gap);
-    return withSpare >= least ? withSpare : leaving(0);
+    return free >= 0 ? room.cellWidth : room.cellWidth + (free - TOLERANCE) / count;
   });
   const forKept = widths.find((width) => width >= least) ?? room.cellWidth;
 
