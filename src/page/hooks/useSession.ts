@@ -46,7 +46,16 @@ function useRenderedSession(): SessionToRender {
 
 /** Selects part of the session state and re-renders when it changes. */
 export function useSession<T>(select: (state: SessionState) => T): T {
-  return useStore(useRenderedSession().store, select);
+  return useStore(useRenderedSession().store, selectOncePerState(select));
+}
+
+/** After each render, React selects from the same state again, and the diagrams' selectors are slow. */
+function selectOncePerState<T>(select: (state: SessionState) => T): (state: SessionState) => T {
+  let latest: { readonly state: SessionState; readonly selected: T } | null = null;
+  return (state) => {
+    if (latest?.state !== state) latest = { state, selected: select(state) };
+    return latest.selected;
+  };
 }
 
 /** The clock of the virtual time that this subtree shows. */
