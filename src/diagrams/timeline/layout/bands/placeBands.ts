@@ -1,6 +1,6 @@
 /* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
 
-import { sort } from 'd3-array';
+import { cross, sort } from 'd3-array';
 import type { Box } from '../../../../lib/geometry';
 import { getTitleTop } from '../../../panelSizes';
 import { joinRows, type TimelineBand } from '../../types/bands';
@@ -15,6 +15,7 @@ import {
   findPosition,
   type Obstacles,
   PAST_ARROW_COST,
+  type PlacedArrow,
   type PlacedLabel,
   STRONG_ARROW_COST,
 } from '../labels/placement';
@@ -40,6 +41,8 @@ export interface PlacedBand {
 export const TEXT_MARGIN = 0.2;
 export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
 const MIN_TITLE_INDENT = 0.45;
+const CROSS_SIZE = 0.6;
+const MARKER_SHIFTS = [-0.3, 0.3, -0.6, 0.6, -0.9, 0.9];
 
 export function placeBands(
   { fit, closed, left, right }: StoryFit,
@@ -137,6 +140,10 @@ export function placeClosedLabels(
     function place(request: LabelRequest): PlacedLabel | null {
       const anywhere = { ...area, labels, avoidsNeighbours: false };
       const inside = { ...anywhere, blocked, width: x2 };
+      const clearOfCrosses =
+        request.kind === 'marker' &&
+        (placeClearOfCrosses(request, xOf, inside) ?? placeClearOfCrosses(request, xOf, anywhere));
+      if (clearOfCrosses) return clearOfCrosses;
       const within = findPosition(endBefore(x2, request), xOf, inside, STRONG_ARROW_COST);
       // All arrows of a closed band count as pale, but a label that the story depends on should cover none.
       const seeksClearPlace =
@@ -160,6 +167,35 @@ export function placeClosedLabels(
   }
   return labels.slice(area.labels.length);
 }
+
+/** A partition's label stands among the messages that it has cut off. It moves towards a lane rather than hide a cross. */
+function placeClearOfCrosses(
+  request: LabelRequest,
+  xOf: StepScale,
+  area: Obstacles,
+): PlacedLabel | null {
+  const crosses = area.arrows.filter(({ arrow }) => arrow.status === 'dropped').map(getCrossBox);
+  const clear = { ...area, blocked: [...(area.blocked ?? []), ...crosses] };
+  const shifted: LabelRequest = {
+    ...request,
+    getCandidates: (scale) =>
+      cross(MARKER_SHIFTS, request.getCandidates(scale), (shift, box) => ({
+        ...box,
+        y: box.y + shift,
+      })),
+  };
+  return (
+    findPosition(request, xOf, clear, STRONG_ARROW_COST) ??
+    findPosition(shifted, xOf, clear, STRONG_ARROW_COST)
+  );
+}
+
+const getCrossBox = ({ x2, y2 }: PlacedArrow): Box => ({
+  x: x2 - CROSS_SIZE / 2,
+  y: y2 - CROSS_SIZE / 2,
+  width: CROSS_SIZE,
+  height: CROSS_SIZE,
+});
 
 /** A note, or a label beyond an end of its arrow, can move along the lane, and so stay in its band. */
 function endBefore(edge: number, request: LabelRequest): LabelRequest {
