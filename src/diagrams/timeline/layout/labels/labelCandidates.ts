@@ -223,7 +223,7 @@ export function getCandidatesAroundCross(
         width,
         height,
       })),
-      ...[-0.5, -1.3].map((dx) => ({ x: x2 + dx, y: onSendersSide, width, height })),
+      ...[-0.5, -0.9, -1.3].map((dx) => ({ x: x2 + dx, y: onSendersSide, width, height })),
     ];
   };
 }

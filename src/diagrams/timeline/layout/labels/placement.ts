@@ -306,7 +306,9 @@ export function placeLabels(
       findPosition(request, xOf, { ...area, labels: peers }) ??
       findLastResort(request, xOf, { ...area, labels: peers });
     const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
-    const shorter = (hidesArrow && request.shorter) || [];
+    // A heading may have taken all the usual places beside a cross.
+    const isUnplacedLoss = whole === null && request.kind === 'drop';
+    const shorter = ((hidesArrow || isUnplacedLoss) && request.shorter) || [];
     // The label of a loss is shortened to hide fewer arrows, and any other only to hide none.
     const limit = request.kind === 'drop' ? Infinity : STRONG_ARROW_COST;
     // A loss is the point of its picture, so it may take the place that was kept for a phase's name.
@@ -316,7 +318,7 @@ export function placeLabels(
     const others = shorter.flatMap(
       (one) => findPosition(one, xOf, { ...area, labels: standing }, limit) ?? [],
     );
-    const position = whole && least([whole, ...others], ({ cost }) => Math.floor(cost));
+    const position = least(whole ? [whole, ...others] : others, ({ cost }) => Math.floor(cost));
     if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);
   }
   return labels;
