@@ -14,6 +14,7 @@ import type { BranchStep } from '../../run/history/branch';
 import { getNotableKind } from '../../run/history/visibleChanges';
 import { listServers } from '../../run/snapshot/connectedServers';
 import { getHighestSlot, getLogCell } from '../../run/snapshot/logCells';
+import { getMessageSlot } from '../../run/snapshot/messageTitles';
 import { getCutOffServers } from '../../run/snapshot/obstacles';
 import { getProtocolLabels } from '../../run/snapshot/protocolLabels';
 import { getLeaders } from '../../run/snapshot/requestOutlook';
@@ -293,17 +294,25 @@ function describeAccept(context: Context): Wording | null {
 }
 
 function describeRejection(context: Context): Wording | null {
-  const { outcome, after, name } = context;
+  const { outcome, after, node, name } = context;
   const rejection = findSent(context, 'reject');
   const request = outcome.ended && describeMessage(outcome.ended.wire.message);
   if (rejection && request && ['prepare', 'accept'].includes(request.category)) {
     const rejects = `rejects ${request.category} ${formatBallot(request.ballot)}`;
     const { higherBallot } = describeMessage(rejection.message);
+    const hasSameBallot =
+      request.category === 'prepare' && isSameBallot(higherBallot, request.ballot);
+    // An accept that has overtaken its prepare raises the promise too.
+    const hasVoted = getSlotFacts(
+      after.facts,
+      getMessageSlot(rejection.message) ?? -1,
+    ).ballots.some(
+      ({ ballot, acceptors }) => isSameBallot(ballot, request.ballot) && acceptors.includes(node),
+    );
+    if (hasSameBallot && hasVoted)
+      return { full: `${name} ${rejects}, because it has already voted in that ballot` };
     // Only a server that has broken a rule sends the same prepare twice.
-    const isCopy =
-      request.category === 'prepare' &&
-      isSameBallot(higherBallot, request.ballot) &&
-      after.violations.length === 0;
+    const isCopy = hasSameBallot && after.violations.length === 0;
     if (isCopy) {
       const ballot = formatBallot(request.ballot);
       const full = `${name} has already promised ${ballot}, so it rejects a copy of that prepare`;

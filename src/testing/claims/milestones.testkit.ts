@@ -98,6 +98,18 @@ const hasRejectedCopy = (run, server, ballot) =>
   run.messages.some(
     (one) => one.uncounted && one.to === Number(server) && formatBallot(one.ballot) === ballot,
   );
+const hasRejectedAfterVote = (run, server, ballot) =>
+  listRepliesToPrepare(run, server, ballot).some(
+    (reply) =>
+      reply.category === 'reject' &&
+      run.messages.some(
+        (vote) =>
+          vote.category === 'accepted' &&
+          vote.from === Number(server) &&
+          formatBallot(vote.ballot) === ballot &&
+          vote.sentEventIndex < reply.sentEventIndex,
+      ),
+  );
 
 /**
  * Whether the proposer has counted a reply of this server, has received the network's copy of it by
@@ -179,6 +191,10 @@ const CLAUSES = [
     (run, ...names) => run.sent.some((one) => one.fate === 'lost' && isNamed(one, ...names)),
   ],
   [pattern('S(\\d)’s copied (promise|vote) counts once'), hasCountedOnce],
+  [
+    pattern('S(\\d) rejects prepare (\\S+), because it has already voted in that ballot'),
+    hasRejectedAfterVote,
+  ],
   [pattern('S(\\d) rejects a copy of prepare (\\S+)'), hasRejectedCopy],
   [
     pattern('S(\\d) has already promised (\\S+), so it rejects a copy of that prepare'),
