@@ -3,7 +3,8 @@
  *
  *   1. the bands before the first fault
  *   2. the longer wordings
- *   3. the oldest bands, which go behind "earlier" and leave only the marks of their faults
+ *   3. the oldest bands, which go behind "earlier" and leave only the marks of their faults,
+ *      although the last one left first has its arrows drawn closer together
  *   4. the bands on either side of one with a message that the caption cites, which itself stays
  *
  * The result does not depend on the arrows of an open round, so nothing moves while that grows.
@@ -23,6 +24,8 @@ export interface PackedBand {
   readonly markers: readonly TimelineMarker[];
   /** With the gap after it. */
   readonly width: number;
+  /** What its texts need, however close together its arrows are drawn. */
+  readonly leastWidth: number;
   /** The position of each step, as a share of the width. */
   readonly shares: ReadonlyMap<number, number>;
 }
@@ -50,6 +53,7 @@ const MAX_STRETCH = 1.5;
 const MODEST_STRETCH = 1.2;
 /** However many arrows a closed band has, they take no more than so many in a row would. */
 const MAX_ARROWS_IN_ROW = 11;
+const MAX_SQUEEZE = 1.5;
 const MAX_EARLIER_MARKS = 2;
 
 type Form = keyof typeof FORMS;
@@ -164,7 +168,15 @@ function packLatest(
     if (!hidesStory(story, firstStep)) return shown;
     return [packBand(story, createEarlier(story.firstStep, firstStep - 1), form), ...shown];
   }
-  while (shown.length > 0 && getWidth(addEarlier()) > room) shown.shift();
+  const getExcess = (): number => getWidth(addEarlier()) - room;
+  while (shown.length > 1 && getExcess() > 0) shown.shift();
+  const [last] = shown;
+  if (last && getExcess() > 0) {
+    const width = last.width - getExcess();
+    const mayNarrow = form === 'brief' && width >= last.leastWidth;
+    if (mayNarrow) shown[0] = { ...last, width };
+    else shown.pop();
+  }
   return { packed: addEarlier(), count: shown.length };
 }
 
@@ -264,15 +276,16 @@ function packBand(story: TimelineStory, band: ClosedBand, form: Form): PackedBan
     ...(form === 'full' ? [joinRows(band.result)] : band.result),
     ...notes.flatMap(({ lines }) => lines),
   ];
-  const innerWidth = Math.max(
-    Math.min(x, MAX_ARROWS_IN_ROW * arrowWidth),
+  const textWidth = Math.max(
     labelWidth - BAND_PADDING,
     getRowsWidth(texts) - BAND_PADDING,
     ...markers.map(({ label }) => getTextWidth(label.split(' ')[0] ?? '') + arrowWidth),
   );
+  const innerWidth = Math.max(Math.min(x, MAX_ARROWS_IN_ROW * arrowWidth), textWidth);
   const width = innerWidth + 2 * BAND_PADDING + BAND_GAP;
+  const leastWidth = width - innerWidth + Math.max(textWidth, innerWidth / MAX_SQUEEZE);
   // The faults before a block stand at its beginning, since all its rounds came after them.
   const scale = band.kind === 'block' ? Math.min(1, innerWidth / x) : innerWidth / x;
   const shares = new Map([...xs].map(([step, at]) => [step, (BAND_PADDING + at * scale) / width]));
-  return { band, notes, markers, width, shares };
+  return { band, notes, markers, width, leastWidth, shares };
 }
