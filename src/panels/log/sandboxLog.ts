@@ -125,10 +125,10 @@ export function getKeptColumns(
   const newest = model.columnCount - 1;
   // The end of the log comes first if a reconfiguration takes effect there.
   const followsEnd = newest > toColumn(getHighestSlot(snapshot));
-  const first = followsEnd ? [newest] : [];
-  return listKeptColumns(model, {
-    ofCaption: [...first, ...named.map(toColumn)],
+  const kept = listKeptColumns(model, {
+    ofCaption: named.map(toColumn),
     ofOpenBand: ofOpenBand.map(toColumn),
     ofClosedBands: ofClosedBands.map(toColumn),
   });
+  return followsEnd ? [newest, ...kept] : kept;
 }
