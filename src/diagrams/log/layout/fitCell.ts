@@ -69,6 +69,9 @@ export function fitCell(cell: LogCell, room: CellRoom): CellText {
   const value = cell.briefText && !isWholeFitting ? toPart('value', cell.briefText) : whole;
   const forms = listForms(cell, value, room.namesEveryState).map(withoutEmptyParts);
   const lines = forms.find(fits) ?? (forms.at(-1) as CellText);
+  // The hatching says enough where the word alone would reach out of its cell.
+  const isOnlyHatched = cell.kind === 'forgotten' && !cell.value;
+  if (isOnlyHatched && sum(lines.at(-1) ?? [], getPartWidth) > room.cellWidth) return [];
 
   // A value wraps into a spare line.
   const hasSpareLine = lines.length < room.cellLines;
