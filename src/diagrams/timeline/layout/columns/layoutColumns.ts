@@ -187,10 +187,7 @@ function labelStretches(
   const edges = columns.flatMap(({ x1, x2 }) => [x1, x2]);
   const avoidsEdges = ({ box }: PlacedText): boolean =>
     edges.every((edge) => edge <= box.x || edge >= box.x + box.width);
-  for (const { label: text = '', lane, x1, x2 } of stretches) {
-    // One label serves all lanes on which the same stretch begins.
-    const key = `${text} ${x1}`;
-    if (said.has(key)) continue;
+  function listFreePlaces(text: string, { lane, x1, x2 }: Stretch & Extent): readonly PlacedText[] {
     const label: Label = [{ text, tone: 'fault' }];
     const y = lanes.yOf(lane);
     const isUnderLine = columns.some(({ x, top }) => x === x1 && top < y);
@@ -200,9 +197,18 @@ function labelStretches(
     // A label that is too long for its column's panel begins after it, further along its stretch.
     const afterPanel = (columns.find((one) => one.x === x1)?.x2 ?? x) + PANEL_GAP + TEXT_OFFSET;
     const fitsAfterPanel = afterPanel + getLabelWidth(label) <= Math.min(width, x2);
-    const candidates = (fitsAfterPanel ? [x, afterPanel] : [x])
+    return (fitsAfterPanel ? [x, afterPanel] : [x])
       .flatMap((left) => tops.map((top) => placeText('stretch', label, left, y + top)))
       .filter(isFree);
+  }
+  for (const stretch of stretches) {
+    const { label: text = '', x1 } = stretch;
+    // One label serves all lanes on which the same stretch begins.
+    const key = `${text} ${x1}`;
+    if (said.has(key)) continue;
+    // The log names the slots of "holes in 1–2" too, so they go before the label crosses a panel's edge.
+    const withoutSlots = text.replace(/ in .*/, '');
+    const candidates = [text, withoutSlots].flatMap((one) => listFreePlaces(one, stretch));
     const free = candidates.find(avoidsEdges) ?? candidates[0];
     if (!free) continue;
     placed.push(free);
@@ -222,7 +228,11 @@ function placeRow(
   const name = placeText('row', [{ text: row.name, tone: 'strong' }], -nameWidth, top);
   const texts = [name];
   const getEnd = (): number => max(texts, ({ box }) => box.x + box.width + TEXT_OFFSET) ?? 0;
-  const values = row.values.map(({ position, text }) => ({ x: scale.xOf(position), text }));
+  // A value that changes after the last column would otherwise stand beyond the row's end.
+  const values = row.values.map(({ position, text }) => ({
+    x: Math.min(scale.xOf(position), width - getTextWidth(text) / 2 - TEXT_OFFSET),
+    text,
+  }));
   const holds = row.holds.map((hold) => ({ ...hold, ...scale.getExtent(hold) }));
   const bars: Extent[] = [];
   values.forEach(({ x, text }, i) => {
