@@ -62,7 +62,6 @@ export interface LogPicture extends LabelSource {
   readonly sumForm: SumForm | undefined;
   readonly footer: Footer;
   readonly hasTitle: boolean;
-  readonly hasEarlierButton: boolean;
   readonly hasNewestButton: boolean;
 }
 
@@ -93,6 +92,7 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
     scale,
     labelsEnd: panels && panels.storeMargin > 0 ? panels.logWidth - panels.padding : undefined,
     termPlace: getTermPlace(model, layout, hasTitle, hasEarlierButton),
+    hasEarlierButton,
   };
   const members = placeMembers(source, density);
   const labels = placeLabels(source, members?.headingPlace === 'below');
@@ -121,7 +121,6 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
     sumForm,
     footer,
     hasTitle,
-    hasEarlierButton,
     hasNewestButton,
   };
 }

@@ -40,9 +40,11 @@ export interface LabelSource {
   readonly labelsEnd?: number | undefined;
   /** Where the log says what its numbers are. */
   readonly termPlace: 'title' | 'names' | 'first column' | 'above';
+  readonly hasEarlierButton: boolean;
 }
 
 const LABEL_GAP = 0.15;
+const EARLIER_BUTTON_WIDTH = 2;
 const PADDING = { boundary: 0.9, progress: 0.8, 'hold-up': 0.3, remark: 0.2, chosen: 0 };
 
 /** The chosen value stands above its number only while the cells do not tell it, or when it is pointed at. */
@@ -101,8 +103,10 @@ type Line = ReturnType<typeof createLine>;
 export function placeLabels(source: LabelSource, namesMembers = false): LogLabels {
   const { model, layout, tracks, scale } = source;
   const from = scale.getEdge(scale.start);
+  // With the slots' term above the names, the button to earlier slots stands on the labels' line.
+  const beginsWithButton = source.hasEarlierButton && source.termPlace === 'names';
   const head = createLine(
-    Math.min(0, from),
+    Math.min(beginsWithButton ? EARLIER_BUTTON_WIDTH : 0, from),
     hasSecondHeadRow(model) ? Math.min(from + layout.slotsWidth, source.labelsEnd ?? Infinity) : 0,
   );
   const rows = model.rows.map(() =>
