@@ -91,7 +91,9 @@ export function layoutHistory(
       point: points.get(i) ?? null,
     };
   });
-  return { bars, lanes, laneHeight, ticks, now, width: now + GAP * scale };
+  // The last tick's time stands on its right, and needs as much room as any other.
+  const ticksEnd = (ticks.at(-1)?.x ?? 0) + MIN_TICK_GAP * scale;
+  return { bars, lanes, laneHeight, ticks, now, width: Math.max(now + GAP * scale, ticksEnd) };
 }
 
 function getSortedEndpoints(calls: readonly CallView[]): readonly Endpoint[] {
