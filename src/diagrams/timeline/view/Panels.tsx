@@ -21,8 +21,12 @@ export function Panels(props: PanelsProps): ReactElement {
   const { bands, columns, phases, lanes } = layout;
   const px = createToPixels(fontSize);
   const hasPlainPanel = bands.length === 0 && !columns;
+  const hasTextsBelow = bands.length > 0 || phases.length > 0;
+  const takesKeyLine = columns
+    ? columns.takesKeyLine
+    : hasTextsBelow && getPanelHeight(lanes) > lanes.bottom;
   return (
-    <>
+    <g data-takes-key-line={takesKeyLine || undefined}>
       {bands.map((placed) => (
         <BandView
           key={placed.isOpen ? 'open' : placed.band.firstStep}
@@ -38,6 +42,6 @@ export function Panels(props: PanelsProps): ReactElement {
         />
       )}
       {columns && <ColumnPanels layout={columns} {...{ isMoving, shownStep, fontSize }} />}
-    </>
+    </g>
   );
 }

@@ -121,7 +121,7 @@ export function Columns(props: ColumnsProps): ReactElement {
           </g>
         ))}
       </g>
-      <g className="column-notes" data-takes-key-line={layout.takesKeyLine || undefined}>
+      <g className="column-notes">
         {row && (
           <rect
             className="column-panel"
