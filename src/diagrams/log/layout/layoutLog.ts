@@ -83,7 +83,9 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
   const scale = createSlotScale(layout, tracks, hasFixedWidth);
 
   const hasTitle = panels?.titleTop !== undefined;
-  const hasEarlierButton = isInteractive && scale.start > 0;
+  // Without a title or names, the button shares the first heading. A fold there is a button that leads back itself.
+  const wouldCoverFold = !hasTitle && layout.nameWidth === 0 && tracks[0]?.isFold === true;
+  const hasEarlierButton = isInteractive && scale.start > 0 && !wouldCoverFold;
   const hasNewestButton = window.isScrolledAway && (isInteractive || options.folds === true);
   const source = {
     model,
