@@ -57,6 +57,7 @@ const COST = {
   detached: 7,
   displaced: 2,
   overArrow: 9,
+  dotOnText: 30,
   overEdge: 0.5,
   overLink: 4,
   hiddenLength: 0.45,
@@ -178,8 +179,11 @@ export function findPill(
         for (const box of taken) if (centeredBoxesOverlap(label, box)) return;
         if (centeredBoxesOverlap(label, head) || containsPoint(label, path[0] as Point, GAP))
           return;
-        const cost =
-          baseCost + placeCost + COST.displaced * distance(center, label) + getCoverCost(label);
+        const dot = getPointOnPath(path, rest);
+        const isDotOnText = drawing.labels.some((box) => containsPoint(box, dot, GAP));
+        const markCost = isDotOnText ? COST.dotOnText : 0;
+        const shiftCost = COST.displaced * distance(center, label);
+        const cost = baseCost + placeCost + shiftCost + markCost + getCoverCost(label);
         if (cost >= limit) return;
         best = { ...form, label, rest, path, cost };
         limit = cost;

@@ -1,18 +1,27 @@
 /* Decides which messages get a pill, and gives the others a place to click. */
 
-import { groups, least, sort } from 'd3-array';
-import type { Size } from '../../../lib/geometry';
+import { groups, least, min, range, sort } from 'd3-array';
+import { clamp, type Point } from '../../../lib/geometry';
 import { type MessageModel, toPlainText } from '../types';
 import { type Arrow, addPill, type Drawing, getArrows, type Pill } from './drawing';
 import { findPill, findPlainLabel, POSITIONS } from './findPill';
-import { type CenteredBox, centeredBoxesOverlap, findCrossing, getPointOnPath } from './geometry';
+import {
+  type CenteredBox,
+  centeredBoxesOverlap,
+  containsPoint,
+  findCrossing,
+  getPointOnPath,
+  type Path,
+} from './geometry';
 
 export interface PlacedMessage
   extends Omit<Arrow, 'pill'>,
     Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines' | 'isPlain'> {}
 
-/** The place to click for a message without a pill. */
-const HANDLE: Size = { width: 1.8, height: 1.8 };
+/** The side of the place to click for a message without a pill. It shrinks to keep off another's middle. */
+const HANDLE = { usual: 1.8, least: 0.8, clearance: 0.15 };
+/** A handle that would be hidden at the usual positions may go anywhere on its arrow. */
+const ALL_POSITIONS = range(0.06, 0.95, 0.02);
 const MAX_MESSAGES_ALL_LABELLED = 4;
 /** What a pill may cost. A needed one may be shortened or bend its arrow, and a repeat must fit as it is. */
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
@@ -114,19 +123,55 @@ function labelOneOf(
 export function placeMessages(drawing: Drawing): PlacedMessage[] {
   const covers = [...drawing.nodes, ...drawing.labels];
   const handles: CenteredBox[] = [];
-  return drawing.arrows.map(({ pill, ...arrow }) => {
+  const placed = drawing.arrows.map(({ pill, ...arrow }): PlacedMessage => {
     if (pill) return { ...arrow, ...pill };
-
-    const getHandle = (t: number): CenteredBox => ({ ...getPointOnPath(arrow.path, t), ...HANDLE });
-    function getCrowding(t: number): number {
-      const handle = getHandle(t);
-      const touches = (box: CenteredBox): boolean => centeredBoxesOverlap(handle, box);
-      return (covers.some(touches) ? 2 : 0) + (handles.some(touches) ? 1 : 0);
-    }
-    const rest =
-      POSITIONS.find((t) => getCrowding(t) === 0) ?? (least(POSITIONS, getCrowding) as number);
-    const label = getHandle(rest);
+    const rest = findHandlePosition(arrow.path, covers, handles);
+    const label = getHandle(getPointOnPath(arrow.path, rest), HANDLE.usual);
     handles.push(label);
     return { ...arrow, label, rest, visibleLines: 0, lines: arrow.message.lines };
   });
+  return placed.map((one) => {
+    if (one.visibleLines > 0) return one;
+    const others = handles.filter((handle) => handle !== one.label);
+    const side = clamp(getHandleRoom(one.label, others), HANDLE.least, HANDLE.usual);
+    return { ...one, label: getHandle(one.label, side) };
+  });
+}
+
+const getHandle = ({ x, y }: Point, side: number): CenteredBox => ({
+  x,
+  y,
+  width: side,
+  height: side,
+});
+
+/** The side of the largest square around a point that keeps off the middles of the handles. */
+function getHandleRoom({ x, y }: Point, handles: readonly CenteredBox[]): number {
+  const nearest = min(handles, (one) => Math.max(Math.abs(one.x - x), Math.abs(one.y - y)));
+  return 2 * ((nearest ?? Infinity) - HANDLE.clearance);
+}
+
+function findHandlePosition(
+  path: Path,
+  covers: readonly CenteredBox[],
+  handles: readonly CenteredBox[],
+): number {
+  function isClickable(t: number): boolean {
+    const middle = getPointOnPath(path, t);
+    const isCovered = covers.some((box) => containsPoint(box, middle, HANDLE.clearance));
+    return !isCovered && getHandleRoom(middle, handles) >= HANDLE.least;
+  }
+  function getCrowding(t: number): number {
+    const handle = getHandle(getPointOnPath(path, t), HANDLE.usual);
+    const touches = (box: CenteredBox): boolean => centeredBoxesOverlap(handle, box);
+    return (covers.some(touches) ? 2 : 0) + (handles.some(touches) ? 1 : 0);
+  }
+  const findBest = (positions: readonly number[]): number | undefined =>
+    least(positions, getCrowding);
+  return (
+    POSITIONS.find((t) => getCrowding(t) === 0) ??
+    findBest(POSITIONS.filter(isClickable)) ??
+    findBest(ALL_POSITIONS.filter(isClickable)) ??
+    (findBest(POSITIONS) as number)
+  );
 }

@@ -1,4 +1,4 @@
-import type { ButtonHTMLAttributes, DOMAttributes, ReactNode } from 'react';
+import type { ButtonHTMLAttributes, CSSProperties, DOMAttributes, ReactNode } from 'react';
 import type { Point } from '../../../lib/geometry';
 import { ARROWHEAD_LENGTH } from '../layout/drawing';
 import { getDirection, toSvgPath } from '../layout/geometry';
@@ -108,7 +108,7 @@ export function MessageLabel(props: MessageLabelProps) {
       data-collapsed={visibleLines === 0 || undefined}
       data-shortened={visibleLines < lines.length || undefined}
       data-open={(isOpen && visibleLines < lines.length) || undefined}
-      style={getPointStyle(label)}
+      style={{ ...getPointStyle(label), '--handle-size': `${label.width}em` } as CSSProperties}
     >
       <Element
         {...(buttonProps ? { type: 'button', ...buttonProps } : { role: 'img' })}
