@@ -40,31 +40,36 @@ function renderHeadings(context: RowContext): ReactNode {
           {model.slotTerm}
         </span>
       </div>
-      {tracks.map(({ first, isFold, width, column }, i) =>
-        isFold ? (
-          <i key={columnKeys[i]} />
-        ) : (
+      {tracks.map((track, i) => {
+        const { first, isFold, column } = track;
+        if (isFold) return <i key={columnKeys[i]} />;
+        // The column to propose in may lie between two panels, where a number would belong to neither.
+        const isOnlyOffer = isSpare(track, model, context.layout);
+        const isCrowded = i === 0 && isCrowdedByButton(context, track.width, column);
+        const lacksRoomForStar = isCrowded && getNumberWidth(column) + BUTTON_WIDTH > track.width;
+        return (
           <div
             key={columnKeys[i]}
             className="log-column"
             title={column.isChange ? column.accessibleName : undefined}
             data-seq={column.slot}
-            data-spare={isSpare({ first, width }, model, context.layout) || undefined}
+            data-spare={isOnlyOffer || undefined}
+            data-crowded={isCrowded || undefined}
             data-focus={column.isFocused || undefined}
             data-change={column.isChange || undefined}
             data-lit={column.highlight}
             {...named(column.accessibleName, column.isSelected)}
             {...getCellProps(0, first + 1, 'columnheader')}
           >
-            {renderStar(column)}
+            {!lacksRoomForStar && renderStar(column)}
             {i === 0 && termPlace === 'first column' && (
               <span className="log-term">{`${model.slotTerm} `}</span>
             )}
-            {column.heading ?? column.slot}
+            {!isOnlyOffer && (column.heading ?? column.slot)}
             {context.overlays.renderNumberOverlay?.(column.slot)}
           </div>
-        ),
-      )}
+        );
+      })}
       {fields.map(({ field, place, style, getProps }) => (
         <div
           key={field.id}
@@ -82,6 +87,19 @@ function renderHeadings(context: RowContext): ReactNode {
       ))}
     </div>
   );
+}
+
+/** Of the button to earlier slots, in em. */
+const BUTTON_WIDTH = 1.8;
+
+const getNumberWidth = ({ heading, slot }: LogColumn): number =>
+  getTextWidth(`★ ${heading ?? slot}`);
+
+/** Without a title or names, that button stands in the first heading, whose number then makes way. */
+function isCrowdedByButton(context: RowContext, width: number, column: LogColumn): boolean {
+  const { hasEarlierButton, hasTitle, layout } = context;
+  const hasButton = hasEarlierButton && !hasTitle && layout.nameWidth === 0;
+  return hasButton && getNumberWidth(column) + 2 * BUTTON_WIDTH > width;
 }
 
 /** A single key under the heading would read as the store's name. */
