@@ -35,6 +35,18 @@ test('a narrow panel omits fields, the least important first, to keep its slots'
   expect(shown).toEqual(['min,max,store', 'min,max,store', 'min,store', 'min,store']);
 });
 
+test('however many fields a slide asks for, its grid fits its box and keeps a slot', () => {
+  for (let width = 16; width < 40; width++) {
+    const options = { width, height: 16, density: 'presentation', maxColumns: 2 };
+    const { gridWidth, cellWidth, scale } = layoutLogGrid(
+      { ...createModel(3), hasBareNames: true },
+      options,
+    );
+    expect(gridWidth * scale).toBeLessThanOrEqual(width);
+    expect(cellWidth).toBeGreaterThanOrEqual(3);
+  }
+});
+
 test('an optional field takes no room from the latest slots', () => {
   const [, max, store] = createModel(3).fields;
   const model = {

@@ -84,6 +84,8 @@ const MIN_COLUMNS = 2;
 const ESSENTIAL_FIELDS = 2;
 /** How much wider than it needs a slide's cell may get. */
 const CELL_STRETCH = 1.2;
+/** Holds a short value. */
+const MIN_SLIDE_CELL_WIDTH = 3;
 const STORE_STRETCH = 1.5;
 const MAX_NAME_WIDTH = 15;
 /** Names are larger than other text. */
@@ -131,7 +133,7 @@ type Columns = Pick<
   'slotsWidth' | 'visibleColumns' | 'cellWidth' | 'fields' | 'spareWidth'
 >;
 
-/** Divides the width between the slots and the fields. A slide has asked for all of its fields. */
+/** Divides the width between the slots and the fields. */
 function fitColumns(
   model: LogGridModel,
   form: RowForm,
@@ -146,10 +148,14 @@ function fitColumns(
   const count = (room: number): number => Math.floor(room / (least + gap) + 0.01);
 
   if (density === 'presentation') {
-    const visibleColumns = clamp(count(getRoom(all)), 1, Math.max(1, maxColumns ?? 1));
-    const cellWidth = clamp(getRoom(all) / visibleColumns - gap, 0, wanted + CELL_STRETCH);
+    // A slide has asked for its fields, so it gives up the last ones only to keep a legible slot.
+    const fields = [...all];
+    const minRoom = maxColumns === 0 ? 0 : MIN_SLIDE_CELL_WIDTH + gap;
+    while (fields.length > 1 && getRoom(fields) < minRoom) fields.pop();
+    const visibleColumns = clamp(count(getRoom(fields)), 1, Math.max(1, maxColumns ?? 1));
+    const cellWidth = clamp(getRoom(fields) / visibleColumns - gap, 0, wanted + CELL_STRETCH);
     return {
-      fields: all,
+      fields,
       visibleColumns,
       cellWidth,
       slotsWidth: visibleColumns * (cellWidth + gap),
