@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
+import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { getTextWidth } from '../../../diagrams/textWidth';
 import { formatThousands } from '../../../paxos/ruleText';
 import type { CallView, TimedCall } from '../../../session/views/linearizabilityView';
@@ -71,11 +71,12 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   const hint = `${linearizationPath.length > 0 ? `${orderHint} ` : ''}Times are not to scale.`;
 
   // Scroll to the call that cannot be linearized, or else to the present.
-  const target = stuck ? (stuck.from + stuck.to) / 2 + availableWidth / 2 : width + labelWidth;
+  const scroller = useRef<HTMLDivElement>(null);
+  const target = stuck ? (stuck.from + stuck.to + availableWidth - labelWidth) / 2 : width;
   useLayoutEffect(() => {
-    const { current } = containerRef;
+    const { current } = scroller;
     current?.scrollTo?.({ left: target - current.clientWidth });
-  }, [target, containerRef]);
+  }, [target]);
 
   function onKeyDown(event: KeyboardEvent<SVGSVGElement>) {
     const at = bars.findIndex(({ view }) => view === focusable?.view);
@@ -108,58 +109,62 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
             </text>
           ))}
         </svg>
-        {/* biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element */}
-        <svg
-          className="call-history-calls"
-          width={width}
-          height={height}
-          role="group"
-          aria-label="Client calls in the order in which they started"
-          onKeyDown={onKeyDown}
-        >
-          <CallBarPatterns id={patterns} scale={scale} />
-          <g className="call-history-ticks">
-            {ticks.map(({ x, at }) => (
-              <text key={x} x={x} y={11 * scale}>
-                {unit === null ? formatThousands(at) : formatThousands(Math.floor(microsToMs(at)))}
-              </text>
-            ))}
-            {lanes.map((clerk, lane) => {
-              const y = top + lane * laneHeight + 11 * scale;
-              return <line key={clerk} x2={now} y1={y} y2={y} />;
-            })}
-          </g>
-          {bars.map((bar) => (
-            <CallBar
-              key={keyOf(bar.view)}
-              bar={bar}
-              id={keyOf(bar.view)}
-              laneHeight={laneHeight}
-              scale={scale}
-              patternIdPrefix={patterns}
-              highlighted={bar === shown}
-              focusable={bar === focusable}
-              onSelect={() => onSelect(bar.view.call)}
-              onHover={(on) => onHover(on ? bar.view.call : null)}
-            />
-          ))}
-          {connected && (
-            <polyline className="call-history-order" points={linearizationPath.join(' ')} />
-          )}
-          {bars.map(({ view, point, lane }) =>
-            point === null || view.number === null ? null : (
-              <LinearizationMarker
-                key={keyOf(view)}
-                number={view.number}
-                x={point}
-                y={pointY(lane)}
+        <div ref={scroller} className="call-history-scroller">
+          {/* biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element */}
+          <svg
+            className="call-history-calls"
+            width={width}
+            height={height}
+            role="group"
+            aria-label="Client calls in the order in which they started"
+            onKeyDown={onKeyDown}
+          >
+            <CallBarPatterns id={patterns} scale={scale} />
+            <g className="call-history-ticks">
+              {ticks.map(({ x, at }) => (
+                <text key={x} x={x} y={11 * scale}>
+                  {unit === null
+                    ? formatThousands(at)
+                    : formatThousands(Math.floor(microsToMs(at)))}
+                </text>
+              ))}
+              {lanes.map((clerk, lane) => {
+                const y = top + lane * laneHeight + 11 * scale;
+                return <line key={clerk} x2={now} y1={y} y2={y} />;
+              })}
+            </g>
+            {bars.map((bar) => (
+              <CallBar
+                key={keyOf(bar.view)}
+                bar={bar}
+                id={keyOf(bar.view)}
+                laneHeight={laneHeight}
                 scale={scale}
-                highlighted={view === shown?.view}
+                patternIdPrefix={patterns}
+                highlighted={bar === shown}
+                focusable={bar === focusable}
+                onSelect={() => onSelect(bar.view.call)}
+                onHover={(on) => onHover(on ? bar.view.call : null)}
               />
-            ),
-          )}
-          <line className="call-history-now" x1={now} x2={now} y2={height} />
-        </svg>
+            ))}
+            {connected && (
+              <polyline className="call-history-order" points={linearizationPath.join(' ')} />
+            )}
+            {bars.map(({ view, point, lane }) =>
+              point === null || view.number === null ? null : (
+                <LinearizationMarker
+                  key={keyOf(view)}
+                  number={view.number}
+                  x={point}
+                  y={pointY(lane)}
+                  scale={scale}
+                  highlighted={view === shown?.view}
+                />
+              ),
+            )}
+            <line className="call-history-now" x1={now} x2={now} y2={height} />
+          </svg>
+        </div>
       </div>
       <p className="call-history-description">{shown ? shown.view.description : hint}</p>
     </>
