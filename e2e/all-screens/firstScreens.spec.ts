@@ -121,10 +121,9 @@ async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): 
   await scope.onTimeline(/^reply/).press('Enter');
   await expect(scope.button('Undo this')).toBeInViewport({ ratio: 1 });
   expect(await getBoxes(steady)).toEqual(boxes);
-  // On a small phone, and in Present, the notice still lies on the header's links.
+  // On a small phone, the notice still lies on the header's links.
   const { width } = page.viewportSize();
-  const isSandbox = await page.locator('.sandbox-layout').isVisible();
-  if (isSandbox && width >= 380) expect(await listControlsUnderNotice(page)).toEqual([]);
+  if (width >= 380) expect(await listControlsUnderNotice(page)).toEqual([]);
   const isLaptop = width >= 1280;
   if (isLaptop)
     for (const link of await page.getByRole('banner').getByRole('link').all())

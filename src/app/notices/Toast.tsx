@@ -2,6 +2,7 @@ import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import './notices.css';
+import './toastOnPicture.css';
 
 const TOAST_DURATION_MS = 7000;
 
