@@ -15,7 +15,7 @@
 import { max } from 'd3-array';
 import { type Box, boxesOverlap, clamp } from '../../../../lib/geometry';
 import { getTextWidth } from '../../../textWidth';
-import type { Column, ColumnsModel, Stretch } from '../../types/columns';
+import { type Column, type ColumnsModel, hasPanel, type Stretch } from '../../types/columns';
 import { getText, type Label } from '../../types/marks';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
 import { placeClients, placeKey } from './columnKey';
@@ -184,20 +184,23 @@ function labelStretches(
   const said = new Set<string>();
   const isFree = ({ box }: PlacedText): boolean =>
     [...taken, ...placed.map((one) => one.box)].every((other) => !boxesOverlap(box, other, -0.01));
-  const edges = columns.flatMap(({ x1, x2 }) => [x1, x2]);
+  const edges = columns.flatMap(({ column, x1, x2 }) => (hasPanel(column) ? [x1, x2] : []));
   const avoidsEdges = ({ box }: PlacedText): boolean =>
     edges.every((edge) => edge <= box.x || edge >= box.x + box.width);
   function listFreePlaces(text: string, { lane, x1, x2 }: Stretch & Extent): readonly PlacedText[] {
     const label: Label = [{ text, tone: 'fault' }];
     const y = lanes.yOf(lane);
+    const labelWidth = getLabelWidth(label);
     const isUnderLine = columns.some(({ x, top }) => x === x1 && top < y);
-    const offset = isUnderLine ? TEXT_OFFSET : -getLabelWidth(label) / 2;
-    const x = clamp(x1 + offset, 0, width - getLabelWidth(label));
+    const centred = x1 - labelWidth / 2;
+    const usual = isUnderLine ? x1 + TEXT_OFFSET : centred;
+    // A label that is too long for its column's panel begins in another, further along its stretch.
+    const further = columns
+      .map((one) => one.x1 + TEXT_OFFSET)
+      .filter((left) => left > x1 && left + labelWidth <= x2);
     const tops = [-markHeight / 2 - LINE_HEIGHT, markHeight / 2];
-    // A label that is too long for its column's panel begins after it, further along its stretch.
-    const afterPanel = (columns.find((one) => one.x === x1)?.x2 ?? x) + PANEL_GAP + TEXT_OFFSET;
-    const fitsAfterPanel = afterPanel + getLabelWidth(label) <= Math.min(width, x2);
-    return (fitsAfterPanel ? [x, afterPanel] : [x])
+    return [usual, ...further, centred]
+      .map((left) => clamp(left, 0, width - labelWidth))
       .flatMap((left) => tops.map((top) => placeText('stretch', label, left, y + top)))
       .filter(isFree);
   }
@@ -208,8 +211,9 @@ function labelStretches(
     if (said.has(key)) continue;
     // The log names the slots of "holes in 1–2" too, so they go before the label crosses a panel's edge.
     const withoutSlots = text.replace(/ in .*/, '');
-    const candidates = [text, withoutSlots].flatMap((one) => listFreePlaces(one, stretch));
-    const free = candidates.find(avoidsEdges) ?? candidates[0];
+    const free = [text, withoutSlots]
+      .flatMap((one) => listFreePlaces(one, stretch))
+      .find(avoidsEdges);
     if (!free) continue;
     placed.push(free);
     said.add(key);
