@@ -237,7 +237,10 @@ export function getNoteRequest(
   lanes: LaneLayout,
 ): LabelRequest {
   const join = (some: readonly Label[]): Label =>
-    some.flatMap((line, i) => (i === 0 ? line : [{ text: '·' }, ...line]));
+    some.flatMap((line, i) => {
+      const needsDot = i > 0 && !getText(some.slice(0, i)).endsWith(':');
+      return needsDot ? [{ text: '·' }, ...line] : line;
+    });
   const [first = [], ...rest] = lines;
   const rows =
     rest.length > 0 && hasRoomForTwoRows(note, lanes) ? [first, join(rest)] : [join(lines)];
