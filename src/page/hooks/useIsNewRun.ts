@@ -1,9 +1,4 @@
+import { isNewRun } from '../../session/state/isNewRun';
 import { useSession } from './useSession';
 
-/** Whether the run has no script, and the user has done nothing in it yet. */
-export function useIsNewRun(): boolean {
-  return useSession(({ scenario, trace, undoable }) => {
-    const hasActions = undoable > 0 || trace.requests.length > 0 || trace.actions.length > 0;
-    return scenario.script.length === 0 && !hasActions;
-  });
-}
+export const useIsNewRun = (): boolean => useSession(isNewRun);

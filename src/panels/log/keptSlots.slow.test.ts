@@ -9,29 +9,10 @@ import {
   PICTURE_BOXES,
 } from '../../testing/diagrams/sandboxPicture.testkit';
 import { sampleCases } from '../../testing/lib/scale.testkit';
-import { openRun } from '../../testing/narration/clicks.testkit';
-import { createFaults, createPicker } from '../../testing/run/randomFaults.testkit';
+import { playWithFaults } from '../../testing/run/playWithFaults.testkit';
 import { getWantedSlots } from './sandboxLog';
 
 const BOXES = ['1280×720', '1440×900'];
-
-/** Sends requests between random faults, and calls `visit` at every stop at which the log has a few slots. */
-function playWithFaults(protocol, seed, visit) {
-  const pick = createPicker(protocol, seed);
-  const clerks = seed % 3 === 2 ? 2 : 1;
-  const run = openRun({ protocol, peers: seed % 4 === 3 ? 5 : 3, clerks });
-  run.session.choosePicture('messages');
-  const getWorld = () => run.state().snapshot.world;
-  const { drop, toggleServer, togglePartition, repair } = createFaults(getWorld, run.act, pick);
-  for (const turn of range(18)) {
-    const client = pick(clerks);
-    const sendsRequest = getWorld().clerks[client].state.value === 'idle' && pick(3) > 0;
-    if (sendsRequest) run.call(client, pick(['put', 'append', 'get']), `${turn}`);
-    else pick([drop, toggleServer, toggleServer, togglePartition, repair, repair])();
-    for (let left = pick([1, 2, 12, 12]); left > 0 && run.goByPhase(1).length > 0; left--)
-      if (run.state().trace.requests.length > 2) visit(run);
-  }
-}
 
 /** Whether these columns fit in their narrowest form, with a fold for each stretch that they leave out. */
 function haveRoom(columns, { model, layout }) {
@@ -77,7 +58,8 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [1, 3, 5])))(
   (protocol, seed) => {
     const problems = [];
     let foldCount = 0;
-    playWithFaults(protocol, seed, (run) => {
+    playWithFaults({ protocol, seed, peers: seed % 4 === 3 ? 5 : 3 }, (run) => {
+      if (run.state().trace.requests.length <= 2) return;
       for (const name of BOXES) {
         const log = layOutSandboxLog(run.session, PICTURE_BOXES[name]);
         const place = `at ${name}, “${run.caption()}”`;

@@ -37,7 +37,10 @@ export function planTimeline(
 
 /** The model to draw, which takes its positions from the plan. */
 export function attachPlan({ source, options, model, plan }: PlannedTimeline): TimelineModel {
-  return plan ? { ...addPlannedArrows(source, model, plan, options.messages), plan } : model;
+  const planned = plan
+    ? { ...addPlannedArrows(source, model, plan, options.messages), plan }
+    : model;
+  return options.isNewRun ? { ...planned, keepsRoomBelowClients: true } : planned;
 }
 
 function findForecast(

@@ -8,6 +8,7 @@ import type { PictureName } from '../../narration/facts/pictures';
 import type { TimelineFilter } from '../../narration/facts/traceSelections';
 import { comparesRequests, isExperiment } from '../../run/history/slides';
 import type { CurrentBranchReader } from '../../session/state/currentBranchReader';
+import { isNewRun } from '../../session/state/isNewRun';
 import { SANDBOX_SPEED } from '../../session/state/speed';
 import type { SessionState } from '../../session/state/state';
 import { resolveCaption } from '../../session/views/caption';
@@ -51,6 +52,7 @@ export interface TimelineOptions {
   readonly forecastUse: ForecastUse;
   readonly followsScript: boolean;
   readonly isSteppingAfterFault: boolean;
+  readonly isNewRun: boolean;
 }
 
 const MIN_PAST_MESSAGES = 12;
@@ -74,6 +76,7 @@ export function getTimelineOptions(
     forecastUse: getForecastUse(state),
     followsScript: followsScript(state),
     isSteppingAfterFault: !playing && lastAction > lastRequest,
+    isNewRun: isNewRun(state),
   };
 }
 

@@ -111,7 +111,7 @@ test('past arrows are narrow and have no label, unless one is asked for', () => 
   const layout = layoutTimeline(focusOn(createExchange(20), 18), OPTIONS);
   expect(layout.arrows).toHaveLength(20);
   expect(layout.labels.map(({ request }) => request.arrow.id).sort()).toEqual([18, 19]);
-  expect(getText(layout.placeExtraLabels([3])[0].request.rows)).toBe('accept 3');
+  expect(getText(layout.placeExtraLabels([3], [])[0].request.rows)).toBe('accept 3');
 });
 
 test('a label stands beside its arrow and covers no other', () => {

@@ -9,6 +9,7 @@
 
 import { bisectLeft, sort } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import type { Box } from '../../../lib/geometry';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineModel } from '../types/timelineModel';
 import { fitToPlan } from './axis/fitToPlan';
@@ -32,6 +33,7 @@ import {
   createLaneScale,
   type LaneLayout,
   type LaneScale,
+  LINE_HEIGHT,
   layoutLanes,
   toLaneScale,
 } from './geometry/geometry';
@@ -75,7 +77,7 @@ export interface TimelineLayout {
   /** Where the steps up to this one end. */
   getEdgeAfter(step: number): number;
   /** The labels of arrows that have none, as far as they find a free place. */
-  placeExtraLabels(ids: readonly number[]): readonly PlacedLabel[];
+  placeExtraLabels(ids: readonly number[], taken: readonly Box[]): readonly PlacedLabel[];
   /** The last step at or left of `x`. */
   findStepAt(x: number): number | null;
 }
@@ -111,6 +113,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     ...brackets.map(getBracketBox),
     ...placeStars({ model, phases, lanes, xOf }).map(getStarBox),
     ...getCrashBoxes(model, lanes, xOf),
+    ...(given.keepsRoomBelowClients ? getRoomBelowClients(given, lanes, options.width) : []),
     ...bands.flatMap(({ title, result }) => (result ? [title.box, result.box] : title.box)),
   ];
   const area = {
@@ -178,11 +181,12 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
       if (last !== undefined) return xOf(last) + DOT_ROOM;
       return columns?.columns.findLast(({ column }) => column.firstStep <= step)?.x2 ?? 0;
     },
-    placeExtraLabels(ids) {
+    placeExtraLabels(ids, taken) {
+      const blocked = [...texts, ...taken];
       const all = [...labels];
       for (const arrow of model.arrows.filter(({ id }) => ids.includes(id))) {
         const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
-        const position = findPosition(request, drawnXOf, { ...area, labels: all });
+        const position = findPosition(request, drawnXOf, { ...area, blocked, labels: all });
         if (position) all.push(position);
       }
       return all.slice(labels.length);
@@ -194,6 +198,15 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
       return isPresent ? model.currentStep : findColumnStepAt(columns, x);
     },
   };
+}
+
+/** Between the last client's lane and the first server's, but not the room that a label on a lane takes. */
+function getRoomBelowClients({ lanes }: TimelineModel, { ys }: LaneLayout, width: number): Box[] {
+  const firstServer = lanes.findIndex(({ isClient }) => !isClient);
+  const top = ys[firstServer - 1];
+  const bottom = ys[firstServer];
+  if (top === undefined || bottom === undefined) return [];
+  return [{ x: 0, y: top, width, height: bottom - top - LINE_HEIGHT / 2 }];
 }
 
 function createOwnLaneScale(

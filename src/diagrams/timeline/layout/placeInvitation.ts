@@ -3,7 +3,7 @@ import type { TimelineArrow } from '../types/marks';
 import { getBoxDistance } from './geometry/geometry';
 import type { PlacedArrow } from './labels/placement';
 import type { TimelineLayout } from './layout';
-import { getPointOnRoute, getTokenBox, type Tokens } from './placeTokens';
+import { getPointOnRoute, listTakenBoxes, type Tokens } from './placeTokens';
 
 // All lengths are in em.
 
@@ -42,16 +42,12 @@ function listBoxes(placed: PlacedArrow, size: Size): readonly Box[] {
  */
 export function placeInvitation(
   layout: TimelineLayout,
-  { tokens, labels }: Tokens,
+  tokens: Tokens,
   size: Size,
   isCandidate: (arrow: TimelineArrow) => boolean,
 ): PlacedInvitation | null {
   const { arrows, lanes } = layout;
-  const taken = [
-    ...labels.map(({ box }) => box),
-    ...layout.phases.map(({ heading }) => heading),
-    ...tokens.map((one) => getTokenBox(one, one.rest)),
-  ];
+  const taken = listTakenBoxes(layout, tokens);
   function isFree(box: Box, own: PlacedArrow): boolean {
     const isInPlot = box.x >= layout.left && box.x + box.width <= layout.width;
     const middle = box.y + box.height / 2;

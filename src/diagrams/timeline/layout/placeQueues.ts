@@ -2,7 +2,7 @@ import { range, sort } from 'd3-array';
 import { type Box, boxesOverlap, segmentCrossesBox } from '../../../lib/geometry';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from './layout';
-import { getTokenBox, type Tokens } from './placeTokens';
+import { listTakenBoxes, type Tokens } from './placeTokens';
 
 // All lengths are in em.
 
@@ -100,13 +100,10 @@ function placeQueue(
  */
 export function placeQueues(
   layout: TimelineLayout,
-  { tokens, labels }: Tokens,
+  tokens: Tokens,
   queues: readonly ClientQueue[],
 ): readonly (ClientQueue & { readonly parts: readonly PlacedQueuePart[] })[] {
-  const taken = [
-    ...[...labels, ...layout.brackets].map(({ box }) => box),
-    ...tokens.map((token) => getTokenBox(token, token.rest)),
-  ];
+  const taken = listTakenBoxes(layout, tokens);
   const withLanes = queues.filter(({ lane }) => layout.model.lanes.some(({ id }) => id === lane));
   return withLanes.map((queue) => {
     const parts = placeQueue(layout, taken, queue);

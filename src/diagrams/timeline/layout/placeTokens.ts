@@ -11,6 +11,7 @@ import { getLabelWidth, getPartWidth } from './geometry/geometry';
 import { getTravelState, type Hop } from './geometry/motion';
 import type { PlacedLabel } from './labels/placement';
 import type { TimelineLayout } from './layout';
+import { placeStubLabel } from './placeStubLabel';
 
 /** A message's way through the picture, from its sender to its receiver or its cross. */
 export interface Route extends Segment {
@@ -166,6 +167,25 @@ export interface Tokens {
   readonly labels: readonly PlacedLabel[];
 }
 
+/** The boxes of the texts and marks that no token changes. */
+function listFixedTexts(layout: TimelineLayout): Box[] {
+  const { columns, phases, brackets, bands } = layout;
+  const texts = [
+    ...(columns?.columns ?? []).flatMap(({ marks, texts }) => [...marks, ...texts]),
+    ...bands.flatMap(({ title, result }) => [title, result]),
+    ...brackets,
+    placeStubLabel(layout),
+  ];
+  return [...texts.flatMap((one) => one?.box ?? []), ...phases.map(({ heading }) => heading)];
+}
+
+/** What anything has to keep clear of that is added to the finished picture. */
+export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Tokens): Box[] => [
+  ...listFixedTexts(layout),
+  ...labels.map(({ box }) => box),
+  ...tokens.map((token) => getTokenBox(token, token.rest)),
+];
+
 /**
  * Gives each message in flight a token. Labels never move for a token, so a chip that finds no
  * free place to rest becomes a dot, and its label keeps the value.
@@ -174,10 +194,7 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   const routes = listRoutes(layout).flatMap((route) =>
     hasToken(route, hop) ? route : (getVacatedRoute(route, layout) ?? []),
   );
-  const taken = (layout.columns?.columns ?? [])
-    .flatMap(({ marks, texts }) => [...marks, ...texts])
-    .map(({ box }) => box);
-  taken.push(...layout.phases.map(({ heading }) => heading));
+  const taken = routes.length > 0 ? listFixedTexts(layout) : [];
   const tokens: PlacedToken[] = [];
   let { labels } = layout;
 

@@ -45,6 +45,8 @@ export interface TimelineModel {
   readonly namesPhases?: boolean;
   /** Several servers propose, so a label keeps its ballot when it is shortened. */
   readonly hasRivals?: boolean;
+  /** A new run offers its first request or the experiments there, so no label may stand there. */
+  readonly keepsRoomBelowClients?: boolean;
   /** What the diagram will grow into. Only its positions are used, so that nothing has to move. */
   readonly plan?: TimelineModel;
   /** Says what the diagram leaves out. */

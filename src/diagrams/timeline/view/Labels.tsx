@@ -59,19 +59,13 @@ export function Labels(props: LabelsProps): ReactElement[] {
 }
 
 interface ExtraLabelsProps {
-  readonly layout: TimelineLayout;
-  /** The ids of the emphasized arrows that have no label of their own. */
-  readonly ids: readonly number[];
+  readonly labels: readonly PlacedLabel[];
   readonly fontSize: number;
 }
 
-/** One for the hovered message and one for the selected. More would cover the diagram. */
-const MAX_EXTRA_LABELS = 2;
-
 /** Names a pale message for as long as the user points at it or has selected it. */
-export function ExtraLabels({ layout, ids, fontSize }: ExtraLabelsProps): ReactElement[] {
+export function ExtraLabels({ labels, fontSize }: ExtraLabelsProps): ReactElement[] {
   const px = createToPixels(fontSize);
-  const labels = layout.placeExtraLabels(ids.slice(0, MAX_EXTRA_LABELS));
   return labels.map(({ request: { key, tone, rows }, box }) => (
     <g
       key={key}

@@ -4,7 +4,7 @@ import { getShownStep, type Hop } from '../layout/geometry/motion';
 import type { PlacedLabel } from '../layout/labels/placement';
 import type { TimelineLayout } from '../layout/layout';
 import { placeStars } from '../layout/phases/placeStars';
-import { type Tokens as PlacedTokens, placeTokens } from '../layout/placeTokens';
+import { listTakenBoxes, type Tokens as PlacedTokens, placeTokens } from '../layout/placeTokens';
 import { Arrows } from './Arrows';
 import { ClosingRound } from './ClosingRound';
 import { Columns } from './columns/Columns';
@@ -67,6 +67,8 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const labelledIds = getLabelledIds(labels);
   const hasPaleArrows = model.focusStep !== undefined;
   const extraIds = hasPaleArrows ? [...emphasized].filter((id) => !labelledIds.has(id)) : [];
+  const extraLabels = placeExtraLabels(layout, { tokens, labels }, extraIds);
+  const allLabels = extraLabels.length > 0 ? [...labels, ...extraLabels] : labels;
 
   const svgRef = useRef<SVGSVGElement>(null);
   const tokensRef = useRef<TokensHandle>(null);
@@ -124,7 +126,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             <RoundMarks {...{ layout, stars, shownStep, fontSize }} />
             <Labels {...{ layout, labels, hop, targets, svgRef, fontSize }} />
           </Tokens>
-          <ExtraLabels ids={extraIds} {...{ layout, fontSize }} />
+          <ExtraLabels labels={extraLabels} fontSize={fontSize} />
         </g>
       </svg>
       {props.renderLaneControls && (
@@ -136,10 +138,30 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         />
       )}
       {pointer.label}
-      {props.renderOverlay?.({ layout, tokens, labels, hop, fontSize, nameWidth, getAction })}
+      {props.renderOverlay?.({
+        layout,
+        tokens,
+        labels: allLabels,
+        hop,
+        fontSize,
+        nameWidth,
+        getAction,
+      })}
     </div>
   );
 });
+
+/** One for the hovered message and one for the selected. More would cover the diagram. */
+const MAX_EXTRA_LABELS = 2;
+
+function placeExtraLabels(
+  layout: TimelineLayout,
+  tokens: PlacedTokens,
+  ids: readonly number[],
+): readonly PlacedLabel[] {
+  if (ids.length === 0) return [];
+  return layout.placeExtraLabels(ids.slice(0, MAX_EXTRA_LABELS), listTakenBoxes(layout, tokens));
+}
 
 function getLabelledIds(labels: readonly PlacedLabel[]): ReadonlySet<number> {
   const requests = labels.map(({ request }) => request);
