@@ -1,3 +1,4 @@
+import type { Locator, Page } from '@playwright/test';
 import { findLastingBlemishes } from '../support/blemishes';
 import { expect, test } from '../support/test';
 import { Visitor } from '../support/visitor';
@@ -31,4 +32,52 @@ test('the random user’s checks find each fault that is planted in a clean pict
       .soft(await findLastingBlemishes(page), style)
       .toContainEqual(expect.stringMatching(blemish));
   }
+});
+
+test.describe('in a low window', () => {
+  test.use({ viewport: { width: 1280, height: 650 } });
+
+  async function openAfterPhases(page: Page, servers: string, count: number): Promise<Visitor> {
+    const user = new Visitor(page, 'mouse');
+    await user.enterSandbox();
+    await user.select('Servers', servers);
+    await user.button('Append').click();
+    for (let phase = 0; phase < count; phase++) await user.button('Next phase').click();
+    return user;
+  }
+
+  /** The pointer reveals labels and buttons, and a click leaves some of them there. */
+  async function expectCleanWhilePointing(page: Page, targets: Locator): Promise<void> {
+    await expect(targets).not.toHaveCount(0);
+    for (const target of await targets.all()) {
+      await target.hover({ force: true });
+      const name = await target.getAttribute('aria-label');
+      expect.soft(await findLastingBlemishes(page), `pointing at ${name}`).toEqual([]);
+    }
+  }
+
+  for (const servers of ['3', '7'])
+    test(`pointing at the log and the cluster of ${servers} servers causes no blemish`, async ({
+      page,
+    }) => {
+      const user = await openAfterPhases(page, servers, 2);
+      const cells = page.locator('.log-column, .log-cell[data-server="2"]');
+      await expectCleanWhilePointing(page, cells);
+      await user.pictureChoice('Cluster').click();
+      await expectCleanWhilePointing(page, cells);
+      await user.button('Go to end').click();
+      await expectCleanWhilePointing(page, page.locator('.cluster-server'));
+    });
+
+  test('a long history scrolls beside its clients’ names', async ({ page }) => {
+    const user = await openAfterPhases(page, '3', 0);
+    for (let request = 0; request < 7; request++) await user.button('Append').click();
+    await user.button('Go to end').click();
+    await user.button('Details').click();
+    await page.getByRole('tab', { name: 'Requests' }).click();
+    const calls = page.locator('.call-history-scroller');
+    await expect.poll(() => calls.evaluate(({ scrollLeft }) => scrollLeft)).toBeGreaterThan(0);
+    await expect(page.locator('.call-history-call').last()).toBeInViewport();
+    expect(await findLastingBlemishes(page)).toEqual([]);
+  });
 });
