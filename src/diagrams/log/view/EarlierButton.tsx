@@ -1,18 +1,24 @@
 import type { ReactElement } from 'react';
-import type { LabelSource } from '../layout/placeLabels';
+import { getTextWidth } from '../../textWidth';
+import type { LogPicture } from '../layout/layoutLog';
 import { LINE } from '../sizes';
 
 interface EarlierButtonProps {
-  readonly source: LabelSource;
-  readonly isInTitle: boolean;
+  readonly picture: LogPicture;
   onShow(column: number): void;
 }
 
+/** The word "Log" and the button's padding, in em. */
+const TITLE_WIDTH = 2.8;
+
 /** Leads to the entries left of the view, a page at a time. It has words only beside the title. */
-export function EarlierButton({ source, isInTitle, onShow }: EarlierButtonProps): ReactElement {
-  const { model, layout, scale, termPlace } = source;
+export function EarlierButton({ picture, onShow }: EarlierButtonProps): ReactElement {
+  const { model, layout, scale, termPlace, panels, hasTitle: isInTitle } = picture;
   const count = scale.start;
   const name = `${count} earlier ${model.slotTerm}${count > 1 ? 's' : ''}`;
+  const room = panels ? panels.logWidth - 2 * panels.padding - TITLE_WIDTH : 0;
+  const words = `‹ ${count} earlier`;
+  const textInTitle = getTextWidth(words) <= room ? words : `‹ ${count}`;
   // Above the names, the slots' term may have taken the last line of the head.
   const topInHead = layout.headHeight - (termPlace === 'names' ? 2 : 1) * LINE;
   const button = (
@@ -23,7 +29,7 @@ export function EarlierButton({ source, isInTitle, onShow }: EarlierButtonProps)
       aria-label={name}
       onClick={() => onShow(Math.max(0, count - layout.visibleColumns))}
     >
-      {isInTitle ? `‹ ${count} earlier` : '‹'}
+      {isInTitle ? textInTitle : '‹'}
     </button>
   );
   if (isInTitle) return button;

@@ -69,7 +69,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   // Without cells that take focus, the keyboard needs another way to scroll.
   const isScrollStop = !actions && (layout.overflows || density === 'compact');
   const earlierButton = picture.hasEarlierButton && (
-    <EarlierButton source={picture} isInTitle={hasTitle} onShow={scrolling.show} />
+    <EarlierButton picture={picture} onShow={scrolling.show} />
   );
   const footer = <LogFooter {...picture.footer} />;
   return (
