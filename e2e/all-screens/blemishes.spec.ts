@@ -69,6 +69,21 @@ test.describe('in a low window', () => {
       await expectCleanWhilePointing(page, page.locator('.cluster-server'));
     });
 
+  test('a notice covers no server of the cluster, even where the drawer cuts the picture off', async ({
+    page,
+  }) => {
+    const user = await openAfterPhases(page, '7', 0);
+    await user.pictureChoice('Cluster').click();
+    await user.button('Details').click();
+    await page.getByRole('tab', { name: 'Requests' }).click();
+    await page.locator('.cluster-server').first().click();
+    await expect(user.button('Undo this')).toBeVisible();
+    const notice = await page.locator('.toast').boundingBox();
+    const cluster = await page.locator('.cluster-canvas').boundingBox();
+    expect(notice.x).toBeGreaterThanOrEqual(cluster.x + cluster.width);
+    expect(await findLastingBlemishes(page)).toEqual([]);
+  });
+
   test('a long history scrolls beside its clients’ names', async ({ page }) => {
     const user = await openAfterPhases(page, '3', 0);
     for (let request = 0; request < 7; request++) await user.button('Append').click();

@@ -11,7 +11,8 @@ const DESIGN = {
   allowedCovers: [
     // In a narrow window, a notice has no other place, unless the sandbox's picture gives it one.
     {
-      control: '.app:not(:has(.sandbox-layout)) .app-header :is(a, [aria-haspopup=dialog])',
+      control:
+        '.app:not(:has(.sandbox-layout, .presented-run)) .app-header :is(a, [aria-haspopup=dialog])',
       cover: '.toast',
     },
     // Messages pass each other.
