@@ -161,6 +161,7 @@ export function findPill(
     return crossed === 0 ? cost : cost + COST.overArrow + crossed * COST.overEdge;
   }
 
+  const hasDot = arrow.message.state !== 'delivered';
   let best: Pill | null = null;
   let limit = maxCost;
   const forms = listForms(arrow.message);
@@ -180,7 +181,7 @@ export function findPill(
         if (centeredBoxesOverlap(label, head) || containsPoint(label, path[0] as Point, GAP))
           return;
         const dot = getPointOnPath(path, rest);
-        const isDotOnText = drawing.labels.some((box) => containsPoint(box, dot, GAP));
+        const isDotOnText = hasDot && drawing.labels.some((box) => containsPoint(box, dot, GAP));
         const markCost = isDotOnText ? COST.dotOnText : 0;
         const shiftCost = COST.displaced * distance(center, label);
         const cost = baseCost + placeCost + shiftCost + markCost + getCoverCost(label);
