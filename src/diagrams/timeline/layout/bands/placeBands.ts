@@ -104,7 +104,10 @@ export function placeBand(
     const isTight = title.length > 2 && getLabelWidth(title) > x2 - x1 - 2 * titleY;
     return isTight ? [stacked] : [[title], stacked];
   });
-  const title = titles.find((rows) => rows.every(fits)) ?? [band.titles.at(-1) ?? []];
+  // A band that has been narrowed may lack the room even for its shortest title, which then loses its end.
+  const shortest = band.titles.at(-1) ?? [];
+  const beginnings = shortest.map((_, dropped) => [shortest.slice(0, shortest.length - dropped)]);
+  const title = [...titles, ...beginnings].find((rows) => rows.every(fits)) ?? [shortest];
   const resultY = getResultY(lanes);
   const joined = joinRows(band.result);
   const result = fits(joined) ? [joined] : band.result;
