@@ -56,8 +56,13 @@ function listOverlaps(layout) {
   );
 }
 
-function listCrossedEdges({ columns: layout }) {
-  if (!layout) return [];
+const listOverlongTitles = ({ bands }) =>
+  bands
+    .filter(({ title, ground }) => title.box.width > ground.width + 2 * MARGIN)
+    .map(({ title }) => `“${getText(title.rows)}” is wider than its band`);
+
+function listCrossedEdges({ columns: layout, bands }) {
+  if (!layout) return listOverlongTitles({ bands });
   const panels = layout.columns.filter(({ column }) => hasPanel(column));
   const edges = panels.flatMap(({ x1, x2 }) => [x1, x2]);
   const isBesidePanels = ({ box }) => box.y < layout.top || box.y + box.height > layout.bottom;
@@ -75,7 +80,7 @@ test.each(sampleCases(CASES))(
     const problems = new Set();
     let stopCount = 0;
     for (const seed of [1, 2])
-      playWithFaults({ protocol, seed, peers, picture }, (run) => {
+      playWithFaults({ protocol, seed, peers, picture, holds: seed % 2 === 0 }, (run) => {
         stopCount++;
         for (const [name, box] of Object.entries(BOXES)) {
           const layout = layOutSandboxTimeline(run.session, box);

@@ -1,3 +1,4 @@
+import { range } from 'd3-array';
 import {
   type Box,
   boxesOverlap,
@@ -41,6 +42,7 @@ const MIN_GAP_FOR_CHIPS = 2.6;
 const MIN_LENGTH = 1.4;
 /** A token rests at the first of these shares of its way at which it covers nothing. */
 const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3, 0.15] as const;
+const HELD_RESTS = [...RESTS, ...range(0.05, 0.9, 0.05)];
 /** A resting token leaves its arrow's head in sight. */
 const HEAD_SIZE = { width: 1.2, height: 1.2 };
 const MARK_CLEARANCE = 1.5;
@@ -198,28 +200,39 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   const tokens: PlacedToken[] = [];
   let { labels } = layout;
 
+  function isClear(box: Box, { x2, y2 }: Route, others: readonly PlacedLabel[]): boolean {
+    const head = getBoxAround({ x: x2, y: y2 }, HEAD_SIZE);
+    const boxes = [head, ...taken, ...others.map((label) => label.box)];
+    const isInPlot = box.x >= 0 && box.x + box.width <= layout.width;
+    return isInPlot && !boxes.some((other) => boxesOverlap(box, other, CLEARANCE));
+  }
+
   function findRest(
     token: Omit<PlacedToken, 'rest'>,
     others: readonly PlacedLabel[],
   ): number | undefined {
-    const head = getBoxAround({ x: token.x2, y: token.y2 }, HEAD_SIZE);
-    const boxes = [head, ...taken, ...others.map(({ box }) => box)];
     return RESTS.find((share) => {
       const box = getTokenBox(token, share);
-      const isInPlot = box.x >= 0 && box.x + box.width <= layout.width;
-      const isFree = isInPlot && !boxes.some((other) => boxesOverlap(box, other, CLEARANCE));
-      return isFree && !(token.chip && isChipInTheWay(token, box, layout));
+      return isClear(box, token, others) && !(token.chip && isChipInTheWay(token, box, layout));
     });
   }
 
+  /** Only its chip says that a message is held, so that may also lie on a lane or an arrow. */
+  function placeHeldToken(route: Route): PlacedToken {
+    const held = { ...route, chip: HELD_CHIP };
+    const rest =
+      findRest(held, labels) ??
+      HELD_RESTS.find((share) => isClear(getTokenBox(held, share), held, labels));
+    return rest === undefined ? placeDot(route) : { ...held, rest };
+  }
+
+  function placeDot(route: Route): PlacedToken {
+    const dot = { ...route, chip: null };
+    return { ...dot, rest: findRest(dot, labels) ?? RESTS[0] };
+  }
+
   function placeToken(route: Route): PlacedToken {
-    if (route.journey.awaitsRelease) {
-      const held = { ...route, chip: HELD_CHIP };
-      return {
-        ...held,
-        rest: findRest(held, labels) ?? findRest({ ...route, chip: null }, labels) ?? RESTS[0],
-      };
-    }
+    if (route.journey.awaitsRelease) return placeHeldToken(route);
     const chip = getChip(route, layout);
     // A transition ends this flight, so it only passes by.
     if (route.journey.status !== 'pending') return { ...route, chip, rest: RESTS[0] };
@@ -233,8 +246,7 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
         return { ...route, chip, rest };
       }
     }
-    const dot = { ...route, chip: null };
-    return { ...dot, rest: findRest(dot, labels) ?? RESTS[0] };
+    return placeDot(route);
   }
 
   // A labelled message goes first, because its shorter label makes room for the other copies.
