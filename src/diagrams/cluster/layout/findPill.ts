@@ -57,7 +57,6 @@ const COST = {
   detached: 7,
   displaced: 2,
   overArrow: 9,
-  dotOnText: 30,
   overEdge: 0.5,
   overLink: 4,
   hiddenLength: 0.45,
@@ -161,7 +160,6 @@ export function findPill(
     return crossed === 0 ? cost : cost + COST.overArrow + crossed * COST.overEdge;
   }
 
-  const hasDot = arrow.message.state !== 'delivered';
   let best: Pill | null = null;
   let limit = maxCost;
   const forms = listForms(arrow.message);
@@ -180,11 +178,8 @@ export function findPill(
         for (const box of taken) if (centeredBoxesOverlap(label, box)) return;
         if (centeredBoxesOverlap(label, head) || containsPoint(label, path[0] as Point, GAP))
           return;
-        const dot = getPointOnPath(path, rest);
-        const isDotOnText = hasDot && drawing.labels.some((box) => containsPoint(box, dot, GAP));
-        const markCost = isDotOnText ? COST.dotOnText : 0;
-        const shiftCost = COST.displaced * distance(center, label);
-        const cost = baseCost + placeCost + shiftCost + markCost + getCoverCost(label);
+        const cost =
+          baseCost + placeCost + COST.displaced * distance(center, label) + getCoverCost(label);
         if (cost >= limit) return;
         best = { ...form, label, rest, path, cost };
         limit = cost;

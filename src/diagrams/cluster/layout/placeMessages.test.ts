@@ -24,3 +24,17 @@ test.each([4, 9, 20])('a handle leaves a pill that hides most of its link of %d 
   const [{ label }] = placeMessages({ nodes: [], labels: [pill], arrows: createArrows(1, length) });
   expect(containsPoint(pill, label)).toBe(false);
 });
+
+test.each([0.3, 0.5, 0.7])('the dot beside a pill leaves a text at %d of its arrow', (rest) => {
+  const [arrow] = createArrows(1, 10);
+  const text = { x: 10 * rest, y: 0, width: 3, height: 1.4 };
+  const label = { x: 10 * rest, y: 2, width: 5, height: 1.6 };
+  const pill = { path: arrow.path, label, rest, visibleLines: 1 };
+  const [placed] = placeMessages({
+    nodes: [],
+    labels: [text, label],
+    arrows: [{ ...arrow, pill }],
+  });
+  expect(containsPoint(text, { x: 10 * placed.rest, y: 0 })).toBe(false);
+  expect(placed.label).toBe(label);
+});

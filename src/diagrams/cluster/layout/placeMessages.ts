@@ -20,8 +20,9 @@ export interface PlacedMessage
 
 /** The side of the place to click for a message without a pill. It shrinks to keep off another's middle. */
 const HANDLE = { usual: 1.8, least: 0.8, clearance: 0.15 };
-/** A handle that would be hidden at the usual positions may go anywhere on its arrow. */
+/** A handle or a dot that would be hidden at the usual positions may go anywhere on its arrow. */
 const ALL_POSITIONS = range(0.06, 0.95, 0.02);
+const DOT_CLEARANCE = 0.4;
 const MAX_MESSAGES_ALL_LABELLED = 4;
 /** What a pill may cost. A needed one may be shortened or bend its arrow, and a repeat must fit as it is. */
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
@@ -124,7 +125,7 @@ export function placeMessages(drawing: Drawing): PlacedMessage[] {
   const covers = [...drawing.nodes, ...drawing.labels];
   const handles: CenteredBox[] = [];
   const placed = drawing.arrows.map(({ pill, ...arrow }): PlacedMessage => {
-    if (pill) return { ...arrow, ...pill };
+    if (pill) return { ...arrow, ...pill, rest: findDotPosition(pill, covers) };
     const rest = findHandlePosition(arrow.path, covers, handles);
     const label = getHandle(getPointOnPath(arrow.path, rest), HANDLE.usual);
     handles.push(label);
@@ -136,6 +137,17 @@ export function placeMessages(drawing: Drawing): PlacedMessage[] {
     const side = clamp(getHandleRoom(one.label, others), HANDLE.least, HANDLE.usual);
     return { ...one, label: getHandle(one.label, side) };
   });
+}
+
+/** Beside its pill, a message is a dot or a cross, which moves along its arrow rather than lie on a text. */
+function findDotPosition({ path, label, rest }: Pill, covers: readonly CenteredBox[]): number {
+  const isClear = (t: number): boolean =>
+    !covers.some(
+      (box) => box !== label && containsPoint(box, getPointOnPath(path, t), DOT_CLEARANCE),
+    );
+  const isUnderPill = containsPoint(label, getPointOnPath(path, rest));
+  if (isUnderPill || isClear(rest)) return rest;
+  return least(ALL_POSITIONS.filter(isClear), (t) => Math.abs(t - rest)) ?? rest;
 }
 
 const getHandle = ({ x, y }: Point, side: number): CenteredBox => ({
