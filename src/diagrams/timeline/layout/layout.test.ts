@@ -57,6 +57,11 @@ test('a slot can be named only where it changes, and times are shown only if the
   expect(layoutTimeline(model, { ...OPTIONS, spacing: 'time' }).ticks).not.toEqual([]);
 });
 
+test('a picture of columns has no time axis, even if the arrows were given one', () => {
+  const model = { ...createModel([]), currentStep: 0, hasOnlyColumns: true };
+  expect(layoutTimeline(model, { ...OPTIONS, spacing: 'time' }).ticks).toEqual([]);
+});
+
 test('a broadcast has one label', () => {
   const model = createModel([0]);
   const [first] = model.arrows as [TimelineArrow];

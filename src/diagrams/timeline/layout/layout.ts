@@ -94,7 +94,9 @@ const SMALL_PLOT = { width: 36, gap: 3 };
 /** What a band adds for its brackets and tallies, as long as its lanes keep the gap. */
 const ROUND_ROOM = { above: 2.3, below: 1.7, minGap: 4.2 };
 
-export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
+export function layoutTimeline(given: TimelineModel, wanted: LayoutOptions): TimelineLayout {
+  // Columns have no time axis, whose ticks would lie on their key.
+  const options: LayoutOptions = given.hasOnlyColumns ? { ...wanted, spacing: 'even' } : wanted;
   const worded = openCitedBandIfNarrow(given, options.width);
   const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
   const scale = options.laneScale ?? createOwnLaneScale(whole, options);
