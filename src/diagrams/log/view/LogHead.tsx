@@ -43,6 +43,7 @@ function renderHeadings(context: RowContext): ReactNode {
       {tracks.map((track, i) => {
         const { first, isFold, column } = track;
         if (isFold) return <i key={columnKeys[i]} />;
+        const number = column.heading ?? column.slot;
         // The column to propose in may lie between two panels, where a number would belong to neither.
         const isOnlyOffer = isSpare(track, model, context.layout);
         const isCrowded = i === 0 && isCrowdedByButton(context, track.width, column);
@@ -65,7 +66,7 @@ function renderHeadings(context: RowContext): ReactNode {
             {i === 0 && termPlace === 'first column' && (
               <span className="log-term">{`${model.slotTerm} `}</span>
             )}
-            {!isOnlyOffer && (column.heading ?? column.slot)}
+            {isOnlyOffer ? <span className="visually-hidden">{number}</span> : number}
             {context.overlays.renderNumberOverlay?.(column.slot)}
           </div>
         );
