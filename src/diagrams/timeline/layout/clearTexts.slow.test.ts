@@ -89,11 +89,6 @@ test.each(sampleCases(CASES))(
         }
       });
     expect(stopCount).toBeGreaterThan(0);
-    if (problems.size)
-      process.appendFileSync(
-        '/tmp/s3/ct.txt',
-        [...problems].map((p) => `${p} ${protocol} ${picture} ${peers}\n`).join(''),
-      );
     expect([...problems]).toEqual([]);
   },
 );
