@@ -1,4 +1,4 @@
-import { cross } from 'd3-array';
+import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { boxesOverlap } from '../../../lib/geometry';
 import { PROTOCOL_NAMES } from '../../../protocols/registry';
@@ -7,9 +7,11 @@ import {
   PICTURE_BOXES,
 } from '../../../testing/diagrams/sandboxPicture.testkit';
 import { sampleCases } from '../../../testing/lib/scale.testkit';
+import { openRun } from '../../../testing/narration/clicks.testkit';
 import { playWithFaults } from '../../../testing/run/playWithFaults.testkit';
 import { hasPanel } from '../types/columns';
 import { getText } from '../types/marks';
+import { LINE_HEIGHT } from './geometry/geometry';
 import { placeStubLabel } from './placeStubLabel';
 import { getTokenBox, placeTokens } from './placeTokens';
 
@@ -90,5 +92,25 @@ test.each(sampleCases(CASES))(
       });
     expect(stopCount).toBeGreaterThan(0);
     expect([...problems]).toEqual([]);
+  },
+);
+
+test.each(sampleCases(cross(['multi', 'pmmc'], [3, 5, 7])))(
+  'in %s with %i servers, the first election leaves room for the offer of a first request',
+  (protocol, peers) => {
+    const run = openRun({ protocol, peers });
+    const labels = range(run.state().eventIndex + 1).flatMap((eventIndex) => {
+      run.session.playback.seek(eventIndex);
+      return Object.values(BOXES).flatMap((box) => {
+        const layout = layOutSandboxTimeline(run.session, box);
+        const [clientY, serverY] = layout.lanes.ys;
+        return layout.labels.map(({ request, box: { y, height } }) => ({
+          text: `“${getText(request.rows)}” at event ${eventIndex}`,
+          isInOffer: y + height > clientY && y + LINE_HEIGHT / 2 + MARGIN < serverY,
+        }));
+      });
+    });
+    expect(labels.length).toBeGreaterThan(0);
+    expect(labels.filter(({ isInOffer }) => isInOffer)).toEqual([]);
   },
 );
