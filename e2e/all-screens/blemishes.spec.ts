@@ -69,6 +69,22 @@ test.describe('in a low window', () => {
       await expectCleanWhilePointing(page, page.locator('.cluster-server'));
     });
 
+  test('the button to earlier slots covers no number in a log without a title', async ({
+    page,
+  }) => {
+    const user = await openAfterPhases(page, '3', 0);
+    for (let request = 0; request < 13; request++) await user.button('Append').click();
+    await user.button('Go to end').click();
+    await user.button('Details').click();
+    await page.getByRole('tab', { name: 'Requests' }).click();
+    const earlier = user.panel('Log').getByRole('button', { name: /^\d+ earlier/ });
+    await expect(earlier).toHaveText('‹');
+    expect(await findLastingBlemishes(page)).toEqual([]);
+    const button = await earlier.boundingBox();
+    const star = await page.locator('.log-column').first().getByText('★').boundingBox();
+    expect(star.x).toBeGreaterThanOrEqual(button.x + button.width);
+  });
+
   test('a notice covers no server of the cluster, even where the drawer cuts the picture off', async ({
     page,
   }) => {
