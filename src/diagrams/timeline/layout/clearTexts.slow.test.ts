@@ -114,3 +114,17 @@ test.each(sampleCases(cross(['multi', 'pmmc'], [3, 5, 7])))(
     expect(labels.filter(({ isInOffer }) => isInOffer)).toEqual([]);
   },
 );
+
+test.each(sampleCases(cross(['messages', 'ballots', 'instances'], [3, 5])))(
+  'in %s with %i servers, a held message says so in a window of the usual size',
+  (picture, peers) => {
+    const chips = [];
+    for (const protocol of ['basic', 'multi'])
+      playWithFaults({ protocol, seed: 2, peers, picture, holds: true }, (run) => {
+        const { tokens } = placeTokens(layOutSandboxTimeline(run.session, BOXES.usual), null);
+        const held = tokens.filter(({ journey }) => journey.awaitsRelease);
+        chips.push(...held.map(({ chip }) => chip?.text));
+      });
+    expect(new Set(chips)).toEqual(new Set(['held']));
+  },
+);

@@ -48,6 +48,8 @@ const HEAD_SIZE = { width: 1.2, height: 1.2 };
 const MARK_CLEARANCE = 1.5;
 const LANE_CLEARANCE = 0.3;
 const CLEARANCE = 0.08;
+/** Boxes are larger than their letters, which stay apart while the boxes overlap by this much. */
+const TIGHT_CLEARANCE = -0.3;
 
 export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
   return { x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share };
@@ -200,11 +202,16 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   const tokens: PlacedToken[] = [];
   let { labels } = layout;
 
-  function isClear(box: Box, { x2, y2 }: Route, others: readonly PlacedLabel[]): boolean {
+  function isClear(
+    box: Box,
+    { x2, y2 }: Route,
+    others: readonly PlacedLabel[],
+    clearance = CLEARANCE,
+  ): boolean {
     const head = getBoxAround({ x: x2, y: y2 }, HEAD_SIZE);
     const boxes = [head, ...taken, ...others.map((label) => label.box)];
     const isInPlot = box.x >= 0 && box.x + box.width <= layout.width;
-    return isInPlot && !boxes.some((other) => boxesOverlap(box, other, CLEARANCE));
+    return isInPlot && !boxes.some((other) => boxesOverlap(box, other, clearance));
   }
 
   function findRest(
@@ -217,12 +224,12 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     });
   }
 
-  /** Only its chip says that a message is held, so that may also lie on a lane or an arrow. */
+  /** Only its chip says that a message is held, so that may also lie on a lane or an arrow, or touch a box. */
   function placeHeldToken(route: Route): PlacedToken {
     const held = { ...route, chip: HELD_CHIP };
-    const rest =
-      findRest(held, labels) ??
-      HELD_RESTS.find((share) => isClear(getTokenBox(held, share), held, labels));
+    const findAnyRest = (clearance: number): number | undefined =>
+      HELD_RESTS.find((share) => isClear(getTokenBox(held, share), held, labels, clearance));
+    const rest = findRest(held, labels) ?? findAnyRest(CLEARANCE) ?? findAnyRest(TIGHT_CLEARANCE);
     return rest === undefined ? placeDot(route) : { ...held, rest };
   }
 
