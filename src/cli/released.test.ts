@@ -17,6 +17,7 @@ const fromD9b1070a = (name: string): string => `fixtures/releases/d9b1070a/comma
 const fromDafb3ba7 = (name: string): string => `fixtures/releases/dafb3ba7/commands/${name}`;
 const from4c2039ca = (name: string): string => `fixtures/releases/4c2039ca/commands/${name}`;
 const from2b37f154 = (name: string): string => `fixtures/releases/2b37f154/commands/${name}`;
+const fromBece63d1 = (name: string): string => `fixtures/releases/bece63d1/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -128,6 +129,14 @@ test.each([
   ['scenario', from0d532ec0('slide-keys-8'), [from0d532ec0('slide-keys-8.json')], 0],
   ['scenario', from4c2039ca('slide-keys-11'), [from4c2039ca('slide-keys-11.json')], 0],
   ['scenario', from2b37f154('slide-keys-13'), [from2b37f154('slide-keys-13.json')], 0],
+  ['scenario', fromBece63d1('monitor-14'), [fromBece63d1('monitor-14.json')], 0],
+  ['scenario', fromBece63d1('own-puzzle-14'), [fromBece63d1('own-puzzle-14.json')], 0],
+  [
+    'check',
+    fromBece63d1('debug-prints-14'),
+    ['debug-prints-14.jsonl', 'debug-prints-14.log'].map(fromBece63d1),
+    0,
+  ],
   ['check', fromD9b1070a('decimal-ballots-9'), [fromD9b1070a('decimal-ballots-9.jsonl')], 1],
   ['check', fromD9b1070a('failed-test-9'), [fromD9b1070a('failed-test-9.log')], 0],
   ...[

@@ -20,6 +20,7 @@ import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.j
 import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
 import pictureKeys from '../../../fixtures/releases/09795bbe/commands/slide-keys-7.json';
 import fullUndoHistory from '../../../fixtures/releases/09795bbe/undo-history.json';
+import earnedTicks from '../../../fixtures/releases/bece63d1/local-storage.json';
 import busyTab from '../../../fixtures/releases/d9b1070a/keep-sending-tab.json';
 import lesson8Links from '../../../fixtures/releases/d9b1070a/lesson-links.json';
 import foldedCharts from '../../../fixtures/releases/d9b1070a/local-storage.json';
@@ -64,6 +65,7 @@ import { browserLayoutStorage, browserPreferenceStorage } from '../browser';
 import { findPlaceInLesson, findPlaceInTour, findPlaceToContinue } from '../course/coursePlace';
 import { getLessonProgress, parseProgress } from '../course/courseProgress';
 import { findPlaylistToContinue } from '../course/playlistProgress';
+import { listTickedSections } from '../course/sectionTicks';
 import { findWayToSlide } from '../course/wayBack';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
 import { getFullPageHash, getSlidesOption } from '../url/embedOptions';
@@ -667,6 +669,21 @@ describe('local storage', () => {
       await page.session.scenarios.openLesson(place);
       expect(page.session.order.getState().at + 1).toBe(slide);
       expect(describePosition(page)).toBe(describePosition(await openLink(link)));
+    },
+  );
+
+  test.each(earnedTicks.places)(
+    'from bece63d1 keeps the place and the ticks in $scenario',
+    async ({ scenario, slide, ticked }) => {
+      const { session } = await openWithStorage('view=home', earnedTicks.localStorage);
+      const lesson = findLesson(scenario);
+      const saved = parseProgress();
+      const place = lesson ? findPlaceInLesson(lesson, saved) : findPlaceInTour(saved);
+      await session.scenarios.openLesson(place);
+      const deck = session.order.getState();
+      expect(deck.at + 1).toBe(slide);
+      const sections = listTickedSections(deck, saved).filter(({ isTicked }) => isTicked);
+      expect(sections.map(({ title }) => title)).toEqual(ticked);
     },
   );
 

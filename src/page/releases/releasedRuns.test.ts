@@ -12,6 +12,7 @@ import resumeLinks from '../../../fixtures/releases/4c2039ca/resume-links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
 import from09795bbe from '../../../fixtures/releases/09795bbe/links.json';
 import pictureLinks from '../../../fixtures/releases/09795bbe/picture-links.json';
+import fromBece63d1 from '../../../fixtures/releases/bece63d1/links.json';
 import fromD9b1070a from '../../../fixtures/releases/d9b1070a/links.json';
 import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
 import detailsLinks from '../../../fixtures/releases/dafb3ba7/details-links.json';
@@ -43,6 +44,7 @@ const released = [
   ...from4c2039ca,
   ...fromDcdeb41b,
   ...from2b37f154,
+  ...fromBece63d1,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
