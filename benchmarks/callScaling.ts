@@ -1,6 +1,6 @@
-import type { ProtocolName } from '../src/protocol-api/settings';
-import { decodeScenario, type Scenario } from '../src/scenario/format';
-import { createRun, type Snapshot } from '../src/scenario/run';
+import { decodeScenario, type Scenario } from '../src/engine/scenario/format';
+import { createRun, type Snapshot } from '../src/engine/scenario/run';
+import type { ProtocolName } from '../src/protocols/api/settings';
 import { getCpuTimeMs } from './cpu';
 import type { Measurement } from './report';
 

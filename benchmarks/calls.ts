@@ -1,4 +1,4 @@
-import { PROTOCOL_NAMES } from '../src/protocols/registry';
+import { PROTOCOL_NAMES } from '../src/protocols/registry/protocols';
 import { measureLateEventCost } from './callScaling';
 import { printReport } from './report';
 import { measureSyncCost } from './syncCost';

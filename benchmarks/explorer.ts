@@ -1,9 +1,9 @@
 import { Worker } from 'node:worker_threads';
-import { createActorSpace } from '../src/check/explorer/actors/actorSpace';
-import { paxosRegister } from '../src/check/explorer/models/paxosRegister.testkit';
-import type { SearchResult } from '../src/check/explorer/result';
-import { createSearch } from '../src/check/explorer/search';
-import { naiveSearch } from '../src/testing/check/naive.testkit';
+import { createActorSpace } from '../src/engine/safety/explorer/actors/actorSpace';
+import { paxosRegister } from '../src/engine/safety/explorer/models/paxosRegister.testkit';
+import type { SearchResult } from '../src/engine/safety/explorer/result';
+import { createSearch } from '../src/engine/safety/explorer/search';
+import { naiveSearch } from '../src/testing/engine/safety/naive.testkit';
 import { getCpuTimeMs } from './cpu';
 import { printReport } from './report';
 

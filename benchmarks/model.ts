@@ -1,6 +1,6 @@
-import type { ClusterEvent, ClusterOutcome } from '../src/protocol-api/world';
-import { createRun, type Snapshot } from '../src/scenario/run';
-import { createHistory } from '../src/sim/history';
+import { createRun, type Snapshot } from '../src/engine/scenario/run';
+import type { ClusterEvent, ClusterOutcome } from '../src/protocols/api/world';
+import { createHistory } from '../src/simulator/history';
 import { getCpuTimeMs } from './cpu';
 import type { Measurement } from './report';
 import { createBenchmarkScenario, createWorkload, type WorkloadOptions } from './workload';

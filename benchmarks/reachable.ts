@@ -2,11 +2,11 @@
 
 import { cpus } from 'node:os';
 import { range } from 'd3-array';
-import { answerTable } from '../src/practice/answer';
-import { findProblem } from '../src/practice/problems';
-import { SERIES_LENGTH } from '../src/practice/series';
-import { formatTable, type VoteTable } from '../src/practice/table';
-import { FIRST_HARD_POSITION } from '../src/practice/tableProblems';
+import { answerTable } from '../src/coursework/practice/answer';
+import { findProblem } from '../src/coursework/practice/problems';
+import { SERIES_LENGTH } from '../src/coursework/practice/series';
+import { formatTable, type VoteTable } from '../src/coursework/practice/table';
+import { FIRST_HARD_POSITION } from '../src/coursework/practice/tableProblems';
 import { getCpuTimeMs } from './cpu';
 
 const SIZE = 5;

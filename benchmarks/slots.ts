@@ -1,19 +1,19 @@
-import type { LayoutOptions } from '../src/diagrams/timeline/layout/axis/layoutOptions';
-import { layoutTimeline } from '../src/diagrams/timeline/layout/layout';
-import type { TimelineSource } from '../src/diagrams/timeline/model/arrows/timelineSource';
+import { type Branch, createBranch } from '../src/engine/history/branch';
+import { choosePicture } from '../src/engine/narration/facts/choosePicture';
+import { decodeScenario } from '../src/engine/scenario/format';
+import { createRun } from '../src/engine/scenario/run';
+import { getHighestSlot } from '../src/engine/snapshot/logCells';
+import type { ProtocolName } from '../src/protocols/api/settings';
+import { PROTOCOL_NAMES } from '../src/protocols/registry/protocols';
+import type { LayoutOptions } from '../src/web/diagrams/timeline/layout/axis/layoutOptions';
+import { layoutTimeline } from '../src/web/diagrams/timeline/layout/layout';
+import type { TimelineSource } from '../src/web/diagrams/timeline/model/arrows/timelineSource';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../src/diagrams/timeline/model/columns/columnTimeline';
-import { buildFocusedTimeline } from '../src/diagrams/timeline/model/focusedTimeline';
-import type { TimelineModel } from '../src/diagrams/timeline/types/timelineModel';
-import { choosePicture } from '../src/narration/facts/choosePicture';
-import type { ProtocolName } from '../src/protocol-api/settings';
-import { PROTOCOL_NAMES } from '../src/protocols/registry';
-import { type Branch, createBranch } from '../src/run/history/branch';
-import { getHighestSlot } from '../src/run/snapshot/logCells';
-import { decodeScenario } from '../src/scenario/format';
-import { createRun } from '../src/scenario/run';
+} from '../src/web/diagrams/timeline/model/columns/columnTimeline';
+import { buildFocusedTimeline } from '../src/web/diagrams/timeline/model/focusedTimeline';
+import type { TimelineModel } from '../src/web/diagrams/timeline/types/timelineModel';
 import { getCpuTimeMs } from './cpu';
 import { type Measurement, printReport } from './report';
 

@@ -1,7 +1,7 @@
-import type { ClusterSettings } from '../src/protocol-api/settings';
-import { createBranch } from '../src/run/history/branch';
-import { decodeScenario, type Scenario } from '../src/scenario/format';
-import { createRun } from '../src/scenario/run';
+import { createBranch } from '../src/engine/history/branch';
+import { decodeScenario, type Scenario } from '../src/engine/scenario/format';
+import { createRun } from '../src/engine/scenario/run';
+import type { ClusterSettings } from '../src/protocols/api/settings';
 import { getCpuTimeMs } from './cpu';
 import type { Measurement } from './report';
 

@@ -1,7 +1,7 @@
-import { getClusterKernel } from '../src/cluster/kernels';
-import type { ClusterEvent, ClusterWorld } from '../src/protocol-api/world';
-import type { Scenario } from '../src/scenario/format';
-import { decodeScenario } from '../src/scenario/format';
+import type { Scenario } from '../src/engine/scenario/format';
+import { decodeScenario } from '../src/engine/scenario/format';
+import type { ClusterEvent, ClusterWorld } from '../src/protocols/api/world';
+import { getClusterKernel } from '../src/protocols/registry/kernels';
 
 export interface WorkloadOptions {
   readonly peers: number;

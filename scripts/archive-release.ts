@@ -7,8 +7,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { decodeScenario, type Scenario } from '../src/scenario/format';
-import { digestRun, digestScenario, shortenDigest } from '../src/scenario/sharing/digests';
+import { decodeScenario, type Scenario } from '../src/engine/scenario/format';
+import { digestRun, digestScenario, shortenDigest } from '../src/engine/scenario/sharing/digests';
 
 /** By scenario id. */
 type Digests = Record<string, [scenario: string, run: string]>;

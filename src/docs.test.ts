@@ -2,18 +2,18 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { getClusterProperties, SAFETY_PROPERTIES } from './check/properties/all';
-import { KV_RULE_DESCRIPTIONS } from './paxos/kv/ruleDescriptions';
-import { BASIC_RULE_DESCRIPTIONS } from './protocols/basic/ruleDescriptions';
-import { MULTI_RULE_DESCRIPTIONS } from './protocols/multi/ruleDescriptions';
-import { PMMC_RULE_DESCRIPTIONS } from './protocols/pmmc/ruleDescriptions';
-import { PROTOCOL_NAMES } from './protocols/registry';
-import { getAvailableBugs } from './scenario/bugCatalogue';
-import { COURSE_LESSONS, COURSE_PARTS } from './scenario/course/course';
-import { PUZZLES } from './scenario/course/puzzles';
-import { decodeScenario } from './scenario/format';
-import { SCRIPT_VERBS } from './scenario/format/stepSchemas';
-import { runToVerdict } from './scenario/verdict';
+import { getClusterProperties, SAFETY_PROPERTIES } from '#engine/safety/properties/all';
+import { getAvailableBugs } from '#engine/scenario/bugCatalogue';
+import { COURSE_LESSONS, COURSE_PARTS } from '#engine/scenario/course/course';
+import { PUZZLES } from '#engine/scenario/course/puzzles';
+import { decodeScenario } from '#engine/scenario/format/index';
+import { SCRIPT_VERBS } from '#engine/scenario/format/stepSchemas';
+import { runToVerdict } from '#engine/scenario/verdict';
+import { BASIC_RULE_DESCRIPTIONS } from '#protocols/basic/ruleDescriptions';
+import { MULTI_RULE_DESCRIPTIONS } from '#protocols/multi/ruleDescriptions';
+import { PMMC_RULE_DESCRIPTIONS } from '#protocols/pmmc/ruleDescriptions';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { KV_RULE_DESCRIPTIONS } from '#protocols/shared/kv/ruleDescriptions';
 
 // Checks the lists in the hand-written docs against the code.
 

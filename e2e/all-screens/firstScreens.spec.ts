@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
-import { PROTOCOL_NAMES } from '../../src/protocols/registry';
-import { getExperiments } from '../../src/session/experiments/experiments';
+import { getExperiments } from '../../src/engine/session/experiments/experiments';
+import { PROTOCOL_NAMES } from '../../src/protocols/registry/protocols';
 import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
 import { findLayoutProblems } from '../support/layoutProblems';
 import { Paxoscope } from '../support/paxoscope';

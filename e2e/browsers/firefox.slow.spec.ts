@@ -1,6 +1,6 @@
 import { test as base, firefox, type Page } from '@playwright/test';
 import { findFirefox } from '../../scripts/browser/system.mjs';
-import { unpackLinkJson } from '../../src/scenario/sharing/link/codec';
+import { unpackLinkJson } from '../../src/engine/scenario/sharing/link/codec';
 import { Paxoscope } from '../support/paxoscope';
 import { expect } from '../support/test';
 

@@ -1,6 +1,6 @@
-import { getSlides } from '../../src/run/history/slides';
-import { COURSE_LESSONS } from '../../src/scenario/course/course';
-import { loadBundled } from '../../src/testing/scenario/catalogue.testkit';
+import { getSlides } from '../../src/engine/history/slides';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
 import { Lesson } from '../support/lesson';
 import { expect, test } from '../support/test';
 import { simulateBrowserTranslation } from '../support/translate';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { PREFETCH_DELAY_MS } from '../../src/page/loadCode';
+import { PREFETCH_DELAY_MS } from '../../src/web/services/loadCode';
 import { holdRequest } from '../support/holdRequest';
 import { Paxoscope } from '../support/paxoscope';
 import { withoutPrefetch } from '../support/prefetch';

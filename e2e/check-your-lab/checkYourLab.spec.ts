@@ -5,7 +5,7 @@ import { expectAccessible } from '../support/axe';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
-const fixture = (name: string) => `src/trace-import/fixtures/${name}`;
+const fixture = (name: string) => `src/coursework/lab-checker/fixtures/${name}`;
 const choose = (page: Page, path: string) => page.locator('input[type=file]').setInputFiles(path);
 
 test.beforeEach(({ page }) => page.goto('/#view=check'));

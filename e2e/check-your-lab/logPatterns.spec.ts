@@ -90,7 +90,9 @@ test('a link includes its patterns, and a DSLabs log needs none', async ({ page 
 test('a verdict that rests on a mapping shows a line as it was read', async ({ page }) => {
   await page.goto(`/#lines=${encodeURIComponent('value = payload')}&view=bench`);
   await expect(page.getByText('This link has log patterns')).toBeVisible();
-  await page.locator(files).setInputFiles('src/trace-import/fixtures/dslabs-separate-classes.log');
+  await page
+    .locator(files)
+    .setInputFiles('src/coursework/lab-checker/fixtures/dslabs-separate-classes.log');
   await page.getByRole('button', { name: 'Use the link’s patterns' }).click();
   const verdict = new Paxoscope(page).panel('Verdict');
   await expect(verdict.getByText(/Your patterns read line 9 as "accept".*value=oak/)).toBeVisible();

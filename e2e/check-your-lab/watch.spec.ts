@@ -104,7 +104,7 @@ test('no site may embed the page that shows watched files', async ({ request }) 
 });
 
 test('--acceptors applies to the page and to the printed verdicts', async ({ page, watching }) => {
-  const fixtures = join(CHECKOUT_DIR, 'src/trace-import/fixtures');
+  const fixtures = join(CHECKOUT_DIR, 'src/coursework/lab-checker/fixtures');
   writeFileSync(watching.file, readFileSync(join(fixtures, 'roles.log')));
   await watching.stop();
   const flags = ['--patterns', join(fixtures, 'roles.patterns'), '--acceptors', '2,3,4'];

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { COURSE_LESSONS, getTextsAfter } from '../../src/scenario/course/course';
-import type { SlideText } from '../../src/scenario/course/types';
+import { COURSE_LESSONS, getTextsAfter } from '../../src/engine/scenario/course/course';
+import type { SlideText } from '../../src/engine/scenario/course/types';
 import { expect, test } from '../support/test';
 import { Visitor } from '../support/visitor';
 

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import type { Locator, Page } from '@playwright/test';
-import { COURSE_LESSONS } from '../../src/scenario/course/course';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
 import { axe } from '../support/axe';
 import { CHECKOUT_DIR } from '../support/installedPackage';
 import { Paxoscope } from '../support/paxoscope';

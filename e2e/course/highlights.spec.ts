@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test';
-import { isTourScenario, TOUR_VERSIONS } from '../../src/scenario/course/tour';
-import { LIBRARY_LESSON_IDS, loadBundled } from '../../src/testing/scenario/catalogue.testkit';
+import { isTourScenario, TOUR_VERSIONS } from '../../src/engine/scenario/course/tour';
+import {
+  LIBRARY_LESSON_IDS,
+  loadBundled,
+} from '../../src/testing/engine/scenario/catalogue.testkit';
 import { type DeckSlide, listSlides } from '../support/courseDeck';
 import { createHighlightCheck } from '../support/highlightCheck';
 import { expect, sharedPageTest, test } from '../support/test';

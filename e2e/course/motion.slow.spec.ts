@@ -1,5 +1,5 @@
 import { cross } from 'd3-array';
-import { COURSE_LESSONS } from '../../src/scenario/course/course';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
 import { listDeck } from '../support/courseDeck';
 import { createHighlightCheck } from '../support/highlightCheck';
 import { chooseLargeSlides } from '../support/largeSlides';

@@ -1,5 +1,5 @@
-import { COURSE_LESSONS } from '../../src/scenario/course/course';
-import { TOUR_VERSIONS } from '../../src/scenario/course/tour';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
+import { TOUR_VERSIONS } from '../../src/engine/scenario/course/tour';
 import { expect, test } from '../support/test';
 
 // Every slide, question and exercise on a phone, held upright and sideways.

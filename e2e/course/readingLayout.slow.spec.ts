@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { COURSE_LESSONS } from '../../src/scenario/course/course';
-import { TOUR_ID } from '../../src/scenario/course/tour';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
+import { TOUR_ID } from '../../src/engine/scenario/course/tour';
 import { chooseLargeSlides } from '../support/largeSlides';
 import { findMissing, type SlideStop, walkDeck } from '../support/slideStops';
 import { expect, test } from '../support/test';

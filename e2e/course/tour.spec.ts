@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
-import { getSlides } from '../../src/run/history/slides';
-import { TOUR } from '../../src/scenario/course/tour';
-import { loadBundled } from '../../src/testing/scenario/catalogue.testkit';
+import { getSlides } from '../../src/engine/history/slides';
+import { TOUR } from '../../src/engine/scenario/course/tour';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
 import { axe } from '../support/axe';
 import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
 import { findLayoutProblems } from '../support/layoutProblems';

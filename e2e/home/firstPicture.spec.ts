@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { COURSE_LESSONS } from '../../src/scenario/course/course';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
 import { StaticHost } from '../support/staticHost';
 import { expect, test } from '../support/test';
 

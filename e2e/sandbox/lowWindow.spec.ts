@@ -1,4 +1,4 @@
-import { COURSE_LESSONS } from '../../src/scenario/course/course';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
 import { expect, test } from '../support/test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });

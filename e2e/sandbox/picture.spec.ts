@@ -1,8 +1,8 @@
-import { describeMessage } from '../../src/cluster/presenters';
-import { openSessionLink } from '../../src/page/url/sessionLink';
-import { createSandboxScenario } from '../../src/session/sandbox/newRun';
-import { describeRun, digestOfLiveRun } from '../../src/testing/run/liveRun.testkit';
-import { createTestSession } from '../../src/testing/session/session.testkit';
+import { createSandboxScenario } from '../../src/engine/session/sandbox/newRun';
+import { describeMessage } from '../../src/protocols/registry/presenters';
+import { describeRun, digestOfLiveRun } from '../../src/testing/engine/liveRun.testkit';
+import { createTestSession } from '../../src/testing/engine/session/session.testkit';
+import { openSessionLink } from '../../src/web/services/url/sessionLink';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 

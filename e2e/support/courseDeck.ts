@@ -1,6 +1,6 @@
-import { getSlides, type Slide } from '../../src/run/history/slides';
-import { getTextsAfter, type NumberedLesson } from '../../src/scenario/course/course';
-import { loadBundled } from '../../src/testing/scenario/catalogue.testkit';
+import { getSlides, type Slide } from '../../src/engine/history/slides';
+import { getTextsAfter, type NumberedLesson } from '../../src/engine/scenario/course/course';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
 
 /** A slide with the id of its scenario, or null for a title or text slide. */
 export type DeckSlide = (Slide & { readonly id: string }) | null;

@@ -1,6 +1,6 @@
-import { getSlides } from '../../src/run/history/slides';
-import { FORMER_TOUR, TOUR } from '../../src/scenario/course/tour';
-import { loadBundled } from '../../src/testing/scenario/catalogue.testkit';
+import { getSlides } from '../../src/engine/history/slides';
+import { FORMER_TOUR, TOUR } from '../../src/engine/scenario/course/tour';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
 
 /** What a caption mentions. The script's `expect` conditions check the state behind it. */
 export interface Drawn {

@@ -1,4 +1,4 @@
-// Runs the bundled src/app/first-picture/renderPictures.ts in a simulated DOM.
+// Runs the bundled src/web/startup/first-picture/renderPictures.ts in a simulated DOM.
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ console.error = (...parts) => {
   throw new Error(format(...parts));
 };
 
-/** @type {Partial<typeof import('../../src/app/first-picture/renderPictures')>} */
+/** @type {Partial<typeof import('../../src/web/startup/first-picture/renderPictures')>} */
 const bundled = {};
 compileFunction(workerData.code, ['require', 'exports'])(createRequire(import.meta.url), bundled);
 parentPort?.postMessage(

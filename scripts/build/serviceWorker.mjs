@@ -54,7 +54,10 @@ export function serviceWorker() {
         },
         build: {
           license: { fileName: LICENSES },
-          rolldownOptions: { input: 'src/app/serviceWorker.ts', output: { format: 'iife' } },
+          rolldownOptions: {
+            input: 'src/web/startup/serviceWorker.ts',
+            output: { format: 'iife' },
+          },
         },
       });
       for (const file of output) {

@@ -73,7 +73,7 @@ export function singleFileDownload() {
  * @param {string} html
  * @param {string} code
  * @param {string} style
- * @param {Record<string, string>} files read by src/page/scenarios/bundledFiles.ts
+ * @param {Record<string, string>} files read by src/web/services/scenarios/bundledFiles.ts
  */
 function inline(html, code, style, files) {
   // These sequences would end the script element early, or keep it from ending.

@@ -1,9 +1,9 @@
-import { formatThousands } from '../paxos/ruleText';
-import { VIOLATION_TITLES } from '../protocol-api/properties/property';
-import { getAdviceForOk } from '../trace-import/verdict/advice';
-import type { ReportedViolation } from '../trace-import/verdict/verdict';
-import { PEER_NUMBERING, summarizeVerdicts } from '../trace-import/verdict/verdictText';
-import { getViolationKind } from '../trace-import/verdict/violationKinds';
+import { getAdviceForOk } from '#coursework/lab-checker/verdict/advice';
+import type { ReportedViolation } from '#coursework/lab-checker/verdict/verdict';
+import { PEER_NUMBERING, summarizeVerdicts } from '#coursework/lab-checker/verdict/verdictText';
+import { getViolationKind } from '#coursework/lab-checker/verdict/violationKinds';
+import { VIOLATION_TITLES } from '#protocols/api/properties/property';
+import { formatThousands } from '#protocols/shared/ruleText';
 import type { CheckLine, RunLine } from './checkTraceFiles';
 import { escapeControls } from './escapeControls';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { runCli } from '../testing/cli/runCli.testkit';
+import { runCli } from '#testing/cli/runCli.testkit';
 import { formatCheckLine } from './checkOutput';
 import { checkTraceFiles } from './checkTraceFiles';
 
@@ -41,7 +41,7 @@ test('the exit status puts invalid input before a violation, and that before inc
   ]);
 });
 
-const fixture = (name) => `src/trace-import/fixtures/${name}`;
+const fixture = (name) => `src/coursework/lab-checker/fixtures/${name}`;
 const checkFixture = (name) => check(fixture(name));
 
 test.each([

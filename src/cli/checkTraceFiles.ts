@@ -1,15 +1,15 @@
 import { createReadStream, statSync } from 'node:fs';
 import { createContext, Script } from 'node:vm';
-import { checkFiles } from '../trace-import/checkFiles';
-import { InvalidInputError, type LogSource, readLogs } from '../trace-import/input/readLog';
-import { parseLineRules } from '../trace-import/lines/lineRules';
-import type { PatternGuard } from '../trace-import/lines/patternGuard';
-import { PATTERN_TIMEOUT_MS, SlowPatternError } from '../trace-import/lines/slowPattern';
-import { getAdvice } from '../trace-import/verdict/advice';
-import { getFinding } from '../trace-import/verdict/finding';
-import type { LogVerdict, RunVerdict } from '../trace-import/verdict/verdict';
-import type { CheckedRun } from '../trace-import/verdict/verdictText';
-import { describeOffence, getViolationKind } from '../trace-import/verdict/violationKinds';
+import { checkFiles } from '#coursework/lab-checker/checkFiles';
+import { InvalidInputError, type LogSource, readLogs } from '#coursework/lab-checker/input/readLog';
+import { parseLineRules } from '#coursework/lab-checker/lines/lineRules';
+import type { PatternGuard } from '#coursework/lab-checker/lines/patternGuard';
+import { PATTERN_TIMEOUT_MS, SlowPatternError } from '#coursework/lab-checker/lines/slowPattern';
+import { getAdvice } from '#coursework/lab-checker/verdict/advice';
+import { getFinding } from '#coursework/lab-checker/verdict/finding';
+import type { LogVerdict, RunVerdict } from '#coursework/lab-checker/verdict/verdict';
+import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
+import { describeOffence, getViolationKind } from '#coursework/lab-checker/verdict/violationKinds';
 import { readText } from './readText';
 import { suggestCommand } from './suggestCommand';
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCli, runCliJson } from '../testing/cli/runCli.testkit';
+import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 import { EXERCISE, fixture, writeFolder } from './submissions/submissions.testkit';
 
 test.each([['scenario'], ['explore'], ['linearizable'], ['grade', EXERCISE]])(

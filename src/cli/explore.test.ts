@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { decodeScenario } from '../scenario/format';
-import { runToVerdict } from '../scenario/verdict';
-import { type CliOutput, runCli } from '../testing/cli/runCli.testkit';
+import { decodeScenario } from '#engine/scenario/format/index';
+import { runToVerdict } from '#engine/scenario/verdict';
+import { type CliOutput, runCli } from '#testing/cli/runCli.testkit';
 
 const explore = (...args: string[]): Promise<CliOutput> => runCli('explore', ...args);
 

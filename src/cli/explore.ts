@@ -1,13 +1,11 @@
-import { DEFAULT_MAX_STATES } from '../check/explorer/limits';
-import { renderPhrase } from '../paxos/phrase';
-import type { ClusterEvent } from '../protocol-api/world';
-import { createCounterexampleScenario } from '../scenario/explore/counterexample';
-import { startExploration } from '../scenario/explore/exploration';
+import { DEFAULT_MAX_STATES } from '#engine/safety/explorer/limits';
+import { createCounterexampleScenario } from '#engine/scenario/explore/counterexample';
+import { startExploration } from '#engine/scenario/explore/exploration';
 import {
   describeCaveats,
   describeScope,
   describeUnsearchableEvent,
-} from '../scenario/explore/scope';
+} from '#engine/scenario/explore/scope';
 import {
   findOtherStartingPoints,
   findPriorViolation,
@@ -15,13 +13,15 @@ import {
   isInformativeResult,
   isSearchableEvent,
   PROBE_BOUNDS,
-} from '../scenario/explore/startingPoints';
-import type { ExploreRequest, SearchBounds, SearchResult } from '../scenario/explore/types';
-import type { Scenario } from '../scenario/format';
-import { scenarioToJson } from '../scenario/format/encode';
-import { createRun, type Snapshot } from '../scenario/run';
-import { recordAsScenario } from '../scenario/sharing/record/recordAsScenario';
-import { runGeneratorToEnd } from '../scenario/sharing/replay';
+} from '#engine/scenario/explore/startingPoints';
+import type { ExploreRequest, SearchBounds, SearchResult } from '#engine/scenario/explore/types';
+import { scenarioToJson } from '#engine/scenario/format/encode';
+import type { Scenario } from '#engine/scenario/format/index';
+import { createRun, type Snapshot } from '#engine/scenario/run';
+import { recordAsScenario } from '#engine/scenario/sharing/record/recordAsScenario';
+import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
+import type { ClusterEvent } from '#protocols/api/world';
+import { renderPhrase } from '#protocols/shared/phrase';
 import { type FlagValues, runCommand } from './command';
 import { readScenarioFile } from './readScenarioFile';
 

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runCliJson } from '../testing/cli/runCli.testkit';
-import { MANUAL_EXERCISE, withChallenge } from '../testing/scenario/exercises.testkit';
+import { runCliJson } from '#testing/cli/runCli.testkit';
+import { MANUAL_EXERCISE, withChallenge } from '#testing/engine/scenario/exercises.testkit';
 import {
   HOMEWORK_LINK,
   invalid,

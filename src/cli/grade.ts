@@ -1,4 +1,4 @@
-import { gradeSubmission } from '../scenario/exercise/grade';
+import { gradeSubmission } from '#engine/scenario/exercise/grade';
 import { readCommandLine, reportUsageError } from './command';
 import { escapeControls } from './escapeControls';
 import { isSameFile, wouldOverwriteInput, writeLines } from './gradeOutput';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCli } from '../testing/cli/runCli.testkit';
+import { runCli } from '#testing/cli/runCli.testkit';
 import { EXERCISE, LINK, writeFolder } from './submissions/submissions.testkit';
 
 const LIST = `Name,Link\nZoë,${LINK}\nBo,`;

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
-import { formatActionCount } from '../scenario/exercise/attempt';
-import type { Grade } from '../scenario/exercise/gradeRun';
+import { formatActionCount } from '#engine/scenario/exercise/attempt';
+import type { Grade } from '#engine/scenario/exercise/gradeRun';
 import { escapeControls } from './escapeControls';
 import { isLink, type SubmissionSource } from './submissions/findSubmissions';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runCliJson } from '../testing/cli/runCli.testkit';
+import { runCliJson } from '#testing/cli/runCli.testkit';
 
 const folder = mkdtempSync(join(tmpdir(), 'histories-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -48,7 +48,7 @@ test('numbers, strings, key/value histories and files of other kinds', async () 
 });
 
 test('client ids may be any 64-bit numbers', async () => {
-  const history = 'src/trace-import/fixtures/history-int64-client.jsonl';
+  const history = 'src/coursework/lab-checker/fixtures/history-int64-client.jsonl';
   expect(await runCliJson('linearizable', history)).toMatchObject({
     status: 1,
     lines: [{ verdict: 'not linearizable' }],

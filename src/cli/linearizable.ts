@@ -1,7 +1,10 @@
-import { checkLinearizability, type LinearizabilityResult } from '../check/linearizability/check';
-import { formatHistoryOperation, quoteValue } from '../check/linearizability/format';
-import type { HistoryOperation } from '../protocol-api/callHistory';
-import { parseHistory } from '../trace-import/histories/parseHistory';
+import { parseHistory } from '#coursework/lab-checker/histories/parseHistory';
+import {
+  checkLinearizability,
+  type LinearizabilityResult,
+} from '#engine/safety/linearizability/check';
+import { formatHistoryOperation, quoteValue } from '#engine/safety/linearizability/format';
+import type { HistoryOperation } from '#protocols/api/callHistory';
 import { type FlagValues, runCommand } from './command';
 import { readText } from './readText';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runCli, runCliJson } from '../testing/cli/runCli.testkit';
+import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 
 test('prints one line per table, and the worst verdict sets the status', async () => {
   expect(await runCli('reachable', '-, (1, x), -')).toMatchObject({

@@ -1,9 +1,9 @@
-import { renderPhrase } from '../paxos/phrase';
-import { answerTable, describeChosen } from '../practice/answer';
-import { formatAcceptor } from '../practice/narration';
-import { readTable } from '../practice/reading/readTable';
-import { describeAttempt, describeReason, explainReason } from '../practice/reasonText';
-import { formatTable } from '../practice/table';
+import { answerTable, describeChosen } from '#coursework/practice/answer';
+import { formatAcceptor } from '#coursework/practice/narration';
+import { readTable } from '#coursework/practice/reading/readTable';
+import { describeAttempt, describeReason, explainReason } from '#coursework/practice/reasonText';
+import { formatTable } from '#coursework/practice/table';
+import { renderPhrase } from '#protocols/shared/phrase';
 import { runCommand } from './command';
 
 interface ResultLine {

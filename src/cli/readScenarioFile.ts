@@ -1,6 +1,6 @@
-import { decodeScenario, type Scenario } from '../scenario/format';
-import { formatParseError } from '../scenario/format/parseError';
-import { findScenarioError } from '../scenario/run';
+import { decodeScenario, type Scenario } from '#engine/scenario/format/index';
+import { formatParseError } from '#engine/scenario/format/parseError';
+import { findScenarioError } from '#engine/scenario/run';
 import { readText } from './readText';
 
 /** Returns the scenario, or an error message with the location and reason. */

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { type DecodedText, decodeText, detectEncoding } from '../lib/decodeText';
-import { MAX_FILE_BYTES } from '../scenario/format/limits';
-import { detectFileKind, FILE_HEAD_LENGTH } from '../trace-import/input/fileKind';
+import { detectFileKind, FILE_HEAD_LENGTH } from '#coursework/lab-checker/input/fileKind';
+import { MAX_FILE_BYTES } from '#engine/scenario/format/limits';
+import { type DecodedText, decodeText, detectEncoding } from '#lib/decodeText';
 import { suggestCommand } from './suggestCommand';
 
 /**

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCli, runCliJson } from '../testing/cli/runCli.testkit';
+import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 
 const earlier = (name: string): string => `fixtures/releases/db9fe73e/commands/${name}`;
 const later = (name: string): string => `fixtures/releases/53b30a10/commands/${name}`;

@@ -1,6 +1,6 @@
-import { findExerciseFlaw } from '../scenario/exercise/findExerciseFlaw';
-import { formatParseError } from '../scenario/format/parseError';
-import { runToVerdict, type ScenarioVerdict } from '../scenario/verdict';
+import { findExerciseFlaw } from '#engine/scenario/exercise/findExerciseFlaw';
+import { formatParseError } from '#engine/scenario/format/parseError';
+import { runToVerdict, type ScenarioVerdict } from '#engine/scenario/verdict';
 import { type FlagValues, runCommand } from './command';
 import { readScenarioFile } from './readScenarioFile';
 

@@ -1,4 +1,4 @@
-import type { FileKind } from '../trace-import/input/fileKind';
+import type { FileKind } from '#coursework/lab-checker/input/fileKind';
 
 const SUGGESTIONS: Readonly<Record<FileKind, string>> = {
   scenario: 'this is a scenario: use "paxoscope scenario"',

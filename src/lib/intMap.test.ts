@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { testCases } from '../testing/lib/cases.testkit';
+import { testCases } from '#testing/lib/cases.testkit';
 import {
   changedKeys,
   createCachedSearch,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { testCases } from '../testing/lib/cases.testkit';
+import { testCases } from '#testing/lib/cases.testkit';
 import { JsonSyntaxError, parseJson, parseJsonAt, parseJsonLineAt } from './parseJson';
 
 function reasonOf(text: string): string {

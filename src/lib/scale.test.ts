@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { sampleCases, scaleCount, scaleMinimum } from '../testing/lib/scale.testkit';
+import { sampleCases, scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
 
 test('full depth leaves nothing out', () => {
   expect(sampleCases(range(500), 1)).toEqual(range(500));

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runCli, runCliJson } from '../../testing/cli/runCli.testkit';
+import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 import {
   EXERCISE,
   type Files,

@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { MAX_FILE_BYTES } from '../../scenario/format/limits';
+import { MAX_FILE_BYTES } from '#engine/scenario/format/limits';
 import { readAtMost } from '../readText';
 
 /** A file or folder on the disk, in a zip file or attached to a mail. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { SubmissionPart } from '../../scenario/exercise/grade';
+import type { SubmissionPart } from '#engine/scenario/exercise/grade';
 import { type Entry, getFileSystemEntry, type IsSkipped } from './entries';
 import { stripHtml } from './html';
 import { type Content, openEntry } from './openEntry';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCliJson } from '../../testing/cli/runCli.testkit';
+import { runCliJson } from '#testing/cli/runCli.testkit';
 import {
   EXERCISE,
   fixture,

@@ -1,6 +1,6 @@
 import PostalMime from 'postal-mime';
-import { decodeText, detectEncoding } from '../../lib/decodeText';
-import { findRunLinks } from '../../scenario/exercise/findRunLinks';
+import { findRunLinks } from '#engine/scenario/exercise/findRunLinks';
+import { decodeText, detectEncoding } from '#lib/decodeText';
 import { checkSize, type Entry, type FileEntry, RefusedFile } from './entries';
 import { describeOfficeZip, describeUnreadFormat } from './unreadFormats';
 import { isZip, listZip } from './zip';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runCli, runCliJson } from '../../testing/cli/runCli.testkit';
+import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 import {
   EXERCISE,
   type Files,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, onTestFinished } from 'vitest';
-import { runCliJson } from '../../testing/cli/runCli.testkit';
+import { runCliJson } from '#testing/cli/runCli.testkit';
 
 export const EXERCISE = 'public/scenarios/course/02-two-phases-exercise.json';
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runCli, runCliJson } from '../../testing/cli/runCli.testkit';
+import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 import {
   EXERCISE,
   fixture,

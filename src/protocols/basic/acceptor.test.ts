@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
-import { ballot, ballotOrNone } from '../../testing/paxos/ballot.testkit';
-import { getFiredRules, getSentMessages } from '../../testing/protocols/effects.testkit';
+import { getFiredRules, getSentMessages } from '#testing/protocols/effects.testkit';
+import { ballot, ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
+import { type Ballot, compareBallots, formatBallot } from '../shared/ballot';
 import { type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor';
 import type { AcceptorEvent } from './acceptorRules';
 import type { BasicRoleMessage, Vote } from './messages';

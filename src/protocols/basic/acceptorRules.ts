@@ -1,6 +1,6 @@
-import { type Ballot, compareBallots } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
+import { type Ballot, compareBallots } from '../shared/ballot';
+import type { Value } from '../shared/value';
 import type { Vote } from './messages';
 
 /** The acceptor's registers for one instance: the lab's n_p, and n_a with v_a. */

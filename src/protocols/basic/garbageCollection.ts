@@ -1,6 +1,6 @@
-import { deleteKeysBelow, forEachEntry } from '../../lib/intMap';
-import type { Effect } from '../../sim/actor';
-import type { Address } from '../../sim/address';
+import { deleteKeysBelow, forEachEntry } from '#lib/intMap';
+import type { Effect } from '#simulator/actor';
+import type { Address } from '#simulator/address';
 import type { BasicMessage } from './messages';
 import type { Peer } from './peer';
 import type { PeerRules } from './peerRules';

@@ -1,8 +1,8 @@
-import type { Ballot } from '../../paxos/ballot';
-import { setupRole } from '../../paxos/roleMachine';
-import type { Value } from '../../paxos/value';
-import type { Address } from '../../sim/address';
-import type { Outbox, RoleState } from '../../sim/stepper';
+import type { Address } from '#simulator/address';
+import type { Outbox, RoleState } from '#simulator/stepper';
+import type { Ballot } from '../shared/ballot';
+import { setupRole } from '../shared/roleMachine';
+import type { Value } from '../shared/value';
 import type { BasicRoleMessage } from './messages';
 import { explainRule } from './ruleFacts';
 

@@ -1,9 +1,9 @@
-import { keyedHash } from '../../lib/random';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
+import { keyedHash } from '#lib/random';
+import type { Ballot } from '../shared/ballot';
+import type { Value } from '../shared/value';
+import type { Vote } from '../shared/vote';
 
-export type { Vote } from '../../paxos/vote';
+export type { Vote } from '../shared/vote';
 
 export type RejectedPhase = 'prepare' | 'accept';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { getAt } from '../../lib/intMap';
-import { formatTimerEffects, getFiredRules } from '../../testing/protocols/effects.testkit';
-import { BasicTestCluster } from '../../testing/protocols/testCluster.testkit';
-import { onlyBetween, type TestEnvelope } from '../../testing/sim/testNetwork.testkit';
+import { getAt } from '#lib/intMap';
+import { formatTimerEffects, getFiredRules } from '#testing/protocols/effects.testkit';
+import { BasicTestCluster } from '#testing/protocols/testCluster.testkit';
+import { onlyBetween, type TestEnvelope } from '#testing/simulator/testNetwork.testkit';
 import { BASIC_MESSAGE_KINDS, type BasicMessage, isBasicReply } from './messages';
 
 const requests = (sent: readonly TestEnvelope<BasicMessage>[]) =>

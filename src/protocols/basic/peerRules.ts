@@ -1,4 +1,4 @@
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
 import type { AcceptorRegisters } from './acceptorRules';
 import type { LearnerState } from './learner';
 import type { BasicRoleMessage } from './messages';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getExecutedLines } from '../../paxos/pseudocode';
+import { getExecutedLines } from '../shared/pseudocode';
 import { BASIC_PSEUDOCODE } from './pseudocode';
 import { BASIC_RULE_DESCRIPTIONS } from './ruleDescriptions';
 

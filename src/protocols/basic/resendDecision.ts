@@ -1,8 +1,8 @@
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import { send } from '../../sim/actor';
-import type { Address } from '../../sim/address';
-import type { Outbox } from '../../sim/stepper';
+import { send } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import type { Outbox } from '#simulator/stepper';
+import type { Ballot } from '../shared/ballot';
+import type { Value } from '../shared/value';
 import type { BasicRoleMessage } from './messages';
 import { RETRY_TIMER } from './proposerActions';
 import type {

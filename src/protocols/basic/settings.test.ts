@@ -3,9 +3,9 @@ import {
   formatTimerEffects,
   getFiredRules,
   getSentMessages,
-} from '../../testing/protocols/effects.testkit';
-import { BasicTestCluster } from '../../testing/protocols/testCluster.testkit';
-import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
+} from '#testing/protocols/effects.testkit';
+import { BasicTestCluster } from '#testing/protocols/testCluster.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
 
 // Settings that differ from the first release.
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { formatBallot } from '../../paxos/ballot';
-import type { Address } from '../../sim/address';
-import { MultiTestCluster } from '../../testing/protocols/multi.testkit';
-import { onlyBetween, type TestEnvelope } from '../../testing/sim/testNetwork.testkit';
+import type { Address } from '#simulator/address';
+import { MultiTestCluster } from '#testing/protocols/multi.testkit';
+import { onlyBetween, type TestEnvelope } from '#testing/simulator/testNetwork.testkit';
+import { formatBallot } from '../shared/ballot';
 import type { MultiMessage } from './messages';
 
 // The schedules that expose each bug, run on correct servers, where nothing goes wrong.

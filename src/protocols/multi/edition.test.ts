@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MultiTestCluster } from '../../testing/protocols/multi.testkit';
+import { MultiTestCluster } from '#testing/protocols/multi.testkit';
 import { LeaderHarness } from './leaderHarness.testkit';
 
 // How edition 2 of the correct protocol differs from edition 1.

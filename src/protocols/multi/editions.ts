@@ -1,4 +1,4 @@
-import type { Edition } from '../../paxos/edition';
+import type { Edition } from '../shared/edition';
 import type { LeaderRules } from './proposingRules';
 
 // How earlier editions depart from the rules of the latest. Stored runs replay with them. A

@@ -1,16 +1,10 @@
-import { formatBallot } from '../../paxos/ballot';
-import { applyBugs } from '../../paxos/bug';
-import type { Effect } from '../../sim/actor';
-import type { Address } from '../../sim/address';
-import { ballot, ballotOrNone } from '../../testing/paxos/ballot.testkit';
-import { formatTimerEffects, getFiredRules } from '../../testing/protocols/effects.testkit';
-import {
-  getBugsById,
-  log,
-  showSent,
-  showSlots,
-  votes,
-} from '../../testing/protocols/multi.testkit';
+import type { Effect } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import { formatTimerEffects, getFiredRules } from '#testing/protocols/effects.testkit';
+import { getBugsById, log, showSent, showSlots, votes } from '#testing/protocols/multi.testkit';
+import { ballot, ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
+import { formatBallot } from '../shared/ballot';
+import { applyBugs } from '../shared/bug';
 import { createLeaderContext } from './electionRules';
 import { createLeaderRole, type LeaderRole, type LeaderState } from './leader';
 import type { LeaderEvent, WithLog } from './leaderTypes';

@@ -1,9 +1,9 @@
-import type { IntMap } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { PreemptionPolicy } from '../../paxos/preemption';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import type { Address } from '../../sim/address';
+import type { IntMap } from '#lib/intMap';
+import type { Address } from '#simulator/address';
+import type { Ballot } from '../shared/ballot';
+import type { PreemptionPolicy } from '../shared/preemption';
+import type { Value } from '../shared/value';
+import type { Vote } from '../shared/vote';
 import type { ClearEvent } from './acceptorRules';
 import type { LearnerContext } from './learnerRules';
 import type { HeartbeatReply, P1B, P2B, PreVote, PreVoteReply } from './messages';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { lastKey } from '../../lib/intMap';
-import type { Explanation } from '../../sim/actor';
-import { ballot } from '../../testing/paxos/ballot.testkit';
-import { log, showLog, showSent, votes } from '../../testing/protocols/multi.testkit';
+import { lastKey } from '#lib/intMap';
+import type { Explanation } from '#simulator/actor';
+import { log, showLog, showSent, votes } from '#testing/protocols/multi.testkit';
+import { ballot } from '#testing/protocols/shared/ballot.testkit';
 import { INITIAL_LEARNER, type LearnerState, learnerRole } from './learner';
 import type { LearnerEvent } from './learnerRules';
 

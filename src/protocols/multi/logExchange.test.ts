@@ -3,8 +3,8 @@ import {
   createClusterWithLeader,
   MultiTestCluster,
   showLog,
-} from '../../testing/protocols/multi.testkit';
-import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
+} from '#testing/protocols/multi.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
 import { isPhase2Message } from './messages';
 
 const LOGS = { sync: 'logs', edition: 3 } as const;

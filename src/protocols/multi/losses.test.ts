@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { ballot } from '../../testing/paxos/ballot.testkit';
 import {
   createClusterWithLeader,
   MultiTestCluster,
   showMessage,
-} from '../../testing/protocols/multi.testkit';
-import { onlyBetween, type TestEnvelope } from '../../testing/sim/testNetwork.testkit';
+} from '#testing/protocols/multi.testkit';
+import { ballot } from '#testing/protocols/shared/ballot.testkit';
+import { onlyBetween, type TestEnvelope } from '#testing/simulator/testNetwork.testkit';
 import type { MultiMessage } from './messages';
 
 const is =

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { formatBallot } from '../../paxos/ballot';
-import { log, votes } from '../../testing/protocols/multi.testkit';
+import { log, votes } from '#testing/protocols/multi.testkit';
+import { formatBallot } from '../shared/ballot';
 import type { PromiseReport } from './leaderTypes';
 import { mergeReports } from './mergeReports';
 

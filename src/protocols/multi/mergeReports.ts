@@ -1,7 +1,7 @@
-import { getAt, lastKey } from '../../lib/intMap';
-import { type Ballot, compareBallots } from '../../paxos/ballot';
-import { NO_OP, type Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
+import { getAt, lastKey } from '#lib/intMap';
+import { type Ballot, compareBallots } from '../shared/ballot';
+import { NO_OP, type Value } from '../shared/value';
+import type { Vote } from '../shared/vote';
 import type { PromiseReport } from './leaderTypes';
 import type { LearnerContext, LogEntry } from './learnerRules';
 

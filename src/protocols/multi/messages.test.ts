@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { formatBallot } from '../../paxos/ballot';
-import { ballot } from '../../testing/paxos/ballot.testkit';
-import { log, votes } from '../../testing/protocols/multi.testkit';
+import { log, votes } from '#testing/protocols/multi.testkit';
+import { ballot } from '#testing/protocols/shared/ballot.testkit';
+import { formatBallot } from '../shared/ballot';
 import {
   getHighestBallot,
   getMultiMessageIdentity,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { formatBallot } from '../../paxos/ballot';
-import { createClusterWithLeader } from '../../testing/protocols/multi.testkit';
-import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
+import { createClusterWithLeader } from '#testing/protocols/multi.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
+import { formatBallot } from '../shared/ballot';
 
 // The pre-vote policy: a follower that misses the leader asks the others first.
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { PreemptionPolicy } from '../../paxos/preemption';
+import type { PreemptionPolicy } from '../shared/preemption';
 import { LeaderHarness } from './leaderHarness.testkit';
 
 const CHECK_LATER = '+heartbeatCheck 100..150';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getExecutedLines } from '../../paxos/pseudocode';
+import { getExecutedLines } from '../shared/pseudocode';
 import { MULTI_PSEUDOCODE } from './pseudocode';
 import { MULTI_RULE_DESCRIPTIONS } from './ruleDescriptions';
 

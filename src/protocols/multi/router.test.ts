@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { ballot } from '../../testing/paxos/ballot.testkit';
-import { formatTimerEffects, getFiredRules } from '../../testing/protocols/effects.testkit';
+import { formatTimerEffects, getFiredRules } from '#testing/protocols/effects.testkit';
 import {
   createClusterWithLeader,
   log,
   MultiTestCluster,
   votes,
-} from '../../testing/protocols/multi.testkit';
-import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
+} from '#testing/protocols/multi.testkit';
+import { ballot } from '#testing/protocols/shared/ballot.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
 import { MULTI_MESSAGE_KINDS, type MultiMessage } from './messages';
 import { createMultiPeer } from './router';
 

@@ -1,15 +1,15 @@
-import { getAt, type IntMap, keysFrom } from '../../lib/intMap';
-import type { Json } from '../../lib/json';
+import { getAt, type IntMap, keysFrom } from '#lib/intMap';
+import type { Json } from '#lib/json';
+import { type Actor, type ActorStep, send } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import type { RoleStep } from '#simulator/stepper';
 import {
   deliverLocalMessages,
   type RoleDelivery,
   type RouterState,
   routeEffect,
-} from '../../paxos/router';
-import type { Value } from '../../paxos/value';
-import { type Actor, type ActorStep, send } from '../../sim/actor';
-import type { Address } from '../../sim/address';
-import type { RoleStep } from '../../sim/stepper';
+} from '../shared/router';
+import type { Value } from '../shared/value';
 import { type AcceptorRole, createAcceptorRole } from './acceptor';
 import type { AcceptorEvent } from './acceptorRules';
 import { createLeaderRole, type LeaderRole } from './leader';

@@ -1,5 +1,6 @@
-import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import type { Address } from '#simulator/address';
+import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
+import { type PhraseOrString, phrase } from '../shared/phrase';
 import {
   formatList,
   formatMajority,
@@ -12,8 +13,7 @@ import {
   pluralize,
   type RuleDescriptions,
   type Sentence,
-} from '../../paxos/ruleText';
-import type { Address } from '../../sim/address';
+} from '../shared/ruleText';
 import type { ElectionReason, MultiRuleFacts } from './ruleFacts';
 
 /**

@@ -1,9 +1,9 @@
-import type { Ballot } from '../../paxos/ballot';
-import type { Received, SlotRange, SlotValue, Tally } from '../../paxos/ruleFacts';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import { createExplanation, type Explain } from '../../sim/actor';
-import type { Address } from '../../sim/address';
+import { createExplanation, type Explain } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import type { Ballot } from '../shared/ballot';
+import type { Received, SlotRange, SlotValue, Tally } from '../shared/ruleFacts';
+import type { Value } from '../shared/value';
+import type { Vote } from '../shared/vote';
 
 export type ElectionReason = 'alone' | 'silence' | 'preempted' | 'pause over' | 'unled';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { formatBallot } from '../../paxos/ballot';
-import { ballot } from '../../testing/paxos/ballot.testkit';
-import { formatTimerEffects } from '../../testing/protocols/effects.testkit';
-import { log, MultiTestCluster, votes } from '../../testing/protocols/multi.testkit';
-import { onlyBetween } from '../../testing/sim/testNetwork.testkit';
+import { formatTimerEffects } from '#testing/protocols/effects.testkit';
+import { log, MultiTestCluster, votes } from '#testing/protocols/multi.testkit';
+import { ballot } from '#testing/protocols/shared/ballot.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
+import { formatBallot } from '../shared/ballot';
 import { createMultiPeer } from './router';
 import type { MultiServer } from './server';
 import {

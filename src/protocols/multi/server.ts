@@ -1,7 +1,7 @@
-import type { Ballot } from '../../paxos/ballot';
-import type { ActorConfig } from '../../sim/actor';
-import type { Address } from '../../sim/address';
-import { createInitialState } from '../../sim/stepper';
+import type { ActorConfig } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import { createInitialState } from '#simulator/stepper';
+import type { Ballot } from '../shared/ballot';
 import { type AcceptorState, INITIAL_ACCEPTOR } from './acceptor';
 import { createLeaderContext } from './electionRules';
 import { type LeaderState, leaderMachine } from './leader';

@@ -1,6 +1,6 @@
-import { getAt, lastKey } from '../../lib/intMap';
-import type { DslabsSlotStatus } from '../../paxos/slotStatus';
-import type { Value } from '../../paxos/value';
+import { getAt, lastKey } from '#lib/intMap';
+import type { DslabsSlotStatus } from '../shared/slotStatus';
+import type { Value } from '../shared/value';
 import type { MultiServer } from './server';
 
 /** The log and votes, available from both a running server and a crashed server's disk. */

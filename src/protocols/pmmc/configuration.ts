@@ -1,4 +1,4 @@
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
 
 /** The acceptors and leaders responsible for a slot. Replicas are not part of a configuration. */
 export type ConfigurationMembers = {

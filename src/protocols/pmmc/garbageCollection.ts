@@ -1,4 +1,4 @@
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
 import type { PmmcConfiguration } from './configuration';
 
 /** This is f + 1, unless there are fewer replicas. */

@@ -1,4 +1,4 @@
-import { majoritySize } from '../../paxos/quorum';
+import { majoritySize } from '../shared/quorum';
 import type { GrantEvent, LeaseHolderContext, LeaseTerm, ReceivedGrant } from './leaseTypes';
 
 // A replica numbers its requests by round, and a grant is valid for one lease from the start of

@@ -1,4 +1,4 @@
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
 import type { PmmcConfiguration } from './configuration';
 import type { LeaseGrantMessage, LeaseRequestMessage } from './messages';
 

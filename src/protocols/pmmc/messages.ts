@@ -1,9 +1,9 @@
-import type { IntMap } from '../../lib/intMap';
-import { keyedHash } from '../../lib/random';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import type { Address } from '../../sim/address';
+import type { IntMap } from '#lib/intMap';
+import { keyedHash } from '#lib/random';
+import type { Address } from '#simulator/address';
+import type { Ballot } from '../shared/ballot';
+import type { Value } from '../shared/value';
+import type { Vote } from '../shared/vote';
 import type { PmmcConfiguration } from './configuration';
 
 /**

@@ -1,9 +1,9 @@
-import { forEachEntry, type IntMap } from '../../lib/intMap';
-import { formatBallot } from '../../paxos/ballot';
-import { encodeReconfiguration } from '../../paxos/reconfiguration';
-import type { Value } from '../../paxos/value';
-import type { Address } from '../../sim/address';
-import { type TestEnvelope, TestNetwork } from '../../testing/sim/testNetwork.testkit';
+import { forEachEntry, type IntMap } from '#lib/intMap';
+import type { Address } from '#simulator/address';
+import { type TestEnvelope, TestNetwork } from '#testing/simulator/testNetwork.testkit';
+import { formatBallot } from '../shared/ballot';
+import { encodeReconfiguration } from '../shared/reconfiguration';
+import type { Value } from '../shared/value';
 import { createPmmcPeerWithBugs, PMMC_BUGS } from './bugs';
 import type { PmmcMessage, PmmcMessageKind } from './messages';
 import type { PmmcCall } from './router';

@@ -1,4 +1,4 @@
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
 import { getConfigurationAt } from './configuration';
 import { updateReplicaProgress } from './garbageCollection';
 import type { ProgressMessage } from './messages';

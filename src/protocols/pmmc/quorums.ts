@@ -1,5 +1,5 @@
-import { majoritySize } from '../../paxos/quorum';
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
+import { majoritySize } from '../shared/quorum';
 import type { PmmcConfiguration } from './configuration';
 
 /** The paper's test: fewer than half of the acceptors remain in `waitfor`. */

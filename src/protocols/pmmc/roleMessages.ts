@@ -1,5 +1,5 @@
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
+import type { Ballot } from '../shared/ballot';
+import type { Value } from '../shared/value';
 import type { PmmcConfiguration } from './configuration';
 import type { PmmcMessage, WithOrigin } from './messages';
 

@@ -1,10 +1,10 @@
-import { lastKey } from '../../lib/intMap';
-import type { Json } from '../../lib/json';
-import { isSameBallot } from '../../paxos/ballot';
-import { deliverLocalMessages, type RoleDelivery } from '../../paxos/router';
-import type { Value } from '../../paxos/value';
-import type { Actor, ActorStep } from '../../sim/actor';
-import type { Address } from '../../sim/address';
+import { lastKey } from '#lib/intMap';
+import type { Json } from '#lib/json';
+import type { Actor, ActorStep } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import { isSameBallot } from '../shared/ballot';
+import { deliverLocalMessages, type RoleDelivery } from '../shared/router';
+import type { Value } from '../shared/value';
 import { createAcceptorRole } from './acceptor';
 import { createCommanderRole } from './commander';
 import { createCommanderContext } from './commanderRules';

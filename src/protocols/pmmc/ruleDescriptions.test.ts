@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { renderPhrase } from '../../paxos/phrase';
-import { getExecutedLines } from '../../paxos/pseudocode';
-import type { RuleFacts } from '../../sim/actor';
-import { ballot } from '../../testing/paxos/ballot.testkit';
+import type { RuleFacts } from '#simulator/actor';
+import { ballot } from '#testing/protocols/shared/ballot.testkit';
+import { renderPhrase } from '../shared/phrase';
+import { getExecutedLines } from '../shared/pseudocode';
 import { PMMC_BUGS } from './bugs';
 import { PMMC_BUG_DESCRIPTIONS } from './bugs/descriptions';
 import { PMMC_PSEUDOCODE } from './pseudocode';

@@ -1,6 +1,7 @@
-import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import type { Tally } from '../../paxos/ruleFacts';
+import type { Address } from '#simulator/address';
+import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
+import { type PhraseOrString, phrase } from '../shared/phrase';
+import type { Tally } from '../shared/ruleFacts';
 import {
   formatPossessive,
   formatServer,
@@ -10,8 +11,7 @@ import {
   formatValue,
   type RuleDescriptions,
   type Sentence,
-} from '../../paxos/ruleText';
-import type { Address } from '../../sim/address';
+} from '../shared/ruleText';
 import type { PmmcRuleFacts } from './ruleFacts';
 
 /** All English descriptions of PMMC rules. Roles are named by their server, as in "S1’s scout". */

@@ -1,7 +1,7 @@
-import { isSameBallot } from '../../paxos/ballot';
-import { type RouterState, routeEffect } from '../../paxos/router';
-import type { Effect } from '../../sim/actor';
-import type { RoleState, RoleStep } from '../../sim/stepper';
+import type { Effect } from '#simulator/actor';
+import type { RoleState, RoleStep } from '#simulator/stepper';
+import { isSameBallot } from '../shared/ballot';
+import { type RouterState, routeEffect } from '../shared/router';
 import type { AcceptorRole } from './acceptor';
 import type { AcceptorEvent } from './acceptorRules';
 import type { CommanderRole, CommanderState } from './commander';

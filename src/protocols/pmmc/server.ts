@@ -1,9 +1,9 @@
-import { emptyIntMap } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { Edition } from '../../paxos/edition';
-import type { ActorConfig } from '../../sim/actor';
-import type { Address } from '../../sim/address';
-import { createInitialState } from '../../sim/stepper';
+import { emptyIntMap } from '#lib/intMap';
+import type { ActorConfig } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import { createInitialState } from '#simulator/stepper';
+import type { Ballot } from '../shared/ballot';
+import type { Edition } from '../shared/edition';
 import { type AcceptorState, createInitialAcceptor } from './acceptor';
 import type { CommanderState } from './commander';
 import type { PmmcConfiguration } from './configuration';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { decodeReconfiguration, encodeReconfiguration } from '../../paxos/reconfiguration';
+import { decodeReconfiguration, encodeReconfiguration } from '../shared/reconfiguration';
 import { getConfigurationAt } from './configuration';
 import { PmmcTestCluster } from './pmmc.testkit';
 

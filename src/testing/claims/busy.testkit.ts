@@ -1,9 +1,9 @@
 // Checks the sentences that last through a request of Keep sending, or through a long catch-up, against the raw run.
 
 import { range } from 'd3-array';
-import { getFirstRetainedSlot, getPromises, isLeading } from '../../cluster/serverQueries';
-import { compareBallots } from '../../paxos/ballot';
-import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { getFirstRetainedSlot, getPromises, isLeading } from '#protocols/registry/serverQueries';
+import { compareBallots } from '#protocols/shared/ballot';
 
 const toAddresses = (names) => names.match(/\d/g).map(Number);
 const listUp = ({ world }) =>

@@ -1,9 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { encodeReconfiguration } from '../../paxos/reconfiguration';
-import { translateVocabulary } from '../../paxos/translateVocabulary';
-import type { Scenario } from '../../scenario/format';
-import { createRun, type Snapshot } from '../../scenario/run';
+import type { Scenario } from '#engine/scenario/format/index';
+import { createRun, type Snapshot } from '#engine/scenario/run';
+import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
+import { translateVocabulary } from '#protocols/shared/translateVocabulary';
+import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit';
+import {
+  atCurrentTime,
+  done,
+  propose,
+  scenario,
+  start,
+  type UntimedClusterEvent,
+} from '../engine/scenario/cluster.testkit';
 import { arbitraryClerkPlan, createUniqueCall } from '../random/randomClerks.testkit';
 import {
   COMMON_USER_VERBS,
@@ -13,15 +22,6 @@ import {
   type RandomTurn,
   repeatVerb,
 } from '../random/randomRun.testkit';
-import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
-import {
-  atCurrentTime,
-  done,
-  propose,
-  scenario,
-  start,
-  type UntimedClusterEvent,
-} from '../scenario/cluster.testkit';
 import {
   LATE_DUPLICATE_SCENARIO,
   MISSED_SLOT_SCENARIO,

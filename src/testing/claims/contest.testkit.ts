@@ -1,6 +1,6 @@
-import { getAdoptedBallot } from '../../narration/facts/valueRoute';
-import { compareBallots, formatBallot } from '../../paxos/ballot';
-import { formatValue } from '../../paxos/ruleText';
+import { getAdoptedBallot } from '#engine/narration/facts/valueRoute';
+import { compareBallots, formatBallot } from '#protocols/shared/ballot';
+import { formatValue } from '#protocols/shared/ruleText';
 
 // What must be true of a run, as `observeRun` sees it, for a sentence about competing ballots.
 // These read the history variables and the servers' own explanations, never `findContest`.

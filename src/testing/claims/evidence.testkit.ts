@@ -1,8 +1,8 @@
 /* What a caption has to cite, judged from its words alone. */
 
-import { describeMessage } from '../../cluster/presenters';
-import { formatBallot } from '../../paxos/ballot';
-import { formatAddress } from '../../sim/address';
+import { describeMessage } from '#protocols/registry/presenters';
+import { formatBallot } from '#protocols/shared/ballot';
+import { formatAddress } from '#simulator/address';
 
 /** The named groups of a wording, like the fields beside it, must be true of one cited message. */
 const WORDINGS = [

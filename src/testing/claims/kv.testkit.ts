@@ -1,6 +1,11 @@
-import { getFirstChosenSlot } from '../../check/recordFacts';
-import { decodeOperation, encodeOperation, type KvOperation, type KvRuleId } from '../../paxos/kv';
-import { getOrCreateInstance } from '../../protocols/basic/peer';
+import { getFirstChosenSlot } from '#engine/safety/recordFacts';
+import { getOrCreateInstance } from '#protocols/basic/peer';
+import {
+  decodeOperation,
+  encodeOperation,
+  type KvOperation,
+  type KvRuleId,
+} from '#protocols/shared/kv/index';
 import { isValueShownAs, type ObservedEvent } from './observedEvent.testkit';
 import type { ClaimPhrase, PlaceholderValues, SentenceClaim } from './phrases.testkit';
 

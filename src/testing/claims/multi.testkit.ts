@@ -1,11 +1,11 @@
-import { getAt, keysFrom } from '../../lib/intMap';
-import { compareBallots } from '../../paxos/ballot';
-import { NO_OP } from '../../paxos/value';
-import type { LeaderProposal } from '../../protocols/multi';
-import type { MultiServerState } from '../../protocols/multi/adapter/types';
-import type { MultiRuleId } from '../../protocols/multi/ruleDescriptions';
-import type { Address } from '../../sim/address';
-import { ballot as ballotOf } from '../paxos/ballot.testkit';
+import { getAt, keysFrom } from '#lib/intMap';
+import type { MultiServerState } from '#protocols/multi/adapter/types';
+import type { LeaderProposal } from '#protocols/multi/index';
+import type { MultiRuleId } from '#protocols/multi/ruleDescriptions';
+import { compareBallots } from '#protocols/shared/ballot';
+import { NO_OP } from '#protocols/shared/value';
+import type { Address } from '#simulator/address';
+import { ballot as ballotOf } from '../protocols/shared/ballot.testkit';
 import {
   isBallotNamed,
   isUnchanged,

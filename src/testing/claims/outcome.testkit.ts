@@ -1,15 +1,15 @@
 import { range, sort } from 'd3-array';
-import { getSlotFacts } from '../../check/recordFacts';
-import { describeMessage } from '../../cluster/presenters';
-import { binarySearchFirst } from '../../lib/binarySearch';
-import { compareBallots, formatBallot } from '../../paxos/ballot';
-import { encodeOperation } from '../../paxos/kv';
-import { decodeReconfiguration } from '../../paxos/reconfiguration';
-import { formatValue } from '../../paxos/ruleText';
-import { getLogCell } from '../../run/snapshot/logCells';
-import { getLogProgress } from '../../run/snapshot/logMarkers';
-import { getLeaders } from '../../run/snapshot/requestOutlook';
-import { getServerView } from '../../run/snapshot/serverView';
+import { getSlotFacts } from '#engine/safety/recordFacts';
+import { getLogCell } from '#engine/snapshot/logCells';
+import { getLogProgress } from '#engine/snapshot/logMarkers';
+import { getLeaders } from '#engine/snapshot/requestOutlook';
+import { getServerView } from '#engine/snapshot/serverView';
+import { binarySearchFirst } from '#lib/binarySearch';
+import { describeMessage } from '#protocols/registry/presenters';
+import { compareBallots, formatBallot } from '#protocols/shared/ballot';
+import { encodeOperation } from '#protocols/shared/kv/index';
+import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
+import { formatValue } from '#protocols/shared/ruleText';
 import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 

@@ -1,6 +1,6 @@
-import { translateVocabulary } from '../../paxos/translateVocabulary';
-import type { VocabularyName } from '../../paxos/vocabulary';
-import { type Address, CLERK_ADDRESS_BASE } from '../../sim/address';
+import { translateVocabulary } from '#protocols/shared/translateVocabulary';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
 import type { ObservedEvent } from './observedEvent.testkit';
 
 /**

@@ -1,6 +1,6 @@
-import type { Scenario } from '../../scenario/format';
-import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
-import { scenario } from '../scenario/cluster.testkit';
+import type { Scenario } from '#engine/scenario/format/index';
+import { getBundledScenarios } from '../engine/scenario/bundledScenarios.testkit';
+import { scenario } from '../engine/scenario/cluster.testkit';
 
 // Situations that random runs rarely reach, so that every phrase is covered regardless of the
 // seeds.
@@ -248,7 +248,7 @@ const REGRESSIONS = [
   'commander-hears-no-replica',
   'scout-of-retired-acceptors',
   'pre-vote-leader-without-majority',
-].map((name) => getBundledScenarios('../../src/scenario/regressions').load(`${name}.json`));
+].map((name) => getBundledScenarios('../../src/engine/scenario/regressions').load(`${name}.json`));
 
 /** S3 hears nothing until an accept brings it a log of several slots. */
 const MERGED_LOG_SCENARIOS = [2, 3].map((slots) => {

@@ -1,4 +1,4 @@
-import type { Address } from '../../sim/address';
+import type { Address } from '#simulator/address';
 import type { ObservedEvent } from './observedEvent.testkit';
 import type { ClaimPhrase, PlaceholderValues } from './phrases.testkit';
 

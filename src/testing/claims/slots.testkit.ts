@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import { getLogProgress } from '../../run/snapshot/logMarkers';
+import { getLogProgress } from '#engine/snapshot/logMarkers';
 
 /** The slots of a list such as "1 to 4 and 6". */
 export const listSlots = (names) =>

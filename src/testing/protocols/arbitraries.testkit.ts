@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
-import type { Address } from '../../sim/address';
+import { emptyIntMap, type IntMap, setAt } from '#lib/intMap';
+import type { Address } from '#simulator/address';
 
 // Arbitrary events for the three roles, concentrated on a few servers, slots and ballots so that
 // many have an effect.

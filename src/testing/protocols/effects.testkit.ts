@@ -1,4 +1,4 @@
-import type { Effect } from '../../sim/actor';
+import type { Effect } from '#simulator/actor';
 
 export function getSentMessages<M>(effects: readonly Effect<M>[]) {
   return effects.flatMap((effect) =>

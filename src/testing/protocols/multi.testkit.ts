@@ -1,25 +1,25 @@
-import { emptyIntMap, forEachEntry, type IntMap, setAt } from '../../lib/intMap';
-import { type Ballot, formatBallot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import { createMultiPeerWithBugs, MULTI_BUGS } from '../../protocols/multi/bugs';
-import type { MultiMessage } from '../../protocols/multi/messages';
-import type { MultiRoleMessage } from '../../protocols/multi/roleMessages';
-import { LOCAL_ADDRESS } from '../../protocols/multi/roleMessages';
-import { createMultiPeer, type MultiCall } from '../../protocols/multi/router';
-import { getCorrectMultiRules } from '../../protocols/multi/rules';
-import type { MultiServer } from '../../protocols/multi/server';
+import { emptyIntMap, forEachEntry, type IntMap, setAt } from '#lib/intMap';
+import { createMultiPeerWithBugs, MULTI_BUGS } from '#protocols/multi/bugs/index';
+import type { MultiMessage } from '#protocols/multi/messages';
+import type { MultiRoleMessage } from '#protocols/multi/roleMessages';
+import { LOCAL_ADDRESS } from '#protocols/multi/roleMessages';
+import { createMultiPeer, type MultiCall } from '#protocols/multi/router';
+import { getCorrectMultiRules } from '#protocols/multi/rules';
+import type { MultiServer } from '#protocols/multi/server';
 import {
   DEFAULT_MULTI_SETTINGS,
   HEARTBEAT_CHECK_TIMER,
   HEARTBEAT_TIMER,
   type MultiSettings,
-} from '../../protocols/multi/settings';
-import { getCommandAt, getMultiSlotStatus } from '../../protocols/multi/slots';
-import type { Effect } from '../../sim/actor';
-import type { Address } from '../../sim/address';
-import { ballot } from '../paxos/ballot.testkit';
-import { TestNetwork } from '../sim/testNetwork.testkit';
+} from '#protocols/multi/settings';
+import { getCommandAt, getMultiSlotStatus } from '#protocols/multi/slots';
+import { type Ballot, formatBallot } from '#protocols/shared/ballot';
+import type { Value } from '#protocols/shared/value';
+import type { Vote } from '#protocols/shared/vote';
+import type { Effect } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import { TestNetwork } from '../simulator/testNetwork.testkit';
+import { ballot } from './shared/ballot.testkit';
 
 // Text notation for Multi-Paxos tests. Logs: "1=a 3=c"; votes: "1=1.S1:a".
 

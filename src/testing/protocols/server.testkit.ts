@@ -1,13 +1,13 @@
-import type { InstanceStatus } from '../../paxos/slotStatus';
-import type { BasicCall, BasicSettings } from '../../protocols/basic';
-import { createBasicKvServer } from '../../protocols/basic/kv/bugs';
-import { createReplicaRole } from '../../protocols/basic/kv/replica';
-import { REPLICA_RULES } from '../../protocols/basic/kv/replicaRules';
-import type { BasicKvServer } from '../../protocols/basic/kv/server';
-import { getInstanceStatus } from '../../protocols/basic/peer';
-import { DEFAULT_BASIC_SETTINGS } from '../../protocols/basic/settings';
-import type { Address } from '../../sim/address';
-import { KvTestCluster } from '../paxos/kvTestCluster.testkit';
+import type { BasicCall, BasicSettings } from '#protocols/basic/index';
+import { createBasicKvServer } from '#protocols/basic/kv/bugs';
+import { createReplicaRole } from '#protocols/basic/kv/replica';
+import { REPLICA_RULES } from '#protocols/basic/kv/replicaRules';
+import type { BasicKvServer } from '#protocols/basic/kv/server';
+import { getInstanceStatus } from '#protocols/basic/peer';
+import { DEFAULT_BASIC_SETTINGS } from '#protocols/basic/settings';
+import type { InstanceStatus } from '#protocols/shared/slotStatus';
+import type { Address } from '#simulator/address';
+import { KvTestCluster } from './shared/kvTestCluster.testkit';
 
 /** Basic Paxos peers with replicas. The test controls polling. */
 export class BasicKvTestCluster extends KvTestCluster<BasicKvServer, BasicCall> {

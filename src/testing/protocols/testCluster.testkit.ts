@@ -1,10 +1,10 @@
-import { createBasicPeer } from '../../protocols/basic/bugs';
-import type { BasicMessage } from '../../protocols/basic/messages';
-import { getInstanceStatus, type Peer } from '../../protocols/basic/peer';
-import type { BasicCall } from '../../protocols/basic/router';
-import { type BasicSettings, DEFAULT_BASIC_SETTINGS } from '../../protocols/basic/settings';
-import type { Address } from '../../sim/address';
-import { TestNetwork } from '../sim/testNetwork.testkit';
+import { createBasicPeer } from '#protocols/basic/bugs/index';
+import type { BasicMessage } from '#protocols/basic/messages';
+import { getInstanceStatus, type Peer } from '#protocols/basic/peer';
+import type { BasicCall } from '#protocols/basic/router';
+import { type BasicSettings, DEFAULT_BASIC_SETTINGS } from '#protocols/basic/settings';
+import type { Address } from '#simulator/address';
+import { TestNetwork } from '../simulator/testNetwork.testkit';
 
 /** Basic Paxos peers without a key/value service. */
 export class BasicTestCluster extends TestNetwork<Peer, BasicMessage, BasicCall> {

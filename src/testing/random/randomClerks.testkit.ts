@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { checkLinearizability } from '../../check/linearizability/check';
-import { getKvState } from '../../cluster/serverQueries';
-import { forEachEntry } from '../../lib/intMap';
-import { type AppendAnswer, decodeOperation } from '../../paxos/kv';
-import { type ClerkCall, toLinearizabilityHistory } from '../../protocol-api/clerkCalls';
-import { getProtocol } from '../../protocols/registry';
-import type { Snapshot } from '../../scenario/run';
-import { CLERK_ADDRESS_BASE } from '../../sim/address';
-import type { UntimedClusterEvent } from '../scenario/cluster.testkit';
+import { checkLinearizability } from '#engine/safety/linearizability/check';
+import type { Snapshot } from '#engine/scenario/run';
+import { forEachEntry } from '#lib/intMap';
+import { type ClerkCall, toLinearizabilityHistory } from '#protocols/api/clerkCalls';
+import { getProtocol } from '#protocols/registry/protocols';
+import { getKvState } from '#protocols/registry/serverQueries';
+import { type AppendAnswer, decodeOperation } from '#protocols/shared/kv/index';
+import { CLERK_ADDRESS_BASE } from '#simulator/address';
+import type { UntimedClusterEvent } from '../engine/scenario/cluster.testkit';
 import { arbitraryNetwork, arbitraryTurn, pickItem } from './randomRun.testkit';
 
 // Generates clerk calls for random runs and checks their results.

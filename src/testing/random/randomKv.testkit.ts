@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { getSlotStatus } from '../../cluster/serverQueries';
-import { NO_OP } from '../../paxos/kv';
-import { createRun } from '../../scenario/run';
-import { CLERK_ADDRESS_BASE } from '../../sim/address';
-import { scenario, start } from '../scenario/cluster.testkit';
+import { createRun } from '#engine/scenario/run';
+import { getSlotStatus } from '#protocols/registry/serverQueries';
+import { NO_OP } from '#protocols/shared/kv/index';
+import { CLERK_ADDRESS_BASE } from '#simulator/address';
+import { scenario, start } from '../engine/scenario/cluster.testkit';
 import {
   arbitraryClerkPlan,
   createUniqueCall,

@@ -1,14 +1,19 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { forEachEntry, getAt } from '../../lib/intMap';
-import type { InstanceStatus } from '../../paxos/slotStatus';
-import type { ClusterEvent } from '../../protocol-api/world';
-import type { PaxosInstance } from '../../protocols/basic';
-import { getEventInstance } from '../../protocols/basic/adapter/getEventInstance';
-import type { BasicServerState } from '../../protocols/basic/adapter/types';
-import { getInstanceStatus } from '../../protocols/basic/peer';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { done, scenario, start, type UntimedClusterEvent } from '../scenario/cluster.testkit';
+import { createRun, type Snapshot } from '#engine/scenario/run';
+import { forEachEntry, getAt } from '#lib/intMap';
+import type { ClusterEvent } from '#protocols/api/world';
+import { getEventInstance } from '#protocols/basic/adapter/getEventInstance';
+import type { BasicServerState } from '#protocols/basic/adapter/types';
+import type { PaxosInstance } from '#protocols/basic/index';
+import { getInstanceStatus } from '#protocols/basic/peer';
+import type { InstanceStatus } from '#protocols/shared/slotStatus';
+import {
+  done,
+  scenario,
+  start,
+  type UntimedClusterEvent,
+} from '../engine/scenario/cluster.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -57,7 +62,7 @@ function getAction(
 const peersOf = ({ world }: Snapshot) =>
   world.nodes.map(({ address, state }) => ({ address, peer: state as BasicServerState | null }));
 
-/** Also checks every step independently of src/check. */
+/** Also checks every step independently of src/engine/safety. */
 class LibraryWalk extends CheckedWalk {
   private readonly proposed = new Map<number, Set<string>>();
   private readonly decided = new Map<number, string>();

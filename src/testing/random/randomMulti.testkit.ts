@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { getSlotFacts } from '../../check/recordFacts';
-import { getAt, lastKey } from '../../lib/intMap';
-import { majoritySize } from '../../paxos/quorum';
-import type { ClusterWorld } from '../../protocol-api/world';
-import { isMultiLeader } from '../../protocols/multi';
-import type { MultiServerState } from '../../protocols/multi/adapter/types';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { scenario, type UntimedClusterEvent } from '../scenario/cluster.testkit';
+import { getSlotFacts } from '#engine/safety/recordFacts';
+import { createRun, type Snapshot } from '#engine/scenario/run';
+import { getAt, lastKey } from '#lib/intMap';
+import type { ClusterWorld } from '#protocols/api/world';
+import type { MultiServerState } from '#protocols/multi/adapter/types';
+import { isMultiLeader } from '#protocols/multi/index';
+import { majoritySize } from '#protocols/shared/quorum';
+import { scenario, type UntimedClusterEvent } from '../engine/scenario/cluster.testkit';
 import {
   arbitraryClerkPlan,
   createUniqueCall,

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { PmmcServerState } from '../../protocols/pmmc/adapter/types';
-import { isWaitingForDecision } from '../../protocols/pmmc/replicaRules';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { formatAddress } from '../../sim/address';
-import { scenario } from '../scenario/cluster.testkit';
+import { createRun, type Snapshot } from '#engine/scenario/run';
+import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
+import { isWaitingForDecision } from '#protocols/pmmc/replicaRules';
+import { formatAddress } from '#simulator/address';
+import { scenario } from '../engine/scenario/cluster.testkit';
 import {
   createUniqueCall,
   expectLinearizable,

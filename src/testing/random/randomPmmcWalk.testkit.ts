@@ -1,11 +1,11 @@
-import { getServerDataAt } from '../../cluster/serverQueries';
-import { forEachEntry } from '../../lib/intMap';
-import { decodeReconfiguration, encodeReconfiguration } from '../../paxos/reconfiguration';
-import { NO_OP } from '../../paxos/value';
-import type { PmmcServerState } from '../../protocols/pmmc/adapter/types';
-import { getConfigurationAt } from '../../protocols/pmmc/configuration';
-import type { ReplicaContext } from '../../protocols/pmmc/replicaRules';
-import { propose } from '../scenario/cluster.testkit';
+import { forEachEntry } from '#lib/intMap';
+import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
+import { getConfigurationAt } from '#protocols/pmmc/configuration';
+import type { ReplicaContext } from '#protocols/pmmc/replicaRules';
+import { getServerDataAt } from '#protocols/registry/serverQueries';
+import { decodeReconfiguration, encodeReconfiguration } from '#protocols/shared/reconfiguration';
+import { NO_OP } from '#protocols/shared/value';
+import { propose } from '../engine/scenario/cluster.testkit';
 import { pickItem, RuleCountingWalk } from './randomRun.testkit';
 
 /** The command that is repeatedly proposed without a client. */

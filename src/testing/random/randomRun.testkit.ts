@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../../protocol-api/world';
-import type { Run, Snapshot } from '../../scenario/run';
-import { REQUIRED_SERVER_STATUS } from '../../scenario/stepEvents';
-import { CLERK_ADDRESS_BASE } from '../../sim/address';
-import { atCurrentTime, type UntimedClusterEvent } from '../scenario/cluster.testkit';
+import type { Run, Snapshot } from '#engine/scenario/run';
+import { REQUIRED_SERVER_STATUS } from '#engine/scenario/stepEvents';
+import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '#protocols/api/world';
+import { CLERK_ADDRESS_BASE } from '#simulator/address';
+import { atCurrentTime, type UntimedClusterEvent } from '../engine/scenario/cluster.testkit';
 
 // Shared by the random-run tests: random clusters, network conditions and user actions, and a walk
 // that checks every step.

@@ -1,4 +1,4 @@
-import type { ObservedStep } from '../../../protocol-api/world';
+import type { ObservedStep } from '../../api/world';
 
 /** The instance named by an event. Null for environment, clerk and replica events. */
 export function getEventInstance({

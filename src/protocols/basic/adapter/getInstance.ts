@@ -1,5 +1,5 @@
-import { getAt } from '../../../lib/intMap';
-import type { ServerState } from '../../../protocol-api/world';
+import { getAt } from '#lib/intMap';
+import type { ServerState } from '../../api/world';
 import type { PaxosInstance } from '..';
 
 /** A basic Paxos peer's three roles in one instance. Undefined for other protocols. */

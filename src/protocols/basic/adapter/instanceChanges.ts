@@ -1,4 +1,4 @@
-import { getServerState, type ObservedStep } from '../../../protocol-api/world';
+import { getServerState, type ObservedStep } from '../../api/world';
 import type { PaxosInstance } from '..';
 import { getEventInstance } from './getEventInstance';
 import { getInstance } from './getInstance';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { OptionDefinitions } from '../../../protocol-api/optionDefinitions';
+import type { OptionDefinitions } from '../../api/optionDefinitions';
 import { type BasicSettings, DEFAULT_BASIC_SETTINGS } from '../settings';
 
 export type BasicOptions = Pick<BasicSettings, 'announce' | 'tellDone'>;

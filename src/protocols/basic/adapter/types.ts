@@ -1,4 +1,4 @@
-import type { IntMap } from '../../../lib/intMap';
+import type { IntMap } from '#lib/intMap';
 import type { BasicCall, BasicMessage, PaxosInstance, Peer } from '..';
 import type { ReplicaState } from '../kv/replica';
 import type { BasicOptions } from './options';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { emptyIntMap, getAt, setAt } from '../../../lib/intMap';
-import { formatBallot } from '../../../paxos/ballot';
-import { applyBugs } from '../../../paxos/bug';
-import type { Address } from '../../../sim/address';
-import { ballot, ballotOrNone } from '../../../testing/paxos/ballot.testkit';
-import { defaultPeer } from '../../../testing/protocols/testCluster.testkit';
+import { emptyIntMap, getAt, setAt } from '#lib/intMap';
+import type { Address } from '#simulator/address';
+import { ballot, ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
+import { defaultPeer } from '#testing/protocols/testCluster.testkit';
+import { formatBallot } from '../../shared/ballot';
+import { applyBugs } from '../../shared/bug';
 import { acceptorFromRegisters } from '../acceptor';
 import type { AcceptorRegisters } from '../acceptorRules';
 import type { Vote } from '../messages';

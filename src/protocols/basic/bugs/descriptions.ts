@@ -1,4 +1,4 @@
-import type { BugDescriptions } from '../../../paxos/bug';
+import type { BugDescriptions } from '../../shared/bug';
 
 export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
   'no-promise-check': {

@@ -1,5 +1,5 @@
-import { applyBugs, type BugGroup } from '../../../paxos/bug';
-import type { Actor } from '../../../sim/actor';
+import type { Actor } from '#simulator/actor';
+import { applyBugs, type BugGroup } from '../../shared/bug';
 import type { BasicMessage } from '../messages';
 import type { Peer } from '../peer';
 import { type BasicCall, createPeerWithRules } from '../router';

@@ -1,4 +1,4 @@
-import type { Bug } from '../../../paxos/bug';
+import type { Bug } from '../../shared/bug';
 import type { AcceptorRules } from '../acceptorRules';
 import type { PeerRules } from '../peerRules';
 import type { ProposerRules } from '../proposerRules';

@@ -1,10 +1,10 @@
-import { isSameBallot } from '../../../paxos/ballot';
 import type {
   MessageEvidence,
   MessageHistory,
   QuorumMember,
   SentMessage,
-} from '../../protocolInspector';
+} from '../../api/protocolInspector';
+import { isSameBallot } from '../../shared/ballot';
 
 const COUNTING_RULES = new Set(['proposer.adoptHighest', 'proposer.proposeOwn', 'proposer.decide']);
 

@@ -1,4 +1,4 @@
-import type { RoleSummary } from '../../roleStatecharts';
+import type { RoleSummary } from '../../shared/roleStatecharts';
 
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   proposer: {

@@ -1,8 +1,8 @@
-import { type Ballot, compareBallots } from '../../../paxos/ballot';
-import type { Vote } from '../../../paxos/vote';
-import { isSameVote } from '../../../paxos/vote';
-import type { ServerEvidence } from '../../../protocol-api/properties/proof';
-import type { ClusterMessage } from '../../../protocol-api/world';
+import type { ServerEvidence } from '../../api/properties/proof';
+import type { ClusterMessage } from '../../api/world';
+import { type Ballot, compareBallots } from '../../shared/ballot';
+import type { Vote } from '../../shared/vote';
+import { isSameVote } from '../../shared/vote';
 import type { BasicMessage } from '..';
 import { type InstanceStep, instanceProperty } from './instanceStep';
 

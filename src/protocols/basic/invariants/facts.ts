@@ -1,20 +1,16 @@
-import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../../paxos/ballot';
-import type { Value } from '../../../paxos/value';
-import type { Vote } from '../../../paxos/vote';
-import {
-  type FactRecorder,
-  withAcceptRequest,
-  withProposedValue,
-} from '../../../protocol-api/factRecorder';
+import type { Address } from '#simulator/address';
+import { type FactRecorder, withAcceptRequest, withProposedValue } from '../../api/factRecorder';
 import type {
   BallotVotes,
   HistoryVariables,
   PromiseFact,
   SlotFacts,
   StartedBallot,
-} from '../../../protocol-api/historyVariables';
-import { getServerState, type ObservedStep } from '../../../protocol-api/world';
-import type { Address } from '../../../sim/address';
+} from '../../api/historyVariables';
+import { getServerState, type ObservedStep } from '../../api/world';
+import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../shared/ballot';
+import type { Value } from '../../shared/value';
+import type { Vote } from '../../shared/vote';
 import type { PaxosInstance } from '..';
 import { getInstance } from '../adapter/getInstance';
 

@@ -1,4 +1,4 @@
-import type { SafetyProperty } from '../../../protocol-api/properties/property';
+import type { SafetyProperty } from '../../api/properties/property';
 import { noInventionProperty } from './acceptors';
 import { PEER_PROPERTIES } from './peer';
 import { PROPOSER_PROPERTIES } from './proposers';

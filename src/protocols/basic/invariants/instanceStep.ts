@@ -1,17 +1,13 @@
-import { isSameVote, type Vote } from '../../../paxos/vote';
-import {
-  getSlotFacts,
-  type HistoryVariables,
-  type SlotFacts,
-} from '../../../protocol-api/historyVariables';
-import type { PropertyInfo, SafetyProperty } from '../../../protocol-api/properties/property';
+import type { Address } from '#simulator/address';
+import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../../api/historyVariables';
+import type { PropertyInfo, SafetyProperty } from '../../api/properties/property';
 import {
   cacheLatestView,
   checksFromSlotViews,
   type StepChecks,
-} from '../../../protocol-api/properties/stepChecks';
-import { getServerState, type ObservedStep } from '../../../protocol-api/world';
-import type { Address } from '../../../sim/address';
+} from '../../api/properties/stepChecks';
+import { getServerState, type ObservedStep } from '../../api/world';
+import { isSameVote, type Vote } from '../../shared/vote';
 import type { PaxosInstance } from '..';
 import { getInstance } from '../adapter/getInstance';
 import { changesProposer, getTouchedInstances } from '../adapter/instanceChanges';

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { emptyIntMap, setAt } from '../../../lib/intMap';
-import { applyBugs } from '../../../paxos/bug';
+import { emptyIntMap, setAt } from '#lib/intMap';
+import { defaultKvServer } from '#testing/protocols/server.testkit';
+import { applyBugs } from '../../shared/bug';
 import {
   encodeOperation,
   type KvOperation,
   NO_OP,
   type OperationKind,
-} from '../../../paxos/kv/operation';
-import type { ClerkSession } from '../../../paxos/kv/store';
-import { defaultKvServer } from '../../../testing/protocols/server.testkit';
+} from '../../shared/kv/operation';
+import type { ClerkSession } from '../../shared/kv/store';
 import { BASIC_BUGS, type Peer } from '..';
 import { BASIC_KV_BUG_DESCRIPTIONS } from './bugDescriptions';
 import { BASIC_KV_BUGS } from './bugs';

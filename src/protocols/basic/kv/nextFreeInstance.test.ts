@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { NO_OP } from '../../../paxos/kv/operation';
-import { getFiredRules } from '../../../testing/protocols/effects.testkit';
-import { BasicKvTestCluster } from '../../../testing/protocols/server.testkit';
-import { onlyBetween } from '../../../testing/sim/testNetwork.testkit';
+import { getFiredRules } from '#testing/protocols/effects.testkit';
+import { BasicKvTestCluster } from '#testing/protocols/server.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
+import { NO_OP } from '../../shared/kv/operation';
 
 // Edition 2: an operation takes the next free instance, even if another was started far ahead.
 

@@ -1,4 +1,4 @@
-import type { Value } from '../../../paxos/value';
+import type { Value } from '../../shared/value';
 import type { Peer } from '..';
 import type { PollResult, ReplicaRules } from './replicaRules';
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { encodeOperation, type KvOperation, NO_OP } from '../../../paxos/kv/operation';
-import type { Effect } from '../../../sim/actor';
+import type { Effect } from '#simulator/actor';
 import {
   formatTimerEffects,
   getFiredRules,
   getSentMessages,
-} from '../../../testing/protocols/effects.testkit';
-import { replicaRole } from '../../../testing/protocols/server.testkit';
+} from '#testing/protocols/effects.testkit';
+import { replicaRole } from '#testing/protocols/server.testkit';
+import { encodeOperation, type KvOperation, NO_OP } from '../../shared/kv/operation';
 import type { ReplicaState } from './replica';
 import { createReplicaContext } from './replicaActions';
 import type { ReplicaEvent, ReplicaRoleMessage } from './replicaRules';

@@ -1,18 +1,18 @@
-import { findLastKey, getAt, keysFrom } from '../../../lib/intMap';
+import { findLastKey, getAt, keysFrom } from '#lib/intMap';
+import type { Address } from '#simulator/address';
 import {
   decodeOperation,
   isSameOperation,
   type KvOperation,
   NO_OP,
-} from '../../../paxos/kv/operation';
+} from '../../shared/kv/operation';
 import {
   type ClerkSession,
   findAnsweringSession,
   type KvState,
   withLatestSession,
-} from '../../../paxos/kv/store';
-import type { Value } from '../../../paxos/value';
-import type { Address } from '../../../sim/address';
+} from '../../shared/kv/store';
+import type { Value } from '../../shared/value';
 import type { PaxosInstance, Peer } from '..';
 
 /** An unanswered request and the instance in which its operation was last proposed. */

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { NO_OP } from '../../../paxos/kv/operation';
 import {
   formatTimerEffects,
   getFiredRules,
   getSentMessages,
-} from '../../../testing/protocols/effects.testkit';
-import { BasicKvTestCluster, defaultKvServer } from '../../../testing/protocols/server.testkit';
-import { onlyBetween } from '../../../testing/sim/testNetwork.testkit';
+} from '#testing/protocols/effects.testkit';
+import { BasicKvTestCluster, defaultKvServer } from '#testing/protocols/server.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
+import { NO_OP } from '../../shared/kv/operation';
 import { getOwnDone } from '..';
 
 // The replica and its Paxos peer together.

@@ -1,6 +1,6 @@
-import type { Json } from '../../../lib/json';
-import type { KvMessage } from '../../../paxos/kv/messages';
-import type { Actor, ActorStep, Effect } from '../../../sim/actor';
+import type { Json } from '#lib/json';
+import type { Actor, ActorStep, Effect } from '#simulator/actor';
+import type { KvMessage } from '../../shared/kv/messages';
 import type { BasicCall, BasicMessage, Peer } from '..';
 import { pollStatus } from './pollStatus';
 import { createReplicaRole, type ReplicaRole, type ReplicaState } from './replica';

@@ -1,8 +1,8 @@
-import { getAt } from '../../../lib/intMap';
-import { isJsonEqual } from '../../../lib/json';
-import { phrase } from '../../../paxos/phrase';
-import type { EventPresenter } from '../../../paxos/presenter';
-import { formatAddress } from '../../../sim/address';
+import { getAt } from '#lib/intMap';
+import { isJsonEqual } from '#lib/json';
+import { formatAddress } from '#simulator/address';
+import { phrase } from '../../shared/phrase';
+import type { EventPresenter } from '../../shared/presenter';
 import { getEventInstance } from '../adapter/getEventInstance';
 import type { BasicTypes } from './types';
 

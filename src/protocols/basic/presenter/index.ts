@@ -1,5 +1,5 @@
-import type { Presenter } from '../../../paxos/presenter';
-import { createProtocolLabels } from '../../../paxos/protocolLabels';
+import type { Presenter } from '../../shared/presenter';
+import { createProtocolLabels } from '../../shared/protocolLabels';
 import { eventPresenter } from './events';
 import { logPresenter } from './log';
 import { describeMessage, getMessageFields } from './messages';

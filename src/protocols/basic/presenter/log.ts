@@ -1,7 +1,7 @@
-import type { LogPresenter } from '../../../paxos/presenter';
-import { describeProgress, NO_PROGRESS_HEARD } from '../../../paxos/presenterHelpers';
-import type { ProtocolLabels } from '../../../paxos/protocolLabels';
-import type { LogMarker } from '../../../paxos/viewModels';
+import type { LogPresenter } from '../../shared/presenter';
+import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpers';
+import type { ProtocolLabels } from '../../shared/protocolLabels';
+import type { LogMarker } from '../../shared/viewModels';
 import type { BasicTypes } from './types';
 
 const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] => [

@@ -1,8 +1,8 @@
-import { formatBallot } from '../../../paxos/ballot';
-import { createMessageView, getAttemptField } from '../../../paxos/presenterHelpers';
-import type { ProtocolLabels } from '../../../paxos/protocolLabels';
-import { formatShortEntry } from '../../../paxos/valueLabels';
-import type { MessageField, MessageView } from '../../../paxos/viewModels';
+import { formatBallot } from '../../shared/ballot';
+import { createMessageView, getAttemptField } from '../../shared/presenterHelpers';
+import type { ProtocolLabels } from '../../shared/protocolLabels';
+import { formatShortEntry } from '../../shared/valueLabels';
+import type { MessageField, MessageView } from '../../shared/viewModels';
 import type { BasicMessage } from '../messages';
 
 export function describeMessage(message: BasicMessage): MessageView {

@@ -1,6 +1,6 @@
-import { changedKeys, type IntMap } from '../../../lib/intMap';
-import { getServerState, type ObservedStep } from '../../../protocol-api/world';
-import type { Address } from '../../../sim/address';
+import { changedKeys, type IntMap } from '#lib/intMap';
+import type { Address } from '#simulator/address';
+import { getServerState, type ObservedStep } from '../../api/world';
 import type { MultiRecords, MultiServer } from '..';
 
 const EMPTY_SLOT_MAP: IntMap<never> = { size: 0, chunks: [] };

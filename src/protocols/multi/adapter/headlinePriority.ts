@@ -1,4 +1,4 @@
-import type { KvRuleId } from '../../../paxos/kv';
+import type { KvRuleId } from '../../shared/kv';
 import type { MultiRuleId } from '../ruleDescriptions';
 
 /**

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { OptionDefinitions } from '../../../protocol-api/optionDefinitions';
+import type { OptionDefinitions } from '../../api/optionDefinitions';
 import { DEFAULT_MULTI_SETTINGS, type MultiSettings } from '../settings';
 
 export type MultiOptions = Pick<MultiSettings, 'sync'>;

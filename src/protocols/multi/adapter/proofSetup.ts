@@ -1,5 +1,5 @@
-import type { ProofProposer, ProofSetup } from '../../../protocol-api/protocol';
-import { formatAddress } from '../../../sim/address';
+import { formatAddress } from '#simulator/address';
+import type { ProofProposer, ProofSetup } from '../../api/protocol';
 import { HEARTBEAT_CHECK_TIMER } from '../settings';
 
 /**

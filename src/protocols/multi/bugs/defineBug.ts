@@ -1,4 +1,4 @@
-import type { Bug } from '../../../paxos/bug';
+import type { Bug } from '../../shared/bug';
 import type { MultiRules } from '../rules';
 
 export type MultiBug = Bug<MultiRules>;

@@ -1,4 +1,4 @@
-import { applyBugs, type BugGroup } from '../../../paxos/bug';
+import { applyBugs, type BugGroup } from '../../shared/bug';
 import { getLeaderOverridesWithBugs } from '../editions';
 import { createMultiPeerWithRules, type MultiActor } from '../router';
 import { getCorrectMultiRules, type MultiRules } from '../rules';

@@ -1,5 +1,5 @@
-import type { ChartPlan, ChartPlans } from '../../chartPlan';
-import { LOG_ACCEPTOR_PLAN, placeTwoWayPair } from '../../sharedChartPlans';
+import type { ChartPlan, ChartPlans } from '../../shared/chartPlan';
+import { LOG_ACCEPTOR_PLAN, placeTwoWayPair } from '../../shared/sharedChartPlans';
 
 const leader: ChartPlan = {
   source: 'src/protocols/multi/leader.ts',

@@ -1,12 +1,12 @@
-import { formatBallot } from '../../../paxos/ballot';
-import { type DetailBlock, namedValuesBlock, type TableCell } from '../../../paxos/detailBlocks';
-import { getKnownExecutedSlots } from '../../../paxos/leaderPresenter';
-import type { Leadership, LeaderView, SlotReport, SlotView } from '../../../paxos/leaderViewModels';
-import { formatCountdown } from '../../../paxos/ruleText';
-import { formatShortEntry } from '../../../paxos/valueLabels';
-import type { Vocabulary } from '../../../paxos/vocabulary';
-import { type Address, formatAddress } from '../../../sim/address';
-import type { InspectedServer } from '../../protocolInspector';
+import { type Address, formatAddress } from '#simulator/address';
+import type { InspectedServer } from '../../api/protocolInspector';
+import { formatBallot } from '../../shared/ballot';
+import { type DetailBlock, namedValuesBlock, type TableCell } from '../../shared/detailBlocks';
+import { getKnownExecutedSlots } from '../../shared/leaderPresenter';
+import type { Leadership, LeaderView, SlotReport, SlotView } from '../../shared/leaderViewModels';
+import { formatCountdown } from '../../shared/ruleText';
+import { formatShortEntry } from '../../shared/valueLabels';
+import type { Vocabulary } from '../../shared/vocabulary';
 import { getSlotReports } from '../presenter/leader';
 import type { MultiTypes } from '../presenter/types';
 

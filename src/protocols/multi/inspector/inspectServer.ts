@@ -1,15 +1,15 @@
-import { formatBallot } from '../../../paxos/ballot';
+import type { InspectedServer, RoleDetails, ServerInspection } from '../../api/protocolInspector';
+import { formatBallot } from '../../shared/ballot';
 import {
   formatCourseProposal,
   formatCourseVote,
   formatCourseVoters,
-} from '../../../paxos/courseNotation';
-import { type DetailBlock, namedValuesBlock } from '../../../paxos/detailBlocks';
-import type { LeaderView, SlotView } from '../../../paxos/leaderViewModels';
-import type { SlotList } from '../../../paxos/slotLists';
-import { formatShortEntry } from '../../../paxos/valueLabels';
-import type { Vocabulary } from '../../../paxos/vocabulary';
-import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
+} from '../../shared/courseNotation';
+import { type DetailBlock, namedValuesBlock } from '../../shared/detailBlocks';
+import type { LeaderView, SlotView } from '../../shared/leaderViewModels';
+import type { SlotList } from '../../shared/slotLists';
+import { formatShortEntry } from '../../shared/valueLabels';
+import type { Vocabulary } from '../../shared/vocabulary';
 import { getLeaderView, getSlotView } from '../presenter/leader';
 import type { MultiTypes } from '../presenter/types';
 import { describeLeader } from './describeLeader';

@@ -1,12 +1,12 @@
-import { type Ballot, isSameBallot } from '../../../paxos/ballot';
-import { getKnownExecutedSlots } from '../../../paxos/leaderPresenter';
-import type { Address } from '../../../sim/address';
+import type { Address } from '#simulator/address';
 import type {
   MessageEvidence,
   MessageHistory,
   QuorumReport,
   SentMessage,
-} from '../../protocolInspector';
+} from '../../api/protocolInspector';
+import { type Ballot, isSameBallot } from '../../shared/ballot';
+import { getKnownExecutedSlots } from '../../shared/leaderPresenter';
 import type { MultiMessage } from '..';
 import { getLeaderView, getSlotReports, getSlotView } from '../presenter/leader';
 import type { MultiTypes } from '../presenter/types';

@@ -1,5 +1,5 @@
-import { LOG_ACCEPTOR_SUMMARY } from '../../logAcceptorSummary';
-import type { RoleSummary } from '../../roleStatecharts';
+import { LOG_ACCEPTOR_SUMMARY } from '../../shared/logAcceptorSummary';
+import type { RoleSummary } from '../../shared/roleStatecharts';
 
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   leader: {

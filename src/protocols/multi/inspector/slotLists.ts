@@ -1,11 +1,11 @@
-import type { ProposalView, ServerSlotLists } from '../../../paxos/leaderViewModels';
-import type { ServerContext } from '../../../paxos/presenter';
+import type { ProposalView, ServerSlotLists } from '../../shared/leaderViewModels';
+import type { ServerContext } from '../../shared/presenter';
 import {
   getEntriesAroundSlot,
   getSlotEntries,
   type SlotEntry,
   type SlotList,
-} from '../../../paxos/slotLists';
+} from '../../shared/slotLists';
 import { getSlotView } from '../presenter/leader';
 import type { MultiTypes } from '../presenter/types';
 

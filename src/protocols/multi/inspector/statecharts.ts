@@ -1,4 +1,4 @@
-import type { RoleStatecharts } from '../../roleStatecharts';
+import type { RoleStatecharts } from '../../shared/roleStatecharts';
 import { acceptorRole, leaderMachine, learnerRole, type MultiServer } from '..';
 import { ROLE_SUMMARIES } from './roleSummaries';
 

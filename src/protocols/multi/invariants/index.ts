@@ -1,5 +1,5 @@
-import { createFollowerProperties } from '../../../protocol-api/properties/followers';
-import type { SafetyProperty } from '../../../protocol-api/properties/property';
+import { createFollowerProperties } from '../../api/properties/followers';
+import type { SafetyProperty } from '../../api/properties/property';
 import type { MultiRecords } from '../slots';
 import { ELECTION_PROPERTIES } from './election';
 import { executionOrderProperty } from './execution';

@@ -1,9 +1,9 @@
-import type { KvMessage } from '../../../paxos/kv';
-import type { HistoryVariables } from '../../../protocol-api/historyVariables';
-import type { PropertyInfo, SafetyProperty } from '../../../protocol-api/properties/property';
-import { getServerDataBefore } from '../../../protocol-api/properties/serverDataBefore';
-import { checksFromStepView, type StepChecks } from '../../../protocol-api/properties/stepChecks';
-import { getServerState, type ObservedStep } from '../../../protocol-api/world';
+import type { HistoryVariables } from '../../api/historyVariables';
+import type { PropertyInfo, SafetyProperty } from '../../api/properties/property';
+import { getServerDataBefore } from '../../api/properties/serverDataBefore';
+import { checksFromStepView, type StepChecks } from '../../api/properties/stepChecks';
+import { getServerState, type ObservedStep } from '../../api/world';
+import type { KvMessage } from '../../shared/kv';
 import { getChangedProposalSlots, getChangedSlots } from '../adapter/getChangedSlots';
 import type { MultiServerState } from '../adapter/types';
 import type { MultiMessage } from '../messages';

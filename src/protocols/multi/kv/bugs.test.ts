@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { applyBugs } from '../../../paxos/bug';
-import type { KvOperation, OperationKind } from '../../../paxos/kv/operation';
-import { CLERK_ADDRESS_BASE } from '../../../sim/address';
+import { CLERK_ADDRESS_BASE } from '#simulator/address';
+import { applyBugs } from '../../shared/bug';
+import type { KvOperation, OperationKind } from '../../shared/kv/operation';
 import { MULTI_BUGS } from '..';
 import { MULTI_KV_BUGS } from './bugs';
 import { MULTI_KV_RULES, type MultiKvRules, type MultiKvState } from './server';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { encodeOperation, type KvOperation, NO_OP } from '../../../paxos/kv/operation';
-import { getFiredRules, getSentMessages } from '../../../testing/protocols/effects.testkit';
-import { onlyBetween } from '../../../testing/sim/testNetwork.testkit';
+import { getFiredRules, getSentMessages } from '#testing/protocols/effects.testkit';
+import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
+import { encodeOperation, type KvOperation, NO_OP } from '../../shared/kv/operation';
 import { DEFAULT_MULTI_SETTINGS } from '../settings';
 import { createMultiKvServer } from './server';
 import { MultiKvTestCluster } from './server.testkit';

@@ -1,5 +1,5 @@
-import type { Address } from '../../../sim/address';
-import { KvTestCluster } from '../../../testing/paxos/kvTestCluster.testkit';
+import type { Address } from '#simulator/address';
+import { KvTestCluster } from '#testing/protocols/shared/kvTestCluster.testkit';
 import type { MultiCall } from '..';
 import { DEFAULT_MULTI_SETTINGS } from '../settings';
 import { createMultiKvServer, type MultiKvServer } from './server';

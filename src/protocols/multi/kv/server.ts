@@ -1,23 +1,23 @@
-import { getAt } from '../../../lib/intMap';
-import type { Json } from '../../../lib/json';
-import type { KvMessage, KvRequestMessage } from '../../../paxos/kv/messages';
-import { sendReply } from '../../../paxos/kv/messages';
+import { getAt } from '#lib/intMap';
+import type { Json } from '#lib/json';
+import type { Actor, ActorStep, Effect } from '#simulator/actor';
+import type { KvMessage, KvRequestMessage } from '../../shared/kv/messages';
+import { sendReply } from '../../shared/kv/messages';
 import {
   decodeOperation,
   encodeOperation,
   type KvOperation,
   type OperationId,
-} from '../../../paxos/kv/operation';
-import { explainRule } from '../../../paxos/kv/ruleFacts';
+} from '../../shared/kv/operation';
+import { explainRule } from '../../shared/kv/ruleFacts';
 import {
   applyOperation,
   type ClerkSession,
   EMPTY_KV_STATE,
   findAnsweringSession,
   type KvState,
-} from '../../../paxos/kv/store';
-import type { Value } from '../../../paxos/value';
-import type { Actor, ActorStep, Effect } from '../../../sim/actor';
+} from '../../shared/kv/store';
+import type { Value } from '../../shared/value';
 import {
   createMultiPeer,
   isMultiLeader,

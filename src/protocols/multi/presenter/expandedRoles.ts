@@ -1,7 +1,7 @@
-import { getAt } from '../../../lib/intMap';
-import type { Ballot } from '../../../paxos/ballot';
-import type { ExpandedRoles } from '../../../paxos/expandedRoles';
-import { getSlotEntries } from '../../../paxos/slotLists';
+import { getAt } from '#lib/intMap';
+import type { Ballot } from '../../shared/ballot';
+import type { ExpandedRoles } from '../../shared/expandedRoles';
+import { getSlotEntries } from '../../shared/slotLists';
 import type { MultiServer } from '..';
 
 /** Shows the counted promises as a scout, and the votes of each open slot as a commander. */

@@ -1,5 +1,6 @@
-import { getAt, lastKey } from '../../../lib/intMap';
-import type { Ballot } from '../../../paxos/ballot';
+import { getAt, lastKey } from '#lib/intMap';
+import type { Address } from '#simulator/address';
+import type { Ballot } from '../../shared/ballot';
 import type {
   LeaderStatus,
   Leadership,
@@ -7,10 +8,9 @@ import type {
   ProposalView,
   SlotReport,
   SlotView,
-} from '../../../paxos/leaderViewModels';
-import type { ServerContext } from '../../../paxos/presenter';
-import { majoritySize } from '../../../paxos/quorum';
-import type { Address } from '../../../sim/address';
+} from '../../shared/leaderViewModels';
+import type { ServerContext } from '../../shared/presenter';
+import { majoritySize } from '../../shared/quorum';
 import type { MultiServer } from '../server';
 import { getMultiSlotStatus, lastNonEmpty, type MultiRecords } from '../slots';
 import type { MultiTypes } from './types';

@@ -1,11 +1,11 @@
-import { formatBallot } from '../../../paxos/ballot';
-import { formatCourseSlotMap, formatCourseVote } from '../../../paxos/courseNotation';
-import { listDecisions, listReports } from '../../../paxos/leaderPresenter';
-import { createMessageView, getAttemptField } from '../../../paxos/presenterHelpers';
-import type { ProtocolLabels } from '../../../paxos/protocolLabels';
-import { getSlotEntries } from '../../../paxos/slotLists';
-import { formatShortEntry } from '../../../paxos/valueLabels';
-import type { MessageField, MessageView } from '../../../paxos/viewModels';
+import { formatBallot } from '../../shared/ballot';
+import { formatCourseSlotMap, formatCourseVote } from '../../shared/courseNotation';
+import { listDecisions, listReports } from '../../shared/leaderPresenter';
+import { createMessageView, getAttemptField } from '../../shared/presenterHelpers';
+import type { ProtocolLabels } from '../../shared/protocolLabels';
+import { getSlotEntries } from '../../shared/slotLists';
+import { formatShortEntry } from '../../shared/valueLabels';
+import type { MessageField, MessageView } from '../../shared/viewModels';
 import { multiProtocol } from '../adapter';
 import { getMultiMessageSlots, type MultiMessage, type P2B } from '../messages';
 

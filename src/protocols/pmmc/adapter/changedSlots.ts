@@ -1,6 +1,6 @@
-import { changedKeys, emptyIntMap, type IntMap } from '../../../lib/intMap';
-import { type ClusterWorld, getServerState, type ObservedStep } from '../../../protocol-api/world';
-import type { Address } from '../../../sim/address';
+import { changedKeys, emptyIntMap, type IntMap } from '#lib/intMap';
+import type { Address } from '#simulator/address';
+import { type ClusterWorld, getServerState, type ObservedStep } from '../../api/world';
 import type { PmmcServer } from '../server';
 
 const NONE: IntMap<unknown> = emptyIntMap();

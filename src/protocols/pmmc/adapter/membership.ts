@@ -1,7 +1,7 @@
-import { getAt } from '../../../lib/intMap';
-import { getServerData } from '../../../protocol-api/serverData';
-import type { ClusterWorld } from '../../../protocol-api/world';
-import type { Address } from '../../../sim/address';
+import { getAt } from '#lib/intMap';
+import type { Address } from '#simulator/address';
+import { getServerData } from '../../api/serverData';
+import type { ClusterWorld } from '../../api/world';
 import { getConfigurationAt, type PmmcConfiguration } from '../configuration';
 import type { PmmcRecords } from '../server';
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { OptionDefinitions } from '../../../protocol-api/optionDefinitions';
+import type { OptionDefinitions } from '../../api/optionDefinitions';
 import { DEFAULT_PMMC_SETTINGS, type PmmcRoleAssignment, type PmmcSettings } from '../settings';
 
 export interface PmmcOptions extends Pick<PmmcSettings, 'window' | 'improvements' | 'monitor'> {

@@ -1,5 +1,5 @@
-import type { Edition } from '../../../paxos/edition';
-import type { ActorConfig } from '../../../sim/actor';
+import type { ActorConfig } from '#simulator/actor';
+import type { Edition } from '../../shared/edition';
 import { getGcBound } from '../garbageCollection';
 import type { LeaseRules } from '../leaseRules';
 import type { ReplicaState } from '../replica';

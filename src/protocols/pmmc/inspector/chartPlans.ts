@@ -1,5 +1,5 @@
-import type { ChartPlan, ChartPlans, Route } from '../../chartPlan';
-import { LOG_ACCEPTOR_PLAN } from '../../sharedChartPlans';
+import type { ChartPlan, ChartPlans, Route } from '../../shared/chartPlan';
+import { LOG_ACCEPTOR_PLAN } from '../../shared/sharedChartPlans';
 
 const replica: ChartPlan = {
   source: 'src/protocols/pmmc/replica.ts',

@@ -1,6 +1,6 @@
-import { formatBallot } from '../../../paxos/ballot';
-import type { ObservedTransition, RoleState } from '../../../sim/stepper';
-import type { RoleStatecharts, RoleStatus } from '../../roleStatecharts';
+import type { ObservedTransition, RoleState } from '#simulator/stepper';
+import { formatBallot } from '../../shared/ballot';
+import type { RoleStatecharts, RoleStatus } from '../../shared/roleStatecharts';
 import {
   acceptorMachine,
   commanderMachine,

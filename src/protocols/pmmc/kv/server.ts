@@ -1,18 +1,18 @@
-import { getAt } from '../../../lib/intMap';
-import type { Json } from '../../../lib/json';
-import type { KvMessage, KvRequestMessage } from '../../../paxos/kv/messages';
-import { sendReply } from '../../../paxos/kv/messages';
-import { decodeOperation, encodeOperation } from '../../../paxos/kv/operation';
-import { explainRule as explainKv } from '../../../paxos/kv/ruleFacts';
+import { getAt } from '#lib/intMap';
+import type { Json } from '#lib/json';
+import type { Actor, ActorStep, Effect } from '#simulator/actor';
+import type { KvMessage, KvRequestMessage } from '../../shared/kv/messages';
+import { sendReply } from '../../shared/kv/messages';
+import { decodeOperation, encodeOperation } from '../../shared/kv/operation';
+import { explainRule as explainKv } from '../../shared/kv/ruleFacts';
 import {
   applyOperation,
   EMPTY_KV_STATE,
   findAnsweringSession,
   type KvState,
   lookUpKey,
-} from '../../../paxos/kv/store';
-import type { Value } from '../../../paxos/value';
-import type { Actor, ActorStep, Effect } from '../../../sim/actor';
+} from '../../shared/kv/store';
+import type { Value } from '../../shared/value';
 import {
   mayReadLocally,
   type PmmcActor,

@@ -1,5 +1,5 @@
-import { forEachEntry, getAt } from '../../../lib/intMap';
-import type { ExpandedRoles, QuorumProgress } from '../../../paxos/expandedRoles';
+import { forEachEntry, getAt } from '#lib/intMap';
+import type { ExpandedRoles, QuorumProgress } from '../../shared/expandedRoles';
 import type { PmmcServer } from '..';
 import type { AcceptorState } from '../acceptor';
 

@@ -1,14 +1,14 @@
-import { getAt, lastKey } from '../../../lib/intMap';
-import { isSameBallot } from '../../../paxos/ballot';
+import { getAt, lastKey } from '#lib/intMap';
+import { isSameBallot } from '../../shared/ballot';
 import type {
   LeaderStatus,
   Leadership,
   LeaderView,
   ProposalView,
   SlotView,
-} from '../../../paxos/leaderViewModels';
-import type { ServerContext } from '../../../paxos/presenter';
-import { majoritySize } from '../../../paxos/quorum';
+} from '../../shared/leaderViewModels';
+import type { ServerContext } from '../../shared/presenter';
+import { majoritySize } from '../../shared/quorum';
 import { pmmcProtocol } from '../adapter';
 import type { PmmcRecords, PmmcServer } from '../server';
 import type { PmmcTypes } from './types';

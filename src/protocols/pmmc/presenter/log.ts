@@ -1,7 +1,7 @@
-import { getAt } from '../../../lib/intMap';
-import { getLeaderLogMarkers } from '../../../paxos/leaderPresenter';
-import type { LogPresenter } from '../../../paxos/presenter';
-import { describeProgress, NO_PROGRESS_HEARD } from '../../../paxos/presenterHelpers';
+import { getAt } from '#lib/intMap';
+import { getLeaderLogMarkers } from '../../shared/leaderPresenter';
+import type { LogPresenter } from '../../shared/presenter';
+import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpers';
 import { countNeededReplicas } from '../garbageCollection';
 import type { PmmcTypes } from './types';
 

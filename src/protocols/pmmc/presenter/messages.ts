@@ -1,12 +1,12 @@
-import { formatBallot } from '../../../paxos/ballot';
-import { formatCourseSlotMap, formatCourseVote } from '../../../paxos/courseNotation';
-import { listDecisions, listReports } from '../../../paxos/leaderPresenter';
-import { createMessageView } from '../../../paxos/presenterHelpers';
-import type { ProtocolLabels } from '../../../paxos/protocolLabels';
-import { getSlotEntries } from '../../../paxos/slotLists';
-import { formatShortEntry } from '../../../paxos/valueLabels';
-import type { MessageField, MessageView } from '../../../paxos/viewModels';
-import { formatAddress } from '../../../sim/address';
+import { formatAddress } from '#simulator/address';
+import { formatBallot } from '../../shared/ballot';
+import { formatCourseSlotMap, formatCourseVote } from '../../shared/courseNotation';
+import { listDecisions, listReports } from '../../shared/leaderPresenter';
+import { createMessageView } from '../../shared/presenterHelpers';
+import type { ProtocolLabels } from '../../shared/protocolLabels';
+import { getSlotEntries } from '../../shared/slotLists';
+import { formatShortEntry } from '../../shared/valueLabels';
+import type { MessageField, MessageView } from '../../shared/viewModels';
 import { pmmcProtocol } from '../adapter';
 import { getPmmcMessageSlots, type PmmcMessage, type PmmcMessageKind } from '../messages';
 

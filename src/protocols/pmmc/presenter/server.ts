@@ -1,9 +1,9 @@
-import { getAt } from '../../../lib/intMap';
-import { describeLeaderActivity } from '../../../paxos/leaderPresenter';
-import type { ServerContext } from '../../../paxos/presenter';
-import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
-import { majoritySize } from '../../../paxos/quorum';
-import type { ConfigurationTally, ServerDetails, ServerRole } from '../../../paxos/viewModels';
+import { getAt } from '#lib/intMap';
+import { describeLeaderActivity } from '../../shared/leaderPresenter';
+import type { ServerContext } from '../../shared/presenter';
+import { ALL_SERVER_ROLES } from '../../shared/presenterHelpers';
+import { majoritySize } from '../../shared/quorum';
+import type { ConfigurationTally, ServerDetails, ServerRole } from '../../shared/viewModels';
 import { PMMC_BUGS } from '../bugs';
 import type { CommanderState } from '../commander';
 import { EARLY_LEASE_RULES } from '../editions/lease';

@@ -1,4 +1,4 @@
-import { getAcceptorsAt } from '../../../cluster/members';
+import { getAcceptorsAt } from '#protocols/registry/members';
 import {
   isBallotNamed,
   isBallotNameHigher,

@@ -1,5 +1,5 @@
-import { getAt } from '../../../lib/intMap';
-import { majoritySize } from '../../../paxos/quorum';
+import { getAt } from '#lib/intMap';
+import { majoritySize } from '#protocols/shared/quorum';
 import {
   isBallotNamed,
   isBallotNameHigher,

@@ -1,7 +1,7 @@
-import { getSlotFacts } from '../../../check/recordFacts';
-import { getAcceptorsAt, getQuorumSizeAt } from '../../../cluster/members';
-import { keysFrom } from '../../../lib/intMap';
-import { majoritySize } from '../../../paxos/quorum';
+import { getSlotFacts } from '#engine/safety/recordFacts';
+import { keysFrom } from '#lib/intMap';
+import { getAcceptorsAt, getQuorumSizeAt } from '#protocols/registry/members';
+import { majoritySize } from '#protocols/shared/quorum';
 import {
   isBallotNamed,
   isBallotNameHigher,

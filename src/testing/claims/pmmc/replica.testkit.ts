@@ -1,5 +1,5 @@
-import { getAcceptorsAt } from '../../../cluster/members';
-import { getAt, keysFrom } from '../../../lib/intMap';
+import { getAt, keysFrom } from '#lib/intMap';
+import { getAcceptorsAt } from '#protocols/registry/members';
 import { isUnchanged, isValueShownAs, type ObservedEvent } from '../observedEvent.testkit';
 import {
   getServerAfter,

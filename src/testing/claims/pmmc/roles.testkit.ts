@@ -1,10 +1,10 @@
-import { getServerData } from '../../../cluster/serverQueries';
-import { formatBallot } from '../../../paxos/ballot';
-import type { ClusterMessage } from '../../../protocol-api/world';
-import type { PmmcServerState } from '../../../protocols/pmmc/adapter/types';
-import type { PmmcRuleId } from '../../../protocols/pmmc/ruleDescriptions';
-import type { Snapshot } from '../../../scenario/run';
-import type { Address } from '../../../sim/address';
+import type { Snapshot } from '#engine/scenario/run';
+import type { ClusterMessage } from '#protocols/api/world';
+import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
+import type { PmmcRuleId } from '#protocols/pmmc/ruleDescriptions';
+import { getServerData } from '#protocols/registry/serverQueries';
+import { formatBallot } from '#protocols/shared/ballot';
+import type { Address } from '#simulator/address';
 import { isBallotNameHigher, isValueShownAs, type ObservedEvent } from '../observedEvent.testkit';
 import type { ClaimPhrase, SentenceClaim } from '../phrases.testkit';
 

@@ -1,0 +1,74 @@
+import { parseJepsenEvents } from '#engine/export/jepsen/read';
+import { formatParseError, ParseError } from '#engine/scenario/format/parseError';
+import { exceedsSizeLimit } from '#engine/scenario/format/safeJson';
+import type { HistoryOperation } from '#protocols/api/callHistory';
+import { type LogEntry, parseLogEntries } from '../lines/logEntries';
+import { parseEdn } from './edn';
+import { parseCalls } from './parseCalls';
+
+export type HistoryParseResult =
+  | {
+      readonly ok: true;
+      readonly operations: readonly HistoryOperation[];
+      readonly isJepsen?: true;
+    }
+  | { readonly ok: false; readonly reason: string };
+
+/**
+ * Parses an untrusted history and never throws. Accepts one call per line (see `docs/commands.md`)
+ * or Jepsen events in JSON or EDN, ignoring logger output around them. One invalid call rejects the
+ * whole history, because others may depend on it.
+ */
+export function parseHistory(text: string): HistoryParseResult {
+  if (exceedsSizeLimit(text)) return toFailure('expected at most 5 MiB');
+  if (looksLikeEdn(text)) return parseEdnHistory(text);
+  if (looksLikeJepsenTable(text))
+    return toFailure("this is Jepsen's history.txt: use history.edn from the same folder");
+  const { entries, unread } = parseLogEntries(text);
+  const [bad] = unread;
+  const isJepsen = entries.some(({ fields }) => fields.has('type') && fields.has('process'));
+  const isTruncated = bad?.isTruncated === true && bad.line > (entries.at(-1)?.line ?? 0);
+  // A truncated reply can be treated as never received, but a truncated call may have taken effect.
+  if (bad && !(isJepsen && isTruncated)) return toFailure(`line ${bad.line}: ${bad.reason}`);
+  if (text.trim() === '') return toFailure('the file is empty');
+  if (entries.length === 0) return toFailure('no line holds a call: expected {"client":…} in it');
+  return isJepsen ? parseJepsenHistory(entries) : parseCalls(entries);
+}
+
+const toFailure = (reason: string): HistoryParseResult => ({ ok: false, reason });
+
+/** An EDN map starts with a keyword. Comments and type tags may precede it. */
+const EDN = /^\s*(?:;[^\n]*\s+)*(?:\[\s*)?(?:#[\w.]+\s*)?\{\s*:[a-z]/i;
+
+export const looksLikeEdn = (text: string): boolean => EDN.test(text.slice(0, 20_000));
+
+/** Jepsen's table for people to read, whose columns are process, type, function and value. */
+export const looksLikeJepsenTable = (text: string): boolean =>
+  /^\s*(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:/.test(text.slice(0, 20_000));
+
+function parseEdnHistory(text: string): HistoryParseResult {
+  try {
+    return withLineNumber(parseJepsenEvents(parseEdn(text)), () => null);
+  } catch (error) {
+    if (error instanceof ParseError) return toFailure(error.reason);
+    throw error;
+  }
+}
+
+function parseJepsenHistory(entries: readonly LogEntry[]): HistoryParseResult {
+  const isOnLines = entries.length > 1 && entries[0]?.line !== entries[1]?.line;
+  const events = entries.map(({ fields }) => Object.fromEntries(fields));
+  return withLineNumber(parseJepsenEvents(events), (i) =>
+    isOnLines ? (entries[i]?.line ?? null) : null,
+  );
+}
+
+/** "line 12: /11/type: expected …" */
+function withLineNumber(
+  read: ReturnType<typeof parseJepsenEvents>,
+  lineOf: (index: number) => number | null,
+): HistoryParseResult {
+  if (read.ok) return { ...read, isJepsen: true };
+  const line = lineOf(Number(read.pointer.split('/')[1]));
+  return toFailure(`${line === null ? '' : `line ${line}: `}${formatParseError(read)}`);
+}

@@ -1,0 +1,50 @@
+import { isPaxoscopeItf, parseItf } from '#engine/export/itf/read';
+import { formatParseError, ParseError } from '#engine/scenario/format/parseError';
+import { importAbstractPaxosItf } from './itf/fromItf';
+import { importPaxoscopeItf } from './itf/fromPaxoscopeItf';
+import { parseTlcTrace } from './itf/fromTlc';
+import { readJsonItems, type TextFile } from './lines/logEntries';
+import type { DeclaredAcceptors } from './runs/declaredCluster';
+import { type ImportResult, parseLogFiles } from './runs/parseLog';
+
+/** Imports untrusted text: a model checker's states, or logs, such as one per server. */
+export function importTraceFiles(
+  files: readonly TextFile[],
+  acceptors: DeclaredAcceptors | null = null,
+): ImportResult {
+  for (const { name, text } of files) {
+    const checked = importStateTrace(text);
+    if (checked?.ok && acceptors !== null) {
+      const reason = '--acceptors: a trace of states names its own acceptors';
+      return { ok: false, line: 0, reason, isOptionWrong: true };
+    }
+    if (checked) return checked.ok ? { ...checked, files: [{ name, before: 0 }] } : checked;
+  }
+  return parseLogFiles(files, readJsonItems, 'what is written', acceptors);
+}
+
+/** Returns null if the text is not a trace of states. */
+function importStateTrace(text: string): ImportResult | null {
+  try {
+    const tlc = parseTlcTrace(text);
+    if (tlc) return importAbstractPaxosItf(tlc);
+  } catch (error) {
+    if (error instanceof ParseError) return toFailure(error);
+    throw error;
+  }
+  if (!looksLikeItf(text)) return null;
+  const read = parseItf(text);
+  if (!read.ok) return toFailure(read);
+  return isPaxoscopeItf(read.trace)
+    ? importPaxoscopeItf(read.trace)
+    : importAbstractPaxosItf(read.trace);
+}
+
+function toFailure(error: Pick<ParseError, 'pointer' | 'reason'>): ImportResult {
+  return { ok: false, line: 0, reason: formatParseError(error) };
+}
+
+/** Every ITF file has both keys, and log lines have neither. `includes` is slow among many quotes. */
+function looksLikeItf(text: string): boolean {
+  return /"vars"/.test(text) && /"states"/.test(text);
+}

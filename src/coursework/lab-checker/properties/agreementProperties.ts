@@ -1,0 +1,198 @@
+import {
+  agreementProperty as agreement,
+  chosenIsAdoptedProperty as chosenIsAdopted,
+  learnedIsChosenProperty,
+} from '#engine/safety/properties/singleDecree';
+import { type Ballot, compareBallots } from '#protocols/shared/ballot';
+import { joinPhrases, phrase } from '#protocols/shared/phrase';
+import type { Address } from '#simulator/address';
+import {
+  formatImportedBallot,
+  getPeerName,
+  type ImportedStep,
+  type ImportedTrace,
+  isLoggedBySender,
+  isPhase2Step,
+} from '../trace';
+import { getVotedValue } from './acceptorProperties';
+import type { BallotRecord, ImportedChoice, SeenProposal, SlotRecord } from './ledger';
+import {
+  definiteFailure,
+  failureIfComplete,
+  type ImportedProperty,
+  type LineCheckContext,
+  type PropertyFailure,
+  type PropertyNote,
+} from './property';
+import {
+  citeLines,
+  formatImportedValue,
+  formatPeerNames,
+  formatSlotSuffix,
+  mentionBallot,
+  mentionSlot,
+  mentionValue,
+} from './sentenceParts';
+
+/** Properties of chosen values, derived from the history of votes. */
+
+/** The value that a peer itself reports as decided. */
+function learnedIn(step: ImportedStep): { position: number; value: string } | null {
+  const { act, position, value } = step;
+  const isDecision = act === 'decide' || (act === 'decided' && isLoggedBySender(step));
+  return isDecision && position !== null && value !== null ? { position, value } : null;
+}
+
+export const decidedIsChosenProperty: ImportedProperty = {
+  id: learnedIsChosenProperty.id,
+  says: learnedIsChosenProperty.says,
+  when: 'before',
+  check({ trace, step, ledger, coverage, fullLedger }) {
+    const learned = learnedIn(step);
+    if (!learned) return null;
+    const { position, value } = learned;
+    const known = (fullLedger ?? ledger).at(position);
+    if (known.chosen.has(value)) return 'holds';
+    const best = mostVotes(known, value);
+    const voters = new Set(best?.voters);
+    const { acceptors, isDeclared } = trace.voters;
+    const mayVote = isDeclared ? acceptors : trace.names.map((_, i) => i + 1);
+    const unseen = mayVote.filter(
+      (it) => !voters.has(it) && coverage.mayBeUnlogged('accepted', it, null),
+    );
+    if (voters.size + unseen.length >= ledger.majority || !ledger.isMajorityKnown) return 'untold';
+    const groups = best ? [best, ...listOtherVotes(known, value, best)] : [];
+    const clauses = groups.map(
+      (it) =>
+        phrase`only ${formatPeerNames(trace, it.voters)} accepted it at ${mentionBallot(it.ballot)} ${citeLines(trace, ...it.lines)}`,
+    );
+    const evidence = best ? phrase` in one ballot: ${joinPhrases(clauses)}` : ': no acceptor did';
+    return failureIfComplete(
+      phrase`${getPeerName(trace, step.peer)} decides ${mentionValue(value)}${mentionSlot(trace, position)}, but no majority has accepted it${evidence}.`,
+      ...groups.flatMap(({ lines }) => lines),
+    );
+  },
+};
+
+interface Votes {
+  readonly ballot: Ballot;
+  readonly voters: readonly Address[];
+  readonly lines: readonly number[];
+}
+
+function mostVotes({ bestByValue }: SlotRecord, value: string): Votes | null {
+  const record = bestByValue.get(value);
+  return record ? getVotes(record, value) : null;
+}
+
+function getVotes({ ballot, votes }: BallotRecord, value: string): Votes {
+  const lines = votes.get(value) ?? new Map<Address, number>();
+  return { ballot, voters: [...lines.keys()], lines: [...lines.values()] };
+}
+
+/** The ballots in which further acceptors voted for the value. Together they may look like a majority. */
+function listOtherVotes({ ballots }: SlotRecord, value: string, best: Votes): Votes[] {
+  const counted = new Set(best.voters);
+  const others: Votes[] = [];
+  for (const record of ballots.values()) {
+    const votes = getVotes(record, value);
+    if (votes.voters.every((voter) => counted.has(voter))) continue;
+    others.push(votes);
+    for (const voter of votes.voters) counted.add(voter);
+  }
+  return others;
+}
+
+export const agreementProperty: ImportedProperty = {
+  id: agreement.id,
+  says: agreement.says,
+  when: 'after',
+  check(context) {
+    const { trace, step, ledger, choice } = context;
+    const value = choice?.value ?? learnedIn(step)?.value;
+    if (value === undefined || step.position === null) return noteVoteAfterDecision(context);
+    const { chosen, learned } = ledger.at(step.position);
+    const place = () => mentionSlot(trace, step.position);
+    // Two peers that disagree are a violation no matter who votes. A guessed majority must not
+    // weaken that verdict.
+    const hasDirectConflict =
+      !trace.voters.isDeclared && !choice && learned !== null && learned.value !== value;
+    for (const other of chosen.values()) {
+      if (other.value === value || hasDirectConflict) continue;
+      const now = choice
+        ? phrase`is chosen`
+        : phrase`is decided by ${getPeerName(trace, step.peer)}`;
+      return majorityViolation(trace)(
+        phrase`${mentionValue(value)} ${now}${place()}, although ${mentionValue(other.value)} was chosen at ${mentionBallot(other.ballot)} ${citeLines(trace, other.line)}.`,
+        other.line,
+      );
+    }
+    if (!learned || learned.value === value) return 'holds';
+    const now = choice ? phrase`is chosen` : phrase`is decided by ${getPeerName(trace, step.peer)}`;
+    return (choice ? majorityViolation(trace) : definiteFailure)(
+      phrase`${mentionValue(value)} ${now}${place()}, although ${getPeerName(trace, learned.peer)} decided ${mentionValue(learned.value)} ${citeLines(trace, learned.line)}.`,
+      learned.line,
+    );
+  },
+};
+
+/** Paxos allows this vote, but it overwrites the decision if both are kept in one variable. */
+function noteVoteAfterDecision(context: LineCheckContext): PropertyNote | null {
+  const { trace, step, ledger } = context;
+  if (step.act !== 'accepted' || step.position === null || !isLoggedBySender(step)) return null;
+  const { learned, deciders } = ledger.at(step.position);
+  if (!learned || !deciders.includes(step.peer)) return null;
+  const value = getVotedValue(context) ?? learned.value;
+  if (value === learned.value) return null;
+  return {
+    note: `${getPeerName(trace, step.peer)} votes for ${formatImportedValue(value)}${formatSlotSuffix(trace, step.position)} ${citeLines(trace, step.line)} after deciding ${formatImportedValue(learned.value)}. This is safe only if the decision is stored apart from the vote.`,
+  };
+}
+
+/**
+ * A majority counts only if the acceptors are declared, or assumed for a good reason. Otherwise a
+ * silent peer might also vote.
+ */
+const majorityViolation = ({ voters }: ImportedTrace) =>
+  voters.isDeclared || voters.isAssumed ? definiteFailure : failureIfComplete;
+
+/** Checked in both time orders, because the majority for the lower ballot may complete later. */
+export const chosenIsAdoptedProperty: ImportedProperty = {
+  id: chosenIsAdopted.id,
+  says: chosenIsAdopted.says,
+  when: 'after',
+  comparesBallots: true,
+  check({ trace, step, ledger, choice }) {
+    const { position, ballot } = step;
+    if (!isPhase2Step(step) || position === null || ballot === null) return null;
+    const { ballots, lowest, highest } = ledger.at(position);
+    if (!lowest) return null;
+    const record = ballots.get(formatImportedBallot(ballot));
+    const here = record && otherValue(record, lowest.value);
+    const others = [here, choice === lowest && highest.find(({ value }) => value !== lowest.value)];
+    for (const other of others)
+      if (other && compareBallots(other.ballot, lowest.ballot) > 0)
+        return conflictingBallots(trace, position, lowest, other, step.line);
+    return 'holds';
+  },
+};
+
+function otherValue({ ballot, values }: BallotRecord, chosen: string): SeenProposal | null {
+  for (const [value, line] of values) if (value !== chosen) return { ballot, value, line };
+  return null;
+}
+
+function conflictingBallots(
+  trace: ImportedTrace,
+  position: number,
+  choice: ImportedChoice,
+  other: SeenProposal,
+  line: number,
+): PropertyFailure {
+  const elsewhere = [choice.line, other.line].filter((known) => known !== line);
+  const seen = (known: number) => (known === line ? '' : ` ${citeLines(trace, known)}`);
+  return majorityViolation(trace)(
+    phrase`Ballot ${mentionBallot(other.ballot)} carries ${mentionValue(other.value)}${mentionSlot(trace, position)}${seen(other.line)}, although ${mentionValue(choice.value)} was chosen at the lower ballot ${mentionBallot(choice.ballot)}${seen(choice.line)}.`,
+    ...elsewhere.sort((a, b) => a - b),
+  );
+}

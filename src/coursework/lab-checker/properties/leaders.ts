@@ -1,0 +1,20 @@
+import { type Ballot, compareBallots } from '#protocols/shared/ballot';
+import { usesOneBallotForAllSlots } from '../lineKinds';
+import { type ImportedTrace, isPhase2Step } from '../trace';
+
+/** Whether a proposer keeps its ballot from slot to slot. */
+export const hasLeader = ({ protocol, hasSlotsInP1b = false }: ImportedTrace): boolean =>
+  hasSlotsInP1b || usesOneBallotForAllSlots(protocol);
+
+/** The lowest ballot of a run with a leader, if nobody prepared or promised it. */
+export function findUnpreparedBallot(trace: ImportedTrace): Ballot | null {
+  if (!hasLeader(trace)) return null;
+  let [proposed, prepared] = [null as Ballot | null, null as Ballot | null];
+  const min = (a: Ballot | null, b: Ballot) => (a && compareBallots(a, b) <= 0 ? a : b);
+  for (const step of trace.steps) {
+    if (step.ballot === null) continue;
+    if (isPhase2Step(step)) proposed = min(proposed, step.ballot);
+    if (step.act === 'prepare' || step.act === 'promise') prepared = min(prepared, step.ballot);
+  }
+  return prepared === null || compareBallots(proposed, prepared) < 0 ? proposed : null;
+}

@@ -1,0 +1,31 @@
+import { isObject } from '#engine/scenario/format/primitiveSchemas';
+
+/** The name of a field or a type, in JSON or as a language prints it. */
+const NAME = /\b\w+"?\s*[:=({[]/g;
+const EMPTY_WORD = /\b(0+|null|nil|none|false|Optional\.empty|0001-01-01T00:00:00Z)\b|\bb''/gi;
+
+/** Whether a variable could have this value before it is set: null, "", 0, or a struct of those. */
+export function isEmptyValue(text: string): boolean {
+  return /^[\s"',.&<>(){}[\]]*$/.test(text.replace(EMPTY_WORD, ' ').replace(NAME, ' '));
+}
+
+/** Whether two JSON values are the same, except that one has lost fields that Go would not send. */
+export function differInLowercaseFields(a: string, b: string): boolean {
+  if (a === b || !/^[[{]/.test(a)) return false;
+  try {
+    return isSameOrEmpty(JSON.parse(a), JSON.parse(b), false);
+  } catch {
+    return false;
+  }
+}
+
+function isSameOrEmpty(a: unknown, b: unknown, isDroppable: boolean): boolean {
+  const [textA, textB] = [JSON.stringify(a ?? null), JSON.stringify(b ?? null)];
+  if (textA === textB || (isDroppable && (isEmptyValue(textA) || isEmptyValue(textB)))) return true;
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, i) => isSameOrEmpty(item, b[i], false));
+  if (!isObject(a) || !isObject(b)) return false;
+  return Object.keys({ ...a, ...b }).every((key) =>
+    isSameOrEmpty(a[key], b[key], key in a && key in b && /^[^A-Z]/.test(key)),
+  );
+}

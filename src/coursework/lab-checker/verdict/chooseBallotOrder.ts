@@ -1,0 +1,82 @@
+import { sum } from 'd3-array';
+import { compareBallots } from '#protocols/shared/ballot';
+import { keepsPromisesProperty } from '../properties/acceptorProperties';
+import { chosenIsAdoptedProperty } from '../properties/agreementProperties';
+import { checkImportedTrace } from '../properties/checkTrace';
+import type { ImportedLog, ImportedRun } from '../runs/parseLog';
+import { type ImportedStep, isNumericBallot } from '../trace';
+import { findExcuse } from './finding';
+import type { CheckedRun } from './verdictText';
+
+/** How badly a log fits an order. */
+interface Misfit {
+  /** 2 for a violation, 1 for a possible one, 0 for neither. */
+  readonly severity: number;
+  /** The number of lines that speak against the order. */
+  readonly lines: number;
+}
+
+const PERFECT_FIT: Misfit = { severity: 0, lines: 0 };
+
+/**
+ * Checks all runs under the ballot order that gives the fewest findings, or the earliest of several
+ * such orders. One program wrote the whole log, so its runs share the order.
+ */
+export function checkInBestOrder({ runs, listOtherOrders }: ImportedLog): CheckedRun[] {
+  const logsForgetting = runs.some(({ trace }) => trace.steps.some(({ act }) => act === 'forget'));
+  const checkRun = (run: ImportedRun): CheckedRun => {
+    return { ...run, logsForgetting, checkResult: checkImportedTrace(run.trace) };
+  };
+  let best = runs.map(checkRun);
+  const fits = best.every(({ checkResult }) => checkResult.orderFindings.length === 0);
+  if (fits || !listOtherOrders || best.every(hasDefinedOrder)) return best;
+  let least = best.reduce(addMisfit, PERFECT_FIT);
+  for (const readRun of listOtherOrders()) {
+    if (least.severity === 0) break;
+    const checked: CheckedRun[] = [];
+    let misfit = PERFECT_FIT;
+    while (checked.length < runs.length && isLess(misfit, least)) {
+      const run = checkRun(readRun(checked.length));
+      checked.push(run);
+      misfit = addMisfit(misfit, run);
+    }
+    if (isLess(misfit, least) && !onlyAddsBlame(checked, best)) [best, least] = [checked, misfit];
+  }
+  return best;
+}
+
+/** Whether another order needs a safe exception just as the best one does, and finds a bug besides. */
+function onlyAddsBlame(other: readonly CheckedRun[], best: readonly CheckedRun[]): boolean {
+  const listExcused = (runs: readonly CheckedRun[]) =>
+    runs.flatMap(({ checkResult: { violations } }) =>
+      violations.map((it) => findExcuse(it, violations) !== null),
+    );
+  const excused = listExcused(other);
+  return excused.includes(true) && excused.includes(false) && !listExcused(best).includes(false);
+}
+
+function addMisfit(total: Misfit, { trace, checkResult: { orderFindings } }: CheckedRun): Misfit {
+  // After one mistake, every later message with the wrong value violates this property again.
+  const mistakes = orderFindings.filter(({ property }) => property !== chosenIsAdoptedProperty.id);
+  return {
+    severity: Math.max(total.severity, ...orderFindings.map((it) => (it.isCertain ? 2 : 1))),
+    lines: total.lines + sum(mistakes, (it) => it.failures) + trace.steps.filter(isInverted).length,
+  };
+}
+
+const isLess = (a: Misfit, b: Misfit): boolean =>
+  (a.severity - b.severity || a.lines - b.lines) < 0;
+
+/** A rejection in favour of a lower ballot, or a promise that reports a higher one. */
+const isInverted = ({ act, ballot, promised, votes }: ImportedStep): boolean =>
+  act === 'reject'
+    ? compareBallots(promised ?? ballot, ballot) < 0
+    : (votes?.some((vote) => compareBallots(vote.ballot, ballot) > 0) ?? false);
+
+/**
+ * "2.S3" has a defined order. Only a promise or a rejection casts doubt on it, because a vote that
+ * goes against it is more likely a missing guard.
+ */
+const hasDefinedOrder = ({ trace, checkResult }: CheckedRun): boolean =>
+  checkResult.orderFindings.every(({ property }) => property !== keepsPromisesProperty.id) &&
+  trace.steps.every((step) => !step.ballot || !(isNumericBallot(step.ballot) || isInverted(step)));

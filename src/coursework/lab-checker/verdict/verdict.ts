@@ -1,0 +1,172 @@
+import { renderPhrase } from '#protocols/shared/phrase';
+import type { TestResult } from '../lines/testOutput';
+import { agreementProperty } from '../properties/agreementProperties';
+import type { ImportedViolation } from '../properties/property';
+import type { ImportedLog, UnknownMessage } from '../runs/parseLog';
+import { type ImportedFile, type LineLocation, locateLine } from '../trace';
+import { checkInBestOrder } from './chooseBallotOrder';
+import { findExcuse, getFinding } from './finding';
+import { findLikelyCause, type LikelyCause } from './likelyCause';
+import { describeSampleReading } from './sampleReading';
+import {
+  type CheckedRun,
+  type InconclusiveReason,
+  type InputGap,
+  listAssumptions,
+  listInconclusiveReasons,
+  listNotes,
+  summarizeChecks,
+  summarizeReading,
+  summarizeRun,
+} from './verdictText';
+
+// Everything here is plain data, so that it can be posted from a worker or printed as JSON.
+
+export type Verdict = 'violation' | 'ok' | 'inconclusive';
+
+/** Located at the offending line. */
+export interface ReportedViolation extends LineLocation {
+  readonly property: string;
+  /** One-sentence statement of the property. */
+  readonly rule: string;
+  /** One-sentence explanation of what happened. */
+  readonly message: string;
+  /** The instance or slot; null if the line concerns all of them or none. */
+  readonly slot: number | null;
+  /** The earlier lines that it conflicts with. */
+  readonly conflicts: readonly LineLocation[];
+  /** The condition under which this is safe. The first violation without one leads. */
+  readonly exception: string | null;
+}
+
+export interface RunVerdict {
+  /** Counted from 1. */
+  readonly run: number;
+  /** The name of its test, cluster or file, if known. */
+  readonly title: string | null;
+  readonly verdict: Verdict;
+  /** One sentence: the leading violation, the first reason for being inconclusive, or that all is well. */
+  readonly summary: string;
+  /** The entry of `violations` or `possibleViolations` that `summary` describes, if any. */
+  readonly leadingFinding: ReportedViolation | null;
+  /** What the test runner said; null if its output is not among the files. */
+  readonly testResult: TestResult | null;
+  /** See `RunReading.testFailure`. */
+  readonly testFailure: string | null;
+  /** What the log suggests about the leading violation, certain or possible. */
+  readonly likelyCause: LikelyCause | null;
+  /** See `TraceCheckResult.violations`. */
+  readonly violations: readonly ReportedViolation[];
+  /** Findings that missing or misplaced lines could also explain. */
+  readonly possibleViolations: readonly ReportedViolation[];
+  /** The number of events in the run. */
+  readonly events: number;
+  /** Ids of the properties that at least one line was checked against, and of the others. */
+  readonly checked: readonly string[];
+  readonly unchecked: readonly string[];
+  /** "Checked 8 of 10 properties on 98 events." */
+  readonly checkSummary: string;
+  readonly assumptions: readonly string[];
+  /** One line as it was read, if the run rests on the user's names for messages or fields. */
+  readonly sampleReading: string | null;
+  /** The log numbers its peers from 0, so that its peer 0 is called S1. */
+  readonly isFromZero: boolean;
+  readonly notes: readonly string[];
+  /** Not empty if and only if the verdict is inconclusive. */
+  readonly reasons: readonly InconclusiveReason[];
+}
+
+export interface LogVerdict {
+  /** Violation if any run has one, otherwise inconclusive if any run is, otherwise ok. */
+  readonly verdict: Verdict;
+  readonly runs: readonly RunVerdict[];
+  /** Non-empty lines, those understood, and those that look like events but could not be parsed. */
+  readonly read: { readonly lines: number; readonly understood: number; readonly invalid: number };
+  /** "Read 120 lines: 98 understood, 22 irrelevant." */
+  readonly readSummary: string;
+  /** Most frequent first. See `setMessageKind` for mapping them. */
+  readonly unknownMessages: readonly UnknownMessage[];
+}
+
+export interface CheckedLog extends Omit<ImportedLog, 'listOtherOrders'> {
+  readonly runs: readonly CheckedRun[];
+  readonly verdict: LogVerdict;
+}
+
+export function checkLog(log: ImportedLog, gaps: readonly InputGap[] = []): CheckedLog {
+  const runs = checkInBestOrder(log);
+  const verdicts = runs.map((run, index) => getRunVerdict(run, index + 1, log, gaps));
+  const { lines, read, unread, unknownMessages } = log.lineStats;
+  const has = (verdict: Verdict) => verdicts.some((run) => run.verdict === verdict);
+  return {
+    runs,
+    lineStats: log.lineStats,
+    files: log.files,
+    verdict: {
+      verdict: has('violation') ? 'violation' : has('inconclusive') ? 'inconclusive' : 'ok',
+      runs: verdicts,
+      read: { lines, understood: read, invalid: unread.length },
+      readSummary: summarizeReading(log.lineStats),
+      unknownMessages,
+    },
+  };
+}
+
+function getRunVerdict(
+  run: CheckedRun,
+  number: number,
+  log: ImportedLog,
+  gaps: readonly InputGap[],
+): RunVerdict {
+  const { title, trace, checkResult } = run;
+  const report = (violation: ImportedViolation, _: number, all: readonly ImportedViolation[]) =>
+    reportViolation(violation, findExcuse(violation, all), log.files);
+  const violations = checkResult.violations.map(report);
+  const idsOf = (isChecked: boolean) =>
+    checkResult.verdicts.filter((it) => it.judged > 0 === isChecked).map((it) => it.property);
+  const [checked, unchecked] = [idsOf(true), idsOf(false)];
+  const isAgreementChecked = checked.includes(agreementProperty.id);
+  const reasons =
+    violations.length > 0 ? [] : listInconclusiveReasons(run, gaps, isAgreementChecked);
+  const finding = getFinding(checkResult);
+  const leading = finding?.isCertain ? finding.violation : undefined;
+  const isSummarized = finding && (leading || reasons[0]?.code === 'possible-violation');
+  const findings = leading ? checkResult.violations : checkResult.possibleViolations;
+  return {
+    run: number,
+    title,
+    verdict: violations.length > 0 ? 'violation' : reasons.length > 0 ? 'inconclusive' : 'ok',
+    summary: summarizeRun(trace, leading, reasons),
+    leadingFinding: isSummarized ? report(finding.violation, 0, findings) : null,
+    testResult: run.reading?.testResult ?? null,
+    testFailure: run.reading?.testFailure ?? null,
+    likelyCause: finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null,
+    violations,
+    possibleViolations: checkResult.possibleViolations.map(report),
+    events: trace.steps.length,
+    checked,
+    unchecked,
+    checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
+    assumptions: listAssumptions(run),
+    sampleReading: describeSampleReading(run),
+    isFromZero: trace.isFromZero ?? false,
+    notes: listNotes(run, reasons),
+    reasons,
+  };
+}
+
+function reportViolation(
+  { property, says, sentence, line, slot, because }: ImportedViolation,
+  exception: string | null,
+  files: readonly ImportedFile[],
+): ReportedViolation {
+  return {
+    property,
+    ...locateLine(files, line),
+    slot,
+    rule: says,
+    message: renderPhrase(sentence),
+    conflicts: because.map((earlier) => locateLine(files, earlier)),
+    exception,
+  };
+}

@@ -1,0 +1,487 @@
+import { linearizableProperty } from '#engine/safety/properties/linearizable';
+import { renderPhrase } from '#protocols/shared/phrase';
+import { formatThousands } from '#protocols/shared/ruleText';
+import { usesOneBallotForAllSlots } from '../lineKinds';
+import { MAPPABLE_KINDS } from '../lines/lineRules';
+import { guessKindFromName } from '../lines/messageNames';
+import { hasKnownCause, type UnreadSummary } from '../lines/unreadLines';
+import type { TraceCheckResult } from '../properties/checkTrace';
+import type { ImportedViolation, PossibleViolation } from '../properties/property';
+import { adoptsHighestVoteProperty, promiseQuorumProperty } from '../properties/proposerProperties';
+import { formatPeerNames } from '../properties/sentenceParts';
+import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog';
+import { NEGATIVE_BALLOT } from '../runs/statement';
+import {
+  findUndeclaredVote,
+  formatLineReference,
+  getPeerName,
+  type ImportedTrace,
+  isPhase2Step,
+} from '../trace';
+import { getLeadingDoubt } from './finding';
+import {
+  adviseOnField,
+  OBSTACLE_ADVICE,
+  PRINT_FIELDS_ADVICE,
+  SHARED_CLASS_ADVICE,
+} from './mappingAdvice';
+import { adviseOnTimeout } from './timeoutAdvice';
+
+// The sentences of a verdict, shared by the page and the command line.
+
+/** A reason, known only to the reader of the files, why they may hold more than was checked. */
+export type InputGap =
+  | { readonly type: 'truncated'; readonly file: string }
+  /** The files may have changed since they were read. */
+  | { readonly type: 'stale' };
+
+export interface CheckedRun extends ImportedRun {
+  readonly checkResult: TraceCheckResult;
+  /** Some run of the same log has a `forget` line, so the program writes them. */
+  readonly logsForgetting: boolean;
+}
+
+export interface InconclusiveReason {
+  readonly code:
+    | 'truncated'
+    | 'stale'
+    | 'not-understood'
+    | 'missing-value'
+    | 'no-votes'
+    | 'undeclared-acceptor'
+    | 'possible-violation'
+    | 'vote-after-decision'
+    | 'no-agreement'
+    | 'unmatched-files'
+    | 'search-test'
+    | 'history-too-hard';
+  readonly problem: string;
+  /** What to log or set next. */
+  readonly advice: string;
+}
+
+const count = (number: number, noun: string) =>
+  `${formatThousands(number)} ${noun}${number === 1 ? '' : 's'}`;
+
+export function summarizeRun(
+  trace: ImportedTrace,
+  leading: ImportedViolation | undefined,
+  reasons: readonly InconclusiveReason[],
+): string {
+  if (!leading) return reasons[0]?.problem ?? 'No safety property is violated.';
+  return `${leading.property} is violated on ${formatLineReference(trace, leading.line)}: ${renderPhrase(leading.sentence)}`;
+}
+
+export function summarizeReading(stats: LineStats): string {
+  const notUnderstood = countNotUnderstood(stats);
+  const irrelevant = stats.lines - stats.read - notUnderstood;
+  const parts = [
+    `${formatThousands(stats.read)} understood`,
+    notUnderstood > 0 && `${formatThousands(notUnderstood)} not understood`,
+    irrelevant > 0 && `${formatThousands(irrelevant)} irrelevant`,
+  ];
+  return `Read ${count(stats.lines, 'line')}: ${parts.filter(Boolean).join(', ')}.`;
+}
+
+export const countNotUnderstood = ({ unread, unmatched, unknownMessages }: LineStats): number =>
+  unknownMessages.reduce((sum, message) => sum + message.count, unread.length + unmatched);
+
+export function summarizeChecks(
+  checked: readonly string[],
+  unchecked: readonly string[],
+  events: number,
+): string {
+  return `Checked ${checked.length} of ${checked.length + unchecked.length} properties on ${count(events, 'event')}.`;
+}
+
+export function listAssumptions({ trace, reading, checkResult }: CheckedRun): string[] {
+  const { acceptors, isDeclared } = trace.voters;
+  return [
+    !isDeclared &&
+      trace.steps.length > 0 &&
+      `The acceptors are ${formatPeerNames(trace, acceptors)}, and there are no others.`,
+    ...(reading?.assumptions ?? []),
+    ...(reading?.guessedOrder ?? []),
+    checkResult.assumesOwnVotes && 'A leader accepts its own proposals without logging it.',
+    trace.clients &&
+      'calls' in trace.clients &&
+      'The key/value store is empty when the run begins.',
+  ].filter((it) => typeof it === 'string');
+}
+
+export function listNotes(run: CheckedRun, reasons: readonly InconclusiveReason[]): string[] {
+  const { trace, reading, checkResult } = run;
+  const { clients } = trace;
+  const isUnreadExplained = reasons.length > 0 && Boolean(reading?.unread.messages);
+  return [
+    ...checkResult.notes,
+    !reasons.some(({ code }) => code === 'undeclared-acceptor') &&
+      describeUndeclaredVote(trace, checkResult)?.problem,
+    reading?.unread.first &&
+      !reasons.some(({ code }) => code === getUnreadCode(reading.unread)) &&
+      `The verdict leaves out ${count(reading.unread.count, 'line')} that could not be understood, such as ${nameFirstUnread(trace, reading.unread)}.`,
+    !isUnreadExplained && describeUncheckedLeaders(run),
+    clients &&
+      'problem' in clients &&
+      `Client requests and replies were not checked, because ${clients.problem}.`,
+    clients &&
+      'skippedKeys' in clients &&
+      clients.skippedKeys > 0 &&
+      `Linearizability was not checked for ${count(clients.skippedKeys, 'key')} with appends to very long values.`,
+  ].filter((it) => typeof it === 'string');
+}
+
+/** Only for DSLabs, whose users can expect these checks without declaring anything. */
+function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): string | null {
+  const gap = reading?.messageGap;
+  if ((!gap && !trace.hasAllMessages) || trace.shows === 'all') return null;
+  const isUnchecked = ({ id }: { id: string }) =>
+    checkResult.verdicts.some(({ property, untold }) => property === id && untold > 0);
+  const lacksQuorums = isUnchecked(promiseQuorumProperty);
+  if (!lacksQuorums && !isUnchecked(adoptsHighestVoteProperty)) return null;
+  const line = gap && 'line' in gap ? formatLineReference(trace, gap.line) : '';
+  const causes = {
+    unsent: `the message on ${line} has no send. Log with --log-level FINEST, and keep every line`,
+    skipped: `the message on ${line} is not read, and may carry a promise or a vote. If it only forwards one command, map its class with "forward = NAME"`,
+    'skipped-log': `the message on ${line} is not read, and carries log entries`,
+    unprinted: `the message on ${line} is not read, and may carry a promise or a vote. ${PRINT_FIELDS_ADVICE}`,
+    pattern: `one of your patterns matches the message on ${line}, and a pattern cannot read votes. ${PRINT_FIELDS_ADVICE}, and remove the pattern`,
+    unread: 'some messages were not understood',
+    'no-start': 'the log is not one file that begins with the test’s header',
+    filtered: 'the log shows no promise arriving',
+  };
+  const otherCause = reading?.unread.messages
+    ? 'some votes could not be read'
+    : 'the log does not show all acceptors, or their votes in each slot';
+  const cause = gap ? causes[gap.gap] : otherCause;
+  return `Whether each leader ${lacksQuorums ? 'had enough promises and ' : ''}adopted the reported votes was not checked, because ${cause}.`;
+}
+
+export const PEER_NUMBERING = 'Your peer 0 is S1 here.';
+
+/** The acceptors change, or are declared wrongly, such as by counting peers from 1 instead of 0. */
+function describeUndeclaredVote(
+  trace: ImportedTrace,
+  { needsUndeclaredVote }: TraceCheckResult,
+): InconclusiveReason | null {
+  const vote = findUndeclaredVote(trace);
+  if (!vote?.from) return null;
+  const effect = needsUndeclaredVote
+    ? 'majorities could not be checked'
+    : 'that vote was not counted. No decision needs it';
+  const numbering = trace.isFromZero ? ` ${PEER_NUMBERING}` : '';
+  return {
+    code: 'undeclared-acceptor',
+    problem: `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but the declared acceptors are ${formatPeerNames(trace, trace.voters.acceptors)}, so ${effect}.${numbering}`,
+    advice:
+      'Correct the declared acceptors. Changing them during a run is not supported, so check a test in which they stay the same.',
+  };
+}
+
+export function listInconclusiveReasons(
+  run: CheckedRun,
+  gaps: readonly InputGap[],
+  isAgreementChecked: boolean,
+): InconclusiveReason[] {
+  const { trace, reading, checkResult } = run;
+  if (trace.isSearch) return [SEARCH_TEST];
+  const truncations = (reading?.truncatedFiles ?? []).map(
+    (file) => ({ type: 'truncated', file }) as const,
+  );
+  // Heartbeats can outnumber everything else without telling anything.
+  const events = trace.steps.filter(({ act }) => !act.startsWith('heartbeat')).length;
+  const unread = reading?.unread;
+  const isUnread =
+    unread !== undefined &&
+    (unread.messages > 0 || (unread.count > events && !reading?.isJsonDeclared));
+  // Advice to log more would mislead if the values are logged but were not read.
+  const hasUnreadPart =
+    Boolean(unread?.first?.field ?? unread?.first?.obstacle) ||
+    unread?.first?.reason === NEGATIVE_BALLOT;
+  const possible = getLeadingDoubt(checkResult);
+  const undeclared = checkResult.needsUndeclaredVote && describeUndeclaredVote(trace, checkResult);
+  const calls = checkResult.verdicts.find(({ property }) => property === linearizableProperty.id);
+  return [
+    ...(truncations.length > 0
+      ? [...truncations, ...gaps.filter(({ type }) => type === 'stale')]
+      : gaps
+    ).map(describeGap),
+    isUnread && describeUnreadLines(trace, unread, events === 0, reading?.isDslabs ?? false),
+    reading?.missingValue && !hasUnreadPart && describeMissingValue(trace, reading.missingValue),
+    !isUnread && lacksVotes(trace) && NO_VOTES,
+    undeclared,
+    reading?.isUnmatched && UNMATCHED_FILES,
+    possible && describePossibleViolation(trace, possible),
+    reading?.testResult === 'failed' && describeVoteAfterDecision(run),
+    calls && calls.untold > 0 && HISTORY_TOO_HARD,
+    !isAgreementChecked &&
+      !undeclared &&
+      !hasUnreadPart &&
+      !(isUnread && events === 0) &&
+      describeUncheckedAgreement(run),
+  ].filter((it) => typeof it === 'object' && it !== null);
+}
+
+function describeVoteAfterDecision({ trace, checkResult }: CheckedRun): InconclusiveReason | null {
+  if (checkResult.voteAfterDecision === null) return null;
+  return {
+    code: 'vote-after-decision',
+    problem: checkResult.voteAfterDecision,
+    advice: usesOneBallotForAllSlots(trace.protocol)
+      ? 'Check that a late accept request cannot overwrite a decided log entry.'
+      : 'Check that Status does not return v_a, which a late accept request can overwrite.',
+  };
+}
+
+/** The acceptors log their promises and values are decided, yet nobody is seen to vote. */
+function lacksVotes({ steps }: ImportedTrace): boolean {
+  const acts = new Set(steps.map(({ act }) => act));
+  const isDecided = acts.has('decide') || acts.has('decided');
+  return isDecided && acts.has('promise') && acts.has('accept') && !acts.has('accepted');
+}
+
+const NO_VOTES: InconclusiveReason = {
+  code: 'no-votes',
+  problem: 'The log shows accept requests and decisions, but no vote.',
+  advice:
+    'Log "accepted" where an acceptor accepts a value. The kind "accept" is only the request.',
+};
+
+const ADD_CLUSTER_IDS =
+  'Put a "cluster" id on every line, as the current trace writers do, or check one test at a time.';
+
+const DECLARE_ACCEPTORS =
+  'Add "acceptors" to the cluster line, or declare them with --acceptors or under Acceptors in the page.';
+
+const SEARCH_TEST: InconclusiveReason = {
+  code: 'search-test',
+  problem: 'A search test logs many executions mixed together, so it cannot be checked.',
+  advice: 'Run the tests with --no-search.',
+};
+
+const UNMATCHED_FILES: InconclusiveReason = {
+  code: 'unmatched-files',
+  problem: 'The files hold different numbers of runs, so each was checked on its own.',
+  advice: ADD_CLUSTER_IDS,
+};
+
+const HISTORY_TOO_HARD: InconclusiveReason = {
+  code: 'history-too-hard',
+  problem: 'The clients made too many concurrent calls to check linearizability.',
+  advice: 'Check a shorter test, or one with fewer clients.',
+};
+
+const MAX_NAMES_LISTED = 8;
+
+function describeUnknownNames({ unknownNames }: UnreadSummary): string | null {
+  const names = unknownNames.slice(0, MAX_NAMES_LISTED);
+  if (names.length === 0) return null;
+  // Many names are a usual one behind a prefix, as in "Paxos1a".
+  const guesses = names.flatMap((name) => {
+    const kind = guessKindFromName(/[12][ab]/i.exec(name)?.[0] ?? '');
+    return kind ? [`"${kind} = ${name}"`] : [];
+  });
+  const example =
+    guesses.length > 0
+      ? `${guesses.join(', ')}.`
+      : `"KIND = NAME". The kinds are ${MAPPABLE_KINDS.join(', ')}. ${SHARED_CLASS_ADVICE}`;
+  return `Map the unknown messages (${names.join(', ')}) in your patterns, one per line: ${example}`;
+}
+
+/** 'line 4 ("promised")' */
+function nameFirstUnread(trace: ImportedTrace, { first }: UnreadSummary): string {
+  const detail = first && hasKnownCause(first) ? first.reason : first?.name && `"${first.name}"`;
+  return `${formatLineReference(trace, first?.line ?? 0)}${detail ? ` (${detail})` : ''}`;
+}
+
+function getUnreadCode({ first }: UnreadSummary): InconclusiveReason['code'] {
+  const lacksValue = first?.field?.part === 'value' || first?.obstacle === 'no-command';
+  return lacksValue ? 'missing-value' : 'not-understood';
+}
+
+function describeUnreadLines(
+  trace: ImportedTrace,
+  unread: UnreadSummary,
+  isAllUnread: boolean,
+  isDslabs: boolean,
+): InconclusiveReason {
+  const { first, messages } = unread;
+  const place = formatLineReference(trace, first?.line ?? 0);
+  if (first?.field)
+    return {
+      code: getUnreadCode(unread),
+      problem: `On ${place}, ${first.reason}.`,
+      advice: adviseOnField(first.field, first.samples ?? [], isDslabs),
+    };
+  if (first?.obstacle)
+    return {
+      code: getUnreadCode(unread),
+      problem: `On ${place}, ${first.reason}.`,
+      advice: OBSTACLE_ADVICE[first.obstacle],
+    };
+  if (first?.reason === NEGATIVE_BALLOT)
+    return {
+      code: 'not-understood',
+      problem: `On ${place}, ${first.reason}.`,
+      advice:
+        'Check whether computing a ballot overflows, or whether an initial -1 is used as one.',
+    };
+  if (first?.isDamaged)
+    return {
+      code: 'not-understood',
+      problem: `The message on ${place} is damaged: other output seems to have landed inside it.`,
+      advice:
+        'Remove your own prints, or send them to System.err as the log does, and run the test again.',
+    };
+  const problem = isAllUnread
+    ? 'Nothing could be checked, because no Paxos message was understood'
+    : messages === 0
+      ? 'Most lines were not understood'
+      : messages === 1
+        ? 'A line that looks like a Paxos message was not understood'
+        : `${formatThousands(messages)} lines that look like Paxos messages were not understood`;
+  // In a DSLabs log, a pattern would turn off the check of leaders.
+  const fallback = isDslabs
+    ? `${PRINT_FIELDS_ADVICE}.`
+    : 'Add patterns for these lines. If they are not about Paxos, remove them or add an "ignore" pattern.';
+  return {
+    code: 'not-understood',
+    problem: `${problem}${messages === 1 ? ':' : ', starting with'} ${nameFirstUnread(trace, unread)}.`,
+    advice: first?.isInvalid
+      ? `Fix the lines like ${place}: ${first.reason}.`
+      : ((first?.name ? describeUnknownNames(unread) : null) ?? fallback),
+  };
+}
+
+function describeMissingValue(
+  trace: ImportedTrace,
+  { line, key }: NonNullable<RunReading['missingValue']>,
+): InconclusiveReason {
+  const place = formatLineReference(trace, line);
+  return {
+    code: 'missing-value',
+    problem: key
+      ? `The value on ${place} was not checked, because its key is "${key}".`
+      : `The decision on ${place} shows no value, so it could not be checked.`,
+    advice: key
+      ? `Rename "${key}" to "value".`
+      : 'Log each decision with its value, in a field named "value" or "command". A pointer, or an object without toString, shows none.',
+  };
+}
+
+function describePossibleViolation(
+  trace: ImportedTrace,
+  { property, line, sentence, unless }: PossibleViolation,
+): InconclusiveReason {
+  const { alternative, advice } = describeDoubt(trace, unless);
+  return {
+    code: 'possible-violation',
+    problem: `${property} may be violated on ${formatLineReference(trace, line)}: ${renderPhrase(sentence)} But ${alternative}.`,
+    advice,
+  };
+}
+
+/** What else could explain a possible violation, and how to find out. */
+export function describeDoubt(
+  trace: ImportedTrace,
+  unless: PossibleViolation['unless'],
+): { alternative: string; advice: string } {
+  const explain = (alternative: string, advice: string) => ({ alternative, advice });
+  switch (unless.type) {
+    case 'missing-lines':
+      return explain(
+        'lines may be missing from the log',
+        `${trace.voters.haveOwnRole ? `${DECLARE_ACCEPTORS} ` : ''}Log every message, including those that a peer sends to itself, and add "complete": true to the cluster line.`,
+      );
+    case 'late-line':
+      return explain(
+        `${formatLineReference(trace, unless.line)} may belong to the previous run`,
+        ADD_CLUSTER_IDS,
+      );
+    case 'new-cluster':
+      return explain(
+        'a test in between may have started a new cluster',
+        `Run go test with -v. ${ADD_CLUSTER_IDS}`,
+      );
+    case 'idle-peers':
+      return explain(
+        `the log does not say whether the acceptors include ${formatPeerNames(trace, trace.voters.idle ?? [])}`,
+        `${DECLARE_ACCEPTORS} Add "complete": true to the cluster line if every message is logged.`,
+      );
+    case 'own-vote':
+      return explain(
+        'that counts votes of leaders for their own proposals, which are not logged',
+        'Have the leader send its accept requests to itself too, or log its decisions.',
+      );
+  }
+}
+
+function describeUncheckedAgreement(run: CheckedRun): InconclusiveReason {
+  const { trace, reading } = run;
+  const unknownNames = reading && describeUnknownNames(reading.unread);
+  if (trace.steps.every(({ act }) => act === 'start')) {
+    const silence =
+      trace.shows === 'all' ? 'no peer promised anything' : 'no Paxos message was logged';
+    const hasStalled = trace.shows === 'all' && reading?.testResult === 'failed';
+    const advice = hasStalled
+      ? 'Look for a deadlock, a proposer that never starts, or a prepare that never arrives or is always rejected.'
+      : 'This is expected if the test has one server or does not use Paxos. Otherwise, find out why no server proposes.';
+    return {
+      code: 'no-agreement',
+      problem: `Agreement could not be checked, because ${silence}.`,
+      advice: unknownNames ?? advice,
+    };
+  }
+  return {
+    code: 'no-agreement',
+    problem:
+      'Agreement could not be checked, because the log shows no value being chosen or decided.',
+    advice: unknownNames ?? adviseOnMissingDecision(run),
+  };
+}
+
+/** More logging does not help if the log would already show a decision. */
+function adviseOnMissingDecision({ trace, reading }: CheckedRun): string {
+  const timeout = adviseOnTimeout(reading?.testFailure ?? null);
+  const proposals = trace.steps.filter(isPhase2Step);
+  const hasValues = proposals.length === 0 || proposals.some(({ value }) => value !== null);
+  // A test that passed has probably decided something that the log leaves out.
+  const isComplete = trace.shows === 'all' && hasValues && reading?.testResult !== 'passed';
+  // Only DSLabs logs have clients, and they show every message.
+  const isWholeDslabsLog =
+    trace.clients && proposals.every(({ act, value }) => act !== 'accept' || value !== null);
+  if (isComplete || isWholeDslabsLog)
+    return (
+      timeout ??
+      'This is expected if the test allows no progress. Otherwise, find out why no proposal reaches a majority.'
+    );
+  const { isDeclared, isAssumed } = trace.voters;
+  const declare = isDeclared || isAssumed ? '' : ` ${DECLARE_ACCEPTORS}`;
+  const logMore = `Log each decision with its value, or every accept request and its reply.${declare}`;
+  return timeout ? `${timeout} ${logMore}` : logMore;
+}
+
+function describeGap(gap: InputGap): InconclusiveReason {
+  return gap.type === 'stale'
+    ? {
+        code: 'stale',
+        problem: 'The log may have changed since it was read.',
+        advice: 'Open it again, or restart paxoscope watch.',
+      }
+    : {
+        code: 'truncated',
+        problem: `The end of ${gap.file || 'the log'} is missing or incomplete.`,
+        advice: 'Check the complete file once the test has finished.',
+      };
+}
+
+const TOTAL_LABELS = { violation: 'with a violation', inconclusive: 'inconclusive', ok: 'OK' };
+
+/** "1 with a violation, 10 OK" */
+export function summarizeVerdicts(runs: readonly { readonly verdict: string }[]): string {
+  const totals = Object.entries(TOTAL_LABELS).flatMap(([verdict, label]) => {
+    const { length } = runs.filter((run) => run.verdict === verdict);
+    return length > 0 ? `${formatThousands(length)} ${label}` : [];
+  });
+  return totals.join(', ');
+}

@@ -1,0 +1,81 @@
+import { formatList } from '#protocols/shared/ruleText';
+import type { BallotFormat } from '../table';
+
+/** `3`, or with a server `3.1`, `3.S1` or `3.A`. */
+export interface WrittenBallot {
+  readonly round: number;
+  /** The prefix is null for a server that is a letter, which counts from A as 1. */
+  readonly server: { readonly prefix: string | null; readonly number: number } | null;
+  /** `3.0`, which is also how some programs print 3. */
+  readonly mayBeWhole?: boolean;
+}
+
+const MAX_ROUND = 999;
+const MAX_SERVER = 99;
+const BALLOT = /^(\d+)(?:\.(?:([a-z]*)(0|[1-9]\d*)|([a-z])))?$/i;
+const BEFORE_A = 'A'.charCodeAt(0) - 1;
+
+export const BALLOT_RULE = `the ballot must be a whole number from 0 to ${MAX_ROUND}, or a round and a server such as 3.1 or 1.S2`;
+
+export function readBallot(text: string): WrittenBallot | null {
+  const dotted = text
+    .replace(/^(?:ballot|round|proposal) |^#/i, '')
+    .replace(/^\( ?(\w+) ?[,.] ?(\w+) ?\)$/, '$1.$2');
+  const [, round, prefix = '', number, letter] = BALLOT.exec(dotted.toUpperCase()) ?? [];
+  if (!round || Number(round) > MAX_ROUND || Number(number) > MAX_SERVER) return null;
+  const server = letter
+    ? { prefix: null, number: letter.charCodeAt(0) - BEFORE_A }
+    : number
+      ? { prefix, number: Number(number) }
+      : null;
+  return { round: Number(round), server, mayBeWhole: /^\d+\.0$/.test(text) };
+}
+
+export function formatWrittenBallot({ round, server }: WrittenBallot): string {
+  if (!server) return `${round}`;
+  const { prefix, number } = server;
+  return `${round}.${prefix === null ? String.fromCharCode(BEFORE_A + number) : prefix + number}`;
+}
+
+export const isSameNotation = (a: WrittenBallot, b: WrittenBallot): boolean =>
+  a.server?.prefix === b.server?.prefix;
+
+/** The solver counts all possible ballots from 1. This maps a table's own ballots to that count and back. */
+export interface Numbering {
+  toNumber(ballot: WrittenBallot): number;
+  readonly formatBallot: BallotFormat;
+  /** Which ballots are assumed to exist. Null for whole numbers from 1. */
+  readonly note: string | null;
+}
+
+/** Every round has a ballot for each server: as many as there are acceptors, or up to the highest shown. */
+export function numberBallots(ballots: readonly WrittenBallot[], acceptors: number): Numbering {
+  const sample = ballots[0]?.server ?? null;
+  const servers = ballots.map(({ server }) => server?.number ?? 1);
+  const firstRound = Math.min(1, ...ballots.map(({ round }) => round));
+  const firstServer = Math.min(1, ...servers);
+  const perRound = sample ? Math.max(acceptors, Math.max(...servers) - firstServer + 1) : 1;
+  const toNumber = ({ round, server }: WrittenBallot): number =>
+    (round - firstRound) * perRound + (server?.number ?? 1) - firstServer + 1;
+  const formatBallot: BallotFormat = (ballot) =>
+    formatWrittenBallot({
+      round: firstRound + Math.floor((ballot - 1) / perRound),
+      server: sample && { ...sample, number: firstServer + ((ballot - 1) % perRound) },
+    });
+  if (!sample && firstRound === 1) return { toNumber, formatBallot, note: null };
+
+  const used = ballots.map(toNumber).sort((a, b) => a - b);
+  const gaps = used.flatMap((ballot, i) => {
+    const [from, to] = [(used[i - 1] ?? 0) + 1, ballot - 1];
+    if (from > to) return [];
+    return from === to ? formatBallot(to) : `${formatBallot(from)} to ${formatBallot(to)}`;
+  });
+  const order = sample
+    ? `Ballots are ordered by round, then server, with ${perRound} in each round (${formatBallot(1)} to ${formatBallot(perRound)}).`
+    : 'Ballot 0 is read as a real ballot, with none below it.';
+  const unused =
+    gaps.length > 0
+      ? `Unused ballots that may have run: ${formatList(gaps)}.`
+      : 'No unused ballot lies between those shown.';
+  return { toNumber, formatBallot, note: `${order} ${unused}` };
+}

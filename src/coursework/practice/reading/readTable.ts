@@ -1,0 +1,153 @@
+import { range } from 'd3-array';
+import { formatList } from '#protocols/shared/ruleText';
+import { formatAcceptor, formatAcceptors } from '../narration';
+import { type BallotFormat, getValues, TABLE_SIZES, type VoteTable } from '../table';
+import { type EntryProblem, placeEntries } from './acceptors';
+import { formatWrittenBallot, isSameNotation, numberBallots } from './ballots';
+import type { Entry } from './entry';
+import { findEntries } from './findEntries';
+
+/** One entry as it was written and as it was read. */
+export interface ReadEntry {
+  /** Null until it is known which acceptor each entry is about. */
+  readonly acceptor: string | null;
+  readonly text: string;
+  /** "x at 1" or "no vote". Null if it cannot be read. */
+  readonly meaning: string | null;
+}
+
+export interface ReadTable {
+  readonly entries: readonly ReadEntry[];
+  readonly table: VoteTable;
+  readonly formatBallot: BallotFormat;
+  /** Sentences on whatever the answer assumes or leaves out. */
+  readonly notes: readonly string[];
+}
+
+export interface RefusedTable {
+  readonly entries: readonly ReadEntry[];
+  readonly error: string;
+}
+
+const MAX_TEXT_LENGTH = 1000;
+
+const describeEntry = ({ text, vote, problem }: Entry, acceptor?: number): ReadEntry => ({
+  acceptor: acceptor === undefined ? null : formatAcceptor(acceptor),
+  text: text.replace(/\s+/g, ' '),
+  meaning: problem
+    ? null
+    : vote
+      ? `${vote.value} at ${formatWrittenBallot(vote.ballot)}`
+      : 'no vote',
+});
+
+/** A number and a word with only a space between them, as in `(6 points)`. */
+const looksLikeMarks = ({ text }: Entry): boolean => /^\W*[\d.]+ +\p{L}{2,}\W*$/u.test(text);
+
+/** What is wrong with an entry, alone or beside the others. */
+function findProblem(entry: Entry, entries: readonly Entry[]): string | undefined {
+  const { vote, problem, order, hasPromise, label } = entry;
+  if (/__\W*$/.test(entry.text))
+    return 'this may be a blank for the answer; delete it, or write none';
+  const isPlainVote = (other: Entry) => other.vote && /[,:;@=]| at /.test(other.text);
+  if (vote && looksLikeMarks(entry) && entries.some(isPlainVote))
+    return 'this may not be a vote; delete it, or write it like the others';
+  const sample = entries.find((other) => other.vote)?.vote;
+  if (vote && sample && !isSameNotation(vote.ballot, sample.ballot))
+    return `the ballot must be written like the first one, ${formatWrittenBallot(sample.ballot)}`;
+  if (vote && entries.every((other) => other.vote?.ballot.mayBeWhole ?? true))
+    return `the ballot may be a whole number or have two parts; write ${vote.ballot.round} or ${vote.ballot.round}.S0`;
+  if (order === 'assumed' && entries.some((other) => other.order === 'value first'))
+    return 'either number may be the ballot; write ballot:value';
+  if (hasPromise && !vote && !label && entries.some((other) => other.vote && !other.hasPromise))
+    return 'this promise may belong to the vote beside it; write n_p=3 n_a=1 v_a=x for each acceptor, with semicolons between them';
+  return problem;
+}
+
+function refuseEntry(entries: readonly Entry[], { index, problem }: EntryProblem): RefusedTable {
+  const read = entries.map((entry, i) =>
+    describeEntry(i === index ? { ...entry, problem } : entry),
+  );
+  return { entries: read, error: `Entry ${index + 1}, “${read[index]?.text}”: ${problem}.` };
+}
+
+function noteEntries(entries: readonly Entry[], acceptors: readonly number[]): string[] {
+  const note = (test: (entry: Entry) => unknown, say: (who: string) => string): string[] => {
+    const found = acceptors.filter((_, i) => test(entries[i] as Entry));
+    return found.length > 0 ? [say(formatAcceptors(found))] : [];
+  };
+  return [
+    ...note(
+      ({ isEmpty }) => isEmpty,
+      (who) => `An empty cell is read as no vote (${who}).`,
+    ),
+    ...note(
+      ({ ballotWithoutValue }) => ballotWithoutValue,
+      (who) => `A number without a value is read as no vote (${who}).`,
+    ),
+    ...note(
+      ({ order }) => order === 'assumed',
+      (who) => `Of two numbers, the first is read as the ballot (${who}).`,
+    ),
+    ...note(
+      ({ form, vote, label }) => form === 'bare pair' && vote && !label,
+      () => 'The number before each value is read as its ballot.',
+    ),
+    ...note(
+      ({ hasPromise }) => hasPromise,
+      () => 'Promises are not checked: the answer is only about the votes.',
+    ),
+  ];
+}
+
+function noteSimilarValues(table: VoteTable): string[] {
+  const values = getValues(table);
+  const fold = (value: string): string => value.normalize('NFKC').toLowerCase();
+  return [...new Set(values.map(fold))].flatMap((folded) => {
+    const alike = values.filter((value) => fold(value) === folded);
+    if (alike.length < 2) return [];
+    const how = alike.every((value) => value.toLowerCase() === folded)
+      ? 'case'
+      : 'case or typeface';
+    return `${formatList(alike)} differ only in ${how}, and are read as different values.`;
+  });
+}
+
+/** Reads a table of votes as it was typed or pasted. What could mean two things is refused or noted. */
+export function readTable(text: string): ReadTable | RefusedTable {
+  if (text.length > MAX_TEXT_LENGTH)
+    return { entries: [], error: `A table has at most ${MAX_TEXT_LENGTH} characters.` };
+  const found = findEntries(text);
+  if (typeof found === 'string') return { entries: [], error: found };
+  const { entries } = found;
+  for (const [index, entry] of entries.entries()) {
+    const problem = findProblem(entry, entries);
+    if (problem) return refuseEntry(entries, { index, problem });
+  }
+  const placement = placeEntries(entries);
+  if ('problem' in placement) return refuseEntry(entries, placement);
+  const { acceptors } = placement;
+  const size = Math.max(-1, ...acceptors) + 1;
+  // Fewer entries than that leave too much unsaid, even if their numbers are high enough.
+  if (!TABLE_SIZES.includes(entries.length))
+    return {
+      entries: entries.map((entry, i) => describeEntry(entry, acceptors[i])),
+      error: `A table has 3 to 5 entries, one per acceptor. This one has ${entries.length}.`,
+    };
+
+  const columns = range(size).map(
+    (acceptor): Entry =>
+      entries[acceptors.indexOf(acceptor)] ?? { text: '', label: null, vote: null },
+  );
+  const ballots = columns.flatMap(({ vote }) => vote?.ballot ?? []);
+  const { toNumber, formatBallot, note } = numberBallots(ballots, size);
+  const table = columns.map(({ vote }) => vote && { ...vote, ballot: toNumber(vote.ballot) });
+  const notes = [
+    ...new Set(found.notes),
+    ...placement.notes,
+    ...noteEntries(entries, acceptors),
+    ...noteSimilarValues(table),
+    ...(note ? [note] : []),
+  ];
+  return { entries: columns.map(describeEntry), table, formatBallot, notes };
+}

@@ -1,0 +1,41 @@
+import { formatAddress } from '#simulator/address';
+import { microsToMs } from '#simulator/time';
+import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from './boundedBuffer';
+import {
+  iterateSteps,
+  type RecordedRun,
+  type StepDescriber,
+  type StepWithBefore,
+} from './recordedRun';
+import { toSingleLine } from './truncate';
+
+/** Milliseconds with exactly three decimals ("12.345"), so that columns line up. */
+export function formatStepTime(step: Pick<StepWithBefore, 'event'>): string {
+  return microsToMs(step.event.at).toFixed(3);
+}
+
+/** One readable line per event, with its number, time and node. */
+export function writeEventLog(
+  run: RecordedRun,
+  describe: StepDescriber,
+  maxBytes: number = MAX_EXPORT_BYTES,
+): ExportResult {
+  const buffer = createBoundedBuffer(maxBytes);
+  const of = run.steps.length;
+  const { title, cluster } = run.scenario;
+  const { protocol, peers, seed } = cluster;
+  let writtenCount = 0;
+  if (!buffer.add(`${toSingleLine(title)}\n${protocol}, ${peers} servers, seed ${seed}\n\n`))
+    return { text: '', told: writtenCount, of };
+  for (const step of iterateSteps(run)) {
+    if (!buffer.add(`${lineOf(step, writtenCount + 1, describe)}\n`)) break;
+    writtenCount++;
+  }
+  return { text: buffer.text(), told: writtenCount, of };
+}
+
+function lineOf(step: StepWithBefore, nth: number, describe: StepDescriber): string {
+  const { node } = step.outcome;
+  const who = node === null ? '' : formatAddress(node);
+  return `${String(nth).padStart(6)}  ${formatStepTime(step).padStart(12)} ms  ${who.padEnd(3)}  ${toSingleLine(describe(step))}`;
+}

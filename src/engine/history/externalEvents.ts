@@ -1,0 +1,94 @@
+import { isClerk } from '#protocols/api/clerkCalls';
+import type { ClusterEvent, ClusterWorld } from '#protocols/api/world';
+import { getProtocol } from '#protocols/registry/protocols';
+import { getManualEventTime } from '#simulator/manualEventTime';
+import type { PendingTimer } from '#simulator/world';
+import { findEnvelope, getNode, isHeld } from '#simulator/world';
+import type { Snapshot } from '../scenario/run';
+import { getHighestSlot } from '../snapshot/logCells';
+import { getLogProgress } from '../snapshot/logMarkers';
+import { findClusterObstacle } from '../snapshot/obstacles';
+import type { BranchStep } from './branch';
+import type { TracedMessage } from './runTrace';
+
+/** Whether the event comes from a script or the user rather than from the simulation itself. */
+export function isExternalEvent(event: ClusterEvent, world: ClusterWorld): boolean {
+  switch (event.type) {
+    case 'wait':
+      return false;
+    case 'deliver': {
+      const due = findEnvelope(world, event.wire)?.at ?? 0;
+      return world.delivery === 'manual' || isHeld(world, event.wire) || due > event.at;
+    }
+    case 'fire': {
+      const { node, timer } = event;
+      const due = world.timers.find((one) => one.node === node && one.name === timer)?.at ?? 0;
+      return world.delivery === 'manual' || due > event.at;
+    }
+    default:
+      return true;
+  }
+}
+
+/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
+export function nextManualEvent(snapshot: Snapshot): ClusterEvent | null {
+  const { world } = snapshot;
+  const statusOf = (address: number) => getNode(world, address).status;
+  const [oldest] = world.wires
+    .filter(({ to }) => statusOf(to) !== 'paused')
+    .toSorted((a, b) => a.id - b.id);
+  if (oldest) {
+    const delivery = { type: 'deliver', wire: oldest.id } as const;
+    return { ...delivery, at: getManualEventTime(world, delivery) };
+  }
+  const timer = findNextTimer(snapshot);
+  if (!timer) return null;
+  // If the clock stood still, a short periodic timer would always come before an election timeout.
+  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
+}
+
+/** How long a client's timeout waits for the servers, in microseconds. */
+const MAX_CLIENT_DELAY = 1_000_000;
+
+/**
+ * A script lets its clients' timeouts become overdue. Without a leader, each retry takes another
+ * instance, so servers that can reach each other first finish the instances that they have begun.
+ */
+function findNextTimer(snapshot: Snapshot): PendingTimer | undefined {
+  const { world, protocol } = snapshot;
+  const timers = world.timers.filter(({ node }) => getNode(world, node).status === 'up');
+  const [first] = timers;
+  if (!first || !isClerk(first.node) || getProtocol(protocol).hasLeader) return first;
+  if (world.cuts.length > 0 || findClusterObstacle(snapshot)) return first;
+  const isUnfinished = (node: number): boolean =>
+    !isClerk(node) && (getLogProgress(snapshot, node).applied ?? -1) < getHighestSlot(snapshot);
+  return (
+    timers.find(({ node, at }) => at < first.at + MAX_CLIENT_DELAY && isUnfinished(node)) ?? first
+  );
+}
+
+/**
+ * Whether somebody made the event happen. With manual delivery that is true of every event, until
+ * the user leaves the lesson: from then on its messages arrive in turn.
+ */
+export function isAction({
+  event,
+  before,
+  hasLeftLesson,
+}: Pick<BranchStep, 'event' | 'before' | 'hasLeftLesson'>): boolean {
+  if (!isExternalEvent(event, before.world)) return false;
+  const deliversInTurn = hasLeftLesson && before.world.delivery === 'manual';
+  const due = deliversInTurn ? nextManualEvent(before) : null;
+  if (event.type === 'deliver' && due?.type === 'deliver') return event.wire !== due.wire;
+  if (event.type === 'fire' && due?.type === 'fire')
+    return event.node !== due.node || event.timer !== due.timer;
+  return true;
+}
+
+/** A fault or repair that the user or a script made. */
+export interface Action {
+  readonly eventIndex: number;
+  readonly event: ClusterEvent;
+  /** The message that was dropped, held, released or duplicated. */
+  readonly message: TracedMessage | undefined;
+}

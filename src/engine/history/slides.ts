@@ -1,0 +1,224 @@
+import { isPuzzle } from '../scenario/exercise/isPuzzle';
+import type {
+  DrawingKeys,
+  PeerName,
+  Scenario,
+  ScriptHighlightTarget,
+  ScriptPanelName,
+} from '../scenario/format';
+import type { QuizQuestion } from './questions';
+
+/** Whether the arrow keys and a clicker move by slides ('beats') or by single events. */
+export type SteppingMode = 'beats' | 'events';
+
+/** One `say` step of the expanded script. */
+export interface Slide extends DrawingKeys {
+  /** Its index in the script. */
+  readonly step: number;
+  readonly text: string;
+  /** The diagrams of the slide, or the panels of the sandbox. */
+  readonly show?: readonly ScriptPanelName[];
+  readonly machines?: PeerName;
+}
+
+/** A lesson stops at each slide, and at any question that follows it. */
+export interface LessonStop {
+  readonly slide: number;
+  readonly question: QuizQuestion | null;
+}
+
+export interface RequestedStop extends Partial<LessonStop> {
+  /** A what-if stays on the slide that it began on, wherever its cursor is. */
+  readonly isWhatIf?: boolean;
+}
+
+export interface LessonPosition {
+  readonly stepping: SteppingMode;
+  /** The number of slides, the index of the current one (-1 before the first) and its caption. */
+  readonly slides: number;
+  readonly slide: number;
+  readonly text: string | null;
+  /** The panels to show; null for all. */
+  readonly show: readonly ScriptPanelName[] | null;
+  /** The items to highlight; null for none. */
+  readonly point: readonly ScriptHighlightTarget[] | null;
+  readonly isAtSlideStart: boolean;
+  /** The question to answer before the lesson continues. */
+  readonly question: QuizQuestion | null;
+  /** The slide at which a user action diverted the run; null while it follows its script. */
+  readonly leftAtSlide: number | null;
+  /** The index of that action. */
+  readonly leftAtEvent: number | null;
+}
+
+export function getSlides({ script }: Scenario): readonly Slide[] {
+  return script.flatMap((step, index) =>
+    step.verb === 'say' ? [{ step: index, ...step.arg }] : [],
+  );
+}
+
+/** Whether there is no lesson to return to: the run began empty, or as an experiment or a puzzle. */
+export function isOwnRun(scenario: Scenario): boolean {
+  const isEmpty = !scenario.challenge && scenario.script.length === 0;
+  return isEmpty || isExperiment(scenario) || isPuzzle(scenario);
+}
+
+/** An experiment has a script with captions, but the user sees only a run that plays by itself. */
+export const isExperiment = ({ challenge, playback }: Scenario): boolean =>
+  !challenge && playback?.slideButtons === false;
+
+/** An experiment whose script delivers each message itself, as most runs of a bug do. Whatever arrives is then part of what it shows. */
+export const isManualExperiment = (scenario: Scenario): boolean =>
+  isExperiment(scenario) && scenario.cluster.delivery === 'manual';
+
+/** A bug's wrong answer shows only beside the requests before it, so their arrows have to stay. */
+export const comparesRequests = (scenario: Scenario): boolean =>
+  isExperiment(scenario) && scenario.cluster.clerks > 0 && scenario.cluster.broken.length > 0;
+
+/** What an experiment is about. Its rounds in other slots are routine. */
+export interface ExperimentTopic {
+  /** The slot whose chosen value the last caption points at, if it does. */
+  readonly slot: number | undefined;
+  /** The steps from which the script gets to its next caption without delivering or awaiting anything. */
+  readonly stepsBeforeCaption: ReadonlySet<number>;
+}
+
+const PASSING_VERBS: readonly string[] = ['run', 'drop', 'expect', 'propose', 'start'];
+
+function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
+  const steps = new Set<number>();
+  for (const [step, { verb }] of [...script.entries()].reverse()) {
+    const leadsToCaption = PASSING_VERBS.includes(verb) && steps.has(step + 1);
+    if (verb === 'say' || leadsToCaption) steps.add(step);
+  }
+  return steps;
+}
+
+/** Null if the scenario is no experiment. */
+export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null {
+  if (!isExperiment(scenario)) return null;
+  const targets = getSlides(scenario).at(-1)?.point ?? [];
+  const slots = targets.flatMap((target) => ('chosen' in target ? target.chosen : []));
+  return {
+    slot: slots.length === 1 ? slots[0] : undefined,
+    stepsBeforeCaption: findStepsBeforeCaption(scenario),
+  };
+}
+
+/** Whether the user's first action ends the script, after which the run goes on by itself. */
+export const endsWithAction = (scenario: Scenario): boolean =>
+  isLesson(scenario) || isExperiment(scenario);
+
+/** Whether the scenario is told by slides. An exercise's script only sets the scene. */
+export const isLesson = (scenario: Scenario): boolean =>
+  !scenario.challenge && getDefaultSteppingMode(scenario) === 'beats';
+
+export function getDefaultSteppingMode(scenario: Scenario): SteppingMode {
+  const wanted = scenario.playback?.step === 'beats' || scenario.challenge !== undefined;
+  return wanted && scenario.script.some(({ verb }) => verb === 'say') ? 'beats' : 'events';
+}
+
+/**
+ * Records the event index at which a branch reaches each slide or question. Even a lenient script
+ * never skips them, so those reached are always a prefix. One event can reach several.
+ */
+export function createSlideTracker(slides: readonly Pick<Slide, 'step'>[]) {
+  const eventIndexes: number[] = [];
+  return {
+    /** The starting event index of each slide reached. */
+    eventIndexes: eventIndexes as readonly number[],
+    /** Records that the script has passed step `passed` at this event. */
+    append(eventIndex: number, passed: number | null): void {
+      while ((slides[eventIndexes.length]?.step ?? Number.POSITIVE_INFINITY) <= (passed ?? -1))
+        eventIndexes.push(eventIndex);
+    },
+    cutBack(eventIndex: number): void {
+      while (
+        eventIndexes.length > 0 &&
+        (eventIndexes[eventIndexes.length - 1] as number) > eventIndex
+      )
+        eventIndexes.pop();
+    },
+  };
+}
+
+/** The last slide that has begun; -1 before the first. */
+export function findSlideAtEvent(eventIndexes: readonly number[], eventIndex: number): number {
+  return eventIndexes.findLastIndex((begin) => begin <= eventIndex);
+}
+
+/**
+ * Several slides can begin at the same event. A lesson starts with the first, so that none is
+ * skipped.
+ */
+export function findFirstSlideAtSameEvent(eventIndexes: readonly number[], slide: number): number {
+  let first = slide;
+  while (first > 0 && eventIndexes[first - 1] === eventIndexes[slide]) first--;
+  return first;
+}
+
+/**
+ * The target of "back": the start of the current slide or, from there, the previous slide. -1 is
+ * the start of the run.
+ */
+export function findPreviousSlide(
+  eventIndexes: readonly number[],
+  eventIndex: number,
+  slide: number,
+): number {
+  const first = eventIndexes[0] === 0 ? 0 : -1;
+  return eventIndex > (eventIndexes[slide] ?? 0) ? slide : Math.max(first, slide - 1);
+}
+
+interface BranchSlides {
+  readonly slides: readonly Slide[];
+  readonly slideEventIndexes: readonly number[];
+  readonly eventIndex: number;
+  readonly departures: readonly number[];
+}
+
+/** The index of the first user action up to the cursor, or null. */
+export function findFirstUserAction({
+  eventIndex,
+  departures,
+}: Pick<BranchSlides, 'eventIndex' | 'departures'>) {
+  const [first] = departures;
+  return first !== undefined && first <= eventIndex ? first : null;
+}
+
+/** If several slides begin at the cursor, uses the requested one. */
+export function getLessonPosition(
+  branch: BranchSlides,
+  stepping: SteppingMode,
+  { slide: requested = -1, question = null, isWhatIf = false }: RequestedStop = {},
+): LessonPosition {
+  const { slides, slideEventIndexes, eventIndex } = branch;
+  const last = findSlideAtEvent(slideEventIndexes, eventIndex);
+  const isAtSlideStart = slideEventIndexes[last] === eventIndex && !isWhatIf;
+  const arrived =
+    stepping === 'beats' && isAtSlideStart
+      ? findFirstSlideAtSameEvent(slideEventIndexes, last)
+      : last;
+  // A question belongs to the preceding slide, even if another begins at the same event.
+  const isThere = question !== null || isWhatIf || slideEventIndexes[requested] === eventIndex;
+  const slide = isThere ? requested : arrived;
+  const { text = null, show = null, point = null } = slides[slide] ?? {};
+  const firstUserAction = findFirstUserAction(branch);
+  const divertedAt = (action: number): number =>
+    isWhatIf ? slide : findSlideAtEvent(slideEventIndexes, action - 1);
+  return {
+    stepping,
+    slides: slides.length,
+    slide,
+    text,
+    show,
+    point,
+    isAtSlideStart,
+    question,
+    leftAtSlide: firstUserAction === null ? null : divertedAt(firstUserAction),
+    leftAtEvent: firstUserAction,
+  };
+}
+
+/** Whether the user has made the whole run. A script explains its run in captions, so its pictures need fewer labels. */
+export const isUnscripted = ({ script }: Scenario): boolean => script.length === 0;

@@ -1,0 +1,294 @@
+import { isJsonEqual } from '#lib/json';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import type { ClusterSettings } from '#protocols/api/settings';
+import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
+import { describeMessage } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
+import {
+  getFirstRetainedSlot,
+  getLastDecidedSlot,
+  getServerDataAt,
+  getTouchedSlots,
+  isHole,
+  isLeading,
+} from '#protocols/registry/serverQueries';
+import type { NotableKind } from '#protocols/shared/presenter';
+import type { Value } from '#protocols/shared/value';
+import type { ServerStatus } from '#protocols/shared/viewModels';
+import type { Address } from '#simulator/address';
+import type { Snapshot } from '../scenario/run';
+import { getCutOffByPartition } from '../snapshot/cutOff';
+import { getHighestMin } from '../snapshot/logMarkers';
+import { findMinStanding } from '../snapshot/minStanding';
+
+/**
+ * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds
+ * how the cluster stood after it, so that any part of a long run can be drawn without a replay.
+ */
+export type SlotEvent =
+  ProposalEvent | IgnoredEvent | DecisionEvent | StatusEvent | NetworkEvent | QuietEvent;
+
+interface BaseEvent {
+  readonly eventIndex: number;
+  readonly after: ClusterStanding;
+}
+
+/** A proposer starts on a slot with its own value, or a leader sends its first accept for one. */
+export interface ProposalEvent extends BaseEvent {
+  readonly kind: 'proposal';
+  readonly server: Address;
+  readonly slot: number;
+  readonly value: Value;
+  /** Some server knew the decision already, so the round can only help to catch up. */
+  readonly isRedundant: boolean;
+}
+
+/** A server is asked to propose in a slot that it has decided or forgotten, and starts no round. */
+export interface IgnoredEvent extends BaseEvent {
+  readonly kind: 'ignored';
+  readonly server: Address;
+  readonly proposal: Pick<ProposalEvent, 'slot' | 'value'>;
+}
+
+export interface DecisionEvent extends BaseEvent {
+  readonly kind: 'decision';
+  readonly server: Address;
+  readonly slot: number;
+  readonly value: Value;
+  /** No server knew the decision before. */
+  readonly isFirst: boolean;
+  /** The slot was decided before, but never with this value. That violates safety. */
+  readonly isConflict: boolean;
+  /** The id of the message that brought the decision, if one did. */
+  readonly causeId: number | null;
+}
+
+export interface StatusEvent extends BaseEvent {
+  readonly kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lead';
+  readonly server: Address;
+  /** It restarted with an empty disk. */
+  readonly hasLostDisk?: boolean;
+}
+
+export interface NetworkEvent extends BaseEvent {
+  readonly kind: 'network';
+}
+
+/** Only the standing has changed, as when Min moves or a leader steps down. */
+interface QuietEvent extends BaseEvent {
+  readonly kind: 'quiet';
+}
+
+export interface ClusterStanding {
+  /** In the order of their addresses. */
+  readonly servers: readonly ServerStanding[];
+  /** How many slots at least one server has decided. */
+  readonly decidedCount: number;
+  /** The highest Min of any server. */
+  readonly min: number;
+  /** The servers for which Min waits because they are, or were, down or cut off. */
+  readonly minHeldBy: readonly Address[];
+}
+
+export interface ServerStanding {
+  readonly status: ServerStatus;
+  readonly isLeader: boolean;
+  /** It is on a minority side of a partition. */
+  readonly isCutOff: boolean;
+  /** It may have forgotten that slot since. */
+  readonly lastDecided: number;
+  /** Its lowest hole, together with the holes that follow it directly. */
+  readonly holes: readonly [first: number, last: number] | null;
+}
+
+/** One step of a run, with the kinds of the notable events that it left. */
+export interface MarkedStep {
+  readonly eventIndex: number;
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+  readonly notables: readonly NotableKind[];
+  readonly changesNetwork: boolean;
+}
+
+type WithoutBase<T> = T extends BaseEvent ? Omit<T, keyof BaseEvent> : never;
+export type Happening = WithoutBase<SlotEvent>;
+
+/** A proposal far beyond the log's end leaves more holes than are worth counting. */
+const MAX_COUNTED_HOLES = 100;
+const STATUS_KINDS = ['crash', 'restart', 'pause', 'resume'] as const;
+
+export const isPresent = ({ status, isCutOff }: ServerStanding): boolean =>
+  status === 'up' && !isCutOff;
+
+/** A trace begins with this event, so that there is always a standing. */
+export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
+  const { first } = getProtocol(initial.protocol);
+  const servers = getServerStandings(initial, [], null);
+  const after = { servers, decidedCount: 0, min: first, minHeldBy: [] };
+  return { kind: 'quiet', eventIndex: 0, after };
+}
+
+/** Most steps add nothing. */
+export function findSlotEvents(
+  step: MarkedStep,
+  previous: ClusterStanding,
+  settings: ClusterSettings,
+): readonly SlotEvent[] {
+  const { eventIndex, event, outcome, after, notables, changesNetwork } = step;
+  const proposals = findProposals(step);
+  const ignored = findIgnoredProposals(step);
+  if (notables.length + proposals.length + ignored.length === 0 && !changesNetwork) return [];
+
+  const decisions = notables.includes('decide') ? findDecisions(step) : [];
+  const restarted = event.type === 'restart' ? event.node : null;
+  const decidedCount = previous.decidedCount + decisions.filter(({ isFirst }) => isFirst).length;
+  const servers = getServerStandings(after, previous.servers, restarted);
+  const min = notables.includes('forget') || restarted ? getHighestMin(after) : previous.min;
+  const standing: ClusterStanding = {
+    servers,
+    decidedCount,
+    min,
+    minHeldBy: findMinHolders(after, servers, min, previous, settings),
+  };
+
+  const happenings: Happening[] = [...ignored];
+  if (changesNetwork) happenings.push({ kind: 'network' });
+  const status = STATUS_KINDS.find((kind) => kind === event.type);
+  if (status && 'node' in event)
+    happenings.push({ kind: status, server: event.node, hasLostDisk: hasLostDisk(step) });
+  const actor = outcome.node ?? 0;
+  const isNewLeader = servers[actor - 1]?.isLeader && !previous.servers[actor - 1]?.isLeader;
+  if (isNewLeader) happenings.push({ kind: 'lead', server: actor });
+  // A lone server proposes and decides in one step, and another may decide and then propose anew.
+  const isDecidedAtOnce = ({ slot }: { slot: number }): boolean =>
+    decisions.some((decision) => decision.slot === slot);
+  happenings.push(...decisions, ...proposals.filter((proposal) => !isDecidedAtOnce(proposal)));
+  if (happenings.length === 0 && !isJsonEqual(standing, previous))
+    happenings.push({ kind: 'quiet' });
+  return happenings.map((happening) => ({ ...happening, eventIndex, after: standing }));
+}
+
+const isAbsent = (server: ServerStanding | undefined): boolean =>
+  server !== undefined && !isPresent(server);
+
+/** A disk is lost either at the restart, or already at the crash. */
+function hasLostDisk({ event, before }: MarkedStep): boolean {
+  if (event.type !== 'restart') return false;
+  return event.storage === 'lost' || before.world.nodes[event.node - 1]?.disk === null;
+}
+
+export function findProposals({
+  outcome,
+  after,
+  notables,
+}: MarkedStep): WithoutBase<ProposalEvent>[] {
+  const server = outcome.node;
+  if (server === null) return [];
+  const values = new Map<number, Value>();
+  if (getProtocol(after.protocol).hasLeader) {
+    const [acceptKind] = getProtocol(after.protocol).phaseMessageKinds.voted;
+    for (const { wire } of outcome.posted) {
+      if (wire.message.kind !== acceptKind) continue;
+      const view = describeMessage(wire.message);
+      if (view.routine === null) for (const { slot, value } of view.values) values.set(slot, value);
+    }
+  } else if (notables.includes('start')) {
+    for (const { rule, because } of outcome.explanations)
+      if (rule === 'proposer.start') values.set(Number(because.seq), String(because.own));
+  }
+  return [...values].map(([slot, value]) => {
+    const isRedundant = getSlotFacts(after.facts, slot).learned.length > 0;
+    return { kind: 'proposal', server, slot, value, isRedundant };
+  });
+}
+
+function findIgnoredProposals({ event, outcome }: MarkedStep): WithoutBase<IgnoredEvent>[] {
+  if (event.type !== 'call') return [];
+  return outcome.explanations.flatMap(({ rule, because }) => {
+    if (rule !== 'library.startForgotten' && rule !== 'library.startDecided') return [];
+    const proposal = { slot: Number(because.seq), value: String(because.value) };
+    return { kind: 'ignored', server: event.node, proposal };
+  });
+}
+
+/** One rule may decide several slots, so they are read from the history variables. */
+export function findDecisions({
+  event,
+  outcome,
+  before,
+  after,
+}: MarkedStep): WithoutBase<DecisionEvent>[] {
+  const server = outcome.node as Address;
+  const causeId = outcome.ended?.wire.id ?? null;
+  const worlds = { event, outcome, before: before.world, after: after.world };
+  return getTouchedSlots(worlds, server).flatMap((slot) => {
+    const earlier = getSlotFacts(before.facts, slot).learned;
+    const learned = getSlotFacts(after.facts, slot).learned[earlier.length];
+    if (!learned) return [];
+    const { value } = learned;
+    const isFirst = earlier.length === 0;
+    const isConflict = !isFirst && earlier.every((one) => one.value !== value);
+    return { kind: 'decision', server, slot, value, isFirst, isConflict, causeId };
+  });
+}
+
+/** @param restarted may have lost its disk, so nothing that was known about it still holds */
+function getServerStandings(
+  snapshot: Snapshot,
+  previous: readonly ServerStanding[],
+  restarted: Address | null,
+): readonly ServerStanding[] {
+  const { world } = snapshot;
+  const cutOff = getCutOffByPartition(snapshot);
+  return world.nodes.map(({ address, status, state }) => {
+    const known = address === restarted ? undefined : previous[address - 1];
+    const standing: ServerStanding = {
+      status,
+      isLeader: state !== null && isLeading(state),
+      isCutOff: cutOff.includes(address),
+      ...findHoles(snapshot, address, known),
+    };
+    // Sharing what has not changed keeps the trace of a long run small.
+    return known && isJsonEqual(known, standing) ? known : standing;
+  });
+}
+
+/** The search goes on where it ended before, so its work does not grow with the log. */
+function findHoles(
+  { world, protocol }: Snapshot,
+  server: Address,
+  known: ServerStanding | undefined,
+): Pick<ServerStanding, 'lastDecided' | 'holes'> {
+  const data = getServerDataAt(world, server);
+  if (!data) return { lastDecided: -1, holes: null };
+  const firstKept = getFirstRetainedSlot(data);
+  const lastForgotten = firstKept > getProtocol(protocol).first ? firstKept - 1 : -1;
+  const lastDecided = Math.max(getLastDecidedSlot(data), lastForgotten);
+  const searchedUpTo = known ? (known.holes?.[0] ?? known.lastDecided + 1) : 0;
+  let first = Math.max(firstKept, searchedUpTo);
+  while (first < lastDecided && !isHole(data, first)) first++;
+  if (first >= lastDecided) return { lastDecided, holes: null };
+  let last = first;
+  while (last < first + MAX_COUNTED_HOLES && isHole(data, last + 1)) last++;
+  return { lastDecided, holes: [first, last] };
+}
+
+/** A server that is back goes on holding Min until it has caught up and said so. */
+function findMinHolders(
+  snapshot: Snapshot,
+  servers: readonly ServerStanding[],
+  min: number,
+  previous: ClusterStanding,
+  settings: ClusterSettings,
+): readonly Address[] {
+  const addresses = snapshot.world.nodes.map(({ address }) => address);
+  const stillHolding = min === previous.min ? previous.minHeldBy : [];
+  const suspects = addresses.filter(
+    (one) => isAbsent(servers[one - 1]) || stillHolding.includes(one),
+  );
+  if (suspects.length === 0) return [];
+  const holders = findMinStanding(snapshot, settings)?.holders ?? [];
+  return suspects.filter((one) => holders.some(({ server }) => server === one));
+}

@@ -1,0 +1,56 @@
+/* What the captions of Keep sending need to know about the cluster and its recent past. */
+
+import { bisectRight, greatest } from 'd3-array';
+import { getAcceptorsAt } from '#protocols/registry/members';
+import { getPromises, getServerDataAt } from '#protocols/registry/serverQueries';
+import { type Ballot, compareBallots } from '#protocols/shared/ballot';
+import type { Address } from '#simulator/address';
+import type { DecisionEvent } from '../../history/slotTrace';
+import { countSlotEvents } from '../../history/traceQueries';
+import type { Snapshot } from '../../scenario/run';
+import { listConnected } from '../../snapshot/connectedServers';
+import { getHighestSlot } from '../../snapshot/logCells';
+import { getLeaders } from '../../snapshot/requestOutlook';
+import type { RunSource } from './recentEvents';
+
+/** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
+export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
+  const connected = listConnected(snapshot);
+  const leaders = getLeaders(snapshot.world).filter((server) => connected.includes(server));
+  const getBallot = (server: Address): Ballot | null =>
+    snapshot.facts.campaigns[server - 1]?.ballot ?? null;
+  return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
+}
+
+/** The connected acceptors that have missed the leader's election. They vote only in the ballot that they have promised. */
+export function listNonVoters(snapshot: Snapshot, leader: Address): readonly Address[] {
+  const { world, facts } = snapshot;
+  const ballot = facts.campaigns[leader - 1]?.ballot ?? null;
+  const connected = listConnected(snapshot);
+  return getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((server) => {
+    const data = getServerDataAt(world, server);
+    const promised = (data && getPromises(data)[0]?.[1]) ?? null;
+    return connected.includes(server) && compareBallots(promised, ballot) < 0;
+  });
+}
+
+/** The event of the latest fault or repair, or 0. */
+export const findLastAction = ({
+  trace,
+  eventIndex,
+}: Pick<RunSource, 'trace' | 'eventIndex'>): number =>
+  trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
+
+export const losesMessages = ({ world }: Snapshot): boolean =>
+  world.weather.loss + world.weather.replyLoss > 0;
+
+export const hasAbsentServer = (snapshot: Snapshot): boolean =>
+  listConnected(snapshot).length < snapshot.world.nodes.length;
+
+export const listDecisionsSince = (
+  { trace, eventIndex }: RunSource,
+  since: number,
+): readonly DecisionEvent[] =>
+  trace.slotEvents
+    .slice(countSlotEvents(trace.slotEvents, since), countSlotEvents(trace.slotEvents, eventIndex))
+    .filter((event) => event.kind === 'decision');

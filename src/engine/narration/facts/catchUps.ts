@@ -1,0 +1,115 @@
+/* The trace's lags, as captions, columns and the pace need them. */
+
+import { bisectLeft, bisectRight, sort } from 'd3-array';
+import { getMessageCategory } from '#protocols/registry/messages';
+import type { Address } from '#simulator/address';
+import { findLatestLag, type Lag, type LearnedSlot, listLagsBetween } from '../../history/lagTrace';
+import type { RunTrace } from '../../history/runTrace';
+import type { DecisionEvent } from '../../history/slotTrace';
+import { countSlotEvents, type Position } from '../../history/traceQueries';
+import { listConnected } from '../../snapshot/connectedServers';
+import { findLostSlot } from '../../snapshot/missingSlots';
+
+/** A server's lag, and what has come of it. */
+export interface CatchUp {
+  readonly server: Address;
+  /** The server has come back, or the network has changed, while it was behind. */
+  readonly followsRepair: boolean;
+  /** The latest such event, or else the one at which it fell behind. */
+  readonly since: number;
+  /** In ascending order. */
+  readonly missed: readonly number[];
+  /** Its decisions in those slots so far. */
+  readonly decisions: readonly LearnedSlot[];
+  /** The event at which it had them all; null while it lacks any. */
+  readonly until: number | null;
+  /** A slot that it can no longer learn, because the others have forgotten it. */
+  readonly lostSlot: number | null;
+}
+
+const MAX_SHORT_CATCH_UP = 3;
+
+/** A long catch-up is one column, one stop and one caption. */
+export const isLongCatchUp = (slotCount: number): boolean => slotCount > MAX_SHORT_CATCH_UP;
+
+/** The lag that a decision makes up for. Null if the server has learned it as usual, however much has happened meanwhile. */
+export function findLagOf(
+  trace: RunTrace,
+  { server, slot, eventIndex }: DecisionEvent,
+): Lag | null {
+  const lag = findLatestLag(trace, server, eventIndex);
+  return lag?.learned.findLast((one) => one.slot === slot)?.eventIndex === eventIndex ? lag : null;
+}
+
+export const listOpenLags = ({ trace, eventIndex }: Omit<Position, 'snapshot'>): readonly Lag[] =>
+  listLagsBetween(trace, eventIndex, eventIndex).filter(({ closedAt }) => closedAt === null);
+
+/** The pace and the caption ask on every frame, and a snapshot determines the answer. */
+const CATCH_UPS = new WeakMap<Position['snapshot'], readonly CatchUp[]>();
+
+/** The latest catch-up of each replica that can reach a majority, whether it is over or not. */
+export function listCatchUps(position: Position): readonly CatchUp[] {
+  const { snapshot } = position;
+  const catchUps =
+    CATCH_UPS.get(snapshot) ??
+    listConnected(snapshot).flatMap((server) => findCatchUp(position, server) ?? []);
+  CATCH_UPS.set(snapshot, catchUps);
+  return catchUps;
+}
+
+export const isInProgress = ({ until, lostSlot }: CatchUp): boolean =>
+  until === null && lostSlot === null;
+
+export const awaitsLongCatchUp = (position: Position): boolean =>
+  listCatchUps(position).some(
+    (one) => one.followsRepair && isInProgress(one) && isLongCatchUp(one.missed.length),
+  );
+
+/** How a server got the slots that it had missed. */
+export interface CatchUpSource {
+  /** It has received their decisions, or decided them in rounds of its own, or done some of each. */
+  readonly kind: 'decisions' | 'rounds' | 'mixed';
+  /** The one other server whose decisions or promises brought all the values, if there is one. */
+  readonly server: Address | null;
+}
+
+export function findCatchUpSource(
+  { trace }: Pick<Position, 'trace'>,
+  { server, decisions }: CatchUp,
+): CatchUpSource {
+  function isOwnRound({ causeId }: LearnedSlot): boolean {
+    const cause = trace.messages[(causeId ?? 0) - 1];
+    return cause !== undefined && getMessageCategory(cause.message) === 'accepted';
+  }
+  const roundCount = decisions.filter(isOwnRound).length;
+  if (roundCount > 0 && roundCount < decisions.length) return { kind: 'mixed', server: null };
+  const [sender, otherSender] = [...new Set(decisions.map(({ report }) => report?.from ?? server))];
+  const hasOneSender = sender !== undefined && sender !== server && otherSender === undefined;
+  return { kind: roundCount > 0 ? 'rounds' : 'decisions', server: hasOneSender ? sender : null };
+}
+
+function findCatchUp({ trace, eventIndex, snapshot }: Position, server: Address): CatchUp | null {
+  const lag = findLatestLag(trace, server, eventIndex);
+  if (!lag) return null;
+  const { actions, slotEvents } = trace;
+  const isRepair = (at: number): boolean =>
+    slotEvents
+      .slice(countSlotEvents(slotEvents, at - 1), countSlotEvents(slotEvents, at))
+      .some((one) =>
+        one.kind === 'restart' || one.kind === 'resume'
+          ? one.server === server
+          : one.kind === 'network',
+      );
+  const repairedAt = actions
+    .slice(bisectLeft(actions, lag.openedAt), bisectRight(actions, lag.closedAt ?? eventIndex))
+    .findLast(isRepair);
+  return {
+    server,
+    followsRepair: repairedAt !== undefined,
+    since: repairedAt ?? lag.openedAt,
+    missed: sort(new Set(lag.missed.map(({ slot }) => slot))),
+    decisions: lag.learned,
+    until: lag.closedAt,
+    lostSlot: findLostSlot(snapshot, server),
+  };
+}

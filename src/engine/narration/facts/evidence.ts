@@ -1,0 +1,59 @@
+/* Whatever words a caption also says what it rests on, so that no picture has to guess that. */
+
+import type { PhraseOrString } from '#protocols/shared/phrase';
+import type { Address } from '#simulator/address';
+
+export interface Evidence {
+  /** Null if the sentence is about a client, a majority or the whole cluster. */
+  readonly server: Address | null;
+  readonly slot: number | null;
+  /** These are drawn and labelled, whatever else has to give way. */
+  readonly citations: readonly Citation[];
+  /** The state that the sentence is about: the server's cells or its Min, or a fault that stops the cluster. */
+  readonly state?: 'cells' | 'min' | 'obstacle' | undefined;
+}
+
+/** A message, or the copies of a broadcast, which share a label. */
+export interface Citation {
+  readonly ids: readonly number[];
+  /** What the sentence takes from it, if its usual label may leave that out. */
+  readonly fact?: 'ballot' | 'higherBallot' | 'done' | 'noVote' | undefined;
+  /** The slot in which a promise that covers all slots has no vote. */
+  readonly slot?: number | null;
+}
+
+/** A sentence or a clause with its evidence. */
+export interface Statement {
+  readonly text: PhraseOrString;
+  readonly evidence: Evidence;
+}
+
+/** More labels than this would leave the picture without a focus. */
+export const MAX_CITATIONS = 2;
+
+export const NO_EVIDENCE: Evidence = { server: null, slot: null, citations: [] };
+
+export const cite = (text: PhraseOrString, evidence: Partial<Evidence>): Statement => ({
+  text,
+  evidence: { ...NO_EVIDENCE, ...evidence },
+});
+
+interface Message {
+  readonly id: number;
+}
+
+/** Empty if there is no such message, as when a server has asked its own acceptor. */
+export const citeMessage = (
+  message: Message | undefined,
+  fact?: Citation['fact'],
+): readonly Citation[] => (message ? [{ ids: [message.id], fact }] : []);
+
+export const citeCopies = (copies: readonly Message[]): readonly Citation[] =>
+  copies.length > 0 ? [{ ids: copies.map(({ id }) => id) }] : [];
+
+/** Of two statements in one caption, the first gives the server and the slot. */
+export function joinEvidence(first: Evidence, second: Evidence): Evidence {
+  const known = first.citations.flatMap(({ ids }) => ids);
+  const further = second.citations.filter(({ ids }) => !ids.some((id) => known.includes(id)));
+  return { ...first, citations: [...first.citations, ...further].slice(0, MAX_CITATIONS) };
+}

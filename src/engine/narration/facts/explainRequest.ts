@@ -1,0 +1,287 @@
+import { least } from 'd3-array';
+import { isClerk } from '#protocols/api/clerkCalls';
+import { isMessageAboutSlot } from '#protocols/registry/messages';
+import { getProtocol } from '#protocols/registry/protocols';
+import { encodeOperation } from '#protocols/shared/kv/index';
+import type { Value } from '#protocols/shared/value';
+import type { NotableEvent, TracedMessage } from '../../history/runTrace';
+import { getStanding } from '../../history/traceQueries';
+import { getSlotFacts } from '../../safety/recordFacts';
+import { getCause, type RecentEvents } from './recentEvents';
+import {
+  getLatestBroadcast,
+  groupRounds,
+  isDeliverable,
+  isDropped,
+  type Messages,
+  ofCategory,
+  prefer,
+  type RecentMessage,
+  type Round,
+  selectRounds,
+} from './rounds';
+import { type Choice, findChoice } from './valueRoute';
+
+/** A client's request, or a value that was proposed directly at a server. */
+export interface Request {
+  readonly first: RecentMessage;
+  readonly value: Value;
+  /** The client's messages, and the replies to them. */
+  readonly attempts: Messages;
+  readonly replies: Messages;
+  /** The first reply that reached the client, or will. */
+  readonly answer: RecentMessage | undefined;
+}
+
+/** The way of a request's value from its client and back. */
+export interface RequestRoute extends Request {
+  /** The slot that was worked on last: a hole before the value's slot, or else that slot. */
+  readonly slot: number | null;
+  /** Where the value was first chosen. */
+  readonly choice: Choice | null;
+  /** What filled the hole, if the request had to wait for one. */
+  readonly filling: Choice | null;
+  /** The round that decided `slot`, or else the latest. */
+  readonly round: Round | undefined;
+  /** The client's retry, if the answer depended on it. */
+  readonly retry: RecentMessage | undefined;
+  readonly messages: readonly TracedMessage[];
+  /** The event at which the answer arrived or the proposal was decided; infinite until then. */
+  readonly endedAt: number;
+}
+
+/** More concurrent requests than this do not fit in a picture. */
+const MAX_REQUESTS = 3;
+
+/** The latest request, and those of other clients that overlap it. */
+export function findLatestRequests(recent: RecentEvents): readonly Request[] {
+  const { messages } = recent;
+  // Of a request that has been stuck for long, only retries are recent.
+  const last =
+    messages.findLast((one) => one.view.routine === null && getValue(recent, one) !== null) ??
+    messages.find(({ message }) => message.kind === 'request');
+  if (!last) return [];
+  const { clerks } = recent.snapshot.world;
+  // In a stream of requests, some always overlap.
+  if (clerks.some(({ state }) => state?.context.queue.size)) return [toRequest(recent, last)];
+  const others = clerks.flatMap(({ address }) => {
+    const first = messages.findLast(({ from, view }) => from === address && view.routine === null);
+    const other = first && address !== last.from && isClerk(last.from) && toRequest(recent, first);
+    return other && (other.answer?.endEventIndex ?? Infinity) > last.sentEventIndex ? other : [];
+  });
+  return [...others, toRequest(recent, last)].slice(-MAX_REQUESTS);
+}
+
+function getValue(
+  { records }: RecentEvents,
+  { message, sentEventIndex }: RecentMessage,
+): Value | null {
+  if (message.kind === 'request') return encodeOperation(message.operation);
+  const event = records.eventAt(sentEventIndex);
+  return event?.type === 'call' && 'value' in event.request ? event.request.value : null;
+}
+
+function toRequest(recent: RecentEvents, first: RecentMessage): Request {
+  const id = first.message.kind === 'request' ? first.message.operation.id : null;
+  const replies = recent.messages.filter(
+    ({ to, message }) => to === first.from && message.kind === 'reply' && message.id === id,
+  );
+  return {
+    first,
+    value: getValue(recent, first) ?? '',
+    attempts: recent.messages.filter(
+      ({ from, message }) =>
+        from === first.from && message.kind === 'request' && message.operation.id === id,
+    ),
+    replies,
+    answer: least(replies.filter(isDeliverable), (one) => one.endEventIndex),
+  };
+}
+
+/** Finds the round that decided a request, and whatever changed its course. */
+export function explainRequest(recent: RecentEvents, request: Request): RequestRoute {
+  const { messages, notables } = recent;
+  const { first, attempts, answer } = request;
+  const start = first.sentEventIndex;
+  const slots = findSlots(recent, request);
+  const choices = slots.flatMap((slot) => findChoice(recent, slot) ?? []);
+  const own = choices.filter(({ value }) => value === request.value);
+  const choice = least(own, ({ eventIndex }) => eventIndex) ?? null;
+  const ownSlot = own.at(-1)?.slot ?? slots.at(-1) ?? null;
+  const hole = ownSlot === null ? undefined : findHole(recent, ownSlot, request);
+  const slot = hole?.view.slots?.[0] ?? choice?.slot ?? ownSlot;
+
+  const about = messages.filter(
+    ({ message }) => slot !== null && isMessageAboutSlot(message, slot),
+  );
+  const elections = groupRounds(messages.filter(({ view }) => view.coversAllSlots)).filter(
+    ({ phase1 }) => phase1.completedAt > start,
+  );
+  const since = hole?.sentEventIndex ?? start;
+  const rounds = groupRounds(
+    [...elections.flatMap((one) => one.messages), ...about]
+      .filter(({ sentEventIndex }) => sentEventIndex <= (answer?.endEventIndex ?? Infinity))
+      .sort((a, b) => a.id - b.id),
+  ).filter((one) => one.messages.some(({ endEventIndex }) => endEventIndex >= since));
+  const { main, progress, failure } = selectRounds(rounds);
+
+  const decisions = notables.filter(
+    (notable) =>
+      notable.kind === 'decide' &&
+      slot !== null &&
+      notable.seq === slot &&
+      notable.eventIndex >= start,
+  );
+  const filling = hole && slot !== null ? findChoice(recent, slot) : null;
+  const retry = findRetry(request);
+  const hasElection = elections.some(
+    ({ messages: [one] }) => one && one.sentEventIndex > start && !one.view.routine,
+  );
+  const course = hasElection
+    ? 'new leader'
+    : hole
+      ? 'hole'
+      : failure.length > 0
+        ? 'second round'
+        : 'direct';
+  return {
+    ...request,
+    slot,
+    choice,
+    filling: filling?.value === request.value ? null : filling,
+    round: main,
+    retry,
+    messages: [
+      ...selectDelivery(request, [...(choice?.accepts ?? []), ...progress], messages),
+      ...own.flatMap(({ accepts }) => accepts),
+      ...(filling?.accepts ?? []),
+      ...selectRoundMessages(course, progress, failure),
+      // Any second round needs the room.
+      ...(course === 'direct' ? selectAnnouncements(recent, about, decisions) : []),
+      ...request.replies.filter(
+        (one) => isDropped(one) && (!answer || answer.view.routine === 'retry'),
+      ),
+      ...[retry ?? [], answer ?? []].flat(),
+      // A retry that has set a server to work is why the run goes on after the value was chosen.
+      ...(choice && !answer ? attempts.filter(({ hadEffect }) => hadEffect).slice(-1) : []),
+    ],
+    endedAt: (attempts.length > 0 ? answer?.endEventIndex : decisions[0]?.eventIndex) ?? Infinity,
+  };
+}
+
+/** How a request got through: in one round, after a failed one, once a hole was filled, or under a new leader. */
+type Course = 'direct' | 'second round' | 'hole' | 'new leader';
+
+function selectRoundMessages(course: Course, progress: Messages, failure: Messages): Messages {
+  const backbone = (): Messages => progress.filter((one) => isBackbone(one, progress));
+  switch (course) {
+    case 'direct':
+    case 'second round':
+      return [...progress, ...failure];
+    case 'hole':
+      return [...backbone(), ...failure];
+    case 'new leader':
+      // The election explains why the old leader's round failed, unless a loss does.
+      return [...backbone(), ...(failure.some(isDropped) ? failure : [])];
+  }
+}
+
+/** The messages from which servers learned the decision, or will. */
+const selectAnnouncements = (
+  recent: RecentEvents,
+  about: Messages,
+  decisions: readonly NotableEvent[],
+): readonly TracedMessage[] => [
+  ...ofCategory(about, 'decided').filter(({ fate }) => fate === 'underWay'),
+  ...decisions.flatMap((notable) => getCause(recent, notable.eventIndex) ?? []),
+];
+
+/** A second round shares the picture with the first, so the copies that did not count stay pale. */
+function isBackbone(one: RecentMessage, round: Messages): boolean {
+  const { category } = one.view;
+  if (one.fate !== 'received') return true;
+  if (category !== 'prepare' && category !== 'accept') return category !== 'accepted';
+  return round.some(({ sentEventIndex }) => sentEventIndex === one.endEventIndex);
+}
+
+/** The slots in which the value was proposed, in ascending order. */
+function findSlots(
+  { snapshot: { facts }, messages }: RecentEvents,
+  { first, value }: Request,
+): number[] {
+  const slots = messages.flatMap(({ id, view }) => {
+    if (id < first.id || !view.slots) return [];
+    const [slot] = view.slots;
+    const isProposed =
+      view.values[0]?.value === value || getSlotFacts(facts, slot).proposed.includes(value);
+    return isProposed || id === first.id ? slot : [];
+  });
+  return [...new Set(slots)].sort((a, b) => a - b);
+}
+
+/** A retry that was answered at once, or the first copy that the answering server acted on. */
+function findRetry({ attempts, answer }: Request): RecentMessage | undefined {
+  const heard = attempts.filter(
+    ({ to, hadEffect, endEventIndex }) =>
+      hadEffect && to === answer?.from && endEventIndex <= answer.sentEventIndex,
+  );
+  const cause =
+    heard.find(({ endEventIndex }) => endEventIndex === answer?.sentEventIndex) ?? heard[0];
+  return cause?.view.routine === 'retry' ? cause : undefined;
+}
+
+/** The first message for an earlier slot that had to be decided before a chosen one could be applied. */
+function findHole(
+  { snapshot, messages, trace }: RecentEvents,
+  slot: number,
+  { first, answer }: Request,
+): RecentMessage | undefined {
+  const [choice] = getSlotFacts(snapshot.facts, slot).chosen;
+  if (!choice) return undefined;
+  const { hasLeader } = getProtocol(snapshot.protocol);
+  // A new leader also proposes again in slots that were decided before the request began.
+  const { servers } = getStanding({ trace }, first.sentEventIndex);
+  const wasOpen = (earlier: number): boolean =>
+    servers.every(({ lastDecided, holes }) => earlier >= (holes?.[0] ?? lastDecided + 1));
+  const filling = messages.filter(
+    ({ id, from, sentAt, view: { category, slots } }) =>
+      (category === 'prepare' || category === 'accept') &&
+      slots !== null &&
+      slots[0] < slot &&
+      sentAt > choice.at &&
+      id < (answer?.id ?? Infinity) &&
+      (hasLeader ? wasOpen(slots[0]) : from === (answer?.from ?? choice.ballot.server)),
+  );
+  return filling.find(({ view }) => view.slots?.[0] === filling.at(-1)?.view.slots?.[0]);
+}
+
+/** How the request reached its proposer. Until it has, any of its latest copies may be the one. */
+function selectDelivery(request: Request, progress: Messages, recent: Messages): Messages {
+  const { attempts, first, value, replies, answer } = request;
+  const opening = progress.find(({ view }) => view.slots !== null);
+  const forwarded = ofCategory(recent, 'request').filter(
+    ({ sentEventIndex, view }) =>
+      sentEventIndex >= first.sentEventIndex && view.values[0]?.value === value,
+  );
+  if (!opening) {
+    const latest = getLatestBroadcast(attempts.length > 0 ? attempts : forwarded);
+    // A server that answers without a round, as under a lease, has only the request for its cause.
+    if (replies.length > 0)
+      return attempts.filter((one) => one.endEventIndex === answer?.sentEventIndex);
+    return prefer(latest, (one) => isDeliverable(one) || isDropped(one));
+  }
+  const received = [...attempts, ...forwarded].filter(
+    ({ to, fate, endEventIndex }) =>
+      to === opening.from && fate === 'received' && endEventIndex <= opening.sentEventIndex,
+  );
+  const arrival = received.find(({ hadEffect }) => hadEffect);
+  if (!arrival) return [];
+  const lost = attempts.filter((one) => isDropped(one) && one.sentAt < arrival.sentAt);
+  return [...lost, ...findCauses(arrival, recent), arrival];
+}
+
+/** The request whose arrival made a server send this message, if there is one. */
+const findCauses = ({ sentEventIndex }: RecentMessage, recent: Messages): Messages =>
+  ofCategory(recent, 'request').filter(
+    ({ fate, endEventIndex }) => fate === 'received' && endEventIndex === sentEventIndex,
+  );

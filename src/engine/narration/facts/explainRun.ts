@@ -1,0 +1,286 @@
+import { isClerk } from '#protocols/api/clerkCalls';
+import {
+  getMessageCategory,
+  getMessageSlots,
+  isMessageAboutSlot,
+} from '#protocols/registry/messages';
+import type { Action } from '../../history/externalEvents';
+import { findLatestLag } from '../../history/lagTrace';
+import type { NotableEvent, TracedMessage } from '../../history/runTrace';
+import type { Snapshot } from '../../scenario/run';
+import { explainRequest, findLatestRequests, type RequestRoute } from './explainRequest';
+import {
+  getCause,
+  getRecentEvents,
+  isRepair,
+  type RecentEvents,
+  type RunSource,
+} from './recentEvents';
+import {
+  findHighest,
+  getLatestBroadcast,
+  groupRounds,
+  type Messages,
+  selectProgress,
+  selectRounds,
+} from './rounds';
+import { type Adoption, type Choice, findAdoptions } from './valueRoute';
+
+/** What a run is about at its cursor. The caption and all diagrams of the sandbox and Home read this. */
+export interface RunExplanation {
+  readonly slot: number | null;
+  /** The event with which it began. */
+  readonly firstStep: number;
+  /** The faults and repairs that bear on it. */
+  readonly actions: readonly Action[];
+  /** The requests that ran at the same time, with the last to end first. Empty once the run has moved on. */
+  readonly requests: readonly RequestRoute[];
+  /** The one of them that the first action hit, or else the last to end. */
+  readonly request: RequestRoute | undefined;
+  /** Where their values were first chosen, and what filled their holes. */
+  readonly choices: readonly Choice[];
+  readonly adoption: Adoption | null;
+  /** Where a server decided, became leader or stepped down since `firstStep`. */
+  readonly notables: readonly NotableEvent[];
+  /** The decisions that servers learned late, after a repair or the loss of a message. */
+  readonly catchUp: readonly NotableEvent[];
+  /** The ids of the messages that mattered. */
+  readonly messages: ReadonlySet<number>;
+  /** Those of them that the explanation cannot do without. */
+  readonly evidence: ReadonlySet<number>;
+}
+
+/** A run together with its explanation. */
+export type ExplainedRun = RunSource & RunExplanation;
+
+/** A longer catch-up is shown by its end. */
+const MAX_CATCH_UP_MESSAGES = 4;
+
+/** The result depends only on a snapshot's past, so it can be cached by snapshot. */
+const EXPLANATIONS = new WeakMap<Snapshot, RunExplanation>();
+
+/**
+ * Explains the latest request or proposal, with the faults that it met. Once that has ended, a new
+ * fault or repair and the election or catch-up that follows it are the subject.
+ * @param slot looks only at the rounds of this slot
+ */
+export function explainRun(source: RunSource, slot: number | null = null): RunExplanation {
+  if (slot !== null) return explain(getRecentEvents(source, slot), false);
+  const known = EXPLANATIONS.get(source.snapshot) ?? explain(getRecentEvents(source, null), true);
+  EXPLANATIONS.set(source.snapshot, known);
+  return known;
+}
+
+/** What an explanation is about, apart from the messages that show it. */
+interface Subject extends Pick<RunExplanation, 'actions' | 'requests' | 'firstStep'> {
+  /** Phase 1 of an election that came after the requests. */
+  readonly election: Messages;
+  /** An `aftermath` is a repair or an election after the requests, which are then left out. */
+  readonly kind: 'requests' | 'aftermath';
+}
+
+function findSubject(
+  recent: RecentEvents,
+  routes: readonly RequestRoute[],
+  showsElections: boolean,
+): Subject {
+  const start = Math.min(...routes.map(({ first }) => first.sentEventIndex));
+  const end = routes[0]?.endedAt ?? -1;
+  // A long request may have begun before the recent messages, and so may the faults that it met.
+  const calls = routes.map(({ value, first }) =>
+    recent.trace.requests.findLast(
+      (one) => one.value === value && one.eventIndex <= first.sentEventIndex,
+    ),
+  );
+  const calledAt = Math.min(start, ...calls.map((call) => call?.eventIndex ?? start));
+  const actions = selectActions(recent.actions, calledAt, end);
+  const firstAction = actions[0]?.eventIndex ?? Infinity;
+  const findElection = (after: number): Messages =>
+    showsElections ? selectElection(recent.messages, after) : [];
+  const aboutRequests = {
+    kind: 'requests',
+    actions,
+    requests: routes,
+    firstStep: Math.min(start, firstAction),
+  } as const;
+
+  // The user acted during the requests.
+  if (firstAction <= end)
+    return { ...aboutRequests, election: findElection(routes[0]?.answer?.sentEventIndex ?? end) };
+  // The user has not acted. A campaign after an answer is no reason to leave it.
+  if (actions.length === 0) {
+    const election = routes.length > 0 ? [] : findElection(end);
+    return election.length > 0
+      ? { kind: 'aftermath', actions, requests: [], firstStep: end + 1, election }
+      : { ...aboutRequests, election };
+  }
+  // The user acted afterwards. A fault that nothing has come of yet leaves the requests in view.
+  const election = findElection(firstAction);
+  return election.length > 0 || actions.some(isRepair)
+    ? { kind: 'aftermath', actions, requests: [], firstStep: firstAction, election }
+    : { ...aboutRequests, election };
+}
+
+function explain(recent: RecentEvents, showsElections: boolean): RunExplanation {
+  const routes = findLatestRequests(recent)
+    .map((request) => explainRequest(recent, request))
+    .reverse()
+    .sort((a, b) => (a.endedAt === b.endedAt ? 0 : b.endedAt - a.endedAt));
+  const { kind, actions, requests, election, firstStep } = findSubject(
+    recent,
+    routes,
+    showsElections,
+  );
+  const request = requests.find((one) => isHit(one, actions[0])) ?? requests[0];
+  const catchUp = findCatchUp(recent, actions);
+  const choices = requests.flatMap(({ choice, filling }) => [choice ?? [], filling ?? []].flat());
+  const adoptions = findAdoptions(recent, firstStep);
+  const adoption =
+    adoptions.findLast(({ value }) => value === request?.value) ?? adoptions.at(-1) ?? null;
+  const evidence = [
+    ...actions.flatMap(({ message }) => message ?? []),
+    ...(adoption?.promise ? [adoption.promise] : []),
+    ...(adoption?.accepts.filter(({ hadEffect }) => hadEffect).slice(0, 1) ?? []),
+    // After a loss, it must be plain which accept got through.
+    ...(choices[0]?.accepts.filter(({ view }) => view.routine === 'retry').slice(-1) ?? []),
+  ];
+  const selected = [
+    ...requests.flatMap((one) => (requests.length > 1 ? abridge(one) : one.messages)),
+    ...election,
+    ...selectCatchUp(recent, catchUp, actions),
+    ...(adoption ? selectAdoptionRound(recent, adoption, requests) : []),
+    ...evidence,
+  ];
+  const messages =
+    selected.length === 0 && kind === 'requests' ? selectLatestRound(recent.messages) : selected;
+  const lastSlot = messages
+    .map(({ message }) => getMessageSlots(message)?.[1])
+    .findLast(Number.isInteger);
+  const first = Math.min(
+    recent.eventIndex,
+    firstStep,
+    ...messages.map((one) => one.sentEventIndex),
+  );
+  return {
+    slot:
+      request?.slot ?? catchUp.at(-1)?.seq ?? adoption?.slot ?? lastSlot ?? routes[0]?.slot ?? null,
+    firstStep: first,
+    actions,
+    requests,
+    request,
+    choices,
+    adoption,
+    notables: recent.notables.filter(({ eventIndex }) => eventIndex >= first),
+    catchUp,
+    messages: new Set(messages.map(({ id }) => id)),
+    evidence: new Set(evidence.map(({ id }) => id)),
+  };
+}
+
+/** Whether the action was on a message of the request's slot or client, or on the server that it went to first. */
+export function isHit(
+  { first, slot, choice, attempts }: RequestRoute,
+  action: Action | undefined,
+): boolean {
+  if (!action?.message) {
+    const isOnlyServer = attempts.every(
+      ({ sentAt, to }) => sentAt > first.sentAt || to === first.to,
+    );
+    return (
+      action !== undefined &&
+      'node' in action.event &&
+      action.event.node === first.to &&
+      isOnlyServer
+    );
+  }
+  const { from, to, message } = action.message;
+  if (isClerk(from) || isClerk(to)) return [from, to].includes(first.from);
+  return [slot, choice?.slot].some(
+    (one) => typeof one === 'number' && isMessageAboutSlot(message, one),
+  );
+}
+
+/** Beside another request, a request's finished phases would make a tangle. */
+function abridge({ messages, choice, filling }: RequestRoute): readonly TracedMessage[] {
+  if (!choice) return messages;
+  const votes = [...choice.accepts, ...(filling?.accepts ?? [])];
+  return messages.filter(
+    ({ id, message }) =>
+      votes.some((one) => one.id === id) ||
+      ['request', 'reply', 'reject'].includes(getMessageCategory(message)),
+  );
+}
+
+/** The actions during a request, unless the user has gone on to crash or repair something since. */
+function selectActions(all: readonly Action[], start: number, end: number): readonly Action[] {
+  const later = all.filter(({ eventIndex }) => eventIndex > end);
+  const last = later.findLast(({ message }) => !message);
+  if (!last) return all.filter(({ eventIndex }) => eventIndex > Math.min(start, end));
+  // The faults before a repair have had their own explanation.
+  const previous = later.findLast((one) => !one.message && isRepair(one) !== isRepair(last));
+  return later.filter(({ eventIndex }) => eventIndex > (previous?.eventIndex ?? end));
+}
+
+/** Phase 1 of the highest ballot with which a server has campaigned since that event. */
+function selectElection(recent: Messages, after: number): Messages {
+  const winner = findHighest(groupRounds(recent.filter(({ view }) => view.coversAllSlots)));
+  const [first] = winner?.messages ?? [];
+  // A leader repeats its prepare for a server that missed the election.
+  const isNew = first && first.sentEventIndex >= after && (after < 0 || !first.view.routine);
+  return winner && isNew ? selectProgress(winner) : [];
+}
+
+function findCatchUp(
+  { notables, trace }: RecentEvents,
+  actions: readonly Action[],
+): readonly NotableEvent[] {
+  const actedAt = actions[0]?.eventIndex ?? Infinity;
+  const makesUpForLag = ({ server, eventIndex }: NotableEvent): boolean =>
+    findLatestLag(trace, server, eventIndex)?.learned.at(-1)?.eventIndex === eventIndex;
+  return notables.filter(
+    (one) => one.kind === 'decide' && one.eventIndex >= actedAt && makesUpForLag(one),
+  );
+}
+
+/** The messages from which servers learned what they had missed, or that they no longer lead. */
+function selectCatchUp(
+  recent: RecentEvents,
+  catchUp: readonly NotableEvent[],
+  actions: readonly Action[],
+): readonly TracedMessage[] {
+  const repairedAt = actions.find(isRepair)?.eventIndex ?? Infinity;
+  const deposed = recent.notables.filter(
+    ({ kind, eventIndex }) => kind === 'stepDown' && eventIndex > repairedAt,
+  );
+  const causes = [...deposed.slice(-1), ...catchUp.slice(-MAX_CATCH_UP_MESSAGES)].flatMap(
+    ({ eventIndex }) => getCause(recent, eventIndex) ?? [],
+  );
+  // A server can also find out by a round of its own.
+  const own = causes.findLast(({ message }) => getMessageCategory(message) === 'accepted');
+  return [
+    ...(own ? selectLatestRound(recent.messages.filter(({ id }) => id <= own.id)) : []),
+    ...causes,
+  ];
+}
+
+/** The prepare that the promise answered and the accepts that followed, unless a request has them. */
+function selectAdoptionRound(
+  recent: RecentEvents,
+  { promise, accepts }: Adoption,
+  requests: readonly RequestRoute[],
+): readonly TracedMessage[] {
+  if (
+    requests.some(({ messages }) => messages.some((one) => accepts.some(({ id }) => id === one.id)))
+  )
+    return [];
+  const prepare = promise && getCause(recent, promise.sentEventIndex);
+  return [...(prepare ? [prepare] : []), ...accepts.filter(({ fate }) => fate !== 'crashed')];
+}
+
+/** For rounds whose request is no longer recent, such as those of dueling proposers. */
+function selectLatestRound(recent: Messages): Messages {
+  const slot = recent.findLast(({ view }) => view.slots)?.view.slots?.[0] ?? -1;
+  const about = recent.filter(({ message }) => isMessageAboutSlot(message, slot));
+  const { progress, failure } = selectRounds(groupRounds(about));
+  return progress.length > 0 ? [...progress, ...failure] : getLatestBroadcast(recent);
+}

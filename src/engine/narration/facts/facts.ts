@@ -1,0 +1,116 @@
+import type { Value } from '#protocols/shared/value';
+import type { MessageCategory } from '#protocols/shared/viewModels';
+import type { Vote } from '#protocols/shared/vote';
+import type { Address } from '#simulator/address';
+
+/**
+ * What a caption can state about Min, the log's slots and adoption. `sentences/factWords.ts` has the
+ * words for each kind, and those for the faults of `faults.ts`.
+ */
+export type Fact = MinFact | SlotFact | AdoptionFact;
+
+export type MinFact = Forgetting | MinReason | CollectionHeld | SlotsHeld | MinFormula | HolderFact;
+
+/** One server's Min, and the servers from which it has to hear more. */
+export interface MinView {
+  readonly observer: Address;
+  readonly min: number;
+  readonly holders: readonly Address[];
+}
+
+/** These slots cannot be forgotten while the holders are out of reach. */
+export interface SlotsHeld {
+  readonly kind: 'slotsHeld';
+  readonly slots: readonly number[];
+  readonly holders: readonly Address[];
+}
+
+/** How the observer works out its Min. */
+export interface MinFormula extends MinView {
+  readonly kind: 'minFormula';
+  /** This is null until the observer has heard a Done from every server. */
+  readonly lowestHeard: number | null;
+}
+
+/** Why one server holds Min back: it is behind, or is further than the observer has heard. */
+export type HolderFact =
+  | { readonly kind: 'holderBehind' }
+  | {
+      readonly kind: 'holderUnheard';
+      readonly isDown: boolean;
+    };
+
+/** Nothing more can be forgotten without these servers. */
+interface CollectionHeld {
+  readonly kind: 'collectionHeld';
+  readonly holders: readonly Address[];
+}
+
+/** Why the observer's Min is no higher. Without holders, it has heard the same from every server. */
+export type MinReason = MinView &
+  (
+    | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
+    /** The brief form of any reason. */
+    | { readonly kind: 'progressAwaited' }
+    | { readonly kind: 'newerDoneUnheard'; readonly done: number }
+  );
+
+/** The servers have just forgotten the slots from `from` to just below `min`. */
+export interface Forgetting {
+  readonly kind: 'forgetting';
+  readonly servers: readonly Address[];
+  readonly from: number;
+  readonly min: number;
+  /** A routine forgetting needs no cause. */
+  readonly isNotable: boolean;
+  /** Null unless one message has brought the very Done that the new Min follows from. */
+  readonly carrier: DoneCarrier | null;
+}
+
+export interface DoneCarrier {
+  readonly from: Address;
+  readonly category: MessageCategory;
+  readonly isRelayed: boolean;
+}
+
+export type SlotFact =
+  /** The decision of slot `later` has just left these holes. */
+  | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
+  /** Only this server has the hole, because it has missed the decision. */
+  | { readonly kind: 'ownHoles'; readonly server: Address; readonly slots: readonly number[] }
+  | {
+      readonly kind: 'fillingOwnHole';
+      readonly server: Address;
+      readonly slot: number;
+    }
+  /** The server is now proposing a no-op for each of these holes. */
+  | { readonly kind: 'proposingNoOp'; readonly server: Address; readonly slots: readonly number[] }
+  /** A no-op has just been decided in this slot, which was a hole. */
+  | { readonly kind: 'fillingHole'; readonly slot: number }
+  /** These replicas can apply nothing more until the hole is filled. */
+  | { readonly kind: 'holeAwaited'; readonly servers: readonly Address[]; readonly slot: number }
+  /** This is the brief form of `holeAwaited`. */
+  | { readonly kind: 'applyingBlocked'; readonly slot: number };
+
+export type AdoptionFact =
+  /** The proposer is now sending accepts for a value that an earlier ballot got accepted. */
+  | ({ readonly kind: 'adopting'; readonly proposer: Address } & SlotValue)
+  /** It has heard of votes for different values. */
+  | {
+      readonly kind: 'highestVote';
+      readonly proposer: Address;
+      readonly highest: Vote;
+      readonly beaten: Vote;
+    }
+  /** What a new leader proposes at once, in the slots that its predecessors left open. */
+  | {
+      readonly kind: 'takeover';
+      readonly leader: Address;
+      readonly adopted: readonly SlotValue[];
+      readonly filled: readonly number[];
+    };
+
+interface SlotValue {
+  readonly slot: number;
+  readonly value: Value;
+}

@@ -1,0 +1,34 @@
+import type { Address } from '#simulator/address';
+
+/**
+ * The rule that orders a lane in *Ballots* and *Instances*: what a server did may join an existing
+ * column only if nothing that it did earlier stands further right, and no earlier fault, repair or
+ * election does. All are added in the order of their events, and a position is the index of a column.
+ */
+export interface LaneOrder {
+  addMark(server: Address, position: number): void;
+  /** A reader takes a fault, a repair or an election as a moment on all lanes, whichever server it concerns. */
+  addTurningPoint(position: number): void;
+  /** Whether a turning point stands to the right of this position. */
+  isClosed(position: number): boolean;
+  /** Whether the server's lane still reads in its true order with its next mark at this position. */
+  allows(server: Address, position: number): boolean;
+}
+
+export function createLaneOrder(): LaneOrder {
+  const lastPositions = new Map<Address, number>();
+  let lastTurningPoint = -1;
+  const getLastPosition = (server: Address): number => lastPositions.get(server) ?? -1;
+  const isClosed = (position: number): boolean => position < lastTurningPoint;
+  return {
+    addMark(server: Address, position: number): void {
+      lastPositions.set(server, Math.max(position, getLastPosition(server)));
+    },
+    addTurningPoint(position: number): void {
+      lastTurningPoint = Math.max(position, lastTurningPoint);
+    },
+    isClosed,
+    allows: (server: Address, position: number): boolean =>
+      !isClosed(position) && getLastPosition(server) <= position,
+  };
+}

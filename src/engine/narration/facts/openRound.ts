@@ -1,0 +1,88 @@
+import type { IgnoredEvent, SlotEvent } from '../../history/slotTrace';
+import {
+  countRequests,
+  countSlotEvents,
+  listRecentSlotEvents,
+  MAX_SLOT_EVENTS,
+  type Position,
+  sliceBetween,
+} from '../../history/traceQueries';
+import { hasBusyClient } from '../../history/visibleChanges';
+import type { RunSource } from './recentEvents';
+
+const isAboutOtherSlot = (event: SlotEvent, slot: number | null): boolean =>
+  'slot' in event && event.slot !== slot;
+
+/** The slot of the latest proposal, if the run has gone on to that since anything happened in this one. */
+export function findLaterSlot(
+  { trace, eventIndex, snapshot }: Omit<RunSource, 'records'>,
+  slot: number | null,
+): number | undefined {
+  const events = listRecentSlotEvents(trace, eventIndex);
+  const proposal = events.findLast((event) => event.kind === 'proposal');
+  if (!proposal || slot === null) return undefined;
+  const own = events.filter((event) => 'slot' in event && event.slot === slot);
+  const isLaterRound =
+    proposal.slot > slot && proposal.eventIndex > getRequestedAt(trace, eventIndex);
+  // A replica's proposal that has reached no leader has no round to show.
+  if (own.length === 0) return isLaterRound ? proposal.slot : undefined;
+  // Followers hear of a decision late, which must not reopen its round in the middle of the next.
+  const actedAt = trace.actions.findLast((at) => at <= eventIndex) ?? 0;
+  const isInProgress =
+    isLaterRound && actedAt < proposal.eventIndex && hasBusyClient(snapshot.world);
+  const isStraggler = (event: SlotEvent): boolean =>
+    isInProgress && event.kind === 'decision' && !event.isFirst;
+  const hasGoneOn = own.every(
+    (event) => event.eventIndex < proposal.eventIndex || isStraggler(event),
+  );
+  return hasGoneOn ? proposal.slot : undefined;
+}
+
+/**
+ * The last event before the run moves on from what happens in a slot at `step`: to a request, or
+ * to a proposal in another slot. It is the cursor if the run has not moved on.
+ */
+export function findRoundEnd(
+  { trace, eventIndex }: Omit<Position, 'snapshot'>,
+  slot: number | null,
+  step: number,
+): number {
+  const start = countSlotEvents(trace.slotEvents, step);
+  const proposals = trace.slotEvents
+    .slice(start, start + MAX_SLOT_EVENTS)
+    .filter((event) => event.kind === 'proposal');
+  const ownSlot = slot ?? proposals[0]?.slot ?? null;
+  const nextProposal = proposals.find((event) => isAboutOtherSlot(event, ownSlot));
+  const nextRequest = trace.requests[countRequests(trace, step)];
+  const movedOnAt = Math.min(
+    nextProposal?.eventIndex ?? Infinity,
+    nextRequest?.eventIndex ?? Infinity,
+  );
+  return Math.min(eventIndex, movedOnAt - 1);
+}
+
+/** The event of the latest request up to this one; 0 if there is none. */
+export const getRequestedAt = (trace: Position['trace'], eventIndex: number): number =>
+  trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
+
+/** The slot of the latest attempt. Null for an election, and if it was over before the latest request. */
+export function findAttemptedSlot({
+  trace,
+  eventIndex,
+}: Omit<Position, 'snapshot'>): number | null {
+  const [attempt] = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, 0, eventIndex, 1);
+  const isCurrent = attempt && attempt.succeededAt >= getRequestedAt(trace, eventIndex);
+  return isCurrent ? attempt.slot : null;
+}
+
+/** The user's latest action, if that was a proposal which its server ignored. */
+export function findIgnoredProposal({
+  trace,
+  eventIndex,
+}: Omit<Position, 'snapshot'>): IgnoredEvent | undefined {
+  const proposedAt = getRequestedAt(trace, eventIndex);
+  const event = trace.slotEvents[countSlotEvents(trace.slotEvents, proposedAt) - 1];
+  if (event?.kind !== 'ignored' || event.eventIndex !== proposedAt) return undefined;
+  const hasActedSince = trace.actions.some((at) => at > proposedAt && at <= eventIndex);
+  return hasActedSince ? undefined : event;
+}

@@ -1,0 +1,97 @@
+import { binarySearchFirst } from '#lib/binarySearch';
+import { isMessageAboutSlot } from '#protocols/registry/messages';
+import { describeMessage, isRoutineMessage } from '#protocols/registry/presenters';
+import { isRoutineKind } from '#protocols/shared/presenter';
+import { createAppendOnlyIndex, getItemsAt } from '../../history/appendOnlyIndex';
+import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace';
+import { countSent } from '../../history/traceQueries';
+import type { EventLookup } from './highlight';
+
+export interface TimelineFilter {
+  /** Shows only what concerns this slot. */
+  readonly slot: number | null;
+  /** Shows heartbeats, acknowledgements and retries even if they change nothing. */
+  readonly showsRoutine: boolean;
+  readonly showsPolls: boolean;
+}
+
+export const isRoutine = ({ message }: TracedMessage): boolean => isRoutineMessage(message);
+
+export const concernsSlot = ({ message }: TracedMessage, slot: number | null): boolean =>
+  slot === null || describeMessage(message).coversAllSlots || isMessageAboutSlot(message, slot);
+
+export const matchesFilter = (message: TracedMessage, filter: TimelineFilter): boolean =>
+  (filter.showsRoutine || !isRoutine(message)) && concernsSlot(message, filter.slot);
+
+/** The matching items of an append-only list, addressed by their rank. */
+export function createSelection<T>(matches: (item: T) => boolean, stepOf: (item: T) => number) {
+  const index = createAppendOnlyIndex((item: T) => matches(item) || null);
+  return (list: readonly T[]) => {
+    const indexes = index(list).get(true) ?? [];
+    const at = (rank: number) => list[indexes[rank] ?? -1];
+    /** How many have happened by this event. */
+    const countUpTo = (step: number): number =>
+      binarySearchFirst(indexes.length, (rank) => stepOf(at(rank) as T) > step);
+    return {
+      at,
+      countUpTo,
+      /** The last `count` that have happened by this event. */
+      latest(step: number, count: number): T[] {
+        const end = countUpTo(step);
+        return getItemsAt(list, indexes.slice(Math.max(0, end - count), end));
+      },
+      /** At most `limit` of the ranks from `from` to before `to`, evenly spread. */
+      sample(from: number, to: number, limit: number): T[] {
+        const count = Math.max(0, Math.min(limit, to - from));
+        const rankOf = (i: number) => to - 1 - Math.floor(((count - 1 - i) * (to - from)) / count);
+        return Array.from({ length: count }, (_, i) => at(rankOf(i)) as T);
+      },
+    };
+  };
+}
+
+const createSelections = (filter: TimelineFilter) => ({
+  messages: createSelection<TracedMessage>(
+    (message) => matchesFilter(message, filter),
+    ({ sentEventIndex }) => sentEventIndex,
+  ),
+  notables: createSelection<NotableEvent>(
+    ({ kind, seq }) =>
+      (kind !== 'poll' || filter.showsPolls) &&
+      (!isRoutineKind(kind) || filter.showsRoutine) &&
+      (filter.slot === null || seq === null || seq === filter.slot),
+    ({ eventIndex }) => eventIndex,
+  ),
+});
+
+const MAX_CACHED_FILTERS = 4;
+const selectionsByFilter = new Map<string, ReturnType<typeof createSelections>>();
+
+/** Each message and notable event is tested once per filter, so a step costs the same in a run of any length. */
+export function select(trace: RunTrace, filter: TimelineFilter) {
+  const key = `${filter.slot} ${filter.showsRoutine} ${filter.showsPolls}`;
+  const selections = selectionsByFilter.get(key) ?? createSelections(filter);
+  if (!selectionsByFilter.has(key) && selectionsByFilter.size >= MAX_CACHED_FILTERS)
+    selectionsByFilter.clear();
+  selectionsByFilter.set(key, selections);
+  return {
+    messages: selections.messages(trace.messages),
+    notables: selections.notables(trace.notables),
+  };
+}
+
+/** The message that an event delivered or dropped. */
+export function getMessageEndedAt(
+  trace: RunTrace,
+  eventAt: EventLookup,
+  step: number,
+): TracedMessage | undefined {
+  const event = eventAt(step);
+  const isEnd = event?.type === 'deliver' || event?.type === 'drop';
+  return isEnd ? trace.messages[event.wire - 1] : undefined;
+}
+
+/** The messages that an event sent. */
+export function listMessagesSentAt({ messages }: RunTrace, step: number): readonly TracedMessage[] {
+  return messages.slice(countSent(messages, step - 1), countSent(messages, step));
+}

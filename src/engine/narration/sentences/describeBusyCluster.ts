@@ -1,0 +1,104 @@
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { capitalize } from '#protocols/shared/protocolLabels';
+import { formatServers } from '#protocols/shared/ruleText';
+import { formatAddress } from '#simulator/address';
+import { getStanding } from '../../history/traceQueries';
+import type { Snapshot } from '../../scenario/run';
+import { listConnected, listServers } from '../../snapshot/connectedServers';
+import {
+  describeDownServers,
+  describeNetworkFault,
+  findClusterObstacle,
+  getCutOffServers,
+  isOrAre,
+} from '../../snapshot/obstacles';
+import { getLeaders } from '../../snapshot/requestOutlook';
+import {
+  findConnectedLeader,
+  findLastAction,
+  hasAbsentServer,
+  listNonVoters,
+  losesMessages,
+} from '../facts/busyRunQueries';
+import { isInProgress, listCatchUps } from '../facts/catchUps';
+import { getRequestedAt } from '../facts/openRound';
+import type { RunSource } from '../facts/recentEvents';
+import { describeLostSlot } from './describeLostSlot';
+import { describeFact } from './factWords';
+
+/**
+ * The caption of a routine request of Keep sending: what is broken, and how the cluster copes. The latter is taken
+ * from the request's start, so that it can be read. Whatever makes it untrue has a stop of its own.
+ */
+export function describeBusyCluster(source: RunSource): PhraseOrString {
+  const { snapshot, trace, records } = source;
+  const faults = describeFaults(snapshot);
+  // The line above the caption names the obstacle, and offers its remedy.
+  if (faults !== null && findClusterObstacle(snapshot)) return faults;
+  const eventIndex = Math.max(getRequestedAt(trace, source.eventIndex), findLastAction(source));
+  const start = {
+    trace,
+    records,
+    eventIndex,
+    snapshot: records.snapshotAt(eventIndex) ?? snapshot,
+  };
+  return phrase`${faults ?? describeHealth(snapshot)} ${describeLag(source, eventIndex) ?? describeProgress(start)}.`;
+}
+
+function describeFaults(snapshot: Snapshot): string | null {
+  const cutOff = getCutOffServers(snapshot, listServers(snapshot));
+  const hasMinority = cutOff.length > 0 && listConnected(snapshot).length > 0;
+  const network = hasMinority
+    ? `${formatServers(cutOff)} ${isOrAre(cutOff.length)} cut off`
+    : describeNetworkFault(snapshot.world);
+  const clauses = [describeDownServers(snapshot.world), network].filter((one) => one !== null);
+  return clauses.length > 0 ? `${capitalize(clauses.join(', and '))}.` : null;
+}
+
+function describeHealth(snapshot: Snapshot): string {
+  const servers = snapshot.world.nodes.length === 1 ? 'S1 is up' : 'All servers are up';
+  return losesMessages(snapshot) ? `${servers}, but the network loses messages.` : `${servers}.`;
+}
+
+/** @param start the request's first event. A lag that opens later may close before it can be read. */
+function describeLag(source: RunSource, start: number): string | null {
+  const catchUps = listCatchUps(source);
+  const [loss] = catchUps.flatMap(({ server }) => describeLostSlot(source.snapshot, server) ?? []);
+  if (loss) return loss;
+  const behind = catchUps
+    .filter(
+      (one) =>
+        isInProgress(one) &&
+        one.since <= start &&
+        (one.followsRepair || !losesMessages(source.snapshot)),
+    )
+    .map(({ server }) => server);
+  if (behind.length === 0) return null;
+  return `${formatServers(behind)} ${isOrAre(behind.length)} still behind the others`;
+}
+
+function describeProgress(source: RunSource): PhraseOrString {
+  const { snapshot, eventIndex } = source;
+  if (losesMessages(snapshot)) return 'A request may need several tries';
+  const leader = findConnectedLeader(snapshot);
+  const leads = leader === undefined ? null : `${formatAddress(leader)} leads`;
+  const nonVoters = leader === undefined ? [] : listNonVoters(snapshot, leader);
+  if (nonVoters.length > 0) {
+    const verb = nonVoters.length === 1 ? 'rejects' : 'reject';
+    return `${leads}, but ${formatServers(nonVoters)} never promised its ballot and so ${verb} its accepts`;
+  }
+  if (!hasAbsentServer(snapshot)) {
+    const invitation = 'Try crashing a server or dropping a message';
+    return leads ? `${leads}. ${invitation}` : invitation;
+  }
+  const connected = listConnected(snapshot);
+  const deposed = getLeaders(snapshot.world).find((server) => !connected.includes(server));
+  if (leads && deposed !== undefined)
+    return `${leads} the majority, but ${formatAddress(deposed)} still believes that it leads`;
+  const majority = leads ? `${leads} and reaches a majority` : 'A majority can still decide';
+  const holders = getStanding(source, eventIndex).minHeldBy.filter(
+    (one) => !connected.includes(one),
+  );
+  if (holders.length === 0) return majority;
+  return phrase`${majority}, but ${describeFact({ kind: 'collectionHeld', holders }, snapshot.protocol)}`;
+}

@@ -1,0 +1,72 @@
+import { formatServers } from '#protocols/shared/ruleText';
+import { type Address, formatAddress } from '#simulator/address';
+import { getProtocolLabels } from '../../snapshot/protocolLabels';
+import { type CatchUp, listCatchUps } from '../facts/catchUps';
+import { cite, type Statement } from '../facts/evidence';
+import type { RunSource } from '../facts/recentEvents';
+import type { Backlog } from '../stops/followLags';
+import type { MilestonePart } from '../stops/milestoneParts';
+import type { Milestone } from '../stops/milestones';
+import { describeLostSlot } from './describeLostSlot';
+import { getPartEvidence } from './milestoneEvidence';
+
+/** One sentence that stays true through a routine round, or a catch-up on several slots. Undefined for other milestones. */
+export function describeFold({ parts }: Milestone, source: RunSource): Statement | undefined {
+  const opening = parts.find((part) => part.fold) ?? (parts[0] as MilestonePart);
+  const { fold, step, slot } = opening;
+  const server = step.outcome.node ?? 0;
+  const { position } = getProtocolLabels(step.after.protocol);
+  if (fold?.kind === 'round')
+    return cite(
+      `${formatAddress(server)} runs an ordinary round in ${position} ${slot}.`,
+      getPartEvidence(opening, source),
+    );
+  const catchUps = listCatchUps(source);
+  const lags = fold?.lags ?? listShortLags(parts, catchUps);
+  if (lags.length === 0) return undefined;
+  const loss = describeLostSlot(step.after, server);
+  if (loss) return cite(`${loss}.`, { server, state: 'cells' });
+
+  const servers = lags.map((lag) => lag.server);
+  const [count, otherCount] = new Set(lags.map((lag) => countMissed(lag, catchUps)));
+  const slots = otherCount === undefined ? `${count} ${position}s` : `${position}s`;
+  const predicate =
+    servers.length === 1
+      ? `catches up on the ${slots} that it missed`
+      : `catch up on the ${slots} that they missed`;
+  const leader = parts.find(({ kind }) => kind === 'elected')?.step.outcome.node ?? null;
+  return cite(
+    `${describeSubject(servers, leader)} ${predicate}.`,
+    getPartEvidence(opening, source),
+  );
+}
+
+/** Empty unless the milestone has nothing but the first of several slots that servers have missed. */
+function listShortLags(
+  parts: readonly MilestonePart[],
+  catchUps: readonly CatchUp[],
+): readonly Backlog[] {
+  const isPartOf = ({ server, missed }: CatchUp, { kind, step, slot }: MilestonePart): boolean =>
+    kind === 'catchUp' && step.outcome.node === server && missed.includes(slot ?? -1);
+  const told = catchUps.filter(
+    (catchUp) => catchUp.missed.length > 1 && parts.some((part) => isPartOf(catchUp, part)),
+  );
+  const tellsNothingElse = parts.every((part) => told.some((catchUp) => isPartOf(catchUp, part)));
+  return tellsNothingElse ? told.map(({ server, missed }) => ({ server, missing: missed })) : [];
+}
+
+/** @param leader was elected just before the catch-up, without a stop of its own */
+function describeSubject(servers: readonly Address[], leader: Address | null): string {
+  if (leader === null) return formatServers(servers);
+  const election = `${formatAddress(leader)} is elected leader`;
+  const isOwnCatchUp = servers.length === 1 && servers[0] === leader;
+  return isOwnCatchUp ? `${election} and` : `${election}, and ${formatServers(servers)}`;
+}
+
+/** A server has not missed a slot that was proposed after its return, although it may not know that one yet. */
+function countMissed({ server, missing }: Backlog, catchUps: readonly CatchUp[]): number {
+  const own = catchUps.find(
+    (one) => one.server === server && one.missed.includes(missing[0] ?? -1),
+  );
+  return (own?.missed ?? missing).length;
+}

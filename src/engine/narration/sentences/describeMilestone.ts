@@ -1,0 +1,129 @@
+import { type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phrase';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { findHighestVote, isAdopted } from '../facts/adoptionFacts';
+import { joinEvidence, type Statement } from '../facts/evidence';
+import { findNotableMove } from '../facts/minFacts';
+import type { RunSource } from '../facts/recentEvents';
+import { isUndecided } from '../facts/slotFacts';
+import type { MilestonePart } from '../stops/milestoneParts';
+import type { Milestone } from '../stops/milestones';
+import { summarizeEvent } from './eventSummary';
+import { describeFact } from './factWords';
+import { citeCopiedReply, getPartEvidence } from './milestoneEvidence';
+import { describeCopiedReply, getWording, isInMinority, type Wording } from './milestoneWords';
+import { countArticles } from './nameValue';
+import { describeSummaryItem } from './narrator';
+import { toSentence } from './toSentence';
+
+/** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
+const MAX_WORDS = 14;
+
+/** A remark on a copied reply may make it this long. */
+const MAX_WORDS_WITH_COPY = 16;
+
+/** A sentence, and the parts of its milestone that it tells. */
+interface Summary {
+  readonly text: PhraseOrString;
+  readonly told: readonly MilestonePart[];
+  /** It says that the first part's copied reply counts once. */
+  readonly tellsOfCopy?: boolean;
+}
+
+/** A milestone's caption stays for many events. */
+const SUMMARIES = new WeakMap<Milestone, Summary>();
+
+function summarize(milestone: Milestone): Summary {
+  const summary = SUMMARIES.get(milestone) ?? summarizeParts(milestone.parts);
+  SUMMARIES.set(milestone, summary);
+  return summary;
+}
+
+/** One short sentence on a milestone's most important part, and on a second one if that fits. */
+export const describeMilestone = (milestone: Milestone, vocabulary: VocabularyName): string =>
+  renderPhrase(summarize(milestone).text, vocabulary);
+
+/** The same with its evidence. If a proposer has heard of votes for different values, it compares them instead. */
+export function explainMilestone(milestone: Milestone, source: RunSource): Statement {
+  const first = milestone.parts[0] as MilestonePart;
+  const vote = first.kind === 'accept' ? findHighestVote(source, milestone.eventIndex) : null;
+  const { text, told, tellsOfCopy }: Summary = vote
+    ? { text: `${renderPhrase(describeFact(vote, source.snapshot.protocol))}.`, told: [first] }
+    : summarize(milestone);
+  const evidence = told
+    .map((part) => getPartEvidence(part, source, milestone.parts))
+    .reduce(joinEvidence);
+  return {
+    text,
+    evidence: tellsOfCopy ? citeCopiedReply(evidence, told[0] as MilestonePart) : evidence,
+  };
+}
+
+const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;
+
+function summarizeParts(parts: readonly MilestonePart[]): Summary {
+  const main = findMainPart(parts);
+  const first = getWording(main, parts);
+  if (!first) return { text: describeEvent(main), told: [main] };
+  const whole = addSecondPart(first, main, parts) ?? { text: first.full, told: [main] };
+  const summary = addCopiedReply(whole, first, main) ?? whole;
+  return { ...summary, text: toSentence(summary.text) };
+}
+
+/** Null if no other part fits. */
+function addSecondPart(
+  first: Wording,
+  main: MilestonePart,
+  parts: readonly MilestonePart[],
+): Summary | null {
+  // A routine forgetting is plain from the log.
+  for (const other of parts.filter((part) => part !== main && part.kind !== 'min')) {
+    const pair = join(first, getWording(other, parts), other.kind === main.kind);
+    if (pair && countWords(pair) - countArticles(pair) <= MAX_WORDS)
+      return { text: pair, told: [main, other] };
+  }
+  return null;
+}
+
+/** The main part may take its brief wording to make room. An adoption, or another event, is bigger news. */
+function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart): Summary | null {
+  const { copiedReply, step, slot = -1 } = main;
+  if (!copiedReply || !brief) return null;
+  const tellsOtherEvent = whole.told.some((part) => part.step !== step);
+  if (tellsOtherEvent || isAdopted(step.outcome, slot)) return null;
+  const remark = describeCopiedReply(copiedReply);
+  const fitting = [whole, { text: brief, told: [main] }]
+    .map(({ text, told }) => ({ text: phrase`${text}, and ${remark}`, told, tellsOfCopy: true }))
+    .find(({ text }) => countWords(text) <= MAX_WORDS_WITH_COPY);
+  return fitting ?? null;
+}
+
+/** A hole is bigger news than the decision that leaves it, and a notable forgetting than a routine phase. */
+export function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
+  const first = parts[0] as MilestonePart;
+  const hole = parts.find(({ kind, step }) => kind === 'hole' && step === first.step);
+  // Below an earlier decision, the hole has been told already.
+  const isNewHole = hole && isUndecided(first.step.before, (first.slot ?? 0) + 1);
+  if (first.kind === 'decided' && isNewHole) return hole;
+  if (isInMinority(parts)) return first;
+  const isRoutine = ({ kind, step, slot = -1 }: MilestonePart): boolean =>
+    kind === 'min' || kind === 'prepare' || (kind === 'accept' && !isAdopted(step.outcome, slot));
+  if (!parts.every(isRoutine)) return first;
+  const moves = parts.filter(({ kind }) => kind === 'min');
+  const notable = findNotableMove(moves.map(({ step }) => step));
+  return moves.find(({ step }) => step.eventIndex === notable?.eventIndex) ?? first;
+}
+
+/** Null if either part needs a sentence of its own. */
+function join(first: Wording, second: Wording | null, areAlike: boolean): PhraseOrString | null {
+  if (!first.brief || !second?.brief) return null;
+  const hasSameSubject = first.subject !== undefined && first.subject === second.subject;
+  const rest = (areAlike && first.object && second.object) || second.predicate;
+  if (hasSameSubject && rest) return phrase`${first.brief} and ${rest}`;
+  return phrase`${first.brief}, and ${second.brief}`;
+}
+
+/** The event's own sentence, for what is not a step of a round. */
+function describeEvent({ step }: MilestonePart): PhraseOrString {
+  const { event, outcome, before, after } = step;
+  return describeSummaryItem(summarizeEvent(event, outcome, before, after).headline);
+}

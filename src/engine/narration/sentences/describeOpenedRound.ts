@@ -1,0 +1,47 @@
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { formatBallot } from '#protocols/shared/ballot';
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { formatServers, formatValue } from '#protocols/shared/ruleText';
+import type { ServerStanding } from '../../history/slotTrace';
+import { getProtocolLabels } from '../../snapshot/protocolLabels';
+import { findSlotDecision } from '../facts/firstDecisions';
+import type { OpenedRound } from '../facts/pictures';
+import type { RunSource } from '../facts/recentEvents';
+
+/** The caption after a click on a slot: what came of that round, and of its slot since. */
+export function describeOpenedRound(
+  { slot, lastStep }: OpenedRound,
+  { snapshot, records, trace, eventIndex }: RunSource,
+): PhraseOrString {
+  const place = `${getProtocolLabels(snapshot.protocol).position} ${slot}`;
+  const { chosen } = getSlotFacts(snapshot.facts, slot);
+  const [first] = chosen;
+  if (!first) return phrase`No value is chosen in ${place} yet.`;
+  const choice = phrase`${formatValue(first.value)} was chosen in ${place}, in ballot ${formatBallot(first.ballot)}`;
+  const second = chosen.find(({ value }) => value !== first.value);
+  if (second)
+    return phrase`${choice}, and so was ${formatValue(second.value)}, in ballot ${formatBallot(second.ballot)}.`;
+  const then = records.snapshotAt(lastStep) ?? snapshot;
+  const wasChosenLater = getSlotFacts(then.facts, slot).chosen.length === 0;
+  if (wasChosenLater) return phrase`This round did not finish. Later, ${choice}.`;
+  const decision = lastStep === eventIndex ? findSlotDecision(trace, slot) : undefined;
+  const servers = decision?.after.servers ?? [];
+  const absences = [
+    ...describeServers(servers, 'down', ({ status }) => status === 'crashed'),
+    ...describeServers(servers, 'cut off', ({ status, isCutOff }) => status === 'up' && isCutOff),
+  ];
+  return absences.length > 0
+    ? phrase`${choice}. It was decided while ${absences.join(' and ')}.`
+    : phrase`${choice}.`;
+}
+
+/** For example, "S3 was down". Empty if no server was. */
+function describeServers(
+  servers: readonly ServerStanding[],
+  condition: string,
+  applies: (server: ServerStanding) => boolean,
+): readonly string[] {
+  const addresses = servers.flatMap((server, index) => (applies(server) ? index + 1 : []));
+  if (addresses.length === 0) return [];
+  return [`${formatServers(addresses)} ${addresses.length > 1 ? 'were' : 'was'} ${condition}`];
+}

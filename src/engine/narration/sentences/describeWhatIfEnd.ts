@@ -1,0 +1,77 @@
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { formatBallot } from '#protocols/shared/ballot';
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { formatList, formatValue } from '#protocols/shared/ruleText';
+import type { Branch } from '../../history/branch';
+import type { Action } from '../../history/externalEvents';
+import type { TracedMessage } from '../../history/runTrace';
+import { getMainViolation } from '../../safety/mainViolation';
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
+import type { MessagePattern } from '../../scenario/format';
+import type { Snapshot } from '../../scenario/run';
+import { matchesMessage } from '../../scenario/stepEvents';
+import { getHighestSlot } from '../../snapshot/logCells';
+import { describeProgressObstacle, isOrAre } from '../../snapshot/obstacles';
+import { explainRun } from '../facts/explainRun';
+import { getOutcomeScope } from '../facts/outcomeScope';
+import { describeOutcome } from './outcome';
+import { describeAnswer, describeProposalResult } from './outcomes/answers';
+import { describeReadiness } from './outcomes/readiness';
+import { toSentence } from './toSentence';
+import { describeViolation } from './violationSummaries';
+
+/**
+ * The answer to a slide's "What if …?". It is the sandbox's outcome of what followed the actions.
+ * @param hidden the messages that the slide leaves out
+ */
+export function describeWhatIfEnd(
+  branch: Branch,
+  actions: readonly Action[],
+  hidden: readonly MessagePattern[],
+): PhraseOrString {
+  const { trace, eventIndex, snapshot, run, departures } = branch;
+  if (isBeforePaxos(run.scenario)) return describeLoneDecisions(snapshot);
+  const leftAt = departures[0] ?? eventIndex;
+  const violation = getMainViolation(snapshot.violations.filter(({ step }) => step >= leftAt));
+  if (violation) return describeViolation(violation, snapshot.protocol);
+  const obstacle = describeProgressObstacle(snapshot);
+  if (obstacle) return obstacle;
+  const unexplained = describeChoiceWithHiddenPhase1(branch, leftAt, hidden);
+  if (unexplained) return unexplained;
+
+  const cursor = { trace, eventIndex, snapshot, records: branch };
+  // The script's own faults have been explained by its slides.
+  const faults = actions.filter((action) => trace.actions.includes(action.eventIndex));
+  const scope = getOutcomeScope({ ...cursor, ...explainRun(cursor), actions: faults }, run, leftAt);
+  return (
+    describeOutcome(scope)?.text ??
+    toSentence(
+      (describeProposalResult(scope) ?? describeAnswer(scope) ?? describeReadiness(scope)).text,
+    )
+  );
+}
+
+/** The outcome explains a race by what the winner's promises reported, which means nothing if they were never drawn. */
+function describeChoiceWithHiddenPhase1(
+  { trace, snapshot }: Branch,
+  leftAt: number,
+  hidden: readonly MessagePattern[],
+): PhraseOrString | null {
+  const [choice] = getSlotFacts(snapshot.facts, 0).chosen;
+  const isAboutOneValue = snapshot.world.clerks.length === 0 && getHighestSlot(snapshot) === 0;
+  if (!choice || !isAboutOneValue) return null;
+  const ballot = formatBallot(choice.ballot);
+  const promises = trace.messages.filter((one) => matchesMessage(one, { kind: 'promise', ballot }));
+  const isHidden = (one: TracedMessage): boolean =>
+    one.sentEventIndex < leftAt && hidden.some((pattern) => matchesMessage(one, pattern));
+  if (promises.length === 0 || !promises.every(isHidden)) return null;
+  return phrase`${formatValue(choice.value)} was chosen in ballot ${ballot}, and that stands.`;
+}
+
+function describeLoneDecisions({ facts }: Snapshot): PhraseOrString {
+  const values = new Set(
+    getSlotFacts(facts, 0).learned.map(({ value }) => `“${formatValue(value)}”`),
+  );
+  if (values.size === 0) return phrase`Nothing is decided.`;
+  return phrase`${formatList([...values])} ${isOrAre(values.size)} decided.`;
+}

@@ -1,0 +1,236 @@
+import { isClerk } from '#protocols/api/clerkCalls';
+import type { Violation } from '#protocols/api/properties/property';
+import { type ClusterEvent, type ClusterOutcome, getServerState } from '#protocols/api/world';
+import { findHeadlineRule } from '#protocols/registry/describeRule';
+import { getPresenter } from '#protocols/registry/presenters';
+import { getProtocolOf } from '#protocols/registry/protocols';
+import { getSlotState, getTouchedSlots } from '#protocols/registry/serverQueries';
+import { formatBallot } from '#protocols/shared/ballot';
+import { inSlot, type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { formatServers, formatValue } from '#protocols/shared/ruleText';
+import type { Explanation, RuleFacts } from '#simulator/actor';
+import { type Address, formatAddress } from '#simulator/address';
+import { findEnvelope } from '#simulator/world';
+import type { BranchRecords } from '../../history/branchRecords';
+import { getMainViolation } from '../../safety/mainViolation';
+import { type ChosenValue, getSlotFacts } from '../../safety/recordFacts';
+import type { Snapshot } from '../../scenario/run';
+import { getMessageSlot } from '../../snapshot/messageTitles';
+import { getProtocolLabels } from '../../snapshot/protocolLabels';
+import {
+  describeEnvironmentEvent,
+  describeMessageLoss,
+  describeStillInFlight,
+} from './describeEnvironment';
+import { describeLostDecision } from './lostDecision';
+import { describeViolation } from './violationSummaries';
+
+/** The rules fired and facts of one event. The narrator turns it into text on demand. */
+export interface EventSummary {
+  /** The most important item. */
+  readonly headline: EventSummaryItem;
+  /** The headline's instance, if there are several and the headline does not name it. */
+  readonly instance: number | null;
+  /** Every rule that fired, in order, plus dropped messages and violations. */
+  readonly details: readonly EventSummaryItem[];
+  /** The value that this event made chosen. Only an outside observer can see this. */
+  readonly chosen: PhraseOrString | null;
+}
+
+/** A rule that fired at a node, with its facts, or a ready-made phrase. */
+export type EventSummaryItem =
+  | { readonly rule: string; readonly node: Address; readonly because: RuleFacts }
+  /** `rule` is the id of a violated property, or `network.` plus a message's fate. */
+  | { readonly rule: string; readonly said: PhraseOrString };
+
+interface Step {
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+}
+
+/** Keyed by the snapshot after the event, so an entry lives as long as the history caches that snapshot. */
+const SUMMARIES = new WeakMap<Snapshot, EventSummary>();
+
+/** Undefined if the branch has no such event. */
+export function getEventSummary(
+  records: BranchRecords,
+  eventIndex: number,
+): EventSummary | undefined {
+  const event = records.eventAt(eventIndex);
+  const outcome = records.recordAt(eventIndex);
+  const after = records.snapshotAt(eventIndex);
+  if (!event || !outcome || !after) return undefined;
+  const known = SUMMARIES.get(after);
+  if (known) return known;
+  const summary = summarizeEvent(
+    event,
+    outcome,
+    records.snapshotAt(eventIndex - 1) as Snapshot,
+    after,
+  );
+  SUMMARIES.set(after, summary);
+  return summary;
+}
+
+export function summarizeEvent(
+  event: ClusterEvent,
+  outcome: ClusterOutcome,
+  before: Snapshot,
+  after: Snapshot,
+): EventSummary {
+  const step = { event, outcome, before, after };
+  const broken = after.violations.slice(before.violations.length);
+  const chosen = chosenBy(step);
+  const fired = outcome.explanations.map((explanation) => firedIn(explanation, step));
+  const worst = getMainViolation(broken);
+  return {
+    ...(worst
+      ? { headline: toSummaryItem(worst, after), instance: null }
+      : headlineOf(step, fired, chosen)),
+    details: [...broken.map((one) => toSummaryItem(one, after)), ...fired, ...lossesOf(step)],
+    chosen,
+  };
+}
+
+function headlineOf(
+  step: Step,
+  fired: readonly EventSummaryItem[],
+  chosen: PhraseOrString | null,
+): Pick<EventSummary, 'headline' | 'instance'> {
+  const mainRule = findHeadlineRule(fired.map(({ rule }) => rule));
+  const first = fired.find(({ rule }) => rule === mainRule) ?? fired[0];
+  const { decidingRules } = getPresenter(step.after.protocol).events;
+  if (chosen && !decidingRules.includes(first?.rule ?? ''))
+    return { headline: { rule: 'chosen', said: chosen }, instance: null };
+  return toHeadline(first ?? { rule: 'environment', said: describeEnvironment(step) }, step);
+}
+
+/** An item that stands alone has to name its instance. */
+export function toHeadline(
+  headline: EventSummaryItem,
+  step: Step,
+): Pick<EventSummary, 'headline' | 'instance'> {
+  return { headline, instance: needsInstanceLabel(headline, step) ? instanceOf(step) : null };
+}
+
+export function describeEnvironment({ event, outcome, before, after }: Step): PhraseOrString {
+  const { protocol } = after;
+  return describeEnvironmentEvent(event, {
+    protocol,
+    outcome,
+    before: before.world,
+    after: after.world,
+  });
+}
+
+/** A single instance needs no label. */
+function needsInstanceLabel({ rule }: EventSummaryItem, { after }: Step): boolean {
+  const { events } = getPresenter(after.protocol);
+  return after.facts.instances.size > 1 && (events.omitsSlot?.(rule) ?? false);
+}
+
+function instanceOf({ event, before }: Step): number | null {
+  if (!('wire' in event)) return getPresenter(before.protocol).events.getEventSlot?.(event) ?? null;
+  const envelope = findEnvelope(before.world, event.wire);
+  return envelope ? getMessageSlot(envelope.message) : null;
+}
+
+function firedIn({ rule, because }: Explanation, step: Step): EventSummaryItem {
+  const node = step.outcome.node ?? 0;
+  return { rule, node, because: { ...because, ...getContextFacts(because, node, step) } };
+}
+
+/** Facts that a rule's description needs but the rule itself cannot know. */
+function getContextFacts(
+  facts: RuleFacts,
+  node: Address,
+  { outcome, before, after }: Step,
+): RuleFacts {
+  const { seq } = facts;
+  const { events } = getPresenter(after.protocol);
+  return {
+    servers: after.world.nodes.length,
+    ...events.getContextFacts?.(facts, getServerState(before.world, node), outcome),
+    forgot: hasForgotten(node, typeof seq === 'number' ? seq : null, before),
+  };
+}
+
+/**
+ * True if the acceptor made a promise but no longer has it, because its disk was lost or did not
+ * store it.
+ */
+function hasForgotten(node: Address, seq: number | null, { world, facts }: Snapshot): boolean {
+  const state = getServerState(world, node);
+  if (!state) return false;
+  const { hasLeader, getPromises } = getProtocolOf(state);
+  // A promise to a leader covers the whole log.
+  if (hasLeader)
+    return getPromises(state).length === 0 && (facts.followed[node - 1] ?? null) !== null;
+  if (seq === null || getSlotState(state, seq)?.promised) return false;
+  const { promises, ballots } = getSlotFacts(facts, seq);
+  return (
+    promises.some(({ acceptor }) => acceptor === node) ||
+    ballots.some(({ acceptors }) => acceptors.includes(node))
+  );
+}
+
+function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
+  const losses = outcome.posted.flatMap((posted) => {
+    const loss = describeMessageLoss(posted);
+    if (loss === null) return [];
+    const description = phrase`${loss}${describeLostDecision(posted.wire, after.world)}`;
+    return [{ rule: `network.${posted.fate}`, said: description }];
+  });
+  const arriving = describeStillInFlight(event, after.world);
+  return arriving ? [...losses, { rule: 'network.underWay', said: arriving }] : losses;
+}
+
+const toSummaryItem = (violation: Violation, { protocol }: Snapshot): EventSummaryItem => ({
+  rule: violation.property,
+  said: describeViolation(violation, protocol),
+});
+
+/** A later ballot that carries the already chosen value does not count. */
+function chosenBy({ event, outcome, before, after }: Step): PhraseOrString | null {
+  if (outcome.node === null || isClerk(outcome.node)) return null;
+  const step = { event, outcome, before: before.world, after: after.world };
+  for (const seq of getTouchedSlots(step, outcome.node)) {
+    const description = chosenIn(seq, outcome.node, before, after);
+    if (description !== null) return description;
+  }
+  return null;
+}
+
+function chosenIn(
+  seq: number,
+  voter: Address,
+  before: Snapshot,
+  after: Snapshot,
+): PhraseOrString | null {
+  const earlier = getSlotFacts(before.facts, seq).chosen;
+  const { chosen, learned } = getSlotFacts(after.facts, seq);
+  const choice = chosen.at(-1);
+  if (!choice || chosen.length === earlier.length) return null;
+  if (earlier.some(({ value }) => value === choice.value)) return null;
+  const unseen = learned.length === 0 ? ' — and no server knows it yet' : '';
+  const [other] = earlier;
+  const state = getServerState(before.world, voter);
+  const vote = state && getSlotState(state, seq)?.vote;
+  const replaced =
+    vote &&
+    vote.value !== choice.value &&
+    `, replacing ${formatAddress(voter)}’s vote for ${formatValue(vote.value)} at ${formatBallot(vote.ballot)}`;
+  const though = other ? `, although ${formatValue(other.value)} already was` : replaced || unseen;
+  return phrase`${describeChoice(choice, seq, getProtocolLabels(after.protocol).position)}${though}.`;
+}
+
+function describeChoice(
+  { value, ballot, acceptors }: ChosenValue,
+  seq: number,
+  slot: string,
+): PhraseOrString {
+  const who = formatServers(acceptors.toSorted((a, b) => a - b));
+  return phrase`${formatValue(value)} is now chosen${inSlot(slot, seq)}: ${who} accepted it at ${formatBallot(ballot)}`;
+}

@@ -1,0 +1,167 @@
+/* What the words of `milestoneWords.ts` rest on. */
+
+import { isClerk } from '#protocols/api/clerkCalls';
+import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import { isSameBallot } from '#protocols/shared/ballot';
+import { getMessageFateAt } from '../../history/runTrace';
+import { listSentBetween } from '../../history/traceQueries';
+import { getNotableKind, isRunning } from '../../history/visibleChanges';
+import { getMessageSlot } from '../../snapshot/messageTitles';
+import {
+  type Citation,
+  citeCopies,
+  citeMessage,
+  type Evidence,
+  MAX_CITATIONS,
+} from '../facts/evidence';
+import { findForgetting } from '../facts/minFacts';
+import type { RunSource } from '../facts/recentEvents';
+import { prefer } from '../facts/rounds';
+import { getAdoptedBallot } from '../facts/valueRoute';
+import { isSameReply } from '../stops/copiedReplies';
+import type { MilestonePart } from '../stops/milestoneParts';
+
+/** Bounds the search for the promise that reported a vote. */
+const MAX_PHASE_MESSAGES = 200;
+
+export function getPartEvidence(
+  part: MilestonePart,
+  source: RunSource,
+  parts: readonly MilestonePart[] = [part],
+): Evidence {
+  const { kind, step } = part;
+  if (kind === 'min') return getMinEvidence(parts);
+  const actor = step.event.type === 'crash' ? step.event.node : step.outcome.node;
+  // A value is chosen by a majority, and not by the acceptor that happens to complete it.
+  const isAboutServer = actor !== null && !isClerk(actor) && kind !== 'chosen';
+  const server = isAboutServer ? actor : null;
+  const citations = citePart(part, source);
+  const [citedSlot = null] = citations
+    .flatMap(({ ids: [id = 0] }) => source.trace.messages[id - 1] ?? [])
+    .flatMap(({ message }) => getMessageSlot(message) ?? []);
+  return {
+    server,
+    slot: part.slot ?? citedSlot,
+    citations,
+    state: kind === 'hole' ? 'cells' : undefined,
+  };
+}
+
+/** The copied reply is cited instead of the like one that has completed the majority. */
+export function citeCopiedReply(
+  evidence: Evidence,
+  { step, copiedReply }: MilestonePart,
+): Evidence {
+  const lastId = step.outcome.ended?.wire.id ?? 0;
+  const others = evidence.citations.filter(({ ids }) => !ids.includes(lastId));
+  const citations = [...citeCopies(copiedReply ?? []), ...others].slice(0, MAX_CITATIONS);
+  return { ...evidence, citations };
+}
+
+/** Min may move twice at one instant, and the caption tells the move that took it furthest. */
+function getMinEvidence(parts: readonly MilestonePart[]): Evidence {
+  const moves = parts.filter(({ kind }) => kind === 'min');
+  const { min, isNotable } = findForgetting(moves.map(({ step }) => step));
+  // The slot of a `min` part is the new Min, in which nothing need have happened.
+  const { outcome } = (moves.find(({ slot }) => slot === min) ?? (moves[0] as MilestonePart)).step;
+  const citations = citeMessage(outcome.ended?.wire, isNotable ? 'done' : undefined);
+  return { server: outcome.node, slot: null, citations, state: 'min' };
+}
+
+function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
+  const { kind, step, sent } = part;
+  const { event, outcome } = step;
+  const arrived = outcome.ended?.wire;
+  switch (kind) {
+    case 'action':
+      if ('wire' in event) return citeMessage({ id: event.wire });
+      return event.type === 'call' ? citeSent({ ...part, sent: outcome.posted[0]?.wire }) : [];
+    case 'request':
+    case 'prepare':
+    case 'reply':
+      return citeSent(part);
+    case 'accept':
+      return [...citeReport(part, source), ...citeSent(part)];
+    case 'elected': {
+      const report = citeReport(part, source);
+      return report.length > 0 ? report : citeMessage(arrived);
+    }
+    case 'rejected':
+      return citeRejection(part);
+    case 'lost':
+      return citeMessage(outcome.posted.find(({ fate }) => fate === 'lost')?.wire);
+    case 'catchUp':
+      return sent ? citeSent(part) : citeMessage(arrived);
+    case 'violation':
+    case 'answered':
+    case 'chosen':
+    case 'decided':
+      return citeMessage(arrived);
+    case 'abandoned':
+      return citeReceivedRejections(part, source);
+    case 'min':
+    case 'hole':
+    case 'caption':
+      return [];
+  }
+}
+
+/** The copies of the part's message, without those to servers that are down. */
+function citeSent({ step, sent }: MilestonePart): readonly Citation[] {
+  if (!sent) return [];
+  const copies = step.outcome.posted
+    .map(({ wire }) => wire)
+    .filter(({ message }) => message.kind === sent.message.kind)
+    .filter(({ message }) => getMessageSlot(message) === getMessageSlot(sent.message));
+  return citeCopies(prefer(copies, ({ to }) => isClerk(to) || isRunning(step.after.world, to)));
+}
+
+/** The promise that reported a vote which the step adopts. Empty if there is none, or if the vote was the server's own. */
+function citeReport({ step, slot }: MilestonePart, { trace }: RunSource): readonly Citation[] {
+  const { outcome, eventIndex } = step;
+  const [adopted] = outcome.explanations
+    .map(({ because }) => ({
+      ballot: getAdoptedBallot(because),
+      slot: because.seq ?? because.slot,
+    }))
+    .filter((vote) => vote.ballot && (slot === undefined || vote.slot === slot));
+  if (!adopted || !outcome.ended) return [];
+  const ballot = getMessageBallot(outcome.ended.wire.message);
+  const promise = listSentBetween(trace, 0, eventIndex, MAX_PHASE_MESSAGES)
+    .filter((one) => getMessageFateAt(one, eventIndex) === 'received')
+    .filter(({ message }) => isSameBallot(getMessageBallot(message), ballot))
+    .find(({ message }) =>
+      describeMessage(message).reports.some(
+        (vote) => vote.slot === adopted.slot && isSameBallot(vote.ballot, adopted.ballot),
+      ),
+    );
+  return citeMessage(promise);
+}
+
+/** All the rejections that have made a proposer give up its ballot. */
+function citeReceivedRejections(
+  { step }: MilestonePart,
+  { trace }: RunSource,
+): readonly Citation[] {
+  const last = step.outcome.ended?.wire;
+  if (!last) return [];
+  const earlier = listSentBetween(trace, 0, step.eventIndex, MAX_PHASE_MESSAGES).filter(
+    (one) =>
+      one.id !== last.id &&
+      getMessageFateAt(one, step.eventIndex) === 'received' &&
+      isSameReply(one, last),
+  );
+  return citeCopies([last, ...earlier]);
+}
+
+/** A rejection comes with what it rejects. A leader may also see a higher ballot in any other message. */
+function citeRejection({ step: { outcome } }: MilestonePart): readonly Citation[] {
+  const arrived = outcome.ended?.wire;
+  const rejection = outcome.posted.find(
+    ({ wire }) => getMessageCategory(wire.message) === 'reject',
+  );
+  if (rejection) return [...citeMessage(arrived, 'ballot'), ...citeMessage(rejection.wire)];
+  const stepsDown = outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'stepDown');
+  return citeMessage(arrived, stepsDown ? 'higherBallot' : undefined);
+}

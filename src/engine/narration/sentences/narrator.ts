@@ -1,0 +1,71 @@
+import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
+import { describeRule } from '#protocols/registry/describeRule';
+import { describeKvRule } from '#protocols/shared/kv/index';
+import { type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phrase';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { formatAddress } from '#simulator/address';
+import type { Snapshot } from '../../scenario/run';
+import { type EventSummary, type EventSummaryItem, summarizeEvent } from './eventSummary';
+
+export interface EventNarration {
+  /** A one-sentence summary. */
+  readonly headline: string;
+  /** Every rule that fired, in order, plus dropped messages and violations. */
+  readonly details: readonly NarrationDetail[];
+  /** Set if the event made a value chosen, which only an outside observer can see. */
+  readonly chosen: string | null;
+}
+
+export interface NarrationDetail {
+  /** As in {@link EventSummaryItem}. */
+  readonly rule: string;
+  readonly text: string;
+}
+
+/** Uses the vocabulary of the papers. */
+export function narrateEvent(
+  event: ClusterEvent,
+  outcome: ClusterOutcome,
+  before: Snapshot,
+  after: Snapshot,
+): EventNarration {
+  return narrateSummary(summarizeEvent(event, outcome, before, after), 'papers');
+}
+
+/** Cached because the event list rerenders its rows on every event. */
+const NARRATION_CACHE: Readonly<Record<VocabularyName, WeakMap<EventSummary, EventNarration>>> = {
+  papers: new WeakMap(),
+  dslabs: new WeakMap(),
+};
+
+export function narrateSummary(summary: EventSummary, vocabulary: VocabularyName): EventNarration {
+  const cached = NARRATION_CACHE[vocabulary].get(summary);
+  if (cached) return cached;
+  const { details, chosen } = summary;
+  const narration = {
+    headline: renderPhrase(describeHeadline(summary), vocabulary),
+    details: details.map((item) => ({
+      rule: item.rule,
+      text: renderPhrase(describeSummaryItem(item), vocabulary),
+    })),
+    chosen: chosen && renderPhrase(chosen, vocabulary),
+  };
+  NARRATION_CACHE[vocabulary].set(summary, narration);
+  return narration;
+}
+
+export type Headline = Pick<EventSummary, 'headline' | 'instance'>;
+
+export function describeHeadline({ headline, instance }: Headline): PhraseOrString {
+  const sentence = describeSummaryItem(headline);
+  return instance === null ? sentence : phrase`Instance ${instance}: ${sentence}`;
+}
+
+export function describeSummaryItem(item: EventSummaryItem): PhraseOrString {
+  if ('said' in item) return item.said;
+  const { rule, because, node } = item;
+  return (
+    describeKvRule(rule, because, formatAddress(node)) ??
+    describeRule(rule, because, formatAddress(node))
+  );
+}

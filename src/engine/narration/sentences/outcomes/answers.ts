@@ -1,0 +1,137 @@
+/* What a client or a proposer got in the end. */
+
+import { max } from 'd3-array';
+import type { ClerkCall } from '#protocols/api/clerkCalls';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { getMessageCategory } from '#protocols/registry/messages';
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { decodeOperation, encodeOperation } from '#protocols/shared/kv/index';
+import { phrase } from '#protocols/shared/phrase';
+import { formatServers, formatShortValue, formatValue } from '#protocols/shared/ruleText';
+import { formatAddress } from '#simulator/address';
+import { listSentBetween } from '../../../history/traceQueries';
+import { listLatestCalls } from '../../../snapshot/latestCalls';
+import { isOrAre } from '../../../snapshot/obstacles';
+import { cite, citeMessage } from '../../facts/evidence';
+import type { RequestRoute } from '../../facts/explainRequest';
+import { getAnswerEvidence } from '../../facts/outcomeEvidence';
+import type { OutcomeScope } from '../../facts/outcomeScope';
+import { nameValue } from '../nameValue';
+import type { Sentence } from './names';
+
+export function describeRetry(scope: OutcomeScope): Sentence {
+  const { records, snapshot, hasBug } = scope;
+  const request = [scope.request, ...scope.requests].find(
+    (one) => one?.retry && Number.isFinite(one.endedAt),
+  );
+  if (!request?.retry || !request.answer) return null;
+  const { retry, answer, attempts } = request;
+  const value = formatValue(request.value);
+  const client = formatAddress(retry.from);
+  const server = formatAddress(retry.to);
+  const isCached = records
+    .recordAt(answer.sentEventIndex)
+    ?.explanations.some(({ rule }) => rule.endsWith('.duplicate'));
+  const isFreshRead = !isCached && decodeOperation(request.value)?.op === 'get';
+  const evidence = {
+    ...getAnswerEvidence(request),
+    citations: [...citeMessage(retry), ...citeMessage(answer)],
+  };
+  if (hasBug || isFreshRead) return cite(`${client} retried, and ${server} answered`, evidence);
+  if (isCached)
+    return cite(
+      phrase`${client} retried, and ${server} answered from its duplicate table, so ${value} was applied only once`,
+      evidence,
+    );
+  const heard = attempts.filter(({ fate, sentAt }) => fate === 'received' && sentAt < retry.sentAt);
+  const reachedOnlyFollowers =
+    getProtocol(snapshot.protocol).commandRole === 'leader' &&
+    heard.length > 0 &&
+    heard.every(({ to, hadEffect }) => to !== retry.to && !hadEffect);
+  return cite(
+    reachedOnlyFollowers
+      ? phrase`followers do not propose, so ${client} retried, and the leader ${server} applied ${value} once`
+      : phrase`${client} retried, and ${server} applied ${value} once`,
+    evidence,
+  );
+}
+
+export function describeGet({ clerk, result }: ClerkCall): string {
+  const outcome = result === null ? 'found nothing' : `returned ${formatShortValue(result)}`;
+  return `${formatAddress(clerk)}’s Get ${outcome}`;
+}
+
+/**
+ * A Get that was answered at once, before a catch-up ended, would seem to have waited for it. After a
+ * fault, one that another request has outlasted is old news.
+ */
+export function describeGetResult(scope: OutcomeScope): Sentence {
+  const { snapshot, requests, catchUps, actions } = scope;
+  const recoveredAt = max(catchUps, ({ followsRepair, until }) => (followsRepair ? until : 0)) ?? 0;
+  const answered = requests
+    .filter(({ endedAt, retry }) => retry || endedAt >= recoveredAt)
+    .filter((one) => actions.length === 0 || one === requests[0]);
+  const findRequest = (call: ClerkCall): RequestRoute | undefined =>
+    answered.find(({ value }) => value === encodeOperation(call));
+  const get = listLatestCalls(snapshot).findLast(
+    (call) => call.op === 'get' && call.returnedAt !== null && findRequest(call),
+  );
+  const request = get && findRequest(get);
+  return request ? cite(describeGet(get), getAnswerEvidence(request)) : null;
+}
+
+export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
+  const clients = listLatestCalls(snapshot).flatMap(({ clerk, returnedAt }) =>
+    returnedAt === null ? clerk : [],
+  );
+  return clients.length > 0
+    ? cite(`${formatServers(clients)} ${isOrAre(clients.length)} still waiting`, {})
+    : null;
+}
+
+/** What a slot holds is the result of a value that was proposed directly at a server. */
+export function describeProposalResult(scope: OutcomeScope): Sentence {
+  const { request, snapshot } = scope;
+  if (!request || request.attempts.length > 0) return null;
+  const { slot, value, first } = request;
+  const { chosen } = getSlotFacts(snapshot.facts, slot ?? -1);
+  const [choice, again] = chosen;
+  if (!choice) {
+    const hasCrashed = snapshot.world.nodes[first.from - 1]?.status === 'crashed';
+    const reason = hasCrashed ? `, and its proposer ${formatAddress(first.from)} is down` : '';
+    return cite(phrase`${nameValue(value)} is not chosen${reason}`, { server: first.from, slot });
+  }
+  const ballots =
+    again?.value === choice.value
+      ? `in both ballots, ${formatBallot(choice.ballot)} and ${formatBallot(again.ballot)}`
+      : `in ballot ${formatBallot(choice.ballot)}`;
+  return cite(phrase`${nameValue(choice.value)} is chosen ${ballots}`, {
+    server: choice.ballot.server,
+    slot,
+  });
+}
+
+export function describeAnswer({ request }: OutcomeScope): Sentence {
+  if (!request?.answer || !Number.isFinite(request.endedAt)) return null;
+  const { from, to } = request.answer;
+  return cite(
+    `${formatAddress(from)} answered ${formatAddress(to)}’s request ${formatValue(request.value)}`,
+    getAnswerEvidence(request),
+  );
+}
+
+/** What a leader saves shows only from its second slot on. */
+export function describeBallotReuse(scope: OutcomeScope): string | null {
+  const { snapshot, request, trace, eventIndex } = scope;
+  if (!request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
+  const { slot, ballot } = request.choice;
+  const [previous] = getSlotFacts(snapshot.facts, slot - 1).chosen;
+  if (!previous || !isSameBallot(previous.ballot, ballot)) return null;
+  // The first slot of a new configuration needs the promises of its acceptors.
+  const hasRunPhase1 = listSentBetween(trace, request.first.sentEventIndex, eventIndex).some(
+    ({ message }) => getMessageCategory(message) === 'prepare',
+  );
+  if (hasRunPhase1) return null;
+  return `${formatAddress(ballot.server)} reused ballot ${formatBallot(ballot)} without another phase 1`;
+}

@@ -1,0 +1,33 @@
+import { sort } from 'd3-array';
+import { getProtocol } from '#protocols/registry/protocols';
+import { type PhraseOrString, phrase, toPhrase } from '#protocols/shared/phrase';
+import { formatAddress } from '#simulator/address';
+import { getHighestSlot } from '../../../snapshot/logCells';
+import { getProtocolLabels } from '../../../snapshot/protocolLabels';
+import type { Statement } from '../../facts/evidence';
+import type { OutcomeScope, Takeover } from '../../facts/outcomeScope';
+import { formatSlots } from '../factWords';
+
+/** A whole sentence without its capital and full stop, or null if it does not apply. */
+export type Sentence = Statement | null;
+
+export const nameSlots = (
+  { snapshot }: OutcomeScope,
+  ...slots: readonly number[]
+): PhraseOrString =>
+  toPhrase(formatSlots(sort(new Set(slots)), getProtocolLabels(snapshot.protocol)));
+
+/** " in instance 2", or nothing while the log has only one slot. */
+export function inSlotIfSeveral(scope: OutcomeScope, slot: number | undefined): PhraseOrString {
+  const { snapshot } = scope;
+  const hasSeveral = getHighestSlot(snapshot) > getProtocol(snapshot.protocol).first;
+  return hasSeveral && slot !== undefined ? phrase` in ${nameSlots(scope, slot)}` : '';
+}
+
+export const itOrThem = ({ length }: readonly unknown[]): string => (length === 1 ? 'it' : 'them');
+
+export function nameTakeover({ leader, predecessor }: Takeover): string {
+  const name = formatAddress(leader);
+  if (predecessor === undefined) return `${name} was elected leader`;
+  return predecessor === leader ? `${name} won a new election` : `${name} took over as leader`;
+}

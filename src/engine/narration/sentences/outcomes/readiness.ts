@@ -1,0 +1,111 @@
+import { type ClusterWorld, getServerState } from '#protocols/api/world';
+import { getProtocolOf } from '#protocols/registry/protocols';
+import { isProposing } from '#protocols/registry/serverQueries';
+import { phrase } from '#protocols/shared/phrase';
+import { capitalize } from '#protocols/shared/protocolLabels';
+import { formatServers } from '#protocols/shared/ruleText';
+import { type Address, formatAddress } from '#simulator/address';
+import { isLinkCut } from '#simulator/links';
+import { MAX_SLOT_EVENTS, sliceBetween } from '../../../history/traceQueries';
+import { listConnected } from '../../../snapshot/connectedServers';
+import { listMissingSlots } from '../../../snapshot/missingSlots';
+import {
+  describeNetworkFault,
+  findObstacleClause,
+  getCutOffServers,
+  isUp,
+} from '../../../snapshot/obstacles';
+import { lookAhead } from '../../../snapshot/requestOutlook';
+import { cite, citeCopies, type Statement } from '../../facts/evidence';
+import type { OutcomeScope } from '../../facts/outcomeScope';
+import { listMessagesSentAt } from '../../facts/traceSelections';
+import { nameSlots, type Sentence } from './names';
+
+export function describeObstacle({ snapshot }: OutcomeScope): Sentence {
+  const obstacle = findObstacleClause(snapshot);
+  return obstacle && cite(capitalize(obstacle.text), { state: 'obstacle' });
+}
+
+export function describeReadiness({ snapshot, actions }: OutcomeScope): Statement {
+  const connected = listConnected(snapshot);
+  const event = actions.at(-1)?.event;
+  const isBack =
+    (event?.type === 'restart' || event?.type === 'resume') && connected.includes(event.node);
+  if (isBack && listMissingSlots(snapshot, event.node).length === 0)
+    return cite(phrase`${formatAddress(event.node)} is back, and has no decision to catch up on`, {
+      server: event.node,
+      state: 'cells',
+    });
+  if (connected.length === snapshot.world.nodes.length)
+    return cite(phrase`every server can reach a majority`, {});
+  const crashed = event?.type === 'crash' ? event.node : null;
+  return cite(`${formatServers(connected)} can still reach a majority`, { server: crashed });
+}
+
+/** A server in a minority has begun to try since the requests ended. That is often the run's last stop. */
+export function describeVainAttempt(scope: OutcomeScope): Sentence {
+  const { snapshot, trace, since, eventIndex, requests } = scope;
+  const { world } = snapshot;
+  const attempts = sliceBetween(
+    trace.attempts,
+    (one) => one.startedAt,
+    since,
+    eventIndex,
+    MAX_SLOT_EVENTS,
+  );
+  const latest = attempts.at(-1);
+  if (!latest || listConnected(snapshot).length === 0) return null;
+  const { server, slot, startedAt } = latest;
+  const endedAt = requests[0]?.endedAt ?? since;
+  const hasTriedBefore = attempts.some((one) => one.server === server && one.startedAt < endedAt);
+  const isInVain = isTrying(world, server) && getCutOffServers(snapshot, [server]).length > 0;
+  if (hasTriedBefore || !isInVain) return null;
+  const deed =
+    slot === null
+      ? 'has started an election'
+      : phrase`has started a round in ${nameSlots(scope, slot)}`;
+  return cite(phrase`${formatAddress(server)} ${deed}, but cannot reach a majority`, {
+    server,
+    slot,
+    citations: citeCopies(listMessagesSentAt(trace, startedAt)),
+  });
+}
+
+const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[] =>
+  delivery === 'auto'
+    ? clerks.filter(({ state }) => state && !state.context.operation).map(({ address }) => address)
+    : [];
+
+/** Tries a request at each idle client, without recording it. Null if one would be answered, or if none is idle. */
+export function describeStall({ run, snapshot, request }: OutcomeScope): Sentence {
+  const { world } = snapshot;
+  // Crashes alone never stall a majority.
+  if (request || !describeNetworkFault(world)) return null;
+  const servers = world.nodes.map(({ address }) => address);
+  function wouldBeAnswered(node: Address): boolean {
+    const call = { op: 'get', key: 'a', value: '', servers } as const;
+    const event = { type: 'call', node, request: { type: 'call', call }, at: world.now } as const;
+    const asked = run.step(snapshot, event, []).state;
+    const id = asked.facts.calls.at(-1)?.id ?? 0;
+    return lookAhead(run, asked, { client: node, id }).finishesAt !== null;
+  }
+  const clients = listIdleClients(world);
+  if (clients.length === 0 || clients.some(wouldBeAnswered)) return null;
+  const disruptor = getCutOffServers(
+    snapshot,
+    servers.filter((one) => isTrying(world, one)),
+  ).find((from) =>
+    servers.some((to) => to !== from && isUp(world, to) && !isLinkCut(world.cuts, from, to)),
+  );
+  const cause = disruptor
+    ? `: ${formatAddress(disruptor)} can send its prepares, but cannot hear a majority`
+    : '';
+  return cite(phrase`no request would be answered${cause}`, { server: disruptor ?? null });
+}
+
+/** Whether the server is a candidate for leader or, without leaders, has a proposal open. */
+function isTrying(world: ClusterWorld, server: Address): boolean {
+  const state = isUp(world, server) ? getServerState(world, server) : null;
+  const campaign = state && getProtocolOf(state).getCampaign(state);
+  return state !== null && (campaign ? !campaign.leads : isProposing(state));
+}

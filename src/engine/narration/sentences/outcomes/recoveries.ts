@@ -1,0 +1,316 @@
+/* How the cluster got over a fault, by a new leader or a catch-up, and who is still behind. */
+
+import { sort } from 'd3-array';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { getProtocol } from '#protocols/registry/protocols';
+import { isProposing } from '#protocols/registry/serverQueries';
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { formatServers } from '#protocols/shared/ruleText';
+import { NO_OP } from '#protocols/shared/value';
+import { type Address, formatAddress } from '#simulator/address';
+import { listLackingSlots } from '../../../history/lagTrace';
+import type { NotableEvent } from '../../../history/runTrace';
+import { getStanding, MAX_SLOT_EVENTS, sliceBetween } from '../../../history/traceQueries';
+import type { Snapshot } from '../../../scenario/run';
+import { listConnected, listServers } from '../../../snapshot/connectedServers';
+import { isUp } from '../../../snapshot/obstacles';
+import { getLeaders } from '../../../snapshot/requestOutlook';
+import { findConnectedLeader } from '../../facts/busyRunQueries';
+import {
+  type CatchUp,
+  type CatchUpSource,
+  findCatchUpSource,
+  listOpenLags,
+} from '../../facts/catchUps';
+import { cite, citeMessage, type Evidence, joinEvidence } from '../../facts/evidence';
+import { getTakeoverEvidence } from '../../facts/outcomeEvidence';
+import type { OutcomeScope } from '../../facts/outcomeScope';
+import { getCause } from '../../facts/recentEvents';
+import { getDecidedValue, isForgottenByAll } from '../../facts/slotFacts';
+import { describeLostSlot } from '../describeLostSlot';
+import { nameValue } from '../nameValue';
+import { itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
+
+export function describeTakeover(scope: OutcomeScope): Sentence {
+  const { takeover, requests } = scope;
+  if (!takeover) return null;
+  const choice = requests
+    .flatMap((one) => one.choice ?? [])
+    .find(
+      ({ ballot, eventIndex }) =>
+        ballot.server === takeover.leader && eventIndex >= takeover.eventIndex,
+    );
+  return cite(
+    choice
+      ? phrase`${nameTakeover(takeover)}, and got ${nameValue(choice.value)} chosen`
+      : nameTakeover(takeover),
+    { ...getTakeoverEvidence(scope, takeover), slot: choice?.slot ?? null },
+  );
+}
+
+/** Says why a server that was behind leads after a repair, although the others had a leader. */
+export function describeReturningCandidate(scope: OutcomeScope): Sentence {
+  const { takeover, snapshot, trace } = scope;
+  if (!takeover || takeover.leader !== findConnectedLeader(snapshot)) return null;
+  const { leader, eventIndex } = takeover;
+  const election = trace.attempts.findLast(
+    ({ slot, succeededAt }) => slot === null && succeededAt === eventIndex,
+  );
+  if (!election?.followsTimeout) return null;
+  const { servers } = getStanding(scope, election.startedAt);
+  const stepDown = scope.notables.find(
+    ({ kind, server }) => kind === 'stepDown' && servers[server - 1]?.isLeader,
+  );
+  const isDeposedByIt = stepDown && getCause(scope, stepDown.eventIndex)?.from === leader;
+  if (!servers[leader - 1]?.isCutOff || !isDeposedByIt) return null;
+  return cite(
+    `${formatAddress(leader)} timed out while cut off, and its higher ballot deposed ${formatAddress(stepDown.server)}`,
+    { server: leader },
+  );
+}
+
+export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentence {
+  const leader = findConnectedLeader(snapshot);
+  return takeover && leader !== undefined
+    ? cite(`${formatAddress(leader)} leads now`, { server: leader })
+    : null;
+}
+
+export const describeLaterLeader = (scope: OutcomeScope): Sentence =>
+  scope.takeover?.leader === findConnectedLeader(scope.snapshot) ? null : describeNewLeader(scope);
+
+/** A cut-off leader hears nothing, and in PMMC a leader finds out only when it next proposes. */
+export function describeDeposedLeader(scope: OutcomeScope): Sentence {
+  const { snapshot, since } = scope;
+  const leader = findConnectedLeader(snapshot);
+  const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
+  if (leader === undefined || deposed === undefined) return null;
+  // One fault may elect two of the followers, one after the other.
+  const { servers } = getStanding(scope, Math.max(0, since - 1));
+  const belief = servers[deposed - 1]?.isLeader
+    ? 'still believes that it leads'
+    : 'also won an election, and believes that it leads';
+  const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
+  return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
+}
+
+/**
+ * A catch-up that the user has brought a server back for includes the elections and adoptions on the way.
+ * If it is about one slot that a request has competed for, that request says more.
+ */
+export function describeReturn(scope: OutcomeScope): Sentence {
+  const { actions, decisions } = scope;
+  const isOwnSubject = ({ missed }: CatchUp): boolean =>
+    missed.length > 1 || decisions.every(({ slot }) => slot !== missed[0]);
+  const catchUps = scope.catchUps.filter(
+    (one) => one.followsRepair && actions.some(({ eventIndex }) => eventIndex === one.since),
+  );
+  return catchUps.some(isOwnSubject) ? describeCatchUp({ ...scope, catchUps }) : null;
+}
+
+export function describeCatchUp(scope: OutcomeScope): Sentence {
+  const { snapshot, catchUps, request } = scope;
+  const answer = request?.answer;
+  const answerer = catchUps.find(
+    ({ server, until }) => server === answer?.from && (until as number) <= answer.sentEventIndex,
+  );
+  const first = answerer ?? catchUps[0];
+  if (!first) return null;
+  const { server, missed, decisions } = first;
+  const slots = nameSlots(scope, ...missed);
+  const source = findCatchUpSource(scope, first);
+  const report = citeMessage(decisions.find((one) => one.report)?.report);
+  const evidence: Evidence = {
+    server,
+    slot: decisions.at(-1)?.slot ?? null,
+    citations: report,
+    state: 'cells',
+  };
+  if (catchUps.length === 1 && hasProposedNoOps(scope, first)) {
+    const promises = source.server ? `${formatAddress(source.server)}’s promises` : 'the promises';
+    return cite(
+      phrase`${formatAddress(server)} caught up on ${slots}: it proposed no-ops, but ${promises} brought the chosen values`,
+      evidence,
+    );
+  }
+  const isBeforeRequest = missed.every((slot) => slot < (request?.choice?.slot ?? -1));
+  if (answerer && answer && isBeforeRequest)
+    return cite(
+      phrase`${formatAddress(server)} caught up on ${slots}${nameOrigin(source, missed)} before it answered ${formatAddress(answer.to)}`,
+      { ...evidence, citations: [...report, ...citeMessage(answer)] },
+    );
+
+  const servers = catchUps.map((one) => one.server);
+  const subject = `${formatServers(servers)} ${servers.length === 1 ? 'has' : 'have'}`;
+  if (catchUps.some((one) => String(one.missed) !== String(missed)))
+    return cite(
+      `${subject} caught up on the ${getProtocol(snapshot.protocol).slotName}s that they missed`,
+      evidence,
+    );
+  const choice = request?.choice;
+  const wasLeftOut =
+    choice &&
+    String(missed) === String(choice.slot) &&
+    !servers.some((one) => hasVoted(snapshot, one, choice.slot));
+  if (wasLeftOut)
+    return cite(
+      phrase`${nameValue(choice.value)} was chosen without ${formatServers(servers)}, which caught up afterwards`,
+      evidence,
+    );
+  const stepDown = findStepDown(scope, first);
+  if (servers.length === 1 && stepDown)
+    return cite(
+      phrase`${formatAddress(server)} saw a higher ballot, stepped down, and caught up on ${slots}`,
+      joinEvidence(
+        {
+          ...evidence,
+          citations: citeMessage(getCause(scope, stepDown.eventIndex), 'higherBallot'),
+        },
+        evidence,
+      ),
+    );
+  if (first.followsRepair && canBeForgotten(scope, first))
+    return cite(
+      phrase`${subject} caught up on ${slots}, so all servers can forget ${itOrThem(missed)}`,
+      evidence,
+    );
+  const how = servers.length === 1 ? describeLearning(scope, first, source) : null;
+  return cite(phrase`${subject} caught up on ${slots}${how ? phrase`: ${how}` : ''}`, evidence);
+}
+
+/** " from S2" for decisions, " from S2’s promises" for votes, or nothing without a single source. */
+function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]): string {
+  if (server === null) return '';
+  const name = formatAddress(server);
+  if (kind === 'decisions') return ` from ${name}`;
+  return ` from ${name}’s ${missed.length === 1 ? 'promise' : 'promises'}`;
+}
+
+/** A promise reports a vote, which must not be taken for a decision. Null if there is nothing to add. */
+function describeLearning(
+  { snapshot }: OutcomeScope,
+  { missed }: CatchUp,
+  source: CatchUpSource,
+): PhraseOrString | null {
+  const value = missed.length === 1 ? getDecidedValue(snapshot, missed[0] as number) : undefined;
+  const origin = nameOrigin(source, missed);
+  if (source.kind !== 'rounds')
+    return origin
+      ? phrase`it learned ${value === undefined ? 'them' : nameValue(value)}${origin}`
+      : null;
+  if (value === undefined) return 'it ran rounds of its own';
+  if (!origin) return 'it ran a round of its own';
+  return phrase`it ran a round of its own, and adopted ${nameValue(value)}${origin}`;
+}
+
+/** Whether the server has learned several slots by rounds of its own, each of which began with a no-op and adopted a value. */
+function hasProposedNoOps(
+  { trace }: OutcomeScope,
+  { server, since, until, decisions }: CatchUp,
+): boolean {
+  const attempts = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    since,
+    until ?? since,
+    MAX_SLOT_EVENTS,
+  );
+  const adoptedAt = attempts
+    .filter((one) => one.server === server && one.ownValue === NO_OP && one.value !== NO_OP)
+    .map(({ succeededAt }) => succeededAt);
+  return (
+    decisions.length > 1 &&
+    decisions.every(({ eventIndex, report }) => report && adoptedAt.includes(eventIndex))
+  );
+}
+
+const hasVoted = ({ facts }: Snapshot, server: Address, slot: number): boolean =>
+  getSlotFacts(facts, slot).ballots.some(({ acceptors }) => acceptors.includes(server));
+
+/** Every server's Min has passed the missed slots, and did not do so without this server. */
+export function canBeForgotten(scope: OutcomeScope, { missed, until }: CatchUp): boolean {
+  const last = missed.at(-1) as number;
+  const wasKept = getStanding(scope, (until as number) - 1).min <= last;
+  return wasKept && isForgottenByAll(scope.snapshot, last) && !scope.hasBug;
+}
+
+function findStepDown(
+  scope: OutcomeScope,
+  { server, since, until }: Pick<CatchUp, 'server' | 'since' | 'until'>,
+): NotableEvent | undefined {
+  const leadsAt = (at: number): boolean =>
+    getStanding(scope, at).servers[server - 1]?.isLeader === true;
+  const stepDown = scope.notables.find(
+    (one) =>
+      one.kind === 'stepDown' &&
+      one.server === server &&
+      one.eventIndex > since &&
+      one.eventIndex <= (until ?? Infinity),
+  );
+  return leadsAt(since) && !leadsAt(scope.eventIndex) ? stepDown : undefined;
+}
+
+export function describeStepDown(scope: OutcomeScope): Sentence {
+  const { snapshot, since, actions } = scope;
+  const [stepDown] = listServers(snapshot).flatMap(
+    (server) => findStepDown(scope, { server, since, until: null }) ?? [],
+  );
+  if (!stepDown || actions.length === 0) return null;
+  const { server, eventIndex } = stepDown;
+  const citations = citeMessage(getCause(scope, eventIndex), 'higherBallot');
+  return cite(`${formatAddress(server)} saw a higher ballot, and stepped down`, {
+    server,
+    citations,
+  });
+}
+
+export function describeLostDisk({ snapshot }: Pick<OutcomeScope, 'snapshot'>): Sentence {
+  for (const server of listConnected(snapshot)) {
+    const loss = describeLostSlot(snapshot, server);
+    if (loss) return cite(loss, { server, state: 'cells' });
+  }
+  return null;
+}
+
+/** It is plain that a server which is down or cut off falls behind, so one of them must be neither. */
+export function describeLags(scope: OutcomeScope): Sentence {
+  const { snapshot } = scope;
+  const lags = sort(
+    listOpenLags(scope).filter(({ server }) => isUp(snapshot.world, server)),
+    ({ server }) => server,
+  );
+  const connected = listConnected(snapshot);
+  const main = lags.find(({ server }) => connected.includes(server));
+  if (!main) return null;
+  const evidence = {
+    server: main.server,
+    slot: listLackingSlots(main)[0] ?? null,
+    state: 'cells',
+  } as const;
+  const wait = describeWait(
+    snapshot,
+    lags.map(({ server }) => server),
+  );
+  const [first = '', second, third] = lags.map(
+    (lag) =>
+      phrase`${formatAddress(lag.server)} has yet to learn ${nameSlots(scope, ...listLackingSlots(lag))}`,
+  );
+  if (third)
+    return cite(
+      `${formatServers(lags.map(({ server }) => server))} are still behind the others${wait}`,
+      evidence,
+    );
+  return cite(second ? phrase`${first}, and ${second}${wait}` : phrase`${first}${wait}`, evidence);
+}
+
+/** What would make the servers catch up. Empty if one of them is trying to already. */
+function describeWait(snapshot: Snapshot, servers: readonly Address[]): string {
+  const { world, protocol } = snapshot;
+  const isTrying = world.nodes.some(
+    ({ address, state }) => servers.includes(address) && state && isProposing(state),
+  );
+  if (isTrying) return '';
+  const subject = servers.length === 1 ? 'it waits' : 'they wait';
+  if (getProtocol(protocol).commandRole === 'leader') return `: ${subject} to hear from a leader`;
+  return `: ${subject} for a decision or a new ${world.clerks.length > 0 ? 'request' : 'proposal'}`;
+}

@@ -1,0 +1,101 @@
+/* Which of a run's milestones are worth a stop under Keep sending: those that a routine round lacks. */
+
+import { getServerState } from '#protocols/api/world';
+import { describeMessage } from '#protocols/registry/presenters';
+import { isHole, isProposingInSlot } from '#protocols/registry/serverQueries';
+import { listServers } from '../../snapshot/connectedServers';
+import { getLogProgress } from '../../snapshot/logMarkers';
+import { findClusterObstacle, getCutOffServers } from '../../snapshot/obstacles';
+import { getLeaders } from '../../snapshot/requestOutlook';
+import { isAdopted } from '../facts/adoptionFacts';
+import { hasAbsentServer, losesMessages } from '../facts/busyRunQueries';
+import type { CatchUp } from '../facts/catchUps';
+import { isUndecided } from '../facts/slotFacts';
+import type { MilestonePart } from './milestoneParts';
+
+/** Each is told once after a fault or repair. */
+export type News =
+  | 'clientRetry'
+  | 'serverRetry'
+  | 'futileRetry'
+  | 'election'
+  | `elected ${number}`
+  | 'hole'
+  | 'holeFilling'
+  | 'adoption'
+  | `catchUp ${number}`
+  | 'min';
+
+/** What a part tells between a fault and its outcome. Null if it is routine. */
+export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
+  const { kind, step } = part;
+  const node = step.outcome.node ?? 0;
+  switch (kind) {
+    case 'request':
+    case 'prepare':
+    case 'accept': {
+      const attempt = findAttempt(part);
+      return attempt !== null && isFutile(part) ? 'futileRetry' : attempt;
+    }
+    case 'elected':
+      // In PMMC, a candidate may be preempted as it is elected.
+      return getLeaders(step.after.world).includes(node) ? `${kind} ${node}` : null;
+    case 'catchUp':
+      return `${kind} ${node}`;
+    case 'hole':
+      return isInMissedSlot(part, catchUps) ? null : kind;
+    case 'min':
+      return catchUps.some((catchUp) => isFreedBy(catchUp, part)) ? kind : null;
+    default:
+      return null;
+  }
+}
+
+/**
+ * What a part tells after the outcome, since some consequences need a further request. Rival clients and a lossy
+ * network cause retries, holes and adoptions all the time, so those are routine.
+ */
+export function findLateNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
+  const { kind, step, fold } = part;
+  const news = findNews(part, catchUps);
+  if (kind === 'min' || fold?.kind === 'catchUp') return news;
+  if (kind === 'catchUp') return isInMissedSlot(part, catchUps) ? news : null;
+  if (losesMessages(step.after)) return null;
+  if (kind === 'request') return hasAbsentServer(step.after) ? news : null;
+  return kind === 'elected' || news === 'election' ? news : null;
+}
+
+function findAttempt({ kind, step, sent, slot }: MilestonePart): News | null {
+  const { outcome, before } = step;
+  if (kind === 'request')
+    return outcome.explanations.some(({ rule }) => rule === 'clerk.retry') ? 'clientRetry' : null;
+  const isResent = sent !== undefined && describeMessage(sent.message).routine === 'retry';
+  if (slot === undefined) return isResent ? null : 'election';
+  // A round in a decided slot is part of a catch-up or a takeover, which has its own stop.
+  if (!isUndecided(before, slot)) return null;
+  if (isResent) return 'serverRetry';
+  if (kind === 'accept') return isAdopted(outcome, slot) ? 'adoption' : null;
+  const state = getServerState(before.world, outcome.node ?? 0);
+  if (state && isProposingInSlot(state, slot)) return 'serverRetry';
+  return state && isHole(state, slot) ? 'holeFilling' : null;
+}
+
+const isInMissedSlot = (
+  { step, slot = -1 }: MilestonePart,
+  catchUps: readonly CatchUp[],
+): boolean =>
+  catchUps.some(({ server, missed }) => server === step.outcome.node && missed.includes(slot));
+
+const isFutile = ({ step: { after, outcome } }: MilestonePart): boolean =>
+  findClusterObstacle(after) !== null ||
+  getCutOffServers(after, listServers(after)).includes(outcome.node ?? 0);
+
+/** Whether a server's Min jumps into the slots that were missed, or leaves the last of them behind. */
+function isFreedBy({ server, missed }: CatchUp, { step, slot: min = 0 }: MilestonePart): boolean {
+  // An earlier stop would hold up the store that is still filling.
+  const applied = getLogProgress(step.after, server).applied ?? -1;
+  if (missed.some((slot) => slot > applied)) return false;
+  const earlier = getLogProgress(step.before, step.outcome.node ?? 0).firstKept;
+  const freed = missed.filter((slot) => slot >= earlier && slot < min);
+  return freed.length > 1 || freed[0] === missed.at(-1);
+}

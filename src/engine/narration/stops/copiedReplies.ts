@@ -1,0 +1,83 @@
+/*
+ * The network may deliver a reply twice, and the proposer then counts it once. That has no stop of its
+ * own, but is noted at the stop at which the proposer has its majority.
+ */
+
+import type { ClusterMessage } from '#protocols/api/world';
+import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
+import { isSameBallot } from '#protocols/shared/ballot';
+import type { Envelope } from '#simulator/world';
+import type { BranchStep } from '../../history/branch';
+import { getMessageSlot } from '../../snapshot/messageTitles';
+import type { MilestoneKind, MilestonePart } from './milestoneParts';
+
+type Reply = Envelope<ClusterMessage>;
+
+/** A reply and the network's copy of it, in the order in which they arrived. */
+export type CopiedReply = readonly [Reply, Reply];
+
+interface Arrival {
+  readonly reply: Reply;
+  readonly eventIndex: number;
+}
+
+/** The category of the replies that a proposer counts before each of these parts. */
+const COUNTED_REPLIES: Partial<Record<MilestoneKind, string>> = {
+  accept: 'promise',
+  elected: 'promise',
+  decided: 'accepted',
+};
+/** Bounds the memory of a long run without requests. */
+const MAX_ARRIVALS = 100;
+
+/** Whether two replies give one proposer the same answer on one ballot and slot, whoever has sent them. */
+export const isSameReply = (
+  a: Pick<Reply, 'to' | 'message'>,
+  b: Pick<Reply, 'to' | 'message'>,
+): boolean =>
+  a.to === b.to &&
+  getMessageCategory(a.message) === getMessageCategory(b.message) &&
+  getMessageSlot(a.message) === getMessageSlot(b.message) &&
+  isSameBallot(getMessageBallot(a.message), getMessageBallot(b.message));
+
+/** Must be given each group of steps with its parts, in order. Returns the parts, with their `copiedReply`. */
+export function createCopyFinder(): (
+  group: readonly BranchStep[],
+  parts: readonly MilestonePart[],
+) => readonly MilestonePart[] {
+  let arrivals: readonly Arrival[] = [];
+  return (group, parts) => {
+    // A scan may begin at any request, and must find the same as one that began earlier.
+    if (group.some(({ event }) => event.type === 'call')) arrivals = [];
+    arrivals = [...arrivals, ...group.flatMap(listArrival)].slice(-MAX_ARRIVALS);
+    return parts.map((part) => {
+      const copiedReply = findCopiedReply(part, arrivals);
+      return copiedReply ? { ...part, copiedReply } : part;
+    });
+  };
+}
+
+function listArrival({ outcome: { ended }, eventIndex }: BranchStep): readonly Arrival[] {
+  if (ended?.how !== 'received') return [];
+  const category = getMessageCategory(ended.wire.message);
+  const isCounted = category === 'promise' || category === 'accepted';
+  return isCounted ? [{ reply: ended.wire, eventIndex }] : [];
+}
+
+function findCopiedReply(
+  { kind, step }: MilestonePart,
+  arrivals: readonly Arrival[],
+): CopiedReply | undefined {
+  const last = step.outcome.ended?.wire;
+  const completesPhase = last && getMessageCategory(last.message) === COUNTED_REPLIES[kind];
+  // With a bug, a proposer may well count a reply twice.
+  const hasBug = (step.after.world.broken ?? []).length > 0;
+  if (!completesPhase || hasBug) return undefined;
+  const ofPhase = arrivals.filter(({ reply }) => isSameReply(reply, last));
+  // A reply that came after the majority has not been counted at all.
+  for (const { reply } of ofPhase.filter(({ eventIndex }) => eventIndex <= step.eventIndex)) {
+    const copy = ofPhase.find((one) => one.reply !== reply && one.reply.message === reply.message);
+    if (copy) return [reply, copy.reply];
+  }
+  return undefined;
+}

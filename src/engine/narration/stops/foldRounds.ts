@@ -1,0 +1,153 @@
+/*
+ * Some stretches of a run have many milestones and one point: a round that is not what its experiment
+ * is about, and a server's catching up on many slots. Each is folded into one milestone at its start.
+ */
+
+import { sum } from 'd3-array';
+import type { Address } from '#simulator/address';
+import { type Micros, msToMicros } from '#simulator/time';
+import type { BranchStep } from '../../history/branch';
+import { getNotableKind } from '../../history/visibleChanges';
+import { isMissing } from '../../snapshot/missingSlots';
+import { getLeaders } from '../../snapshot/requestOutlook';
+import { isLongCatchUp } from '../facts/catchUps';
+import type { Backlog } from './followLags';
+import type { MilestoneKind, MilestonePart } from './milestoneParts';
+
+type Parts = readonly MilestonePart[];
+
+const PHASES: readonly MilestoneKind[] = ['prepare', 'accept', 'chosen', 'decided'];
+/** An experiment's last caption tells what its clients got. */
+const ANSWERS: readonly MilestoneKind[] = ['reply', 'answered'];
+
+/** Must be given the parts of each group of steps, in order. Returns those that are worth a stop. */
+export function createRoutineRoundFolder(): (parts: Parts) => Parts {
+  const announced = new Set<number>();
+
+  function isRoutinePhase({ kind, slot, step }: MilestonePart): boolean {
+    const topic = step.experiment?.slot;
+    return topic !== undefined && slot !== undefined && slot !== topic && PHASES.includes(kind);
+  }
+
+  return (parts) => {
+    const routine = parts.filter(isRoutinePhase);
+    const isSideEffect = ({ kind, step }: MilestonePart): boolean =>
+      step.experiment !== null &&
+      (ANSWERS.includes(kind) || (kind === 'min' && routine.length > 0));
+    const hasCaption = parts.some(({ kind }) => kind === 'caption');
+    const kept = hasCaption
+      ? parts
+      : parts.filter((part) => !routine.includes(part) && !isSideEffect(part));
+    const opening = routine.find(({ sent, slot = 0 }) => sent && !announced.has(slot));
+    for (const { slot = 0 } of routine) announced.add(slot);
+    return opening && kept.length === 0 ? [{ ...opening, fold: { kind: 'round' } }] : kept;
+  };
+}
+
+interface OpenFold {
+  readonly firstEvent: number;
+  lags: readonly Backlog[];
+  /** When a server last learned one of the slots. */
+  advancedAt: Micros;
+  /** A stop in the middle would hold up the catch-up, so an election is told at its end. */
+  election: MilestonePart | undefined;
+}
+
+interface FoldedCatchUp {
+  readonly parts: Parts;
+  /** Its retries are not futile, however many they are. */
+  readonly isCatchingUp: boolean;
+}
+
+/** A catch-up that stalls for longer is over, so that it cannot hide what happens afterwards. */
+const MAX_STALL = msToMicros(1000);
+/** Bounds what one press of Next phase has to simulate. A longer catch-up gets another stop. */
+const MAX_CATCH_UP_EVENTS = 6000;
+const INTERRUPTIONS: readonly MilestoneKind[] = ['action', 'violation', 'caption'];
+
+/** Must be given each group of steps with its parts, in order. */
+export function createCatchUpFolder(): (
+  group: readonly BranchStep[],
+  parts: Parts,
+) => FoldedCatchUp {
+  let current: OpenFold | null = null;
+  /** A scan that begins in the middle of a catch-up must not take that for its start. */
+  let hasSeenStart = false;
+  /** Attempts that have led nowhere must not begin one catch-up after another, or the run would never rest. */
+  let hasStalled = false;
+
+  function advance(fold: OpenFold, group: readonly BranchStep[]): void {
+    const { after } = group.at(-1) as BranchStep;
+    const { lags } = fold;
+    if (!lags.some(({ server }) => group.some((step) => hasDecided(step, server)))) return;
+    fold.lags = lags.map(({ server, missing }) => ({
+      server,
+      missing: missing.filter((slot) => isMissing(after, server, slot)),
+    }));
+    if (countMissing(fold.lags) < countMissing(lags)) fold.advancedAt = after.world.now;
+  }
+
+  return (group, parts) => {
+    const first = group[0] as BranchStep;
+    const isInterrupted = parts.some(({ kind }) => INTERRUPTIONS.includes(kind));
+    hasSeenStart ||= isInterrupted || first.eventIndex === 1;
+    if (isInterrupted) hasStalled = false;
+    else if (current) hasStalled = isStalled(current, first);
+    if (isInterrupted || (current && isOver(current, first))) current = null;
+    if (isInterrupted) return { parts, isCatchingUp: false };
+    if (current) {
+      advance(current, group);
+      const election = findElection(parts) ?? current.election;
+      current.election = election;
+      const isComplete = countMissing(current.lags) === 0;
+      return { parts: isComplete && election ? [election] : [], isCatchingUp: true };
+    }
+
+    for (const part of parts) {
+      if (hasStalled && part.kind !== 'catchUp') continue;
+      const lags = listLongLags(part);
+      if (lags.length === 0) continue;
+      current = {
+        lags,
+        firstEvent: first.eventIndex,
+        advancedAt: first.event.at,
+        election: undefined,
+      };
+      const fold = { kind: 'catchUp', lags } as const;
+      const opening = { ...part, kind: 'catchUp', fold } as const;
+      const election = findElection(parts);
+      const told = election ? [opening, election] : [opening];
+      advance(current, group);
+      return { parts: hasSeenStart ? told : [], isCatchingUp: true };
+    }
+    return { parts, isCatchingUp: false };
+  };
+}
+
+/** In PMMC, a candidate may be preempted as it is elected. */
+const findElection = (parts: Parts): MilestonePart | undefined =>
+  parts.findLast(
+    ({ kind, step: { after, outcome } }) =>
+      kind === 'elected' && getLeaders(after.world).includes(outcome.node ?? 0),
+  );
+
+const isStalled = ({ advancedAt }: OpenFold, step: BranchStep): boolean =>
+  step.event.at - advancedAt > MAX_STALL;
+
+function isOver(fold: OpenFold, step: BranchStep): boolean {
+  const isTooLong = step.eventIndex - fold.firstEvent > MAX_CATCH_UP_EVENTS;
+  return countMissing(fold.lags) === 0 || isStalled(fold, step) || isTooLong;
+}
+
+const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
+  outcome.node === server &&
+  outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'decide');
+
+/** Empty unless the part's server learns, or asks for, one of many missed slots. The servers that came back with it share its stop. */
+function listLongLags({ backlogs = [], step }: MilestonePart): readonly Backlog[] {
+  const long = backlogs.filter(({ missing }) => isLongCatchUp(missing.length));
+  return long.some(({ server }) => server === step.outcome.node) ? long : [];
+}
+
+const countMissing = (lags: readonly Backlog[]): number =>
+  sum(lags, ({ missing }) => missing.length);

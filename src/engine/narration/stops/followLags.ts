@@ -1,0 +1,77 @@
+/* Stops are also found among simulated events, which are in no trace, so the trace's lags are continued through them. */
+
+import { sort } from 'd3-array';
+import type { Address } from '#simulator/address';
+import type { BranchStep } from '../../history/branch';
+import {
+  createLagTracer,
+  type LagTracer,
+  listLagsBetween,
+  type TimedHappening,
+} from '../../history/lagTrace';
+import type { RunTrace } from '../../history/runTrace';
+import { findDecisions, findProposals } from '../../history/slotTrace';
+import { countSlotEvents } from '../../history/traceQueries';
+import { getNotableKind } from '../../history/visibleChanges';
+import { listConnected } from '../../snapshot/connectedServers';
+import { findLostSlot } from '../../snapshot/missingSlots';
+
+/** The slots that a server has missed and has yet to learn, in ascending order. */
+export interface Backlog {
+  readonly server: Address;
+  readonly missing: readonly number[];
+}
+
+/** How the lags stand just before one step. */
+export interface StepLags {
+  lacks(server: Address, slot: number): boolean;
+  /** Those of the servers that nothing keeps from catching up. */
+  listBacklogs(): readonly Backlog[];
+}
+
+/** Only a recent loss or proposal can still open a lag. */
+const MAX_EARLIER = 200;
+
+/** Must be given consecutive steps, the first of which follows an event of the trace. Each result holds until the next call. */
+export function followLags(trace: RunTrace): (step: BranchStep) => StepLags {
+  let tracer: LagTracer | undefined;
+  let previous: BranchStep | undefined;
+  const slotEvents: TimedHappening[] = [];
+
+  function begin({ before, eventIndex }: BranchStep): LagTracer {
+    const at = eventIndex - 1;
+    const count = countSlotEvents(trace.slotEvents, at);
+    slotEvents.push(...trace.slotEvents.slice(Math.max(0, count - MAX_EARLIER), count));
+    const messages = trace.messages
+      .slice(Math.max(0, before.world.sent - MAX_EARLIER), before.world.sent)
+      .filter(({ endEventIndex }) => endEventIndex !== null && endEventIndex <= at);
+    return createLagTracer(before, at, { lags: listLagsBetween(trace, at, at), messages });
+  }
+
+  function pass(step: BranchStep): void {
+    // This runs for every simulated event, and spreading the step is many times slower.
+    const { eventIndex, event, outcome, before, after } = step;
+    const notables = outcome.explanations.flatMap(({ rule }) => getNotableKind(rule) ?? []);
+    const marked = { eventIndex, event, outcome, before, after, notables, changesNetwork: false };
+    const decisions = notables.includes('decide') ? findDecisions(marked) : [];
+    for (const one of [...findProposals(marked), ...decisions])
+      slotEvents.push({ ...one, eventIndex });
+    tracer?.append(marked, decisions, { messages: [], slotEvents });
+  }
+
+  return (step) => {
+    tracer ??= begin(step);
+    if (previous) pass(previous);
+    previous = step;
+    const { getLacking } = tracer;
+    return {
+      lacks: (server, slot) => getLacking(server).has(slot),
+      listBacklogs: () =>
+        listConnected(step.before)
+          .filter(
+            (server) => getLacking(server).size > 0 && findLostSlot(step.before, server) === null,
+          )
+          .map((server) => ({ server, missing: sort(getLacking(server)) })),
+    };
+  };
+}

@@ -1,0 +1,48 @@
+/* The stops of Keep sending are found forwards, so Previous reads the run again from an earlier event. */
+
+import type { Branch } from '../../history/branch';
+import type { Snapshot } from '../../scenario/run';
+import { findLastAction } from '../facts/busyRunQueries';
+import { getRequestedAt } from '../facts/openRound';
+import { type BusyState, findBusyStop, isPhaseStop, passStop, ROUTINE_STATE } from './busyStops';
+
+/** Bounds the work of one press. It covers a recovery and the requests that bring its late news. */
+const MAX_EARLIER_EVENTS = 500;
+
+export interface BusyPlace {
+  readonly eventIndex: number;
+  readonly state: BusyState;
+}
+
+/**
+ * Null if there is no earlier stop.
+ * @param isAtOutcome an outcome may share its event with the stop before it
+ */
+export function findPreviousBusyStop(branch: Branch, isAtOutcome: boolean): BusyPlace | null {
+  const getSnapshot = (eventIndex: number): Snapshot => branch.snapshotAt(eventIndex) as Snapshot;
+  let place: BusyPlace = { eventIndex: findStart(branch), state: ROUTINE_STATE };
+  let previous: BusyPlace | null = null;
+  while (place.eventIndex < branch.eventIndex) {
+    const { eventIndex } = place;
+    const earlier = { ...branch, eventIndex, snapshot: getSnapshot(eventIndex) };
+    const stop = findBusyStop(earlier, place.state);
+    const hasEnded = stop.eventIndex === eventIndex && !place.state.isRecovering;
+    if (hasEnded || stop.eventIndex > branch.eventIndex) break;
+    const state = passStop(stop, place.state, getSnapshot(stop.eventIndex));
+    place = { eventIndex: stop.eventIndex, state };
+    const precedesOutcome = isAtOutcome && typeof state.topic === 'object';
+    const isEarlier = stop.eventIndex < branch.eventIndex || precedesOutcome;
+    if (isEarlier && isPhaseStop(stop, state)) previous = place;
+  }
+  return previous;
+}
+
+/** Just before a request or a fault, since nothing needs to be known about what was played up to those. */
+function findStart({ trace, eventIndex: cursor }: Branch): number {
+  const eventIndex = Math.max(0, cursor - MAX_EARLIER_EVENTS);
+  const begunAt = Math.max(
+    getRequestedAt(trace, eventIndex),
+    findLastAction({ trace, eventIndex }),
+  );
+  return Math.max(0, begunAt - 1);
+}

@@ -1,0 +1,34 @@
+/*
+ * A run is at rest when it has no stop left to play. Autoplay, Go to end, the timeline's forecast, a
+ * slide's what-if and the outcome sentence all take that from this file.
+ */
+
+import { cursorAt, type RunCursor } from '../../history/visibleChanges';
+import type { Stop } from './stops';
+import { getStops, isCollectionStop } from './stops';
+
+/**
+ * Whether Play goes on from the event `eventIndex` to this stop. A leader garbage-collects soon
+ * after each request, which would clear the log before anyone has read it. The policy is therefore
+ * that a collection is no reason to play on. If nothing follows it, the run rests before it, and
+ * leaves it to the next press of Play or Next phase.
+ */
+export const isStopToPlay = (stop: Stop, eventIndex: number): boolean =>
+  stop.step.eventIndex > eventIndex && !isCollectionStop(stop);
+
+/** The stops between the cursor and the place where the run rests. */
+export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
+  for (const stop of getStops(cursor)) if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
+}
+
+/** Null at rest. */
+export function findStopToPlay(cursor: RunCursor): Stop | null {
+  const [stop] = getStopsUntilRest(cursor);
+  return stop ?? null;
+}
+
+/** Whether the run would rest at the cursor, had the user done nothing afterwards. */
+export function isAtRest(cursor: RunCursor): boolean {
+  const { eventIndex } = cursor;
+  return findStopToPlay({ ...cursorAt(cursor, eventIndex), length: eventIndex }) === null;
+}

@@ -1,0 +1,115 @@
+import {
+  type AppendOperation,
+  getAppendResult,
+  type HistoryOperation,
+} from '#protocols/api/callHistory';
+import { compareByCall } from './clientOrder';
+import {
+  INVALID_STATE,
+  type RegisterOperation,
+  type RegisterState,
+  UNWRITTEN_STATE,
+} from './model';
+import { getObservablePending } from './pending';
+import { createTextTable, type TextTable } from './textTable';
+
+export interface IndexedOperation {
+  readonly operation: HistoryOperation;
+  readonly index: number;
+  /**
+   * Indices of operations that returned at the instant this one was called and must still precede
+   * it.
+   */
+  readonly follows: readonly number[];
+}
+
+/**
+ * One key's history, prepared for the search: completed operations first, then the pending ones
+ * that can matter.
+ */
+export interface SearchProblem {
+  readonly texts: TextTable;
+  readonly moves: readonly RegisterOperation[];
+  readonly calls: readonly number[];
+  /** Infinity for pending operations. */
+  readonly returns: readonly number[];
+  /** Number of completed operations. Both groups are sorted by call time. */
+  readonly completed: number;
+  /** Index in the history. */
+  readonly indices: readonly number[];
+  /**
+   * For each operation, the completed ones that must precede it even though their intervals touch.
+   */
+  readonly follows: readonly (readonly number[])[];
+  /** Operations that must precede one with a lower index in these arrays. */
+  readonly awaitedBefore: ReadonlySet<number>;
+}
+
+export function createSearchProblem(operations: readonly IndexedOperation[]): SearchProblem {
+  const completed = operations
+    .filter(({ operation }) => operation.return !== null)
+    .sort(compareCallOrder);
+  const pending = getObservablePending(operations).sort(compareCallOrder);
+  const all = [...completed, ...pending];
+  const texts = createTextTable();
+  const follows = followsOf(all);
+  return {
+    texts,
+    moves: all.map(({ operation }) => moveOf(operation, texts)),
+    calls: all.map(({ operation }) => operation.call),
+    returns: all.map(({ operation }) => operation.return ?? Number.POSITIVE_INFINITY),
+    completed: completed.length,
+    indices: all.map(({ index }) => index),
+    follows,
+    awaitedBefore: new Set(follows.flatMap((them, number) => them.filter((it) => it > number))),
+  };
+}
+
+/** Translates `follows` to problem indices. Pending and omitted operations constrain nothing. */
+function followsOf(all: readonly IndexedOperation[]): readonly (readonly number[])[] {
+  if (all.every((it) => it.follows.length === 0)) return all.map((it) => it.follows);
+  const over = all.filter(({ operation }) => operation.return !== null);
+  const numbers = new Map(over.map(({ index }, number) => [index, number]));
+  return all.map((it) => it.follows.flatMap((index) => numbers.get(index) ?? []));
+}
+
+export function compareCallOrder(a: IndexedOperation, b: IndexedOperation): number {
+  return compareByCall(a.operation, b.operation) || a.index - b.index;
+}
+
+/**
+ * A pending swap is treated as successful, since a failed one has no effect and could be omitted.
+ */
+function moveOf(operation: HistoryOperation, texts: TextTable): RegisterOperation {
+  switch (operation.op) {
+    case 'get':
+      return { op: 'get', saw: stateOf(operation.result ?? null, texts) };
+    case 'put':
+      return { op: 'put', value: texts.intern(operation.value) };
+    case 'append':
+      return {
+        op: 'append',
+        value: texts.intern(operation.value),
+        saw: getStateBeforeAppend(operation, texts),
+      };
+    case 'cas': {
+      const [expected, wanted] = operation.value;
+      const swapped = operation.return === null || operation.result === true;
+      return { op: 'cas', saw: stateOf(expected, texts), value: texts.intern(wanted), swapped };
+    }
+  }
+}
+
+/** An append's result implies the key's previous value. */
+function getStateBeforeAppend(operation: AppendOperation, texts: TextTable): RegisterState | null {
+  const result = getAppendResult(operation);
+  if (result === null) return null;
+  const { value } = operation;
+  return result.endsWith(value)
+    ? texts.intern(result.slice(0, result.length - value.length))
+    : INVALID_STATE;
+}
+
+function stateOf(text: string | null, texts: TextTable): RegisterState {
+  return text === null ? UNWRITTEN_STATE : texts.intern(text);
+}

@@ -1,0 +1,9 @@
+import type { PropertyInfo } from '#protocols/api/properties/property';
+import { SAFETY_PROPERTIES } from './all';
+
+export const findPropertyById = (id: string): PropertyInfo | undefined =>
+  SAFETY_PROPERTIES.find((known) => known.id === id);
+
+/** Matches the id or any alias. */
+export const propertyHasName = (property: PropertyInfo | undefined, name: string): boolean =>
+  property?.id === name || (property?.alsoKnownAs ?? []).includes(name);

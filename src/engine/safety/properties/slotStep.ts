@@ -1,0 +1,78 @@
+import type { PropertyInfo, SafetyProperty } from '#protocols/api/properties/property';
+import {
+  cacheLatestView,
+  checksFromSlotViews,
+  type StepChecks,
+} from '#protocols/api/properties/stepChecks';
+import type { SlotState } from '#protocols/api/protocol';
+import { getServerState, type ObservedStep } from '#protocols/api/world';
+import { getProtocolOf } from '#protocols/registry/protocols';
+import { getSlotState } from '#protocols/registry/serverQueries';
+import { isSameBallot } from '#protocols/shared/ballot';
+import type { Vote } from '#protocols/shared/vote';
+import { isSameVote } from '#protocols/shared/vote';
+import type { Address } from '#simulator/address';
+import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts';
+
+/** One step's effect on one slot at one server, with the slot's facts. */
+export interface SlotStep {
+  readonly seq: number;
+  readonly server: Address;
+  readonly previous: SlotState | undefined;
+  readonly is: SlotState | undefined;
+  readonly known: SlotFacts;
+  /** The slot has ballots and promises of its own, rather than sharing them with the whole log. */
+  readonly hasOwnBallots: boolean;
+  readonly step: ObservedStep;
+  /** The acceptor cast a vote. */
+  readonly voted: boolean;
+  /** That vote is part of a quorum that chose a value. */
+  readonly chose: boolean;
+  readonly learned: boolean;
+  /** The value or ballot of the slot's own proposer changed. */
+  readonly proposed: boolean;
+  /** The acceptor's promised ballot changed. */
+  readonly promised: boolean;
+}
+
+/** One entry for each slot the step touches. */
+function createSlotSteps(step: ObservedStep, facts: HistoryVariables): readonly SlotStep[] {
+  const server = step.outcome.node;
+  if (server === null) return [];
+  const [before, after] = [getServerState(step.before, server), getServerState(step.after, server)];
+  const state = after ?? before;
+  if (!state) return [];
+  const protocol = getProtocolOf(state);
+  return protocol.getTouchedSlots(step, server).map((seq) => {
+    const [was, is] = [getSlotState(before, seq), getSlotState(after, seq)];
+    const hasOwnBallots = is !== undefined && protocol.promiseScope === 'slot';
+    const known = getSlotFacts(facts, seq);
+    const vote = is?.vote ?? null;
+    const voted = vote !== null && !isSameVote(vote, was?.vote ?? null);
+    const chose = voted && isInChosenQuorum(known, vote, server);
+    const decided = is?.decided ?? null;
+    const learned = decided !== null && decided !== was?.decided;
+    const proposed = protocol.changesSlotProposer?.(before, after, seq) ?? false;
+    const promised = is !== undefined && is.promised !== (was?.promised ?? null);
+    const what = { voted, chose, learned, proposed, promised };
+    return { seq, server, previous: was, is, known, hasOwnBallots, step, ...what };
+  });
+}
+
+function isInChosenQuorum({ chosen }: SlotFacts, { ballot }: Vote, server: Address): boolean {
+  return chosen.some(
+    (choice) => isSameBallot(choice.ballot, ballot) && choice.acceptors.includes(server),
+  );
+}
+
+export const getSlotSteps = cacheLatestView(createSlotSteps);
+
+const createChecks = checksFromSlotViews(getSlotSteps);
+
+/** Defines a property that is checked for each slot a step touches. */
+export function slotProperty(
+  info: Omit<PropertyInfo, 'scope' | 'of'>,
+  checks: StepChecks<SlotStep>,
+): SafetyProperty {
+  return { ...info, scope: 'server', of: 'server', ...createChecks(checks) };
+}

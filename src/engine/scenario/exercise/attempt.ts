@@ -1,0 +1,126 @@
+import type { ClusterEvent } from '#protocols/api/world';
+import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
+import { getManualEventTime } from '#simulator/manualEventTime';
+import { msToMicros } from '#simulator/time';
+import type { ActionVerb, Challenge } from '../format';
+import type { Run, Snapshot } from '../run';
+import type { Exercise } from './exercise';
+
+/** The state of an attempt after some events. */
+export interface AttemptProgress {
+  /** The actions used so far, or until the goal was reached. */
+  readonly actions: number;
+  readonly hasReachedGoal: boolean;
+  /** The first thing done that the exercise does not allow. */
+  readonly forbidden: string | null;
+}
+
+export const NO_PROGRESS: AttemptProgress = { actions: 0, hasReachedGoal: false, forbidden: null };
+
+export const isSolved = ({ hasReachedGoal, forbidden }: AttemptProgress): boolean =>
+  hasReachedGoal && forbidden === null;
+
+/** Judges one more event of an attempt. The page and the command line share this rule. */
+export function advanceAttempt(
+  { run, challenge }: Pick<Exercise, 'run' | 'challenge'>,
+  progress: AttemptProgress,
+  before: Snapshot,
+  event: ClusterEvent,
+  after: Snapshot,
+): AttemptProgress {
+  const verb = getActionVerb(run, before, event);
+  const forbidden = progress.forbidden ?? findForbidden(run, challenge, before, event, verb);
+  if (progress.hasReachedGoal) return { ...progress, forbidden };
+  const actions = progress.actions + (verb === null ? 0 : 1);
+  return { actions, hasReachedGoal: run.isGoalReached(after), forbidden };
+}
+
+/** Null for an event that is free: time passing, or what the network does by itself. */
+export function getActionVerb(run: Run, before: Snapshot, event: ClusterEvent): ActionVerb | null {
+  const scheduled = run.nextUnscripted(before);
+  if (scheduled && run.sameEvent(scheduled, event)) return null;
+  switch (event.type) {
+    case 'wait':
+      return null;
+    case 'crash':
+      return 'kill';
+    case 'weather':
+      return 'network';
+    case 'rules':
+      return 'broken';
+    case 'call': {
+      const { request } = event;
+      const reconfigures = request.type === 'propose' && decodeReconfiguration(request.value);
+      return reconfigures ? 'reconfigure' : request.type;
+    }
+    default:
+      return event.type;
+  }
+}
+
+function findForbidden(
+  run: Run,
+  { allow }: Challenge,
+  before: Snapshot,
+  event: ClusterEvent,
+  verb: ActionVerb | null,
+): string | null {
+  const { world } = before;
+  if (verb !== null && !allow.includes(verb))
+    return `"${verb}" is not allowed, only ${allow.map((one) => `"${one}"`).join(', ')}`;
+  const storage = 'storage' in event ? event.storage : undefined;
+  if (storage && (storage === 'kept') !== (world.storage === 'durable'))
+    return `a disk cannot be ${storage} here, because storage is ${world.storage}`;
+  if (world.delivery === 'manual')
+    return event.at > getManualEventTime(world, event)
+      ? 'with manual delivery, time cannot pass between actions'
+      : null;
+  const scheduled = run.nextUnscripted(before);
+  return scheduled && event.at > scheduled.at
+    ? 'time cannot skip over a message or timer that is due'
+    : null;
+}
+
+/** How long a run continues by itself after the last action. */
+const SETTLE_MS = 10_000;
+const MAX_SETTLE_EVENTS = 5000;
+
+/** The events that happen without further actions. There are none with manual delivery. */
+export function* settle(
+  run: Run,
+  from: Snapshot,
+): Generator<readonly [before: Snapshot, event: ClusterEvent, after: Snapshot]> {
+  const deadline = from.world.now + msToMicros(SETTLE_MS);
+  let before = from;
+  for (let i = 0; i < MAX_SETTLE_EVENTS; i++) {
+    const event = run.nextUnscripted(before);
+    if (!event || event.at > deadline) return;
+    const after = run.step(before, event).state;
+    yield [before, event, after];
+    before = after;
+  }
+}
+
+/**
+ * Replays the events from the start of the exercise, then lets the run continue by itself.
+ * @throws ImpossibleEvent
+ */
+export function judgeAttempt(exercise: Exercise, events: Iterable<ClusterEvent>): AttemptProgress {
+  const { run, start } = exercise;
+  let progress = NO_PROGRESS;
+  let snapshot = start;
+  for (const event of events) {
+    const after = run.step(snapshot, event).state;
+    progress = advanceAttempt(exercise, progress, snapshot, event, after);
+    if (progress.forbidden !== null) return progress;
+    snapshot = after;
+  }
+  for (const step of settle(run, snapshot)) {
+    if (progress.hasReachedGoal) break;
+    progress = advanceAttempt(exercise, progress, ...step);
+  }
+  return progress;
+}
+
+export const formatActionCount = (count: number): string =>
+  `${count} ${count === 1 ? 'action' : 'actions'}`;

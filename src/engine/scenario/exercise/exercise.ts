@@ -1,0 +1,62 @@
+import type { ClusterEvent } from '#protocols/api/world';
+import type { Challenge, Step } from '../format';
+import { createRun, type Run, type Snapshot } from '../run';
+import type { ScriptFailure } from '../scriptRunner';
+
+/** A scenario's challenge and the point at which it starts. */
+export interface Exercise {
+  readonly challenge: Challenge;
+  readonly run: Run;
+  /** The events of the script. */
+  readonly setup: readonly ClusterEvent[];
+  /** The snapshot after them. */
+  readonly start: Snapshot;
+}
+
+/** Limits the script, and each attempt, so that checking one stays quick. */
+export const MAX_EXERCISE_EVENTS = 50_000;
+
+/** Null if the run's scenario has no challenge. */
+export function createExercise(run: Run): Exercise | null {
+  const { challenge } = run.scenario;
+  if (!challenge) return null;
+  const { events, end } = playScript(run);
+  return { challenge, run, setup: events, start: end };
+}
+
+export interface PlayedSteps {
+  readonly events: readonly ClusterEvent[];
+  /** Its step index counts from the first of the given steps. */
+  readonly failure: ScriptFailure | null;
+}
+
+/** Plays a solution or a decoy from the start of the exercise. */
+export function playSteps({ run, setup }: Exercise, steps: readonly Step[]): PlayedSteps {
+  // A `never` step applies only to the end of the script.
+  const script = run.scenario.script.filter(({ verb }) => verb !== 'never');
+  const extended = createRun({ ...run.scenario, script: [...script, ...steps] });
+  const { events, end } = playScript(extended);
+  const failure = findScriptFailure(extended, end);
+  return {
+    events: events.slice(setup.length),
+    failure: failure && { ...failure, step: failure.step - script.length },
+  };
+}
+
+export function playScript(run: Run): { events: ClusterEvent[]; end: Snapshot } {
+  const events: ClusterEvent[] = [];
+  let end = run.initial;
+  while (!run.isFinished(end) && events.length < MAX_EXERCISE_EVENTS) {
+    const event = run.next(end);
+    if (!event) break;
+    events.push(event);
+    end = run.step(end, event).state;
+  }
+  return { events, end };
+}
+
+/** Why the script did not reach its end; null if it did. */
+export function findScriptFailure(run: Run, end: Snapshot): ScriptFailure | null {
+  if (run.isFinished(end)) return end.cue.failure;
+  return { step: end.cue.step, message: `does not end within ${MAX_EXERCISE_EVENTS} events` };
+}

@@ -1,0 +1,28 @@
+import { formatAddress } from '#simulator/address';
+import { getNode, type PendingTimer } from '#simulator/world';
+import { conditionHolds } from '../evaluateCondition';
+import type { Challenge } from '../format';
+import type { Snapshot } from '../run';
+
+export interface OfferedTimer extends PendingTimer {
+  /** The author's words for firing it. */
+  readonly label?: string;
+}
+
+/** The timers that have a button now. An attempt may fire the others too, in the sandbox. */
+export function getOfferedTimers({ allow, timers }: Challenge, snapshot: Snapshot): OfferedTimer[] {
+  const { world } = snapshot;
+  const pending = world.timers.filter(
+    ({ node }) => allow.includes('fire') && getNode(world, node).status === 'up',
+  );
+  if (!timers) return pending;
+  return pending.flatMap((one) => {
+    const offer = timers.find(
+      ({ peer, timer, when }) =>
+        peer === formatAddress(one.node) &&
+        `${one.name} `.startsWith(`${timer} `) &&
+        (!when || conditionHolds(when, { ...snapshot, sentCount: () => 0 })),
+    );
+    return offer ? [{ ...one, label: offer.label }] : [];
+  });
+}

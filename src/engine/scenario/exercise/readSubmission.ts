@@ -1,0 +1,81 @@
+import * as v from 'valibot';
+import type { ClusterEvent } from '#protocols/api/world';
+import { type ClusterSettings, decodeScenario, type Scenario } from '../format';
+import { formatParseError } from '../format/parseError';
+import { createRun, findScenarioError } from '../run';
+import { digestScenario, shortenDigest } from '../sharing/digests';
+import { decodeRunLink } from '../sharing/link/codec';
+import { matchesSharedSnapshot, resolveLinkScenario } from '../sharing/link/sharedRun';
+import { replayRunPath } from '../sharing/replay';
+import { MAX_EXERCISE_EVENTS, playScript } from './exercise';
+
+/** What happened in a submitted run, from its beginning. Nothing else in it is judged. */
+export interface SubmittedRun {
+  readonly form: 'link' | 'file';
+  /** Of the exercise that it claims to be for. */
+  readonly title: string;
+  readonly cluster: ClusterSettings;
+  readonly events: readonly ClusterEvent[];
+}
+
+export interface RefusedSubmission {
+  readonly verdict: 'not solved' | 'invalid';
+  readonly message: string;
+}
+
+export const invalid = (message: string): RefusedSubmission => ({ verdict: 'invalid', message });
+
+const TOO_LONG = invalid(`expected a run of at most ${MAX_EXERCISE_EVENTS} events`);
+
+export function readRecording(text: string): SubmittedRun | RefusedSubmission {
+  const decoded = decodeScenario(text);
+  if (!decoded.ok) return invalid(formatParseError(decoded));
+  const { challenge: _challenge, ...scenario } = decoded.scenario;
+  const error = findScenarioError(scenario);
+  if (error) return invalid(formatParseError(error));
+  // Lenient, as in the page: the submission's own expectations decide nothing.
+  const run = createRun(scenario, { lenient: true });
+  const { events, end } = playScript(run);
+  const isCutOff = !run.isFinished(end) && events.length === MAX_EXERCISE_EVENTS;
+  const title = scenario.title.replace(/( \(recorded\))+$/, '');
+  return isCutOff ? TOO_LONG : { form: 'file', title, cluster: scenario.cluster, events };
+}
+
+/**
+ * @param text the value of `run=`
+ * @param original the instructor's scenario, for a link that only names its scenario
+ */
+export async function readLink(
+  text: string,
+  original: Scenario,
+): Promise<SubmittedRun | RefusedSubmission> {
+  const decoded = await decodeRunLink(text, v.unknown());
+  if (!decoded.ok) return invalid(formatParseError(decoded));
+  const { source, path, cursor } = decoded.link;
+  const resolved = resolveLinkScenario(decoded.link, original);
+  // A reworded exercise has another digest. Its links still count if they replay to the same state.
+  const otherExercise: RefusedSubmission | null =
+    'id' in source && source.digest !== shortenDigest(digestScenario(original))
+      ? {
+          verdict: 'not solved',
+          message: `the link is for "${source.id}", which differs from this exercise`,
+        }
+      : null;
+  if (!resolved.ok) return otherExercise ?? invalid(formatParseError(resolved));
+  if (path.length > MAX_EXERCISE_EVENTS) return otherExercise ?? TOO_LONG;
+  const run = createRun(resolved.scenario, { lenient: true });
+  const replay = replayRunPath(run, path);
+  const { title, cluster } = resolved.scenario;
+  const events: ClusterEvent[] = [];
+  let isSameRun =
+    !otherExercise || (cursor === 0 && matchesSharedSnapshot(decoded.link, run.initial));
+  for (;;) {
+    const { done, value } = replay.next();
+    if (!done) {
+      events.push(value.event);
+      isSameRun ||= events.length === cursor && matchesSharedSnapshot(decoded.link, value.after);
+    } else if (otherExercise && !isSameRun) return otherExercise;
+    else if (value.stopped === null) return { form: 'link', title, cluster, events };
+    else return invalid(`event ${value.eventIndex + 1} cannot be replayed: ${value.stopped}`);
+  }
+}

@@ -1,0 +1,52 @@
+import { isJsonEqual } from '#lib/json';
+import { isClerk } from '#protocols/api/clerkCalls';
+import type { Address } from '#simulator/address';
+import { getManualEventTime } from '#simulator/manualEventTime';
+import { findEnvelope, getNode } from '#simulator/world';
+import type { Snapshot } from '../run';
+import type { Exercise } from './exercise';
+import { getOfferedTimers } from './offeredTimers';
+
+/** A leader or follower lets a timeout or two pass before it sends anything again. */
+const MAX_FIRINGS = 3;
+
+/**
+ * Whether an event wasted a message, and its sender or receiver would try again on a timeout that the
+ * exercise does not offer.
+ */
+export function isRetryWithheld(
+  { run, challenge }: Exercise,
+  before: Snapshot,
+  after: Snapshot,
+): boolean {
+  const { world } = after;
+  const wasted = before.world.wires.find(({ id }) => !findEnvelope(world, id));
+  const hadEffect =
+    world.wires.length >= before.world.wires.length ||
+    !isJsonEqual(before.world.nodes, world.nodes);
+  if (!wasted || hadEffect) return false;
+  const ends = [wasted.from, wasted.to];
+  if (ends.some((end) => getNode(world, end).status !== 'up')) return false;
+
+  function retries(node: Address, timer: string): boolean {
+    const action = { type: 'fire', node, timer } as const;
+    let snapshot = after;
+    for (let i = 0; i < MAX_FIRINGS; i++) {
+      if (!snapshot.world.timers.some((one) => one.node === node && one.name === timer)) break;
+      const at = getManualEventTime(snapshot.world, action);
+      const { state, record } = run.step(snapshot, { ...action, at }, []);
+      // A client tries the next server.
+      if (record.posted.some(({ wire }) => isClerk(node) || ends.includes(wire.to))) return true;
+      snapshot = state;
+    }
+    return false;
+  }
+
+  const offered = getOfferedTimers(challenge, after);
+  return world.timers.some(
+    ({ node, name }) =>
+      ends.includes(node) &&
+      !offered.some((one) => one.node === node && one.name === name) &&
+      retries(node, name),
+  );
+}

@@ -1,0 +1,44 @@
+import { isJsonEqual } from '#lib/json';
+import type { ClusterWorld } from '#protocols/api/world';
+import type { ClusterKernel } from '#protocols/registry/kernels';
+import { type ClusterReaction, createNodeSimulator, type NodeSimulator } from './nodeSimulator';
+
+/**
+ * A node simulator that notices whether the enabled bugs ever behave differently from the correct
+ * protocol.
+ */
+export interface BugEffectTracker extends NodeSimulator {
+  /** True if bugs are enabled and every reaction so far matched the correct protocol. */
+  readonly bugsHadNoEffect: boolean;
+}
+
+/**
+ * Runs both versions until they first differ. Both start from `present`, which includes any earlier
+ * effects of the bugs.
+ */
+export function createBugEffectTracker(
+  kernel: ClusterKernel,
+  present: ClusterWorld,
+): BugEffectTracker {
+  const { broken = [], ...world } = present;
+  const actual = createNodeSimulator(kernel, present);
+  const correct = createNodeSimulator(kernel, world);
+  let bugsHadNoEffect = broken.length > 0;
+
+  function compared(answer: ClusterReaction, asked: () => ClusterReaction): ClusterReaction {
+    if (bugsHadNoEffect) bugsHadNoEffect = isSame(answer, asked());
+    return answer;
+  }
+
+  return {
+    ...actual,
+    receive: (...asked) => compared(actual.receive(...asked), () => correct.receive(...asked)),
+    act: (...asked) => compared(actual.act(...asked), () => correct.act(...asked)),
+    get bugsHadNoEffect() {
+      return bugsHadNoEffect;
+    },
+  };
+}
+
+const isSame = (a: ClusterReaction, b: ClusterReaction): boolean =>
+  isJsonEqual([a.node, a.sent] as never, [b.node, b.sent] as never);

@@ -1,0 +1,35 @@
+import type { ClusterEvent } from '#protocols/api/world';
+import type { Scenario, Step } from '../format';
+import { MAX_TITLE_LENGTH } from '../format/limits';
+import type { Run, Snapshot } from '../run';
+import { eventToStep } from '../sharing/record/eventToStep';
+
+/**
+ * Builds a scenario from the script as played, the events found and a final expectation. `never`
+ * steps are removed, because the search may have found exactly what they forbid.
+ * @throws Error if an event cannot be expressed as a script step
+ */
+export function createCounterexampleScenario(
+  { scenario, step }: Pick<Run, 'scenario' | 'step'>,
+  from: Snapshot,
+  events: readonly ClusterEvent[],
+  end: Step | null,
+): Scenario {
+  const found: Step[] = [];
+  let snapshot = from;
+  for (const event of events) {
+    const written = eventToStep(event, snapshot.world);
+    if (typeof written === 'string') throw new Error(written);
+    found.push(written);
+    snapshot = step(snapshot, event).state;
+  }
+  const played = scenario.script.filter(({ verb }) => verb !== 'never');
+  const script = [...played, ...found, ...(end ? [end] : [])];
+  const { challenge: _challenge, ...rest } = scenario;
+  return {
+    ...rest,
+    title: `Counterexample: ${scenario.title}`.slice(0, MAX_TITLE_LENGTH),
+    script,
+    origin: script.map((_, i) => `/script/${i}`),
+  };
+}

@@ -1,0 +1,40 @@
+import {
+  WORKER_READY,
+  type WorkerCommand,
+  type WorkerReport,
+} from '../../safety/explorer/worker/messages';
+import { serveSearches } from '../../safety/explorer/worker/serveSearches';
+import { startExploration } from './exploration';
+import type { ExploreRequest, SearchProgress, SearchResult } from './types';
+
+interface WorkerScope {
+  onmessage: ((event: { readonly data: WorkerCommand<ExploreRequest> }) => void) | null;
+  postMessage(report: WorkerReport<SearchProgress, SearchResult> | typeof WORKER_READY): void;
+}
+
+const scope = globalThis as unknown as WorkerScope;
+const now = () => performance.now();
+
+/**
+ * Yields with a message to itself, which queues behind incoming messages and is not throttled like
+ * a timer.
+ */
+const channel = new MessageChannel();
+let next: (() => void) | null = null;
+channel.port1.onmessage = () => next?.();
+
+serveSearches<ExploreRequest, SearchProgress, SearchResult>(
+  {
+    listen(listener) {
+      scope.onmessage = ({ data }) => listener(data);
+    },
+    post: (report) => scope.postMessage(report),
+    now,
+    later(callback) {
+      next = callback;
+      channel.port2.postMessage(null);
+    },
+  },
+  (request) => startExploration(request, now),
+);
+scope.postMessage(WORKER_READY);

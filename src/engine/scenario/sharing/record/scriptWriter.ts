@@ -1,0 +1,171 @@
+import { isJsonEqual } from '#lib/json';
+import type { ClusterEvent } from '#protocols/api/world';
+import { getClusterKernel } from '#protocols/registry/kernels';
+import { type Micros, microsToMs } from '#simulator/time';
+import type { Scenario, Step, StepArgs } from '../../format';
+import type { Run, Snapshot } from '../../run';
+import { getStepAction } from '../../stepEvents';
+import type { ReplayEnd, ReplayedEvent } from '../replay';
+import { eventToStep } from './eventToStep';
+
+/** The snapshot after `eventIndex` events. */
+interface RecordedPosition {
+  readonly eventIndex: number;
+  /**
+   * Its position among the scenario's own captions and questions there, as a step index. Defaults
+   * to last.
+   */
+  readonly order?: number;
+}
+
+export type RecordedCaption = Omit<StepArgs['say'], 'expect'> & RecordedPosition;
+export type RecordedQuestion = StepArgs['ask'] & RecordedPosition;
+export type RecordedText = RecordedCaption | RecordedQuestion;
+
+/** A text step and its sort key among those at the same snapshot. */
+interface OrderedStep {
+  readonly order: number;
+  readonly step: Step;
+}
+
+/** Builds a script of timed actions and captions while a run is replayed. */
+export interface ScriptWriter {
+  /** Records an event. Returns an error message if no script step can express it. */
+  note(played: ReplayedEvent): string | null;
+  /** Returns the finished script. */
+  end(ending: ReplayEnd): readonly Step[];
+}
+
+/**
+ * @param narration sorted by event index
+ * @param replacesNarration omits the scenario's captions and questions
+ */
+export function createScriptWriter(
+  { scenario, sameEvent, initial }: Run,
+  narration: readonly RecordedText[],
+  replacesNarration = false,
+): ScriptWriter {
+  const keptVerbs: typeof TEXT_VERBS = replacesNarration ? ['note'] : TEXT_VERBS;
+  const kernel = getClusterKernel(scenario.cluster);
+  const steps: Step[] = [];
+  /** The number of events covered by the script so far. */
+  let written = 0;
+  let narrated = 0;
+  let previous: ReplayedEvent | null = null;
+  /** The scenario's own captions at the current snapshot. */
+  let pendingCaptions = captionsBetween(scenario, 0, initial.cue.step, keptVerbs);
+
+  /**
+   * Advances the script to this snapshot. If waiting for its time gets there, returns that time for
+   * the next step; otherwise writes a `run` step that counts events.
+   * @param step the next step, if it is an action
+   */
+  function advanceTo(eventIndex: number, now: Micros, step?: Step): { at: number } | null {
+    if (written === eventIndex) return null;
+    const waits = previous !== null && waitEndsAfterEvent(previous, now, step);
+    if (!waits) steps.push({ verb: 'run', arg: { events: eventIndex - written } });
+    written = eventIndex;
+    return waits ? { at: microsToMs(now) } : null;
+  }
+
+  function writeCaptions(eventIndex: number, { world }: Snapshot): void {
+    const captions = pendingCaptions;
+    pendingCaptions = [];
+    for (
+      let next = narration[narrated];
+      next && next.eventIndex <= eventIndex;
+      next = narration[narrated]
+    ) {
+      const { eventIndex: _depth, order = LAST, ...arg } = next;
+      captions.push({
+        order,
+        step: 'question' in arg ? { verb: 'ask', arg } : { verb: 'say', arg },
+      });
+      narrated++;
+    }
+    captions.sort((a, b) => a.order - b.order);
+    for (const {
+      step: { at: _at, ...step },
+    } of captions)
+      steps.push({ ...step, ...advanceTo(eventIndex, world.now) } as Step);
+  }
+
+  function write({ eventIndex, before: { world }, event }: ReplayedEvent): string | null {
+    const step = event.type === 'wait' ? WAIT : eventToStep(event, world);
+    if (typeof step === 'string') return step;
+    if (event.at === world.now) advanceTo(eventIndex, world.now, step);
+    steps.push({ ...step, at: microsToMs(event.at) });
+    written = eventIndex + 1;
+    return null;
+  }
+
+  return {
+    note(played) {
+      const { eventIndex, before, event, after } = played;
+      writeCaptions(eventIndex, before);
+      const own = kernel.next(before.world);
+      const isOwn = own !== null && sameEvent(own, event);
+      const error = isOwn ? null : (findUnrecordableReason(event, own, before) ?? write(played));
+      if (error !== null) return error;
+      previous = played;
+      pendingCaptions = captionsBetween(scenario, before.cue.step, after.cue.step, keptVerbs);
+      return null;
+    },
+    end({ eventIndex, snapshot }) {
+      writeCaptions(eventIndex, snapshot);
+      const time = advanceTo(eventIndex, snapshot.world.now);
+      if (time) steps.push({ ...WAIT, ...time });
+      return steps;
+    },
+  };
+}
+
+/** Combined with `at`, advances to that time. */
+const WAIT: Step = { verb: 'run', arg: { ms: 0 } };
+
+/** Whether waiting until this time ends after the event rather than before it. */
+function waitEndsAfterEvent({ before, event }: ReplayedEvent, now: Micros, step?: Step): boolean {
+  if (before.world.now === now) return false;
+  // An identical automatic event would be mistaken for the script's action.
+  const action = step && getStepAction(step, { ...before.world, now });
+  return !(action && 'event' in action && isJsonEqual(action.event, event));
+}
+
+/** @param own the event that the simulation would have produced */
+function findUnrecordableReason(
+  event: ClusterEvent,
+  own: ClusterEvent | null,
+  { world }: Snapshot,
+): string | null {
+  if (event.at === world.now)
+    return event.type === 'wait' ? 'a script cannot wait for zero time' : null;
+  return own && own.at <= event.at
+    ? 'a script cannot advance time past an event that is due'
+    : null;
+}
+
+/**
+ * The text steps between two script positions. Their expectations are removed, since they need not
+ * hold in this run.
+ */
+function captionsBetween(
+  { script }: Scenario,
+  from: number,
+  to: number,
+  keptVerbs: readonly Step['verb'][],
+): OrderedStep[] {
+  return script
+    .slice(from, to)
+    .map((step, i) => ({ order: from + i, step: withoutClaim(step) }))
+    .filter(({ step }) => keptVerbs.includes(step.verb));
+}
+
+function withoutClaim(step: Step): Step {
+  if (step.verb !== 'say') return step;
+  const { expect: _claim, ...arg } = step.arg;
+  return { ...step, arg };
+}
+
+const TEXT_VERBS: readonly Step['verb'][] = ['say', 'ask', 'note'];
+
+const LAST = Number.MAX_SAFE_INTEGER;

@@ -1,0 +1,104 @@
+import type { SnapshotId } from '#simulator/history';
+import type {
+  CaptionedBranch,
+  DraftPosition,
+  DraftQuestion,
+  DraftSlide,
+} from '../../history/captionedBranch';
+import type { Run } from '../../scenario/run';
+
+export type DraftStop = DraftSlide | DraftQuestion;
+
+export const isDraftQuestion = (stop: DraftStop): stop is DraftQuestion => 'question' in stop;
+
+/** The user's edits to a run's slides and questions. A draft applies only to its own run. */
+export interface LessonDraft {
+  readonly run: Run;
+  /** Null keeps the scenario's own. */
+  readonly title: string | null;
+  readonly summary: string | null;
+  /** Whether the log is beside the cluster. Without it, the scenario decides. */
+  readonly log?: boolean;
+  /** A slide without text, drawing keys or notes is deleted. */
+  readonly notes: readonly Edit<DraftSlide>[];
+  /** A question without options is deleted. */
+  readonly questions: readonly Edit<DraftQuestion>[];
+}
+
+/**
+ * Replaces any slide or question with the same order at that snapshot. Edits belong to
+ * snapshots, not event indexes, so they follow their branch when the user switches or undoes.
+ */
+export type Edit<T extends DraftPosition> = T & { readonly snapshot: SnapshotId };
+
+/** Returns an empty draft if `draft` is null or belongs to another run. */
+export const getDraftForBranch = (
+  draft: LessonDraft | null,
+  { run }: CaptionedBranch,
+): LessonDraft =>
+  draft?.run === run ? draft : { run, title: null, summary: null, notes: [], questions: [] };
+
+export function hasDraftEdits(draft: LessonDraft | null, branch: CaptionedBranch): boolean {
+  const { title, summary, log, notes, questions } = getDraftForBranch(draft, branch);
+  const edits = [...notes, ...questions];
+  return (
+    title !== null ||
+    summary !== null ||
+    log !== undefined ||
+    edits.some((edit) => isOnBranch(edit, branch))
+  );
+}
+
+/** The script's slides on the current branch, with the user's edits applied. */
+export function getDraftSlides(
+  draft: LessonDraft | null,
+  branch: CaptionedBranch,
+): readonly DraftSlide[] {
+  const edits = getDraftForBranch(draft, branch).notes.filter((edit) => isOnBranch(edit, branch));
+  const written = edits
+    .filter(
+      ({ text, point, draw, hide, machines, notes }) =>
+        text !== '' || point || draw || hide || machines || notes,
+    )
+    .map(({ snapshot: _snapshot, ...slide }) => slide);
+  return [...withoutEdited(branch.slides, edits), ...written].sort(comparePositions);
+}
+
+/** The script's questions on the current branch, with the user's edits applied. */
+export function getDraftQuestions(
+  draft: LessonDraft | null,
+  branch: CaptionedBranch,
+): readonly DraftQuestion[] {
+  const edits = getDraftForBranch(draft, branch).questions.filter((edit) =>
+    isOnBranch(edit, branch),
+  );
+  const written = edits
+    .filter(({ options }) => options.length > 0)
+    .map(({ snapshot: _snapshot, ...question }) => question);
+  return [...withoutEdited(branch.questions, edits), ...written].sort(comparePositions);
+}
+
+/** What a file of the lesson contains: the slides and questions that have a text, in order. */
+export function getDraftNarration(
+  draft: LessonDraft | null,
+  branch: CaptionedBranch,
+): readonly DraftStop[] {
+  return [
+    ...getDraftSlides(draft, branch).filter(({ text }) => text !== ''),
+    ...getDraftQuestions(draft, branch).filter(({ question }) => question !== ''),
+  ].sort(comparePositions);
+}
+
+const isOnBranch = ({ eventIndex, snapshot }: Edit<DraftPosition>, branch: CaptionedBranch) =>
+  branch.idAt(eventIndex) === snapshot;
+
+const withoutEdited = <T extends DraftPosition>(
+  own: readonly T[],
+  edits: readonly DraftPosition[],
+) => own.filter((one) => !edits.some((edit) => isSameSlidePosition(edit, one)));
+
+export const comparePositions = (a: DraftPosition, b: DraftPosition): number =>
+  a.eventIndex - b.eventIndex || a.order - b.order;
+
+export const isSameSlidePosition = (a: DraftPosition, b: DraftPosition): boolean =>
+  comparePositions(a, b) === 0;

@@ -1,0 +1,134 @@
+import { describe, expect, test } from 'vitest';
+import { isClerk } from '#protocols/api/clerkCalls';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
+import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { sampleCases } from '#testing/lib/scale.testkit';
+import { findUnlabelled, layOutCaptioned } from '#testing/web/diagrams/citations.testkit';
+import { findColumnProblems, layOutShownColumns } from '#testing/web/diagrams/citedColumns.testkit';
+import {
+  buildFocusedTimeline,
+  ROUND_OPTIONS,
+} from '../../../web/diagrams/timeline/model/focusedTimeline';
+import { getText } from '../../../web/diagrams/timeline/types/marks';
+import { getSlides } from '../../history/slides';
+import { isForgottenByAll } from '../../narration/facts/slotFacts';
+import { getBugLessonId } from '../../scenario/bugLesson';
+import { createRun } from '../../scenario/run';
+import { resolveCaption } from '../views/caption';
+import { getSubject } from '../views/subject';
+import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
+import { getFeaturedBugs } from './featuredBugs';
+import { createRunWithoutBug } from './withoutBug';
+
+const readTexts = ({ texts }) => getText(texts.map(({ label }) => label));
+
+/** What a viewer can tell apart. */
+const describePicture = ({ columns, bars }) =>
+  JSON.stringify([
+    bars.map(readTexts),
+    columns.map((placed) => [
+      readTexts(placed),
+      placed.column.isOutlined === true,
+      placed.marks.map(({ mark, lines }) => [mark.kind, mark.reply, getText(lines)]),
+    ]),
+  ]);
+
+/** Steps through an experiment, and checks that each new caption comes with a new picture that has its evidence. */
+function checkStops(scenario) {
+  const run = openRun({ protocol: scenario.cluster.protocol });
+  playExperiment(run.session, scenario);
+  run.session.playback.pause();
+  const problems = [];
+  // A run that collects garbage after its closing caption comes to rest on that caption again.
+  const told = new Set();
+  let previous = null;
+  visitStops(run, () => {
+    const { text, evidence } = resolveCaption(run.state(), run.session.record);
+    const layout = layOutShownColumns(run);
+    const found = layout ? findColumnProblems(run) : findUnlabelled(layOutCaptioned(run), evidence);
+    const picture = layout && describePicture(layout);
+    const isStill = picture !== null && picture === previous?.picture && !told.has(text);
+    if (isStill && evidence.state !== 'min') found.push(`has the picture of “${previous.text}”`);
+    problems.push(...found.map((one) => `${text} ${one}`));
+    told.add(text);
+    previous = { picture, text };
+  });
+  expect(problems).toEqual([]);
+  return run;
+}
+
+describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
+  const experiments = [3, 5].flatMap((peers) =>
+    getExperiments(protocol).map((one) => ({ ...one, peers })),
+  );
+  test.each(sampleCases(experiments))(
+    'every stop of $title is drawn with $peers servers',
+    (experiment) => {
+      const { state, session } = checkStops(
+        createExperimentScenario(experiment, { protocol, peers: experiment.peers }),
+      );
+      const { seq } = getSubject(state(), session.record);
+      // With a leader, the machines cover all slots.
+      if (protocol === 'basic') expect(isForgottenByAll(state().snapshot, seq)).toBe(false);
+    },
+  );
+
+  describe.each(getFeaturedBugs(protocol))('the bug $id', ({ id }) => {
+    const load = () => loadBundled(getBugLessonId(protocol, id));
+
+    test('ends on its broken rule and its harm, with nothing in flight', () => {
+      const layout = layOutShownColumns(checkStops(load()));
+      expect(layout === null, 'a stale read stays in Messages').toBe(load().cluster.clerks > 0);
+      if (!layout) return;
+      const marks = layout.columns.flatMap((placed) => placed.marks);
+      expect(marks.map(({ lines }) => getText(lines))).toContainEqual(
+        expect.stringMatching(/^⚠.* should /),
+      );
+      expect(layout.bars.map(readTexts).join()).toContain('Safety violated');
+      const journeys = marks.flatMap(({ mark }) => [mark.request, mark.answer]);
+      expect(journeys.filter((one) => one?.status === 'pending')).toEqual([]);
+    });
+
+    test('has a safe companion, whose claims hold and whose events are the same up to the broken rule', () => {
+      const companion = createRunWithoutBug(load());
+      const [wrong, right] = [load(), companion].map(simulate);
+      const { step } = wrong.snapshot.violations[0];
+      expect(right.events.slice(0, step)).toEqual(wrong.events.slice(0, step));
+      expect(right.snapshot.violations).toEqual([]);
+      expect(right.snapshot.cue).toMatchObject({ step: companion.script.length, failure: null });
+      expect(checkStops(companion).caption()).toBe(getSlides(companion).at(-1).text);
+    });
+  });
+});
+
+test.each(['local-read', 'multi-local-read', 'lease-never-ends'])(
+  '%s marks the server that errs and the client that is harmed',
+  (id) => {
+    const run = checkStops(loadBundled(`bugs/${id}`));
+    const options = { filter: ROUND_OPTIONS.filter, minMessages: 100 };
+    const { markers, spans, arrows } = buildFocusedTimeline(run.source(), options);
+    const reply = arrows.findLast(({ to }) => isClerk(to));
+    const findLane = (kind) => markers.find((one) => one.kind === kind).lane;
+    expect(getText(reply.lines)).toMatch(/^reply ./);
+    expect(findLane('violation')).toBe(reply.to);
+    const leases = spans
+      .filter(({ kind }) => kind.endsWith('lease'))
+      .map(({ lane, kind }) => `S${lane} ${kind}`);
+    if (id === 'lease-never-ends')
+      expect(leases).toEqual(['S1 lease', 'S1 expired-lease', 'S2 lease']);
+    expect(findLane('rule')).toBe(reply.from);
+  },
+);
+
+function simulate(scenario) {
+  const run = createRun(scenario);
+  const events = [];
+  let snapshot = run.initial;
+  while (!run.isFinished(snapshot)) {
+    const event = run.next(snapshot);
+    events.push(`${event.type} at ${event.at}`);
+    snapshot = run.step(snapshot, event).state;
+  }
+  return { events, snapshot };
+}

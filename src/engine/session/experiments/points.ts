@@ -1,0 +1,50 @@
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatBallot } from '#protocols/shared/ballot';
+import { formatAddress } from '#simulator/address';
+import { getSlotFacts } from '../../safety/recordFacts';
+import type { MessagePattern, PeerName, ScriptHighlightTarget } from '../../scenario/format';
+import type { ScriptBuilder } from './scriptBuilder';
+
+export const sent = (pattern: MessagePattern): ScriptHighlightTarget => ({
+  sent: { ...pattern, nth: 1 },
+});
+
+/** The client's latest request to a server, and its reply. */
+export const callTo = (server: PeerName): ScriptHighlightTarget[] => [
+  sent({ kind: 'request', to: server }),
+  sent({ kind: 'reply', from: server }),
+];
+
+interface RoundOptions {
+  /** Adds phase 1, which is the default only without a leader. */
+  readonly withElection?: boolean;
+  /** Leaves out the messages to this server. */
+  readonly except?: PeerName;
+}
+
+/** A chosen slot, the broadcasts of the ballot that chose it, and the majority's replies. */
+export function decidingRound(
+  script: ScriptBuilder,
+  seq: number,
+  { withElection, except }: RoundOptions = {},
+): ScriptHighlightTarget[] {
+  const { hasLeader, phaseMessageKinds } = getProtocol(script.cluster.protocol);
+  const [choice] = getSlotFacts(script.simulate().facts, seq).chosen;
+  const ballot = formatBallot(choice?.ballot ?? null);
+  const proposer = formatAddress(choice?.ballot.server ?? 0);
+  const others = script.servers.filter((server) => server !== proposer && server !== except);
+  const voters = (choice?.acceptors ?? []).map(formatAddress).filter((one) => one !== proposer);
+  function getPhase(phase: keyof typeof phaseMessageKinds): ScriptHighlightTarget[] {
+    const [request, reply] = phaseMessageKinds[phase];
+    const round = hasLeader && phase === 'promised' ? { ballot } : { ballot, seq };
+    return [
+      ...others.map((to) => sent({ kind: request, to, ...round })),
+      ...voters.map((from) => sent({ kind: reply, from, ...round })),
+    ];
+  }
+  return [
+    { chosen: seq },
+    ...((withElection ?? !hasLeader) ? getPhase('promised') : []),
+    ...getPhase('voted'),
+  ];
+}

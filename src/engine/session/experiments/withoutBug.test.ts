@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { getBugLessonId } from '../../scenario/bugLesson';
+import { runToVerdict } from '../../scenario/verdict';
+import { getFeaturedBugs } from './featuredBugs';
+import { createRunWithoutBug } from './withoutBug';
+
+const LESSONS = PROTOCOL_NAMES.flatMap((protocol) =>
+  getFeaturedBugs(protocol).map(({ id }) => getBugLessonId(protocol, id)),
+);
+
+test.each(LESSONS)('the companion of %s stays safe and keeps its claims', (id) => {
+  const companion = createRunWithoutBug(loadBundled(id));
+  const violated = new Set();
+  const verdict = runToVerdict(companion, ({ violations }) => {
+    for (const { property } of violations) violated.add(property);
+  });
+  expect([...violated]).toEqual([]);
+  expect(verdict).toMatchObject({ verdict: 'pass' });
+});

@@ -1,0 +1,31 @@
+/*
+ * A what-if makes the faults of its slide again, as ordinary actions. This file tells them from the
+ * viewer's own by comparing them with the script, so that a link needs to store nothing more.
+ */
+
+import type { Action } from '../../history/externalEvents';
+import { getMessageKey, listFaults } from '../../history/whatIf';
+import type { Scenario } from '../../scenario/format';
+import { getScriptedRun } from './scriptedRun';
+
+const getFaultKey = ({ event, message }: Action): string =>
+  message ? `${event.type} ${getMessageKey(message)}` : JSON.stringify({ ...event, at: 0 });
+
+/**
+ * @param departure the viewer's first action
+ * @param slideEnd the script's last event that the viewer has seen
+ */
+export function omitKeptFaults(
+  actions: readonly Action[],
+  scenario: Scenario,
+  departure: number,
+  slideEnd = Infinity,
+): readonly Action[] {
+  const script = actions.some((one) => one.eventIndex !== departure) && getScriptedRun(scenario);
+  const unmatched = script ? listFaults(script, departure - 1, slideEnd).map(getFaultKey) : [];
+  return actions.filter((action) => {
+    const index = unmatched.indexOf(getFaultKey(action));
+    if (index >= 0) unmatched.splice(index, 1);
+    return index < 0 || action.eventIndex === departure;
+  });
+}

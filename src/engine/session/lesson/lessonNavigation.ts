@@ -1,0 +1,99 @@
+import type { QuizQuestion } from '../../history/questions';
+import { findPreviousSlide, type RequestedStop, type SteppingMode } from '../../history/slides';
+import type { Snapshot } from '../../scenario/run';
+import { playToEnd, playUntilReached } from '../playback/moves';
+import type { SessionCore } from '../playback/sessionCore';
+
+/** Moves the cursor between slides. */
+export interface LessonNavigation {
+  /** After the last slide, goes to the end of the script. */
+  nextSlide(): void;
+  /** Goes to the start of the current slide or, from there, to the previous one. */
+  previousSlide(): void;
+  /** Simulates up to the slide if necessary, then calls `onShown`. -1 is the start of the run. */
+  goToSlide(slide: number, onShown?: () => void): void;
+  /** Seeks to the question, simulating if necessary. */
+  goToQuestion(question: QuizQuestion, onShown?: () => void): void;
+  /** Changes what the arrow keys step by, without moving the cursor. */
+  setSteppingMode(stepping: SteppingMode): void;
+}
+
+/** Switches to whichever branch continues as the script does where the user first acted. */
+export function returnToScript({ branch, branchManager }: SessionCore): void {
+  const { run, departures, snapshotAt } = branch();
+  if (departures[0] === undefined) return;
+  const next = run.next(snapshotAt(departures[0] - 1) as Snapshot);
+  const trial = { events: next ? [next] : [], leadUp: 0, name: 'the lesson' };
+  branchManager.applyAsBranch(
+    branchManager.placeAt(departures[0] - 1),
+    trial,
+    'Back to the lesson.',
+  );
+}
+
+export function createLessonNavigation(core: SessionCore): LessonNavigation {
+  const { store, branch } = core;
+
+  function goToSlide(slide: number, onShown?: () => void): void {
+    const wanted = Math.min(slide, branch().slides.length - 1);
+    seekToStop('slideEventIndexes', wanted, { slide: wanted }, onShown);
+  }
+
+  function seekToStop(
+    list: 'slideEventIndexes' | 'questionEventIndexes',
+    nth: number,
+    stop: RequestedStop,
+    onShown?: () => void,
+  ): void {
+    if (!core.beginMove()) return;
+    const isReached = () => nth < branch()[list].length;
+    if (!isReached() && branch().hasLeftLesson(branch().length)) returnToScript(core);
+    playUntilReached(core, {
+      label: 'Going to the next slide',
+      isReached,
+      arrived(reason) {
+        if (isReached()) branch().seek(branch()[list][nth] ?? 0);
+        else core.showToast(`That slide was not reached. ${reason}`);
+      },
+      stop,
+      onShown,
+    });
+  }
+
+  function goToQuestion(question: QuizQuestion, onShown?: () => void): void {
+    const slide = branch().slides.findLastIndex(({ step }) => step < question.step);
+    seekToStop(
+      'questionEventIndexes',
+      branch().questions.indexOf(question),
+      { slide, question },
+      onShown,
+    );
+  }
+
+  function nextSlide(): void {
+    const { lesson, eventIndex } = store.getState();
+    if (lesson.slide + 1 < lesson.slides) {
+      goToSlide(lesson.slide + 1);
+      return;
+    }
+    // Stay on the last slide, even if others begin at the same event.
+    const isLast = () =>
+      branch().eventIndex === eventIndex && core.showToast('This was the last slide.');
+    playToEnd(core, isLast, { slide: lesson.slide });
+  }
+
+  return {
+    nextSlide,
+    previousSlide() {
+      const { lesson, eventIndex } = store.getState();
+      goToSlide(findPreviousSlide(branch().slideEventIndexes, eventIndex, lesson.slide));
+    },
+    goToSlide,
+    goToQuestion,
+    setSteppingMode(stepping) {
+      if (stepping === 'beats' && branch().slides.length === 0) return;
+      store.setState(({ lesson }) => ({ lesson: { ...lesson, stepping } }));
+      core.show();
+    },
+  };
+}

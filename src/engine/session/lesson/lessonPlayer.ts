@@ -1,0 +1,286 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../history/questions';
+import { isOwnRun } from '../../history/slides';
+import type { Scenario } from '../../scenario/format';
+import { playToEnd } from '../playback/moves';
+import type { PlaybackControls } from '../playback/playback';
+import type { SessionCore } from '../playback/sessionCore';
+import type { ExercisePlayer } from './exercisePlayer';
+import {
+  getLessonMove,
+  getSlideAfterNext,
+  isLessonOver,
+  type LessonCommand,
+  type LessonMove,
+  type LessonSituation,
+} from './lessonMoves';
+import type { LessonNavigation } from './lessonNavigation';
+import { findQuestionAhead, findQuestionBehind, getExerciseSituation } from './lessonSituation';
+import {
+  type ActivePlaylist,
+  createPlaylistCursor,
+  getPlaylistSituation,
+  type PlaylistCursor,
+} from './playlistPlayer';
+import { countFigureSteps } from './playlistSlides';
+import { createSlideshow } from './slideshow';
+import { createTransitionPlayer, type TransitionPlayer } from './slideTransition';
+import { createWhatIfController, type WhatIfController } from './whatIf';
+
+/** Presents a lesson or playlist by carrying out the moves that `getLessonMove` decides. */
+export interface LessonPlayer
+  extends Pick<WhatIfController, 'perform' | 'describeActions' | 'describeStop' | 'findWhatIfEnd'>,
+    Pick<PlaylistCursor, 'playlist' | 'followDecks' | 'showFigureStep'>,
+    Pick<TransitionPlayer, 'transition'> {
+  /** Moves the messages that follow an event, up to the cursor. */
+  readonly animate: TransitionPlayer['start'];
+  next(): void;
+  back(): void;
+  /** Moves to the run's next stop as a slide does. Returns false if there is none. */
+  nextPhase(): boolean;
+  /** Ends a what-if and returns to where the lesson was left. */
+  returnToLesson(): void;
+  /** Goes to a slide of the playlist or, without one, of the run. Also ends a what-if. */
+  goToSlide(slide: number): void;
+  /** Goes to a question that follows a slide of the playlist. */
+  goToQuestion(slide: number, question: QuizQuestion): void;
+  /** Calls back on each Next in a playlist, before it moves. */
+  onNext(listener: NextListener): void;
+  /** True after the last slide, its questions and its exercise. */
+  isOver(): boolean;
+  /** Whether a what-if shows its outcome, so that Next leaves it. */
+  hasWhatIfEnded(): boolean;
+  /** The slideshow stays on each slide long enough to read it. */
+  toggleSlideshow(): void;
+  /** Whether the run is the user's own, which has phases instead of slides. */
+  isOwnRun(): boolean;
+  /** Takes a single step in a what-if or in the user's own run. Elsewhere it is Next or Back. */
+  step(direction: 1 | -1): void;
+  /** The selection can be changed until the lesson moves on. */
+  selectAnswer(option: number): void;
+  readonly answers: StoreApi<QuizAnswers>;
+  /** From now on, Next and Back hand control to the deck at either end. */
+  joinHostDeck(deck: HostDeck): void;
+}
+
+/** @param to the index of the slide that Next leads to, which may be the current one */
+type NextListener = (playlist: ActivePlaylist, to: number) => void;
+
+const NO_ANSWER: QuizAnswer = { option: null, firstOption: null, isSubmitted: false };
+
+/** A slide deck around an embed. */
+export interface HostDeck {
+  hasSlides(): boolean;
+  handOver(edge: 'before-first' | 'after-last'): void;
+}
+
+interface LessonPlayerOptions {
+  readonly lesson: LessonNavigation;
+  readonly exercise: ExercisePlayer;
+  readonly playback: PlaybackControls;
+  open(scenario: Scenario, id: string | null): void;
+  prefersReducedMotion(): boolean;
+}
+
+export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptions): LessonPlayer {
+  const { store } = core;
+  const { lesson, exercise } = options;
+  const answers = createStore<QuizAnswers>(() => new Map());
+  const whatIf = createWhatIfController(core);
+  const { transition, ...motion } = createTransitionPlayer(core, options.prefersReducedMotion);
+  const { playlist, ...cursor } = createPlaylistCursor(store, options.open, goToRunSlide);
+  const isOver = (): boolean => isLessonOver(getSituation());
+  const next = (): void => run('next');
+  const isWhatIfUnfinished = (): boolean => isInWhatIf() && !whatIf.hasEnded();
+  const slideshow = createSlideshow(core, { transition, isOver, isWhatIfUnfinished, next });
+  const nextListeners: NextListener[] = [];
+  let hostDeck: HostDeck | null = null;
+
+  const showsOwnRun = (): boolean =>
+    !hostDeck && !playlist.getState() && isOwnRun(store.getState().scenario);
+  const isInWhatIf = (): boolean =>
+    store.getState().lesson.leftAtSlide !== null && !showsOwnRun() && !exercise.getAttempt();
+  const hasWhatIfEnded = (): boolean => isInWhatIf() && whatIf.hasEnded();
+  const hasShortWhatIfs = (): boolean => store.getState().scenario.playback?.shortWhatIfs ?? false;
+
+  function getSituation(): LessonSituation {
+    const state = store.getState();
+    return {
+      isInTransition: transition.getState() !== null,
+      lesson: state.lesson,
+      questionAhead: findQuestionAhead(state, core.branch(), answers.getState()),
+      questionBehind: findQuestionBehind(state),
+      isOwnRun: showsOwnRun(),
+      hasWhatIfEnded: hasWhatIfEnded(),
+      hasShortWhatIfs: hasShortWhatIfs(),
+      playlist: getPlaylistSituation(playlist.getState(), state),
+      exercise: getExerciseSituation(state, playlist.getState(), exercise),
+      hostDeck: hostDeck && { hasSlides: hostDeck.hasSlides() },
+    };
+  }
+
+  function run(command: LessonCommand): void {
+    if (store.getState().player === 'loading') return;
+    const move = getLessonMove(getSituation(), command);
+    const { question } = store.getState().lesson;
+    if (question && command === 'next' && 'stop' in move)
+      updateAnswer(question, { isSubmitted: true });
+    if (command === 'next') notifyNext(move);
+    motion.finish();
+    carryOut(move, command);
+  }
+
+  function notifyNext(move: LessonMove): void {
+    const deck = playlist.getState();
+    if (!deck) return;
+    for (const listener of nextListeners) listener(deck, getSlideAfterNext(move, deck.at));
+  }
+
+  function carryOut(move: LessonMove, command: LessonCommand): unknown {
+    const { eventIndex, lesson: origin } = store.getState();
+    switch (move.type) {
+      case 'stay':
+      case 'finishTransition':
+        return;
+      case 'reportEnd':
+        return core.showToast('This was the last slide.');
+      case 'handOver':
+        return hostDeck?.handOver(move.edge);
+      case 'playTo':
+        return goToStop(move.stop, () => motion.start(eventIndex, origin));
+      case 'jumpTo':
+        return goToStop(move.stop);
+      case 'previousSlide':
+        return lesson.previousSlide();
+      case 'openPlaylistSlide':
+        return cursor.goTo(move.at, command === 'back' ? getLastFigureStep(move.at) : 0);
+      case 'showFigureStep':
+        return cursor.showFigureStep(move.step);
+      case 'stepWhatIf':
+        whatIf.nextPhase();
+        // The outcome stays until the lecturer goes on.
+        if (whatIf.hasEnded()) core.pause();
+        return motion.start(eventIndex, origin);
+      case 'stepWhatIfBack':
+        // A what-if that plays by itself would go forward again.
+        core.pause();
+        return whatIf.previousPhase();
+      case 'stepOwnRun':
+        return nextPhase();
+      case 'stepOwnRunBack':
+        return options.playback.previousPhase();
+      case 'returnToLesson':
+        return whatIf.returnToLesson();
+      case 'continueLesson':
+        whatIf.returnToLesson();
+        // A question that the what-if interrupted is still to be answered.
+        return store.getState().lesson.question ? undefined : next();
+      case 'startExercise':
+        return exercise.startOver();
+      case 'leaveExercise':
+        exercise.startOver();
+        return cursor.goTo(move.at);
+      case 'setExerciseMode':
+        return exercise.ui.setState({ mode: move.mode });
+      case 'undoAttempt':
+        return exercise.undo();
+      case 'showSolution':
+        return exercise.showSolution();
+      case 'stepSolution':
+        return exercise.stepSolution();
+    }
+  }
+
+  function nextPhase(): boolean {
+    const { eventIndex, lesson: origin } = store.getState();
+    const hasMoved = options.playback.nextPhase();
+    if (hasMoved) motion.start(eventIndex, origin);
+    return hasMoved;
+  }
+
+  /** Back arrives at a figure as Next left it. */
+  function getLastFigureStep(at: number): number {
+    return countFigureSteps(playlist.getState()?.slides[at]);
+  }
+
+  function goToStop(stop: number | QuizQuestion, onShown?: () => void): void {
+    if (typeof stop !== 'number') lesson.goToQuestion(stop, onShown);
+    // A run without slides plays to its end.
+    else if (store.getState().lesson.slides === 0) playToEnd(core, onShown);
+    else lesson.goToSlide(stop, onShown);
+  }
+
+  function goToRunSlide(slide: number): void {
+    motion.finish();
+    whatIf.returnToLesson();
+    lesson.goToSlide(slide);
+  }
+
+  function updateAnswer(question: QuizQuestion, change: Partial<QuizAnswer>): void {
+    const answer = answers.getState().get(question) ?? NO_ANSWER;
+    answers.setState(new Map(answers.getState()).set(question, { ...answer, ...change }), true);
+  }
+
+  return {
+    transition,
+    animate: motion.start,
+    playlist,
+    followDecks: cursor.followDecks,
+    showFigureStep: cursor.showFigureStep,
+    isOwnRun: showsOwnRun,
+    step(direction) {
+      if (isInWhatIf()) whatIf.step(direction);
+      else if (!showsOwnRun()) run(direction === 1 ? 'next' : 'back');
+      else if (direction === 1) options.playback.stepToChange();
+      else options.playback.stepBackToChange();
+    },
+    answers,
+    isOver,
+    hasWhatIfEnded,
+    next,
+    nextPhase,
+    back: () => run('back'),
+    returnToLesson: () => run('escape'),
+    goToSlide(slide) {
+      const followsScript =
+        store.getState().lesson.slides > 0 && core.branch().departures.length === 0;
+      if (playlist.getState()) cursor.goTo(slide);
+      else if (followsScript || !showsOwnRun()) goToRunSlide(slide);
+      // The user's own run has only its two ends.
+      else if (slide === 0) options.playback.goToStart();
+      else options.playback.finish();
+    },
+    goToQuestion(slide, question) {
+      cursor.goTo(slide);
+      lesson.goToQuestion(question);
+    },
+    onNext: (listener) => void nextListeners.push(listener),
+    toggleSlideshow() {
+      const { player, playing, keepsSending } = store.getState();
+      if (player === 'slideshow' || playing) return core.pause();
+      if (keepsSending) return options.playback.autoplay();
+      if (showsOwnRun()) return void options.playback.playOn();
+      const attempt = getSituation().exercise;
+      // The slideshow would otherwise continue the attempt.
+      if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();
+      slideshow.start();
+    },
+    selectAnswer(option) {
+      const { question } = store.getState().lesson;
+      if (question?.options[option] === undefined) return;
+      const firstOption = answers.getState().get(question)?.firstOption ?? option;
+      updateAnswer(question, { option, firstOption });
+    },
+    joinHostDeck(deck) {
+      hostDeck = deck;
+    },
+    perform(...action) {
+      const isPerformed = whatIf.perform(...action);
+      if (isPerformed && hasShortWhatIfs()) slideshow.playWhatIf();
+      return isPerformed;
+    },
+    describeActions: whatIf.describeActions,
+    findWhatIfEnd: whatIf.findWhatIfEnd,
+    describeStop: whatIf.describeStop,
+  };
+}

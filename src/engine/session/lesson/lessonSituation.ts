@@ -1,0 +1,71 @@
+import type { Branch } from '../../history/branch';
+import {
+  getQuestionsBetween,
+  getQuestionsToAsk,
+  type QuizAnswers,
+  type QuizQuestion,
+} from '../../history/questions';
+import { getSlides } from '../../history/slides';
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
+import type { SessionState } from '../state/state';
+import type { ExercisePlayer } from './exercisePlayer';
+import type { LessonSituation } from './lessonMoves';
+import type { ActivePlaylist } from './playlistPlayer';
+import { isRunSlide } from './playlistSlides';
+
+function getQuestionsAfter(
+  { scenario, preferences }: SessionState,
+  slide: number,
+): readonly QuizQuestion[] {
+  const slides = getSlides(scenario);
+  return getQuestionsBetween(
+    getQuestionsToAsk(scenario, preferences.quizMe),
+    slides[slide]?.step ?? -1,
+    slides[slide + 1]?.step ?? Number.POSITIVE_INFINITY,
+  );
+}
+
+/** Skips those behind the cursor, and those after the last slide that are already answered. */
+export function findQuestionAhead(
+  state: SessionState,
+  { questions, questionEventIndexes, eventIndex }: Branch,
+  answers: QuizAnswers,
+): QuizQuestion | undefined {
+  const { slide, slides, question } = state.lesson;
+  return getQuestionsAfter(state, slide).find(
+    (one) =>
+      one.step > (question?.step ?? -1) &&
+      (questionEventIndexes[questions.indexOf(one)] ?? eventIndex) >= eventIndex &&
+      !(slide === slides - 1 && answers.get(one)?.isSubmitted),
+  );
+}
+
+/** The question just before the current question, or before the start of the current slide. */
+export function findQuestionBehind(state: SessionState): QuizQuestion | undefined {
+  const { slide, question, isAtSlideStart } = state.lesson;
+  if (question) return getQuestionsAfter(state, slide).findLast(({ step }) => step < question.step);
+  return isAtSlideStart ? getQuestionsAfter(state, slide - 1).at(-1) : undefined;
+}
+
+export function getExerciseSituation(
+  { scenario, lesson }: SessionState,
+  playlist: ActivePlaylist | null,
+  { getAttempt, ui }: ExercisePlayer,
+): LessonSituation['exercise'] {
+  // A text slide may have the exercise open behind it.
+  const isText = playlist !== null && !isRunSlide(playlist.slides[playlist.at]);
+  if (isText || !scenario.challenge || isPuzzle(scenario)) return null;
+  const attempt = getAttempt();
+  if (!attempt) {
+    const { slide, slides, question, leftAtSlide } = lesson;
+    return slide === slides - 1 && !question && leftAtSlide === null ? 'ahead' : null;
+  }
+  const { mode, idleAt } = ui.getState();
+  const { solution, explore } = scenario.challenge;
+  return {
+    mode,
+    hasBegun: attempt.hasBegun,
+    hasAnswer: Boolean(solution ?? explore),
+    isFinished: attempt.hasReachedGoal || (mode === 'solution' && (!solution || idleAt !== null)),
+  };
+}

@@ -1,0 +1,106 @@
+import { describeMessage } from '#protocols/registry/presenters';
+import { getNodeKvState } from '#protocols/registry/serverQueries';
+import type { KvState } from '#protocols/shared/kv/store';
+import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
+import type { Address } from '#simulator/address';
+import type { Scenario, Step } from '../../scenario/format';
+import { createRun, type Snapshot } from '../../scenario/run';
+import { getConfigurationChanges } from '../../snapshot/configurations';
+import { getHighestSlot, getLogCell } from '../../snapshot/logCells';
+import { getLogProgress, getProposalWindow } from '../../snapshot/logMarkers';
+import { getProtocolLabels } from '../../snapshot/protocolLabels';
+
+/** What happens in a run up to its last slide or question, so that its diagrams can keep one shape. */
+export interface RunOutline {
+  /** The run has an exercise or no slides, so the user decides what else happens. */
+  readonly isOpenEnded: boolean;
+  /** The number of slots in use at the end. */
+  readonly slotCount: number;
+  /** How many of them the most advanced server has forgotten by then. */
+  readonly forgottenCount: number;
+  /** The number of slots up to the last that a replica's window covers, and up to the last membership change. */
+  readonly windowReach: number;
+  readonly membershipReach: number;
+  /** Every state that a server's key/value store has at the end of a step. */
+  readonly stores: readonly KvState[];
+  /** At the end of some step, a server's next slot to apply is a hole. */
+  readonly hasHoles: boolean;
+  /** A server forgets a slot, or the script calls Done. */
+  readonly collectsGarbage: boolean;
+  /** A client sends a request again. */
+  readonly hasRetries: boolean;
+  readonly reconfigures: boolean;
+  /** The ids of the messages that arrive. */
+  readonly delivered: ReadonlySet<number>;
+  /** The clients that send a request, in order of their addresses. */
+  readonly clients: readonly Address[];
+}
+
+/** Looking further ahead would delay the first slide. */
+const MAX_EVENTS = 1000;
+
+const cache = new WeakMap<Scenario, RunOutline>();
+
+export function getRunOutline(scenario: Scenario): RunOutline {
+  const outline = cache.get(scenario) ?? runAhead(scenario);
+  cache.set(scenario, outline);
+  return outline;
+}
+
+/** A recording writes a reconfiguration as the proposal of its command. */
+const isReconfiguration = ({ verb, arg }: Step): boolean =>
+  verb === 'reconfigure' || (verb === 'propose' && decodeReconfiguration(arg.value) !== null);
+
+function runAhead(scenario: Scenario): RunOutline {
+  const { script } = scenario;
+  const lastStop = script.findLastIndex(({ verb }) => verb === 'say' || verb === 'ask');
+  const run = createRun(scenario);
+  const clients = new Set<Address>();
+  const delivered = new Set<number>();
+  const stores = new Set<KvState>();
+  const { first } = getProtocolLabels(run.initial.protocol);
+  let [snapshot, hasRetries, hasHoles, lastInWindow] = [run.initial, false, false, -1];
+  function noteServers(now: Snapshot): void {
+    for (const node of now.world.nodes) {
+      const store = getNodeKvState(node);
+      if (store) stores.add(store);
+      const next = (getLogProgress(now, node.address).applied ?? first - 1) + 1;
+      hasHoles ||= getLogCell(now, node.address, next).hole;
+      lastInWindow = Math.max(lastInWindow, getProposalWindow(now, node.address)?.[1] ?? -1);
+    }
+  }
+  for (let count = 0; count < MAX_EVENTS && snapshot.cue.step <= lastStop; count++) {
+    const event = run.next(snapshot);
+    if (!event) break;
+    const { state, record } = run.step(snapshot, event);
+    if (state.cue.step !== snapshot.cue.step) noteServers(state);
+    snapshot = state;
+    if (event.type === 'deliver') delivered.add(event.wire);
+    for (const { wire } of record.posted) {
+      if (wire.message.kind !== 'request') continue;
+      clients.add(wire.message.operation.clerk);
+      hasRetries ||= describeMessage(wire.message).routine === 'retry';
+    }
+  }
+  noteServers(snapshot);
+  const countUpTo = (slot: number): number => Math.max(0, slot - first + 1);
+  const forgottenCount = Math.max(
+    ...snapshot.world.nodes.map(
+      ({ address }) => getLogProgress(snapshot, address).firstKept - first,
+    ),
+  );
+  return {
+    isOpenEnded: scenario.challenge !== undefined || lastStop < 0,
+    slotCount: countUpTo(getHighestSlot(snapshot)),
+    forgottenCount,
+    windowReach: countUpTo(lastInWindow),
+    membershipReach: countUpTo(getConfigurationChanges(snapshot).at(-1)?.slot ?? -1),
+    stores: [...stores],
+    hasHoles,
+    collectsGarbage: forgottenCount > 0 || script.some(({ verb }) => verb === 'done'),
+    hasRetries,
+    delivered,
+    reconfigures: script.some(isReconfiguration),
+    clients: [...clients].sort((a, b) => a - b),
+  };
+}

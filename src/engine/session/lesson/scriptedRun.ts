@@ -1,0 +1,25 @@
+import { type Branch, createBranch } from '../../history/branch';
+import type { Scenario } from '../../scenario/format';
+import { createRun } from '../../scenario/run';
+
+/** Looking further ahead would delay the first slide. */
+const MAX_EVENTS = 1000;
+
+const cache = new WeakMap<Scenario, Branch | null>();
+
+/**
+ * The script played up to its last slide, apart from any session, so that an earlier slide can see
+ * what is to come. Null if it does not get that far.
+ */
+export function getScriptedRun(scenario: Scenario): Branch | null {
+  if (!cache.has(scenario)) cache.set(scenario, playToLastSlide(scenario));
+  return cache.get(scenario) ?? null;
+}
+
+function playToLastSlide(scenario: Scenario): Branch | null {
+  const branch = createBranch(createRun(scenario));
+  while (branch.slideEventIndexes.length < branch.slides.length) {
+    if (branch.length === MAX_EVENTS || !branch.forward()) return null;
+  }
+  return branch;
+}

@@ -1,0 +1,120 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Branch } from '../../history/branch';
+import type { LessonPosition } from '../../history/slides';
+import { isHeartbeat } from '../../snapshot/messageTitles';
+import type { SessionCore } from '../playback/sessionCore';
+
+/**
+ * Half of one hop, which covers the events after `from` up to `to`. While `arriving`, the messages
+ * in flight travel to their receivers. While `leaving`, the effects show and new messages set out.
+ */
+export interface TransitionPhase {
+  readonly kind: 'arriving' | 'leaving';
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * The way to the current slide. The session is already at the destination, so caption, layout and
+ * filters are final, and the diagrams only hold back what has not happened yet.
+ */
+export interface SlideTransition {
+  /** The event index and the slide that were left. */
+  readonly from: number;
+  readonly origin: LessonPosition;
+  /** They share the duration equally. */
+  readonly phases: readonly TransitionPhase[];
+  /** From 0 to 1. */
+  readonly progress: number;
+}
+
+export interface TransitionPlayer {
+  /** Null at rest. */
+  readonly transition: StoreApi<SlideTransition | null>;
+  /** Animates the events after `from` up to the cursor. */
+  start(from: number, origin: LessonPosition): void;
+  finish(): void;
+}
+
+const PHASE_MS = 550;
+const MAX_DURATION_MS = 2000;
+/** More would be too quick to follow. */
+const MAX_HOPS = 4;
+
+export function createTransitionPlayer(
+  { store, branch, frames }: SessionCore,
+  prefersReducedMotion: () => boolean,
+): TransitionPlayer {
+  const transition = createStore<SlideTransition | null>(() => null);
+  const finish = (): void => transition.setState(null, true);
+
+  store.subscribe(({ snapshot, lesson }, before) => {
+    if (snapshot !== before.snapshot || lesson !== before.lesson) finish();
+  });
+
+  function start(from: number, origin: LessonPosition): void {
+    if (prefersReducedMotion() || branch().eventIndex <= from) return;
+    const phases = getPhases(branch(), from, store.getState().lesson.show?.includes('timeline'));
+    const duration = Math.min(MAX_DURATION_MS, phases.length * PHASE_MS);
+    let begun: number | null = null;
+    function frame(now: number): void {
+      if (transition.getState()?.phases !== phases) return;
+      begun ??= now;
+      const progress = (now - begun) / duration;
+      transition.setState(progress < 1 ? { from, origin, phases, progress } : null, true);
+      if (progress < 1) frames.request(frame);
+    }
+    transition.setState({ from, origin, phases, progress: 0 }, true);
+    frames.request(frame);
+  }
+
+  return { transition, start, finish };
+}
+
+/**
+ * Messages that are in flight together travel together, so a broadcast is one hop.
+ * @param countsHeartbeats a timeline draws heartbeats, so their effects have to wait for them
+ */
+function getPhases(
+  branch: Branch,
+  start: number,
+  countsHeartbeats = false,
+): readonly TransitionPhase[] {
+  const { eventIndex: end, eventAt, isRoutineAt, trace } = branch;
+  /** The event that sent the message which this one delivers or drops. */
+  function findSendOf(eventIndex: number): number | undefined {
+    const event = eventAt(eventIndex);
+    const traced = event && 'wire' in event ? trace.messages[event.wire - 1] : undefined;
+    return traced && (countsHeartbeats || !isHeartbeat(traced.message))
+      ? traced.sentEventIndex
+      : undefined;
+  }
+  const hops = [{ from: start, hasArrival: false }];
+  for (let at = start + 1; at <= end; at++) {
+    const hop = hops.at(-1) as (typeof hops)[number];
+    const sent = findSendOf(at);
+    const follows =
+      sent === undefined
+        ? hop.hasArrival && eventAt(at)?.type !== 'deliver' && !isRoutineAt(at)
+        : sent > hop.from;
+    if (follows) hops.push({ from: at - 1, hasArrival: sent !== undefined });
+    else hop.hasArrival ||= sent !== undefined;
+  }
+  const share = (i: number) => Math.floor((i * MAX_HOPS) / hops.length);
+  const kept = hops.filter((_, i) => i === 0 || share(i) > share(i - 1));
+  return kept.flatMap(({ from }, i): TransitionPhase[] => {
+    const to = kept[i + 1]?.from ?? end;
+    // The effects of merged hops wait if any of them has a message to wait for.
+    const hasArrival = hops.some((hop) => hop.hasArrival && hop.from >= from && hop.from < to);
+    const leaving = { kind: 'leaving', from, to } as const;
+    return hasArrival ? [{ kind: 'arriving', from, to }, leaving] : [leaving];
+  });
+}
+
+/** The same object throughout a phase. Null at rest. */
+export const getCurrentPhase = (transition: SlideTransition | null): TransitionPhase | null =>
+  transition?.phases[Math.floor(transition.progress * transition.phases.length)] ?? null;
+
+/** From 0 to 1 within the current phase, and 1 at rest. */
+export const getPhaseProgress = (transition: SlideTransition | null): number =>
+  transition ? (transition.progress * transition.phases.length) % 1 : 1;

@@ -1,0 +1,64 @@
+import type { LessonPosition } from '../../history/slides';
+import type { SessionCore } from '../playback/sessionCore';
+import type { TransitionPlayer } from './slideTransition';
+
+interface Presenter extends Pick<TransitionPlayer, 'transition'> {
+  isOver(): boolean;
+  isWhatIfUnfinished(): boolean;
+  next(): void;
+}
+
+/** The reading time, plus time to look at the diagram or think about a question. */
+const READ_MS_PER_CHARACTER = 55;
+const LOOK_MS = 1800;
+const THINK_MS = 7000;
+/** A stop of a what-if has one short sentence. */
+const WHAT_IF_STOP_MS = 2200;
+
+export interface Slideshow {
+  /** Presses Next whenever a slide has been shown for long enough. */
+  start(): void;
+  /** Presses Next only up to the outcome of the current what-if. */
+  playWhatIf(): void;
+}
+
+export function createSlideshow(
+  { store, frames, player, pause }: SessionCore,
+  presenter: Presenter,
+): Slideshow {
+  let isLooping = false;
+  let shownSince: number | null = null;
+  let extent: 'lesson' | 'whatIf' = 'lesson';
+
+  function frame(now: number): void {
+    const hasLeftWhatIf = extent === 'whatIf' && !presenter.isWhatIfUnfinished();
+    if (hasLeftWhatIf && store.getState().player === 'slideshow') pause();
+    const { player: state, lesson, work } = store.getState();
+    isLooping = state === 'slideshow';
+    if (!isLooping) return;
+    frames.request(frame);
+    const isArriving = work !== null || presenter.transition.getState() !== null;
+    if (shownSince === null || isArriving) shownSince = now;
+    const dwellMs = extent === 'whatIf' ? WHAT_IF_STOP_MS : getDwellTimeMs(lesson);
+    if (now - shownSince < dwellMs) return;
+    if (presenter.isOver()) pause();
+    else presenter.next();
+    shownSince = null;
+  }
+
+  function play(wanted: typeof extent): void {
+    extent = wanted;
+    player.send({ type: 'START_SLIDESHOW' });
+    shownSince = null;
+    if (!isLooping) frames.request(frame);
+    isLooping = true;
+  }
+
+  return { start: () => play('lesson'), playWhatIf: () => play('whatIf') };
+}
+
+function getDwellTimeMs({ question, text }: LessonPosition): number {
+  if (!question) return LOOK_MS + READ_MS_PER_CHARACTER * (text?.length ?? 0);
+  const fullText = [question.question, ...question.options].join('');
+  return THINK_MS + READ_MS_PER_CHARACTER * fullText.length;
+}

@@ -1,0 +1,111 @@
+/* A viewer who drops one message of a round asks about that round's slot, whatever else the run goes on to do. */
+
+import { range } from 'd3-array';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { describeMessage } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { formatValue } from '#protocols/shared/ruleText';
+import { formatAddress } from '#simulator/address';
+import type { Branch } from '../../history/branch';
+import type { Action } from '../../history/externalEvents';
+import type { TracedMessage } from '../../history/runTrace';
+import { hasBusyClient } from '../../history/visibleChanges';
+import { getMessageKey } from '../../history/whatIf';
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
+import type { Snapshot } from '../../scenario/run';
+import { getHighestSlot } from '../../snapshot/logCells';
+import { getLogProgress } from '../../snapshot/logMarkers';
+import { getProtocolLabels } from '../../snapshot/protocolLabels';
+
+export interface SlotDrop {
+  readonly eventIndex: number;
+  readonly lost: TracedMessage;
+  readonly slot: number;
+}
+
+const ROUND_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'decided'];
+
+/** Null unless such a drop is all that the viewer has done. */
+export function findSlotDrop([action, other]: readonly Action[]): SlotDrop | null {
+  if (other || action?.event.type !== 'drop' || !action.message) return null;
+  const { category, slots, coversAllSlots } = describeMessage(action.message.message);
+  if (!slots || coversAllSlots || !ROUND_MESSAGES.includes(category)) return null;
+  return { eventIndex: action.eventIndex, lost: action.message, slot: slots[0] };
+}
+
+/** What became of the slot. Null where the run's outcome is about that slot anyway, or matters more. */
+export function describeSlotDrop(
+  branch: Branch,
+  drop: SlotDrop,
+  hidesClients: boolean,
+): PhraseOrString | null {
+  const { snapshot, snapshotAt, trace, run } = branch;
+  const { eventIndex, lost, slot } = drop;
+  const [choice] = getSlotFacts(snapshot.facts, slot).chosen;
+  const isViolated = snapshot.violations.some(({ step }) => step >= eventIndex);
+  if (!choice || isViolated || isBeforePaxos(run.scenario)) return null;
+
+  const { position, first } = getProtocolLabels(snapshot.protocol);
+  const place = `${position} ${slot}`;
+  const { category, ballot } = describeMessage(lost.message);
+  if (category === 'decided') return describeLostDecision(branch, drop, place);
+
+  const value = formatValue(choice.value);
+  const proposer = formatAddress(choice.ballot.server);
+  const winner = formatBallot(choice.ballot);
+  const wasChosen =
+    getSlotFacts((snapshotAt(eventIndex) as Snapshot).facts, slot).chosen.length > 0;
+  const isOtherBallot = ballot !== null && !isSameBallot(ballot, choice.ballot);
+  const isRetry = !wasChosen && isOtherBallot && ballot.server === choice.ballot.server;
+  if (isRetry)
+    return phrase`${proposer} tried again with ballot ${winner}, and got ${value} chosen in ${place}.`;
+  const wouldStrayToClients = hidesClients || hasBusyClient(snapshot.world);
+  // The outcome explains a race by what phase 1 reported.
+  const hasPhase1 = !run.scenario.cluster.broken.includes('skip-phase-1');
+  if (getHighestSlot(snapshot) === first && hasPhase1 && !wouldStrayToClients) return null;
+  if (wasChosen) return phrase`${value} was already chosen in ${place}, and that stands.`;
+  if (isOtherBallot)
+    return phrase`${proposer} got ${value} chosen in ${place}, in ballot ${winner}.`;
+  const isResent = trace.messages
+    .slice(lost.id, snapshot.world.sent)
+    .some((one) => isCopy(one, lost));
+  return isResent
+    ? phrase`${formatAddress(lost.from)} sent it again, and ${value} is chosen in ${place}.`
+    : phrase`The others were still a majority, so ${value} is chosen in ${place}.`;
+}
+
+const isCopy = (a: TracedMessage, b: TracedMessage): boolean =>
+  getMessageKey(a) === getMessageKey(b);
+
+function describeLostDecision(
+  { trace, snapshot, snapshotAt, eventIndex: end }: Branch,
+  { eventIndex, lost, slot }: SlotDrop,
+  place: string,
+): PhraseOrString {
+  const receiver = formatAddress(lost.to);
+  const learnedAt = range(eventIndex, end + 1).find((at) => {
+    const { learned } = getSlotFacts((snapshotAt(at) as Snapshot).facts, slot);
+    return learned.some(({ server }) => server === lost.to);
+  });
+  if (learnedAt === undefined)
+    return phrase`The decision for ${place} stands, but ${receiver} has not learned it.`;
+  if (learnedAt === eventIndex) return phrase`${receiver} already knew the decision for ${place}.`;
+  const cause = trace.messages.find(({ endEventIndex }) => endEventIndex === learnedAt);
+  if (!cause || describeMessage(cause.message).category === 'accepted')
+    return phrase`${receiver} learned the decision for ${place} from a round of its own.`;
+  const sender = formatAddress(cause.from);
+  if (!isCopy(cause, lost))
+    return phrase`${receiver} learned the decision for ${place} later, from ${sender}.`;
+  const getMin = (at: number): number =>
+    getLogProgress(snapshotAt(at) as Snapshot, lost.to).firstKept;
+  const hasMin = !getProtocol(snapshot.protocol).hasLeader;
+  const hasMovedMin = hasMin && getMin(learnedAt) > getMin(learnedAt - 1);
+  const min = hasMovedMin ? ` Only then did its Min rise to ${getMin(learnedAt)}.` : '';
+  return phrase`${sender} sent the decision for ${place} again, so ${receiver} has learned it.${min}`;
+}
+
+/** Whether the lost message is on its way again, so that its story is not over. */
+export const isResendInFlight = ({ lost }: SlotDrop, { world }: Snapshot): boolean =>
+  world.wires.some((one) => getMessageKey(one) === getMessageKey(lost));

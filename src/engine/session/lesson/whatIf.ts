@@ -1,0 +1,228 @@
+import { renderPhrase } from '#protocols/shared/phrase';
+import type { SnapshotId } from '#simulator/snapshotTree';
+import type { Action } from '../../history/externalEvents';
+import { findFirstUserAction, type LessonStop } from '../../history/slides';
+import { findLastChange, findNextChange } from '../../history/visibleChanges';
+import { createWhatIf, listUserActions } from '../../history/whatIf';
+import { describeLeftBehind } from '../../narration/sentences/describeActions';
+import { describeMilestone } from '../../narration/sentences/describeMilestone';
+import {
+  describeEarlierVotes,
+  describeWhatIfEvent,
+} from '../../narration/sentences/describeWhatIf';
+import { describeWhatIfEnd } from '../../narration/sentences/describeWhatIfEnd';
+import { hasPart } from '../../narration/stops/milestones';
+import type { Stop } from '../../narration/stops/stops';
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
+import type { Run, Snapshot } from '../../scenario/run';
+import { advanceTo, goToStop } from '../playback/moves';
+import type { SessionCore } from '../playback/sessionCore';
+import type { PerformAction } from '../playback/userActions';
+import { omitKeptFaults } from './keptFaults';
+import { returnToScript } from './lessonNavigation';
+import { hidesCalls, resolveSlideOptions } from './slideOptions';
+import { describeSlotDrop, findSlotDrop } from './slotDrop';
+import { listWhatIfStops } from './whatIfStops';
+
+/** Leaves a lesson to explore an alternative, and returns to it. */
+export interface WhatIfController {
+  /** The first action leaves the lesson's branch intact, even at its tip. */
+  readonly perform: PerformAction;
+  /** Whether the cursor is at or after the what-if's last stop. */
+  hasEnded(): boolean;
+  /** The event of that stop. */
+  findWhatIfEnd(): number | undefined;
+  nextPhase(): void;
+  /** From the user's first action, this returns to the lesson. */
+  previousPhase(): void;
+  /** Goes to the next or the previous change. */
+  step(direction: 1 | -1): void;
+  /** Returns to the slide or question at which the lesson was left. */
+  returnToLesson(): void;
+  /** The user's actions since leaving the lesson, such as "S1 crashes". */
+  describeActions(): readonly string[];
+  /** What happens at the cursor or, at the end, what came of the what-if. Null between two stops. */
+  describeStop(): string | null;
+}
+
+export function createWhatIfController(core: SessionCore): WhatIfController {
+  const { store, branch, branchManager, moveCursor } = core;
+  let returnPoint: {
+    readonly run: Run;
+    readonly departure: number;
+    readonly stop: LessonStop;
+    /** The script's last event that the viewer has seen. */
+    readonly slideEnd: number;
+  } | null = null;
+  /** The stops are simulated once for each sequence of actions. */
+  let known: {
+    readonly run: Run;
+    readonly lastAction: SnapshotId | undefined;
+    readonly stops: readonly Stop[];
+  } | null = null;
+
+  /** The slide or question at which the lesson was left or, outside a what-if, the current one. */
+  function getOrigin(): LessonStop {
+    const { slide, question, leftAtSlide, leftAtEvent } = store.getState().lesson;
+    if (leftAtSlide === null) return { slide, question };
+    return returnPoint?.run === branch().run && returnPoint.departure === leftAtEvent
+      ? returnPoint.stop
+      : { slide: leftAtSlide, question: null };
+  }
+
+  /** Suppresses the toast about deviating from the script, since the user left it on purpose. */
+  function publishMove(origin = getOrigin()): void {
+    const isWhatIf = findFirstUserAction(branch()) !== null;
+    core.publishMove(isWhatIf ? { slide: origin.slide, isWhatIf } : origin);
+    core.store.setState({ toast: null });
+  }
+
+  const perform: PerformAction = (action, description, eventIndex = branch().eventIndex) => {
+    const { run, length, departures, snapshotAt } = branch();
+    const origin = getOrigin();
+    const leavesLesson = (departures[0] ?? Infinity) > eventIndex;
+    const isInWhatIf = findFirstUserAction(branch()) !== null;
+    const slideEnd = isInWhatIf ? getSlideEnd() : branch().eventIndex;
+    const own = isInWhatIf ? getOwnActions() : [];
+    const takesAllBack = !action && own.every((one) => one.eventIndex === eventIndex + 1);
+    if (takesAllBack) {
+      returnToLesson();
+      return true;
+    }
+    if (!core.beginMove()) return false;
+    core.pause();
+    branch().treatAsLesson();
+    if (leavesLesson && eventIndex === length && branch().forward()) branch().seek(eventIndex);
+    const name = `what if: ${renderPhrase(description, store.getState().preferences.words)}`;
+    // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
+    const earliest = (snapshotAt(eventIndex) as Snapshot).world.now + 1;
+    const whatIf = { ...createWhatIf(branch(), action, eventIndex, earliest), isOnSlide: true };
+    const left = branchManager.act(whatIf, description, leavesLesson ? name : undefined);
+    const [departure] = branch().departures;
+    if (departure === undefined) branch().seek(eventIndexOf(origin));
+    else {
+      returnPoint = { run, departure, stop: origin, slideEnd };
+      // An action that is taken back leaves the next one as the start of the what-if.
+      if (!action && branch().eventIndex < departure) branch().seek(departure);
+    }
+    publishMove(origin);
+    const isOwn = (one: Action): boolean => own.some(({ event }) => event === one.event);
+    const notes =
+      typeof left === 'string'
+        ? [`That cannot be done now: ${left}.`]
+        : describeLeftBehind({
+            impossible: left.impossible.filter(isOwn),
+            later: left.later.filter(isOwn),
+          });
+    if (notes.length > 0) core.showToast(notes.join(' '));
+    return typeof left !== 'string';
+  };
+
+  function getActions(): readonly Action[] {
+    // A what-if may also have come from a link or from the sandbox.
+    branch().treatAsLesson();
+    return listUserActions(branch(), 0);
+  }
+
+  /** A link does not say on which slide its what-if began, so any of the script's faults may have been kept. */
+  function getSlideEnd(): number {
+    const { run, departures } = branch();
+    const isKnown = returnPoint?.run === run && returnPoint.departure === departures[0];
+    return returnPoint && isKnown ? returnPoint.slideEnd : Infinity;
+  }
+
+  function getOwnActions(): readonly Action[] {
+    const { run, departures } = branch();
+    return omitKeptFaults(getActions(), run.scenario, departures[0] ?? 0, getSlideEnd());
+  }
+
+  function listStops(): readonly Stop[] {
+    const { run, idAt, departures, trace } = branch();
+    const lastDeparture = getActions().at(-1)?.eventIndex ?? departures[0] ?? 0;
+    // A kept fault is no departure if the script would have made it at the same place.
+    const lastActionAt = Math.max(lastDeparture, trace.actions.at(-1) ?? 0);
+    const lastAction = idAt(lastActionAt);
+    if (known?.run !== run || known.lastAction !== lastAction)
+      known = { run, lastAction, stops: listWhatIfStops(branch(), lastActionAt, getOwnActions()) };
+    return known.stops;
+  }
+
+  const findStopAhead = (): Stop | undefined =>
+    listStops().find(({ step }) => step.eventIndex > branch().eventIndex);
+
+  function showStop(stop: Stop | undefined): void {
+    if (stop) goToStop(core, stop, { slide: getOrigin().slide, isWhatIf: true });
+    else returnToLesson();
+    store.setState({ toast: null });
+  }
+
+  function step(direction: 1 | -1): void {
+    const { eventIndex, departures } = branch();
+    const target =
+      direction === 1
+        ? findNextChange(branch())?.eventIndex
+        : findLastChange(branch(), eventIndex - 1);
+    if (target === undefined || target < (departures[0] ?? 0) || !core.beginMove()) return;
+    advanceTo(branch(), target);
+    publishMove();
+  }
+
+  function describeStop(): string | null {
+    const { words } = store.getState().preferences;
+    const { eventIndex, run } = branch();
+    if (!findStopAhead()) {
+      const drop = findSlotDrop(getOwnActions());
+      const options = resolveSlideOptions(run.scenario, getOrigin());
+      const answer = drop && describeSlotDrop(branch(), drop, hidesCalls(options));
+      const end = answer ?? describeWhatIfEnd(branch(), getActions(), options.hiddenMessages);
+      const text = renderPhrase(end, words);
+      // Short what-ifs are for beginners, who meet the no-op only in a run with holes.
+      const isNoOpNew = run.scenario.playback?.shortWhatIfs && !options.outline.hasHoles;
+      return isNoOpNew ? text.replace(/\ba no-op\b/i, '$& (an empty value)') : text;
+    }
+    const milestone = listStops().find(({ step }) => step.eventIndex === eventIndex)?.milestone;
+    if (!milestone || hasPart(milestone, 'action') || isBeforePaxos(run.scenario)) return null;
+    const sentence = describeMilestone(milestone, words);
+    const reason = describeEarlierVotes(milestone, branch().snapshot);
+    return reason ? `${reason} ${sentence}` : sentence;
+  }
+
+  function returnToLesson(): void {
+    if (findFirstUserAction(branch()) === null) return;
+    const stop = getOrigin();
+    moveCursor(() => {
+      returnToScript(core);
+      branch().seek(eventIndexOf(stop));
+    }, stop);
+    store.setState({ toast: null });
+  }
+
+  function eventIndexOf({ slide = -1, question }: Partial<LessonStop>): number {
+    const { slideEventIndexes, questions, questionEventIndexes } = branch();
+    return (
+      (question ? questionEventIndexes[questions.indexOf(question)] : slideEventIndexes[slide]) ?? 0
+    );
+  }
+
+  function describeActions(): readonly string[] {
+    return getOwnActions()
+      .filter(({ eventIndex }) => eventIndex <= branch().eventIndex)
+      .flatMap(
+        ({ event, eventIndex }) =>
+          describeWhatIfEvent(event, branch().snapshotAt(eventIndex - 1) as Snapshot) ?? [],
+      );
+  }
+
+  return {
+    perform,
+    hasEnded: () => findStopAhead() === undefined,
+    findWhatIfEnd: () => listStops().at(-1)?.step.eventIndex,
+    nextPhase: () => showStop(findStopAhead()),
+    previousPhase: () =>
+      showStop(listStops().findLast(({ step }) => step.eventIndex < branch().eventIndex)),
+    step,
+    returnToLesson,
+    describeActions,
+    describeStop,
+  };
+}

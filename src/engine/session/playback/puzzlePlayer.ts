@@ -1,0 +1,103 @@
+import type { ClusterEvent } from '#protocols/api/world';
+import type { PhraseOrString } from '#protocols/shared/phrase';
+import { formatAddress } from '#simulator/address';
+import { type Branch, createBranch } from '../../history/branch';
+import type { LessonPosition } from '../../history/slides';
+import { findStopToPlay } from '../../narration/stops/rest';
+import { type Fault, type FirstMessage, findPuzzle } from '../../scenario/course/puzzles';
+import { isPuzzle } from '../../scenario/exercise/isPuzzle';
+import type { Run } from '../../scenario/run';
+import { advanceTo } from './moves';
+import type { SessionCore } from './sessionCore';
+import type { PerformAction, UserActions } from './userActions';
+
+/** In a puzzle, every change of the faults shows its result at once, instead of playing towards it. */
+export interface PuzzlePlayer {
+  /** Goes to where the run rests, also past a violation. It does nothing outside a puzzle. */
+  showResult(): void;
+  /** Adds or removes a fault. The others are kept, even those that come after the cursor. */
+  readonly perform: PerformAction;
+  /** Replaces all faults, as one action that can be undone. */
+  setFaults(faults: readonly Fault[], description: PhraseOrString): void;
+}
+
+/** @param animate moves the messages that follow an event, up to the cursor */
+export function createPuzzlePlayer(
+  core: SessionCore,
+  actions: UserActions,
+  animate: (from: number, origin: LessonPosition) => void,
+): PuzzlePlayer {
+  const { store, branch } = core;
+
+  function showResult(): void {
+    const { scenario, scenarioId } = store.getState();
+    // A file's run may be too long to simulate within one frame.
+    const isBundled = isPuzzle(scenario) && findPuzzle(scenarioId) !== undefined;
+    if (!isBundled || !core.beginMove()) return;
+    playToRest(branch());
+    core.publishMove();
+    core.rest('REST');
+  }
+
+  function showResultOf(eventIndex: number): void {
+    showResult();
+    animate(eventIndex, store.getState().lesson);
+  }
+
+  return {
+    showResult,
+    perform(action, description, eventIndex = branch().eventIndex) {
+      // A what-if keeps only the faults before the cursor.
+      branch().seek(branch().length);
+      const isPerformed = actions.perform(action, description, eventIndex);
+      showResultOf(eventIndex);
+      return isPerformed;
+    },
+    setFaults(faults, description) {
+      const events = simulateFaults(branch().run, faults);
+      const options = { events, leadUp: events.length, name: description };
+      actions.applyAsBranch(actions.placeAt(0), options, description);
+      showResultOf((branch().departures[0] ?? Infinity) - 1);
+    },
+  };
+}
+
+function playToRest(branch: Branch): void {
+  branch.seek(branch.length);
+  for (let stop = findStopToPlay(branch); stop; stop = findStopToPlay(branch))
+    advanceTo(branch, stop.step.eventIndex);
+}
+
+/** The events of a run with these faults, in this order, up to its rest. */
+function simulateFaults(run: Run, faults: readonly Fault[]): readonly ClusterEvent[] {
+  const branch = createBranch(run);
+  for (const fault of faults) {
+    const wanted = 'drop' in fault ? fault.drop : fault.crashAfter;
+    const { id, to } = playUntilDue(branch, wanted);
+    if ('crashAfter' in fault) branch.forward();
+    const at = branch.snapshot.world.now;
+    branch.apply(
+      'drop' in fault ? { type: 'drop', wire: id, at } : { type: 'crash', node: to, at },
+    );
+  }
+  playToRest(branch);
+  return Array.from({ length: branch.length }, (_, i) => branch.eventAt(i + 1) as ClusterEvent);
+}
+
+/** A puzzle's faults all come within its first few rounds. */
+const MAX_EVENTS_TO_FAULT = 200;
+
+/** Stops just before the message arrives, and returns it. */
+function playUntilDue(branch: Branch, { kind, from, to }: FirstMessage) {
+  while (branch.eventIndex < MAX_EVENTS_TO_FAULT) {
+    const next = branch.upcoming();
+    const due = next?.type === 'deliver' ? branch.trace.messages[next.wire - 1] : undefined;
+    const isWanted =
+      due?.message.kind === kind &&
+      formatAddress(due.from) === from &&
+      formatAddress(due.to) === to;
+    if (isWanted) return due;
+    if (!branch.forward()) break;
+  }
+  throw new Error(`The run has no ${kind} from ${from} to ${to}.`);
+}

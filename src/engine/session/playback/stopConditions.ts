@@ -1,0 +1,140 @@
+import { isClerk } from '#protocols/api/clerkCalls';
+import { getServerState } from '#protocols/api/world';
+import { getPresenter } from '#protocols/registry/presenters';
+import { getProtocol, getProtocolOf } from '#protocols/registry/protocols';
+import {
+  getFirstRetainedSlot,
+  getLastDecidedSlot,
+  getServerDataAt,
+  getTouchedSlots,
+  isHole,
+  isLeading,
+} from '#protocols/registry/serverQueries';
+import { formatBallot } from '#protocols/shared/ballot';
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { formatShortEntry } from '#protocols/shared/valueLabels';
+import { type Address, formatAddress } from '#simulator/address';
+import { describeFact } from '../../narration/sentences/factWords';
+import { describeSummaryItem } from '../../narration/sentences/narrator';
+import { toSentence } from '../../narration/sentences/toSentence';
+import { getSlotFacts } from '../../safety/recordFacts';
+import type { Snapshot } from '../../scenario/run';
+import { getProtocolLabels } from '../../snapshot/protocolLabels';
+import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal';
+
+const always = () => true;
+
+/** The entries of the menu "Run until", in its order. */
+export const STOP_CONDITIONS: readonly StopCondition[] = [
+  {
+    id: 'chosen',
+    label: ({ chosen }) => `A value is ${chosen} (no server sees it)`,
+    noun: () => phrase`value became chosen`,
+    isAvailable: always,
+    describeIfMet: describeFirstChoice,
+  },
+  {
+    id: 'decided',
+    label: ({ Position, decided }) => `${Position} ${decided}: a server knows it`,
+    noun: (position) => phrase`${position} was decided`,
+    isAvailable: always,
+    describeIfMet: describeFirstDecision,
+  },
+  {
+    id: 'hole',
+    label: () => 'A hole in a log',
+    noun: () => 'hole came',
+    isAvailable: always,
+    describeIfMet: describeNewHole,
+  },
+  {
+    id: 'leader',
+    label: () => 'Another server leads',
+    noun: () => 'change of leader occurred',
+    isAvailable: ({ protocol }) => getProtocol(protocol).hasLeader,
+    describeIfMet: describeNewLeader,
+  },
+  {
+    id: 'conflict',
+    label: () => 'Ballots in conflict: a rejection',
+    noun: () => 'rejection came',
+    isAvailable: always,
+    describeIfMet: (step) =>
+      describeFiredRule(step, getPresenter(step.after.protocol).events.conflictRules),
+  },
+  {
+    id: 'answer',
+    label: () => 'A client gets a reply',
+    noun: () => 'client got a reply',
+    isAvailable: ({ world }) => world.clerks.length > 0,
+    describeIfMet: (step) => describeFiredRule(step, REPLY_RULES),
+  },
+  VIOLATION_CONDITION,
+];
+
+function describeFirstChoice(step: StopCheckContext): PhraseOrString | null {
+  for (const position of touched(step)) {
+    const [choice] = getSlotFacts(step.after.facts, position).chosen;
+    if (choice && getSlotFacts(step.before.facts, position).chosen.length === 0)
+      return phrase`${formatShortEntry(choice.value)} is chosen in ${formatSlot(step, position)}.`;
+  }
+  return null;
+}
+
+function describeFirstDecision(step: StopCheckContext): PhraseOrString | null {
+  for (const position of touched(step)) {
+    const [first] = getSlotFacts(step.after.facts, position).learned;
+    if (first && getSlotFacts(step.before.facts, position).learned.length === 0)
+      return phrase`${formatShortEntry(first.value)} is decided in ${formatSlot(step, position)}: ${formatAddress(first.server)} is the first to know it.`;
+  }
+  return null;
+}
+
+function touched({ before, after, event, outcome }: StopCheckContext): readonly number[] {
+  const { node } = outcome;
+  if (node === null || isClerk(node)) return [];
+  return getTouchedSlots({ before: before.world, event, outcome, after: after.world }, node);
+}
+
+const formatSlot = ({ after }: StopCheckContext, position: number) =>
+  `${getProtocolLabels(after.protocol).position} ${position}`;
+
+/** A server has decided a slot beyond one that it has not. */
+function describeNewHole(step: StopCheckContext): PhraseOrString | null {
+  const { node } = step.outcome;
+  if (node === null || isClerk(node)) return null;
+  const [was, is] = [step.before, step.after].map(({ world }) => getServerDataAt(world, node));
+  if (!is) return null;
+  const known = was ? getLastDecidedSlot(was) : -1;
+  const last = getLastDecidedSlot(is);
+  for (let at = Math.max(getFirstRetainedSlot(is), known + 1); at < last; at++)
+    if (isHole(is, at))
+      return toSentence(
+        describeFact({ kind: 'ownHoles', server: node, slots: [at] }, step.after.protocol),
+      );
+  return null;
+}
+
+function describeNewLeader({ before, after, outcome }: StopCheckContext): string | null {
+  const { node } = outcome;
+  if (node === null || leads(before, node) || !leads(after, node)) return null;
+  const state = getServerState(after.world, node);
+  const ballot = (state && getProtocolOf(state).getCampaign(state)?.ballot) ?? null;
+  return `${formatAddress(node)} leads with ${formatBallot(ballot)}.`;
+}
+
+function leads({ world }: Snapshot, server: Address): boolean {
+  const state = getServerState(world, server);
+  return state !== null && isLeading(state);
+}
+
+const REPLY_RULES: readonly string[] = ['clerk.return'];
+
+/** The description of the first of these rules that fired. */
+function describeFiredRule(
+  { summary }: StopCheckContext,
+  rules: readonly string[],
+): PhraseOrString | null {
+  const item = summary?.details.find(({ rule }) => rules.includes(rule));
+  return item ? describeSummaryItem(item) : null;
+}

@@ -1,0 +1,261 @@
+import { sum } from 'd3-array';
+import type { ComparedVariantInfo, RoleActivity } from '#protocols/api/protocolInspector';
+import type { ProtocolName } from '#protocols/api/settings';
+import type { ClusterEvent } from '#protocols/api/world';
+import { getInspector } from '#protocols/registry/inspectors';
+import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import type { Value } from '#protocols/shared/value';
+import { ImpossibleEvent } from '#simulator/events';
+import { type Micros, msToMicros } from '#simulator/time';
+import type { RunTrace } from '../../history/runTrace';
+import { hasBusyClient } from '../../history/visibleChanges';
+import { getCountersAt, type RunCounters } from '../../narration/facts/counters';
+import type { ClusterSettings, Scenario } from '../../scenario/format';
+import { createRun, type Run, type Snapshot } from '../../scenario/run';
+import { simulateFirstElection } from '../playback/firstElection';
+import { getChosenLog, getFirstElectionTime, getRoleActivity } from '../views/roleActivity';
+import { withProtocol } from './switchProtocol';
+import { translateEventToProtocol } from './translateEvent';
+import { createReplay, type Replay, type ReplayPosition } from './uncheckedReplay';
+
+/** A protocol variant that a run can be compared with. */
+export interface ComparedVariant extends ComparedVariantInfo {
+  readonly protocol: ProtocolName;
+}
+
+/**
+ * The variants compared in the CS 505 lecture slides: contention, a stable leader, random backoff,
+ * and no remedy at all.
+ */
+export const COMPARED_VARIANTS: readonly ComparedVariant[] = PROTOCOL_NAMES.flatMap((protocol) =>
+  getInspector(protocol).comparedVariants.map((variant) => ({ ...variant, protocol })),
+);
+
+export function usesVariant(
+  { protocol, preemption }: ClusterSettings,
+  variant: ComparedVariant,
+): boolean {
+  if (protocol !== variant.protocol) return false;
+  const isOnlyOne = COMPARED_VARIANTS.filter((one) => one.protocol === protocol).length === 1;
+  return isOnlyOne || preemption === variant.preemption;
+}
+
+/** The current run up to the cursor. */
+export interface ComparisonInput {
+  readonly scenario: Scenario;
+  /** The script's and the user's actions, in order. */
+  readonly actions: readonly ClusterEvent[];
+  readonly until: Micros;
+}
+
+export interface ComparisonResult {
+  readonly variant: ComparedVariant;
+  /** They leave out what `electionMessages` counts. */
+  readonly counters: Omit<RunCounters, 'byKind'>;
+  /** The cost of electing a leader before the first action; null if there was no such election. */
+  readonly electionMessages: number | null;
+  /** Completed client calls. `calls` counts all of them, including queued ones. */
+  readonly answered: number;
+  readonly calls: number;
+  /** Over completed calls; null if there are none. */
+  readonly meanWait: Micros | null;
+  /** The chosen value of each slot, starting at the first; null where there is none. */
+  readonly log: readonly (Value | null)[];
+  readonly roleActivity: RoleActivity;
+  /** When a server first ran for leader; null if none did. */
+  readonly firstElection: Micros | null;
+  /** Includes outstanding calls. */
+  readonly longestWait: Micros;
+  /** The number of actions that do not apply to this variant. */
+  readonly skippedActions: number;
+  /** The time reached, on the original run's clock. It is earlier at the event limit, and later if requests were open. */
+  readonly until: Micros;
+}
+
+export function getClientWaitStats(
+  { facts, world }: Pick<Snapshot, 'facts' | 'world'>,
+  until: Micros,
+) {
+  const { calls } = facts;
+  const waits = calls.map(({ calledAt, returnedAt }) => (returnedAt ?? until) - calledAt);
+  const answered = calls.flatMap(({ calledAt, returnedAt }) =>
+    returnedAt === null ? [] : [returnedAt - calledAt],
+  );
+  const queued = sum(world.clerks, ({ state }) => state?.context.queue.size ?? 0);
+  return {
+    calls: calls.length + queued,
+    answered: answered.length,
+    meanWait: answered.length === 0 ? null : mean(answered),
+    longestWait: waits.reduce((longest, wait) => Math.max(longest, wait), 0),
+  };
+}
+
+const mean = (waits: readonly Micros[]): Micros => Math.round(sum(waits) / waits.length);
+
+export function getRunStatistics(
+  trace: RunTrace,
+  snapshot: Snapshot,
+  eventIndex: number,
+  until: Micros,
+) {
+  return {
+    counters: getCountersAt(trace, snapshot.facts, eventIndex),
+    ...getClientWaitStats(snapshot, until),
+    log: getChosenLog(snapshot),
+    roleActivity: getRoleActivity(trace, snapshot, eventIndex),
+    firstElection: getFirstElectionTime(trace, eventIndex),
+  };
+}
+
+/** An incremental replay under one variant. */
+export interface VariantRun {
+  /** Simulates up to `events` more events. Returns null until the replay has finished. */
+  advance(events: number): ComparisonResult | null;
+}
+
+export const MAX_EVENTS = 100_000;
+
+/** A slower protocol must not seem to fail only because the original run ended with its own last answer. */
+export const TIME_TO_FINISH = msToMicros(2000);
+
+/** A run with a leader that acts before it has one, as a duel does, is about that election. */
+function stagesElection({ scenario, actions, until }: ComparisonInput): boolean {
+  if (!getProtocol(scenario.cluster.protocol).hasLeader) return false;
+  const election = simulateFirstElection(createBareRun(scenario));
+  return (actions[0]?.at ?? until) < (election.at(-1)?.at ?? Infinity);
+}
+
+/** Manual deliveries cannot be repeated under another variant, because the messages differ. */
+const createBareRun = (scenario: Scenario): Run =>
+  createRun({
+    ...scenario,
+    script: [],
+    origin: [],
+    cluster: { ...scenario.cluster, delivery: 'auto' },
+  });
+
+/**
+ * Replays the same client calls, faults and network conditions, with the same intervals and seed, under
+ * another protocol or policy. A variant with a leader elects it first, as a new sandbox does.
+ */
+export function startVariantRun(
+  input: ComparisonInput,
+  variant: ComparedVariant,
+  maxEvents = MAX_EVENTS,
+): VariantRun {
+  const { scenario, actions, until } = input;
+  const run = createBareRun(withProtocol({ ...scenario, script: [], origin: [] }, variant));
+  const replay = createReplay(run);
+  const servers = run.initial.world.nodes.map(({ address }) => address);
+  const election = stagesElection(input) ? [] : simulateFirstElection(run);
+  const delay = Math.max(0, (election.at(-1)?.at ?? 0) - (actions[0]?.at ?? 0));
+  let skippedActions = 0;
+
+  function attempt(action: ClusterEvent): void {
+    const translated = translateEventToProtocol(
+      action,
+      scenario.cluster.protocol,
+      variant.protocol,
+      servers,
+    );
+    if (!translated || !succeeds(() => replay.apply(translated))) skippedActions++;
+  }
+
+  function* play(): Generator<null, ComparisonResult> {
+    const isAtLimit = (): boolean => replay.getPosition().eventIndex >= maxEvents;
+    for (const event of election) replay.apply(event);
+    for (const action of actions) {
+      const at = action.at + delay;
+      while (!isAtLimit() && replay.applyNext(at - 1)) yield null;
+      if (isAtLimit()) break;
+      attempt({ ...action, at });
+      yield null;
+    }
+    while (!isAtLimit() && replay.applyNext(until + delay)) yield null;
+    const end = isAtLimit() ? replay.getPosition() : yield* finishRequests(replay, until + delay);
+    const statistics = measure(replay, end, election.length > 0);
+    return { variant, ...statistics, skippedActions, until: end.at - delay };
+  }
+
+  return toVariantRun(play());
+}
+
+/** Measures the run on the screen like the other variants, but with exactly its own events. */
+export function startOriginalRun(
+  input: ComparisonInput,
+  variant: ComparedVariant,
+  events: readonly ClusterEvent[],
+): VariantRun {
+  const replay = createReplay(createRun({ ...input.scenario, script: [], origin: [] }));
+  const electsFirst = getProtocol(variant.protocol).hasLeader && !stagesElection(input);
+
+  function* play(): Generator<null, ComparisonResult> {
+    for (const event of events) {
+      replay.apply(event);
+      yield null;
+    }
+    const end = yield* finishRequests(replay, input.until);
+    return { variant, ...measure(replay, end, electsFirst), skippedActions: 0, until: end.at };
+  }
+
+  return toVariantRun(play());
+}
+
+function toVariantRun(steps: Generator<null, ComparisonResult>): VariantRun {
+  let result: ComparisonResult | null = null;
+  return {
+    advance(events) {
+      for (let i = 0; i < events && !result; i++) result = steps.next().value;
+      return result;
+    },
+  };
+}
+
+/** Returns where to measure. Time that brings no further answer is not counted, so futile retries cost nothing extra. */
+function* finishRequests(replay: Replay, until: Micros): Generator<null, ReplayPosition> {
+  const getWorld = (): Snapshot['world'] => replay.getPosition().snapshot.world;
+  const deadline = until + TIME_TO_FINISH;
+  let end: ReplayPosition = { ...replay.getPosition(), at: until };
+  while (hasBusyClient(getWorld())) {
+    const outcome = replay.applyNext(deadline);
+    if (!outcome) return end;
+    if (outcome.explanations.some(({ rule }) => rule === 'clerk.return'))
+      end = replay.getPosition();
+    yield null;
+  }
+  return end;
+}
+
+function measure(
+  replay: Replay,
+  { snapshot, eventIndex, at }: ReplayPosition,
+  electsFirst: boolean,
+): Omit<ComparisonResult, 'variant' | 'skippedActions' | 'until'> {
+  const trace = replay.getTrace();
+  const statistics = getRunStatistics(trace, snapshot, eventIndex, at);
+  if (!electsFirst) return { ...statistics, electionMessages: null };
+  const firstAction = Math.min(
+    trace.requests[0]?.eventIndex ?? Infinity,
+    trace.actions[0] ?? Infinity,
+  );
+  const election = getCountersAt(trace, snapshot.facts, Math.min(eventIndex, firstAction - 1));
+  const { messages, heartbeats, phaseOneRuns, commands, takeovers } = statistics.counters;
+  const counters = {
+    messages: messages - election.messages,
+    heartbeats: heartbeats - election.heartbeats,
+    phaseOneRuns: phaseOneRuns - election.phaseOneRuns,
+    commands,
+    takeovers,
+  };
+  return { ...statistics, counters, electionMessages: election.messages };
+}
+
+function succeeds(does: () => void): boolean {
+  try {
+    does();
+    return true;
+  } catch (error) {
+    if (error instanceof ImpossibleEvent) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,85 @@
+/* The evidence of the captions that the narration does not word: an event's own sentence, and a script's. */
+
+import { type Evidence, NO_EVIDENCE } from '../../narration/facts/evidence';
+import { getScriptEvidence } from '../../narration/facts/scriptEvidence';
+import { findMainPart } from '../../narration/sentences/describeMilestone';
+import { getPartEvidence } from '../../narration/sentences/milestoneEvidence';
+import type { MilestoneKind, MilestonePart } from '../../narration/stops/milestoneParts';
+import { getMessageSlot } from '../../snapshot/messageTitles';
+import { findMinStanding } from '../../snapshot/minStanding';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+import type { SessionState } from '../state/state';
+import { findHeadlineSlot } from './actingRoles';
+import { findActor, isServer } from './eventServer';
+
+export interface CaptionEvidence extends Evidence {
+  /** The event that the caption describes, if it describes a single one, and what that has achieved. */
+  readonly eventIndex?: number;
+  readonly kind?: MilestoneKind;
+}
+
+/** How many waits, drops and holds a script may put between a server's step and its caption. */
+const MAX_STAGING_EVENTS = 20;
+
+export function getEventEvidence(
+  eventIndex: number,
+  records: CurrentBranchReader,
+): CaptionEvidence {
+  const actor = findActor(eventIndex, records);
+  const outcome = records.recordAt(eventIndex);
+  const message = (outcome?.ended ?? outcome?.posted[0])?.wire.message;
+  const slot = findHeadlineSlot(outcome) ?? (message ? getMessageSlot(message) : null);
+  return {
+    server: actor !== null && isServer(actor) ? actor : null,
+    slot,
+    citations: [],
+    eventIndex,
+  };
+}
+
+export const placeAtPart = (
+  evidence: Evidence,
+  { kind, step }: MilestonePart,
+): CaptionEvidence => ({
+  ...evidence,
+  eventIndex: step.eventIndex,
+  kind,
+});
+
+/** What the script points at. Whatever that leaves open comes from the stop at which it speaks. */
+export function getPointedEvidence(
+  state: SessionState,
+  records: CurrentBranchReader,
+): CaptionEvidence {
+  const { lesson, snapshot, scenario } = state;
+  const { point } = lesson;
+  const stop = getStopEvidence(state, records);
+  const at = records.getSlideEventIndex(lesson.slide) ?? 0;
+  const pointed = point && getScriptEvidence({ ...state, records }, { point, at });
+  if (!pointed) return stop;
+  const { citations } = pointed.messages.length > 0 ? pointed : stop;
+  const evidence = { ...stop, slot: pointed.slot ?? stop.slot, citations };
+  const pointsAtMin = point.some((target) => 'part' in target && target.part === 'min');
+  const standing = pointsAtMin ? findMinStanding(snapshot, scenario.cluster) : null;
+  return standing ? { ...evidence, server: standing.observer, state: 'min' } : evidence;
+}
+
+function getStopEvidence(state: SessionState, records: CurrentBranchReader): CaptionEvidence {
+  const { captionTopic, eventIndex, playing } = state;
+  if (captionTopic === 'event' && !playing) return getEventEvidence(eventIndex, records);
+  // A script's caption is not about a reply that another server happens to send at that moment.
+  const parts =
+    typeof captionTopic === 'object'
+      ? captionTopic.parts.filter(({ kind }) => kind !== 'reply')
+      : [];
+  if (parts.length === 0) return NO_EVIDENCE;
+  const part = findMainPart(parts);
+  if (part.kind !== 'caption')
+    return placeAtPart(getPartEvidence(part, { ...state, records }), part);
+  // A script often arranges the network before it speaks of what a server has just done.
+  const saidAt = part.step.eventIndex;
+  for (let at = saidAt; at > Math.max(0, saidAt - MAX_STAGING_EVENTS); at--)
+    if (findActor(at, records) !== null)
+      return { ...getEventEvidence(at, records), kind: part.kind };
+  return placeAtPart(NO_EVIDENCE, part);
+}

@@ -1,0 +1,163 @@
+import type { Action } from '../../history/externalEvents';
+import {
+  endsWithCollection,
+  findLastChange,
+  hasBusyClient,
+  hasMessageInFlight,
+  isRunning,
+  type RunCursor,
+} from '../../history/visibleChanges';
+import { cite, type Statement } from '../../narration/facts/evidence';
+import { type ExplainedRun, explainRun } from '../../narration/facts/explainRun';
+import { findIgnoredProposal } from '../../narration/facts/openRound';
+import { getAnswerEvidence } from '../../narration/facts/outcomeEvidence';
+import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcomeScope';
+import { describeHarm } from '../../narration/sentences/describeHarm';
+import { describeOutcome } from '../../narration/sentences/outcome';
+import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
+import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries';
+import { toSentence } from '../../narration/sentences/toSentence';
+import { describeViolation } from '../../narration/sentences/violationSummaries';
+import { hasPart } from '../../narration/stops/milestones';
+import { isAtRest } from '../../narration/stops/rest';
+import { getStops, isCollectionStop } from '../../narration/stops/stops';
+import { getMainViolation } from '../../safety/mainViolation';
+import type { Snapshot } from '../../scenario/run';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+import type { SessionState } from '../state/state';
+
+/** The caption is read on every change of the session's state. */
+const OUTCOMES = new WeakMap<
+  Snapshot,
+  { readonly scope: OutcomeScope; readonly outcome: Statement | null }
+>();
+
+/** What follows: nothing, the story's last messages or a script's next action, or another milestone of the story. */
+type Sequel = 'nothing' | 'ending' | 'milestone';
+
+const SEQUELS = new WeakMap<Snapshot, Sequel>();
+
+/**
+ * What came of the run, if its story ends at the cursor. An outcome is told only there, so that no
+ * later stop has to repeat it. That depends only on the run up to the cursor, however the user got there.
+ */
+export function findOutcome(state: SessionState, records: CurrentBranchReader): Statement | null {
+  const { trace, eventIndex, snapshot, captionTopic } = state;
+  const milestone = typeof captionTopic === 'object' ? captionTopic : null;
+  // A follower's hole may open as the client gets its answer, and the outcome would not mention it.
+  if (hasPart(milestone, 'answered') && hasPart(milestone, 'hole')) return null;
+  const hasReturned = (index: number): boolean =>
+    records.recordAt(index)?.explanations.some(({ rule }) => rule === 'clerk.return') ?? false;
+  const isAtAnswer =
+    hasReturned(milestone?.eventIndex ?? eventIndex) && !hasBusyClient(snapshot.world);
+  // Stragglers that arrive during a garbage collection get no stop, so the last stop may precede them.
+  const isAtIdleStop = milestone !== null && !state.playing && !hasBusyClient(snapshot.world);
+  const mayEnd =
+    isAtAnswer ||
+    isAtIdleStop ||
+    !hasMessageInFlight(snapshot.world, (to) => isRunning(snapshot.world, to)) ||
+    records.eventAt(eventIndex)?.type === 'fire';
+  const isKnownToEnd = captionTopic === 'outcome';
+  if (!isKnownToEnd && (!mayEnd || eventIndex === 0)) return null;
+
+  const explanation = explainRun({ trace, records, eventIndex, snapshot });
+  const violations = snapshot.violations.filter(({ step }) => step >= explanation.firstStep);
+  const violation = getMainViolation(violations);
+  const harm = violation?.kind === 'outcome' ? violation : null;
+  const brokenRule = harm ? null : violation;
+  const endsRecovery = state.keepsSending && isKnownToEnd;
+  // A server without its disk breaks rules as it retries for ever, and no retry says why it is refused.
+  const lostDisk = brokenRule && isKnownToEnd && !endsRecovery && describeLostDisk(state);
+  if (lostDisk) return { ...lostDisk, text: toSentence(lostDisk.text) };
+  // Keep sending plays on past a broken rule, so the last event of its recovery has nothing to do with it.
+  if (brokenRule)
+    return endsRecovery
+      ? cite(describeViolation(brokenRule, snapshot.protocol), { slot: brokenRule.proof.position })
+      : null;
+  // A run that nobody has touched is described event by event.
+  if (!isKnownToEnd && trace.actions.length === 0 && explanation.requests.length === 0) return null;
+  // Garbage collection follows the outcome, and is the news of its own stops.
+  const isCollecting =
+    !endsRecovery && (isCollectionStop({ milestone }) || endsWithCollection(records, eventIndex));
+  if (isCollecting && (!isKnownToEnd || trace.actions.length === 0)) return null;
+  const isWrongAnswer = harm !== null && isAtAnswer;
+  if (!isKnownToEnd && !isWrongAnswer && !endsStory(state, records, isAtAnswer)) return null;
+  // What the servers did afterwards is beside the point.
+  if (harm) return cite(describeHarm(harm, snapshot), { slot: harm.proof.position });
+  const source = { ...explanation, trace, records, eventIndex, snapshot };
+  const ignored = findIgnoredProposal(source);
+  if (ignored) {
+    const headline = records.narrationAt(ignored.eventIndex)?.headline;
+    const server = records.recordAt(ignored.eventIndex)?.node ?? null;
+    return headline ? cite(headline, { server, slot: ignored.proposal.slot }) : null;
+  }
+  const known = OUTCOMES.get(snapshot);
+  const scope = known?.scope ?? findScope(source, records);
+  const outcome = known ? known.outcome : describeOutcome(scope);
+  OUTCOMES.set(snapshot, { scope, outcome });
+  return outcome ?? (isCollecting ? null : describePlainResult(scope, records));
+}
+
+/** Whether the run rests at the cursor. An answer also ends its story if no further milestone follows in it. */
+function endsStory(
+  { eventIndex, snapshot }: SessionState,
+  records: CurrentBranchReader,
+  isAtAnswer: boolean,
+): boolean {
+  // Routine events change nothing, so one look ahead serves them all.
+  const changed = records.snapshotAt(findLastChange(records, eventIndex)) ?? snapshot;
+  const sequel = SEQUELS.get(changed) ?? findSequel({ ...records, eventIndex, length: eventIndex });
+  SEQUELS.set(changed, sequel);
+  return sequel === 'nothing' || (isAtAnswer && sequel === 'ending');
+}
+
+function findSequel(cursor: RunCursor): Sequel {
+  let hasPassedCollection = false;
+  for (const stop of getStops(cursor)) {
+    const { milestone, step } = stop;
+    // A milestone's stop comes after the other events of its instant, so it may lie ahead of the cursor.
+    if ((milestone ?? step).eventIndex <= cursor.eventIndex) continue;
+    if (isCollectionStop(stop)) {
+      hasPassedCollection = true;
+      continue;
+    }
+    const isEnding = !milestone || hasPart(milestone, 'action');
+    return isEnding && !hasPassedCollection ? 'ending' : 'milestone';
+  }
+  return 'nothing';
+}
+
+/** A run that has rested has had its outcome, so what was over by then is no news after the next action. */
+function findScope(source: ExplainedRun, records: CurrentBranchReader): OutcomeScope {
+  const { run } = records.getCurrentRun();
+  const listOpenRequests = ({ eventIndex }: Action): ExplainedRun['requests'] =>
+    source.requests.filter(({ endedAt }) => endedAt >= eventIndex);
+  function followsOutcome(action: Action): boolean {
+    const open = listOpenRequests(action);
+    const areAllOpen = open.length > 0 && open.length === source.requests.length;
+    const before = action.eventIndex - 1;
+    return !areAllOpen && isAtRest({ ...records, eventIndex: before, length: before });
+  }
+  // Nothing has come of a fault before the first action, so that one needs no look ahead.
+  const start = source.actions.slice(1).findLast(followsOutcome);
+  if (!start) return getOutcomeScope(source, run);
+  // A request that is still open keeps its whole story.
+  const requests = listOpenRequests(start);
+  if (requests.length > 0) return getOutcomeScope({ ...source, requests }, run);
+  const actions = source.actions.slice(source.actions.indexOf(start));
+  return getOutcomeScope({ ...source, actions }, run, start.eventIndex);
+}
+
+/** A run without a fault ends on the sentence of its answer, its decision or its election. */
+function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader): Statement | null {
+  const [request] = scope.requests;
+  const hasEnded = request !== undefined && Number.isFinite(request.endedAt);
+  const election = scope.notables.findLast(({ kind }) => kind === 'lead');
+  const result = records.narrationAt(
+    hasEnded ? request.endedAt : (election?.eventIndex ?? 0),
+  )?.headline;
+  if (!result) return null;
+  const reuse = describeBallotReuse(scope);
+  const evidence = hasEnded ? getAnswerEvidence(request) : { server: election?.server ?? null };
+  return cite(reuse ? `${result} ${reuse}.` : result, evidence);
+}

@@ -1,0 +1,136 @@
+import { isJsonEqual } from '#lib/json';
+import type { BranchStep } from '../../history/branch';
+import type { BranchRecords } from '../../history/branchRecords';
+import { isAction } from '../../history/externalEvents';
+import { createRunTraceBuilder } from '../../history/runTrace';
+import { MAX_ROUTINE_EVENTS } from '../../history/visibleChanges';
+import type { RunSource } from '../../narration/facts/recentEvents';
+import { isStopToPlay } from '../../narration/stops/rest';
+import { getStops, type Stop } from '../../narration/stops/stops';
+import type { Run } from '../../scenario/run';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+
+/** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
+export interface Forecast extends RunSource {
+  readonly records: BranchRecords;
+  readonly run: Run;
+  /** Where Next phase stops, from the latest request on. */
+  readonly stops: readonly Stop[];
+}
+
+/** A run that takes longer to rest has no forecast. */
+const MAX_STEPS_TO_REST = 400;
+/** The further steps show whether it stays at rest, or retries in vain. */
+const MAX_STEPS = MAX_STEPS_TO_REST + MAX_ROUTINE_EVENTS;
+
+interface Attempt {
+  readonly start: RunSource;
+  readonly steps: readonly BranchStep[];
+  readonly forecast: Forecast | null;
+}
+
+const LATEST_ATTEMPTS = new WeakMap<CurrentBranchReader, Attempt>();
+
+/**
+ * The same object is returned for as long as the run follows it.
+ * @param mayBegin whether to simulate if there is no forecast yet
+ */
+export function getForecast(
+  record: CurrentBranchReader,
+  now: RunSource,
+  mayBegin: boolean,
+): Forecast | null {
+  const latest = LATEST_ATTEMPTS.get(record);
+  if (latest && isOnCourse(latest, now)) return latest.forecast;
+  if (!mayBegin) return null;
+  const attempt = simulate(record, now);
+  LATEST_ATTEMPTS.set(record, attempt);
+  return attempt.forecast;
+}
+
+function isOnCourse(
+  { start, steps }: Attempt,
+  { eventIndex, snapshot, trace, records }: RunSource,
+): boolean {
+  if (eventIndex === start.eventIndex) return snapshot === start.snapshot;
+  const expected = steps[eventIndex - start.eventIndex - 1]?.after;
+  return (
+    expected?.world.now === snapshot.world.now &&
+    expected.world.sent === snapshot.world.sent &&
+    expected.facts.calls.length === snapshot.facts.calls.length &&
+    start.trace.messages === trace.messages &&
+    !trace.actions.some(
+      (index) =>
+        index > start.eventIndex &&
+        index <= eventIndex &&
+        !isJsonEqual(steps[index - start.eventIndex - 1]?.event, records.eventAt(index)),
+    )
+  );
+}
+
+/** The steps after the cursor that belong in the current picture. */
+function* readAhead(record: CurrentBranchReader, start: RunSource): Generator<BranchStep> {
+  for (const step of record.stepsAfter(start.eventIndex)) {
+    // The next request gets a picture of its own, but a fault that a what-if has kept is part of this one.
+    const beginsRequest = step.after.facts.calls.length > step.before.facts.calls.length;
+    const isUnknownAction = isAction(step) && !start.trace.actions.includes(step.eventIndex);
+    const isUsers = (beginsRequest || isUnknownAction) && !step.experiment;
+    if (isUsers || step.eventIndex > start.eventIndex + MAX_STEPS) return;
+    yield step;
+  }
+}
+
+/** The stops around the cursor, and the steps after it that had to be read to find the last one. */
+function lookAhead(
+  record: CurrentBranchReader,
+  start: RunSource,
+): { readonly stops: readonly Stop[]; readonly steps: BranchStep[] } {
+  const { eventIndex, trace } = start;
+  const steps: BranchStep[] = [];
+  function* stepsAfter(from: number): Generator<BranchStep> {
+    for (const step of record.stepsAfter(from)) {
+      if (step.eventIndex > eventIndex) break;
+      yield step;
+    }
+    for (const step of readAhead(record, start)) {
+      steps.push(step);
+      yield step;
+    }
+  }
+  const cursor = {
+    ...record,
+    eventIndex,
+    stepsAfter,
+    length: Math.max(eventIndex, trace.actions.at(-1) ?? 0),
+    // What a script does after a long wait is too far away to belong in this picture.
+    isScriptOver: () => true,
+  };
+  return { stops: [...getStops(cursor)], steps };
+}
+
+function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
+  const { run } = record.getCurrentRun();
+  const { stops, steps } = lookAhead(record, start);
+  const rest = stops.findLast((stop) => isStopToPlay(stop, start.eventIndex));
+  const length = rest ? rest.step.eventIndex - start.eventIndex : 0;
+  if (length > MAX_STEPS_TO_REST) return { start, steps, forecast: null };
+  steps.length = length;
+  const trace = createRunTraceBuilder(run, start);
+  for (const { eventIndex, event, outcome, after } of steps)
+    trace.append(eventIndex, event, outcome, after);
+  const getStep = (eventIndex: number): BranchStep | undefined =>
+    steps[eventIndex - start.eventIndex - 1];
+  const forecast = {
+    run,
+    stops,
+    trace: trace.snapshot(),
+    eventIndex: start.eventIndex + length,
+    snapshot: steps.at(-1)?.after ?? start.snapshot,
+    records: {
+      eventAt: (index: number) => getStep(index)?.event ?? record.eventAt(index),
+      recordAt: (index: number) => getStep(index)?.outcome ?? record.recordAt(index),
+      snapshotAt: (index: number) => getStep(index)?.after ?? record.snapshotAt(index),
+    },
+  };
+  return { start, steps, forecast };
+}

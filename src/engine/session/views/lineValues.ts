@@ -1,0 +1,154 @@
+import type { ClusterSettings } from '#protocols/api/settings';
+import { getPresenter } from '#protocols/registry/presenters';
+import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
+import type { LineValueKind } from '#protocols/shared/pseudocode';
+import type { Value } from '#protocols/shared/value';
+import type { Vote } from '#protocols/shared/vote';
+import type { Address } from '#simulator/address';
+import { formatAddress } from '#simulator/address';
+import type { Snapshot } from '../../scenario/run';
+import { getServerContext, getServerView } from '../../snapshot/serverView';
+
+/** What the Inspector writes beside a line of pseudo-code. */
+export interface LineValue {
+  readonly text: string;
+  /** Follows the text, as a chip. */
+  readonly value?: Value;
+  /** The answer, if the text is a comparison. */
+  readonly holds?: boolean;
+}
+
+/** The facts of a rule that are written beside its lines. All protocols give them the same names. */
+export interface LineFacts {
+  readonly from?: Address;
+  readonly ballot?: Ballot | null;
+  readonly promised?: Ballot | null;
+  readonly higher?: Ballot;
+  /** What the rule has replaced: a ballot, a vote or a slot number. */
+  readonly before?: unknown;
+  readonly count?: number;
+  readonly majority?: number;
+  readonly vote?: Vote | null;
+  readonly highest?: Vote | null;
+  readonly reported?: Ballot;
+  readonly value?: Value | null;
+  readonly slot?: number | null;
+  readonly seq?: number;
+  readonly bound?: number;
+  readonly min?: number;
+  readonly last?: number;
+}
+
+export interface LineContext {
+  readonly server: Address;
+  readonly after: Snapshot;
+  readonly settings: ClusterSettings;
+  /** A bug may have changed what the line does with its operands, so no result is claimed. */
+  readonly hasOnlyOperands: boolean;
+}
+
+type Describe = (facts: LineFacts, context: LineContext) => LineValue | null;
+
+/** What the acceptor had promised when it compared the ballot. */
+function getEarlierPromise(facts: LineFacts, { after, server }: LineContext): Ballot | null {
+  if (facts.promised !== undefined) return facts.promised;
+  // With a leader, a vote leaves the promise as it is.
+  if (typeof facts.slot === 'number') return getServerView(after, server, facts.slot).promised;
+  const isRepeatedPromise = facts.before === undefined;
+  return (isRepeatedPromise ? facts.ballot : facts.before) as Ballot | null;
+}
+
+const nameBallot = (ballot: Ballot | null): string => (ballot ? formatBallot(ballot) : 'none');
+
+function compareWithPromise(sign: string, isMet: (order: number) => boolean): Describe {
+  return (facts, context) => {
+    const { ballot = null } = facts;
+    const promised = getEarlierPromise(facts, context);
+    if (context.hasOnlyOperands)
+      return { text: `ballot ${nameBallot(ballot)}, promised ${nameBallot(promised)}` };
+    return {
+      text: `${nameBallot(ballot)} ${sign} ${nameBallot(promised)}`,
+      holds: isMet(compareBallots(ballot, promised)),
+    };
+  };
+}
+
+function describeHigherBallot(
+  { ballot, higher, before }: LineFacts,
+  { hasOnlyOperands }: LineContext,
+): LineValue | null {
+  if (!ballot) return null;
+  // A leader compares with its own ballot, and a follower with the highest that it had seen.
+  const operands = higher ? [higher, ballot] : [ballot, before as Ballot | null];
+  const [heard, held] = operands.map(nameBallot);
+  return { text: hasOnlyOperands ? `heard ${heard}, had ${held}` : `${heard} > ${held}` };
+}
+
+function describeMajority(
+  { count, majority }: LineFacts,
+  { hasOnlyOperands }: LineContext,
+): LineValue | null {
+  if (count === undefined || majority === undefined) return null;
+  if (hasOnlyOperands) return { text: `has ${count}, needs ${majority}` };
+  return { text: `${count} ≥ ${majority}`, holds: count >= majority };
+}
+
+function describeMin(
+  _: LineFacts,
+  { after, server, settings, hasOnlyOperands }: LineContext,
+): LineValue | null {
+  const { heardProgress } = getPresenter(after.protocol).log.describeGarbageCollection(
+    getServerContext(after, server),
+    settings,
+  );
+  if (heardProgress.length === 0) return null;
+  const heard = heardProgress.map(({ slot }) => slot ?? -1);
+  const lowest = Math.min(...heard);
+  const text = hasOnlyOperands ? `Done ${heard.join(', ')}` : `${lowest} + 1 = ${lowest + 1}`;
+  return { text: text.replaceAll('-', '−') };
+}
+
+function describeVote(
+  ballot: Ballot | null | undefined,
+  value: Value | null | undefined,
+): LineValue | null {
+  return ballot && typeof value === 'string' ? { text: formatBallot(ballot), value } : null;
+}
+
+const DESCRIPTIONS: Readonly<Record<LineValueKind, Describe>> = {
+  'ballot > promised': compareWithPromise('>', (order) => order > 0),
+  'ballot ≥ promised': compareWithPromise('≥', (order) => order >= 0),
+  'ballot = promised': compareWithPromise('=', (order) => order === 0),
+  'higher ballot': describeHigherBallot,
+  majority: describeMajority,
+  counted: ({ count, majority }) => ({
+    text: count === undefined ? 'not counted' : `has ${count}, needs ${majority}`,
+  }),
+  'any vote': ({ highest }, { hasOnlyOperands }) =>
+    hasOnlyOperands ? null : { text: '', holds: Boolean(highest) },
+  'adopted vote': ({ highest, reported, value }) =>
+    describeVote(highest?.ballot ?? reported, value),
+  'reported vote': ({ vote }) => describeVote(vote?.ballot, vote?.value) ?? { text: 'no vote' },
+  rejection: ({ from, promised }) =>
+    from && promised ? { text: `${formatAddress(from)} has ${formatBallot(promised)}` } : null,
+  ballot: ({ ballot }, { hasOnlyOperands }) =>
+    ballot && !hasOnlyOperands ? { text: formatBallot(ballot) } : null,
+  value: ({ value }) => (typeof value === 'string' ? { text: '', value } : null),
+  vote: ({ ballot, value }) => describeVote(ballot, value),
+  entry: ({ slot, value }) =>
+    typeof value === 'string' && slot ? { text: `slot ${slot}:`, value } : null,
+  sender: ({ from }) => (from ? { text: `to ${formatAddress(from)}` } : null),
+  done: ({ seq }) => ({ text: `Done ${seq}` }),
+  'all applied': ({ bound }) => (bound ? { text: `up to ${bound}` } : null),
+  min: describeMin,
+  forgotten: ({ min = 0, last = min - 1 }) => ({ text: `up to ${last}` }),
+};
+
+/** @param facts those of the rule that ran the line. Only Min has a value without one. */
+export function getLineValue(
+  kind: LineValueKind,
+  facts: LineFacts | undefined,
+  context: LineContext,
+): LineValue | null {
+  return facts || kind === 'min' ? DESCRIPTIONS[kind](facts ?? {}, context) : null;
+}

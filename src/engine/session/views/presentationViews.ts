@@ -1,0 +1,49 @@
+import type { ClusterMessage } from '#protocols/api/world';
+import { formatMessageSlots } from '#protocols/registry/messages';
+import { describeMessage, withMessageAsRead } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
+import { type PhraseOrString, renderPhrase } from '#protocols/shared/phrase';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { formatAddress } from '#simulator/address';
+import type { Envelope } from '#simulator/world';
+import { describeHeadline, type Headline } from '../../narration/sentences/narrator';
+import type { Snapshot } from '../../scenario/run';
+import { getMessageTag } from '../../snapshot/messageTitles';
+
+/** Without a leader, a single instance is plain single-decree Paxos and needs no label. */
+export const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>
+  !getProtocol(protocol).hasLeader && facts.instances.size < 2;
+
+/** The accessible name, matching the visible label: "accept 1.S1, S1 to S3, slot 2". */
+export function getPresentationMessageName(
+  snapshot: Snapshot,
+  envelope: Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>,
+): string {
+  const { from, to, message } = withMessageAsRead(envelope, snapshot.world);
+  const name = [describeMessage(message).name, getMessageTag(message)].filter(Boolean).join(' ');
+  const place = hasSingleInstance(snapshot) ? null : formatMessageSlots(message);
+  return `${name}, ${formatAddress(from)} to ${formatAddress(to)}${place ? `, ${place}` : ''}`;
+}
+
+/** Describes an event without the labs' notation, and without naming a run's only instance. */
+export function narrateForPresentation(
+  headline: Headline,
+  snapshot: Snapshot,
+  vocabulary: VocabularyName,
+): string {
+  const sentence = toPlainForm(describeHeadline(headline), hasSingleInstance(snapshot));
+  return translateNotation(renderPhrase(sentence, vocabulary));
+}
+
+function toPlainForm(part: PhraseOrString | number, omitsSlot: boolean): PhraseOrString | number {
+  if (typeof part !== 'object') return part;
+  if (part.isSlotLabel && omitsSlot) return '';
+  const { strings, values } = part.plain ?? part;
+  return { strings, values: values.map((value) => toPlainForm(value, omitsSlot)) };
+}
+
+const REQUEST_NAMES: Readonly<Record<string, string>> = { '1A': 'prepare', '2A': 'accept' };
+
+/** A bug's title may name a message as the lab does. */
+const translateNotation = (text: string): string =>
+  text.replace(/\bP([12][AB])\b/gi, (_, kind) => REQUEST_NAMES[kind.toUpperCase()] ?? 'answer');

@@ -1,0 +1,142 @@
+import { greatest, range } from 'd3-array';
+import type { ClusterSettings } from '#protocols/api/settings';
+import { getPresenter } from '#protocols/registry/presenters';
+import { getPseudocode } from '#protocols/registry/pseudocode';
+import type { PseudocodeLine, RolePseudocode } from '#protocols/shared/pseudocode';
+import {
+  getExecutedLines,
+  getLineInEdition,
+  getLinesWithBugs,
+  isLineInUse,
+  showsAllBugs,
+} from '#protocols/shared/pseudocode';
+import type { Explanation } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import type { BranchRecords } from '../../history/branchRecords';
+import {
+  getFiredRules,
+  getRoleInstance,
+  getRuleRole,
+  getScopeExplanations,
+} from '../../history/branchRecords';
+import { findLastRoleEvent, hasOnlyLearned, listEffects } from './actingRoles';
+import type { LineFacts, LineValue } from './lineValues';
+import { getLineValue } from './lineValues';
+import type { Subject } from './subject';
+export interface StepLine extends PseudocodeLine {
+  /** Its position in the role's code. */
+  readonly index: number;
+  readonly hasRun: boolean;
+  readonly value: LineValue | null;
+}
+
+/** One role's pseudo-code, with what it did in one event. */
+export interface RoleStep {
+  /** The subject's event or, if the role did not run in that, its last in the slot. Null if there is none. */
+  readonly eventIndex: number | null;
+  readonly isEarlier: boolean;
+  /** The role has handled a message from another role of its own server. */
+  readonly isLocal: boolean;
+  readonly lines: readonly StepLine[];
+  readonly legend: string | undefined;
+  /** An enabled bug changes no line, so the code is not quite what the server runs. */
+  readonly hidesBug: boolean;
+}
+
+/** The roles that the servers of a run can have. */
+export function getRoleCode(cluster: ClusterSettings): readonly RolePseudocode[] {
+  const { hasRole } = getPresenter(cluster.protocol);
+  return getPseudocode(cluster.protocol).filter(({ role }) => hasRole(role, cluster));
+}
+
+/** While the run plays, a caption may describe an event that is still to come. */
+function getSubjectEvent({ describedEvent, lastEvent, isPinned }: Subject): number {
+  const isReached = describedEvent !== null && (describedEvent <= lastEvent || isPinned);
+  return isReached ? describedEvent : lastEvent;
+}
+
+/** The roles of the subject's server that ran in its event. */
+export function listActingRoles(
+  subject: Subject,
+  records: BranchRecords,
+  { protocol }: ClusterSettings,
+): readonly string[] {
+  const scope = { server: subject.server, seq: getRoleInstance(protocol, subject.seq) };
+  return getFiredRules(scope, getSubjectEvent(subject), records).map(getRuleRole);
+}
+
+/** The subject's server if it has played the role in this slot, or else the server that did so last. */
+export function findRoleServer(
+  subject: Subject,
+  role: string,
+  records: BranchRecords,
+  settings: ClusterSettings,
+): Address {
+  const now = records.snapshotAt(subject.lastEvent);
+  function findStep(server: Address): number | undefined {
+    const other = { ...subject, server };
+    if (role === 'proposer' && now && hasOnlyLearned(now, other)) return undefined;
+    return getRoleStep(other, role, records, settings)?.eventIndex ?? undefined;
+  }
+  if (findStep(subject.server) !== undefined) return subject.server;
+  return greatest(range(1, settings.peers + 1), findStep) ?? subject.server;
+}
+
+export function getRoleStep(
+  subject: Subject,
+  role: string,
+  records: BranchRecords,
+  settings: ClusterSettings,
+): RoleStep | null {
+  const { server, seq, lastEvent } = subject;
+  const allCode = getPseudocode(settings.protocol);
+  const code = allCode.find((one) => one.role === role);
+  if (!code) return null;
+  const subjectEvent = getSubjectEvent(subject);
+  const scope = { server, seq: getRoleInstance(settings.protocol, seq) };
+  const hasJustRun = listActingRoles(subject, records, settings).includes(role);
+  const ranAt = hasJustRun ? subjectEvent : findLastRoleEvent(scope, seq, code, lastEvent, records);
+  const isEarlier = !hasJustRun;
+  // How Min stands now says more than the last time that a Done rose.
+  const showsMin = code.lines.some(({ shows }) => shows === 'min');
+  const eventIndex = isEarlier && showsMin ? null : ranAt;
+  const after = records.snapshotAt(eventIndex ?? subjectEvent);
+  if (!after) return null;
+
+  const outcome = eventIndex === null ? undefined : records.recordAt(eventIndex);
+  const fired = getScopeExplanations(scope, outcome).filter(
+    ({ rule }) => getRuleRole(rule) === role,
+  );
+  const effects = listEffects(outcome);
+  const listRuns = (line: PseudocodeLine): readonly Explanation[] =>
+    fired.filter(({ rule }) => getExecutedLines([line], [rule], effects).has(line));
+  const bugs = after.world.broken ?? [];
+  const hidesBug = !showsAllBugs(allCode, bugs);
+  const used = code.lines
+    .filter((line) => isLineInUse(line, settings) || listRuns(line).length > 0)
+    .map((line) => getLineInEdition(line, settings.edition));
+
+  const lines = getLinesWithBugs(used, bugs).map((line, index): StepLine => {
+    const runs = listRuns(line);
+    // A line can run for several slots in one event.
+    const shown = runs.findLast(({ because }) => because.slot === seq) ?? runs.at(-1);
+    const context = {
+      server,
+      after,
+      settings,
+      hasOnlyOperands: hidesBug || line.isChanged === true,
+    };
+    const value = line.shows
+      ? getLineValue(line.shows, shown?.because as LineFacts | undefined, context)
+      : null;
+    return { ...line, index, hasRun: runs.length > 0, value };
+  });
+  return {
+    eventIndex,
+    isEarlier,
+    isLocal: fired[0]?.because.from === server && outcome?.ended?.wire.from !== server,
+    lines,
+    legend: code.legend,
+    hidesBug,
+  };
+}

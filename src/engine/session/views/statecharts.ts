@@ -1,0 +1,133 @@
+import type { AnyStateMachine } from 'xstate';
+import { getRoleStatecharts } from '#protocols/registry/statecharts';
+import {
+  existsWith,
+  type MachineSettings,
+  type TransitionMeta,
+} from '#protocols/shared/roleMachine';
+import type { ObservedTransition } from '#simulator/stepper';
+import type { Snapshot } from '../../scenario/run';
+
+export interface StatechartTransition {
+  readonly id: string;
+  readonly from: string;
+  /** Equals `from` for a self-transition. */
+  readonly to: string;
+  readonly event: string;
+  readonly meta: TransitionMeta;
+  readonly guard: string | null;
+  readonly actions: readonly string[];
+}
+
+/**
+ * A role's state machine as nodes and edges. Derived from the machine itself, so the diagram always
+ * matches the code.
+ */
+export interface Statechart {
+  readonly protocol: Snapshot['protocol'];
+  readonly role: string;
+  readonly machineId: string;
+  readonly initial: string;
+  readonly states: readonly string[];
+  /** Those of one state and event are in the order in which they are tried. */
+  readonly transitions: readonly StatechartTransition[];
+}
+
+const charts = new Map<Snapshot['protocol'], readonly Statechart[]>();
+
+export function getStatecharts(protocol: Snapshot['protocol']): readonly Statechart[] {
+  let known = charts.get(protocol);
+  if (!known) {
+    const { machines } = getRoleStatecharts(protocol);
+    known = Object.entries(machines).map(([role, machine]) => chartOf(protocol, role, machine));
+    charts.set(protocol, known);
+  }
+  return known;
+}
+
+/** A chart has the transitions of all settings. Returns those that can be taken with the given ones. */
+export function getReachableTransitions(
+  { initial, transitions }: Statechart,
+  settings: MachineSettings,
+): ReadonlySet<StatechartTransition> {
+  const ours = transitions
+    .filter(({ meta }) => existsWith(meta, settings))
+    .filter((transition, i, all) => !all.slice(0, i).some((earlier) => hides(earlier, transition)));
+  const used = new Set<StatechartTransition>();
+  const reached = new Set([initial]);
+  for (const state of reached) {
+    for (const transition of ours.filter(({ from }) => from === state)) {
+      used.add(transition);
+      reached.add(transition.to);
+    }
+  }
+  return used;
+}
+
+/** A transition is never taken if one that is tried earlier has the same guard, or none. */
+function hides(
+  earlier: StatechartTransition,
+  { from, event, guard }: StatechartTransition,
+): boolean {
+  return (
+    earlier.from === from &&
+    earlier.event === event &&
+    (earlier.guard === null || earlier.guard === guard)
+  );
+}
+
+function chartOf(
+  protocol: Statechart['protocol'],
+  role: string,
+  machine: AnyStateMachine,
+): Statechart {
+  const nodes = Object.values(machine.states);
+  return {
+    protocol,
+    role,
+    machineId: machine.id,
+    initial: String(machine.config.initial),
+    states: nodes.map(({ key }) => key),
+    transitions: nodes.flatMap((node) =>
+      [...node.transitions.values()]
+        .flat()
+        .map((transition, i) => ({ id: `${node.key} ${i}`, ...describeTransition(transition) })),
+    ),
+  };
+}
+
+type MachineTransition = ObservedTransition['transition'];
+
+function describeTransition(transition: MachineTransition): Omit<StatechartTransition, 'id'> {
+  const from = transition.source.key;
+  return {
+    from,
+    to: transition.target?.[0]?.key ?? from,
+    event: String(transition.eventType),
+    meta: transition.meta ?? {},
+    guard: nameOfPart(transition.guard),
+    actions: transition.actions.flatMap((action) => nameOfPart(action) ?? []),
+  };
+}
+
+const chartTransitions = new WeakMap<MachineTransition, StatechartTransition | undefined>();
+
+/** A run builds its own machines for its settings and bugs, so transitions are compared by value. */
+export function findChartTransition(
+  chart: Statechart,
+  transition: MachineTransition,
+): StatechartTransition | undefined {
+  if (!chartTransitions.has(transition)) {
+    const wanted = JSON.stringify(describeTransition(transition));
+    const found = chart.transitions.find(({ id: _, ...rest }) => JSON.stringify(rest) === wanted);
+    chartTransitions.set(transition, found);
+  }
+  return chartTransitions.get(transition);
+}
+
+/** A guard or action is either a name or an object with a name and parameters. */
+function nameOfPart(part: unknown): string | null {
+  if (typeof part === 'string') return part;
+  const type = part && typeof part === 'object' && 'type' in part ? part.type : null;
+  return typeof type === 'string' ? type : null;
+}

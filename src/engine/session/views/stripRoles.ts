@@ -1,0 +1,92 @@
+import { getRoleStatecharts } from '#protocols/registry/statecharts';
+import type { RoleSummary } from '#protocols/shared/roleStatecharts';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+import { getRoleViews, type RoleView } from './roleViews';
+import type { StatechartTransition } from './statecharts';
+import type { StripSubject } from './subject';
+import { findTransitionReason, type TransitionReason } from './transitionReason';
+
+/** A role in the machines' strip. Its `main` transition may be some events old. */
+export interface StripRole extends RoleView {
+  readonly summary: RoleSummary;
+  /** Why the main transition was taken. */
+  readonly reason: TransitionReason | null;
+}
+
+/** Each event has to be repeated to see its transitions, so a long stretch is cut short. */
+const MAX_REPEATED_EVENTS = 40;
+const MAX_SEARCHED_EVENTS = 1000;
+
+/**
+ * A phase or a slide passes several events at once, and the last is seldom the important one. So each
+ * role shows its transition in the event that the caption describes, or else its latest notable one.
+ */
+export function getStripRoles(
+  subject: StripSubject,
+  records: CurrentBranchReader,
+): readonly StripRole[] {
+  const events = findServerEvents(subject, records);
+  const rolesByEvent = events.map((event) => getRolesAt(event, subject, records));
+  const described = rolesByEvent.find((_, i) => events[i] === subject.describedEvent);
+  const roles = getRolesAt(subject.lastEvent, subject, records).map((current, index) => {
+    const history = rolesByEvent.flatMap((all) => all[index] ?? []);
+    const moves = dropOutdated(history, current);
+    return { current, moves, describedMove: moves.find((move) => move === described?.[index]) };
+  });
+  const hasNotableMove = roles.some(({ moves }) => moves.some(isNotable));
+  return roles.map(({ current, moves, describedMove }) => {
+    const shown = hasNotableMove ? [describedMove, ...moves].find(isNotable) : describedMove;
+    return shown ?? { ...current, taken: [], main: null, reason: null };
+  });
+}
+
+const isNotable = (role: StripRole | undefined): boolean => role?.reason?.isRoutine === false;
+
+const changesState = ({ from, to }: StatechartTransition): boolean => from !== to;
+
+/** The subject's events that its server has handled since it last crashed, the newest first. */
+function findServerEvents(
+  { server, firstEvent, lastEvent, describedEvent }: StripSubject,
+  records: CurrentBranchReader,
+): readonly number[] {
+  const events: number[] = [];
+  const earliest = Math.max(1, firstEvent, lastEvent - MAX_SEARCHED_EVENTS);
+  for (let index = lastEvent; index >= earliest; index--) {
+    const event = records.eventAt(index);
+    const isOwnCrash = event?.type === 'crash' && event.node === server;
+    if (isOwnCrash) break;
+    if (records.recordAt(index)?.node !== server) continue;
+    const isWorthRepeating = events.length < MAX_REPEATED_EVENTS && !records.isRoutineAt(index);
+    if (isWorthRepeating || index === describedEvent) events.push(index);
+  }
+  return events;
+}
+
+function getRolesAt(
+  eventIndex: number,
+  subject: StripSubject,
+  records: CurrentBranchReader,
+): readonly StripRole[] {
+  const { run } = records.getCurrentRun();
+  const { summaries } = getRoleStatecharts(run.initial.protocol);
+  return getRoleViews(subject, { run, records, eventIndex }).flatMap((view) => {
+    const summary = summaries[view.machine.chart.role];
+    if (!summary) return [];
+    const notable = view.taken.filter((one) => !findTransitionReason(summary, one)?.isRoutine);
+    const main = notable.findLast(changesState) ?? notable.at(-1) ?? view.main;
+    return { ...view, summary, main, reason: main && findTransitionReason(summary, main) };
+  });
+}
+
+/**
+ * Keeps the moves that lead to the state in which their machine still is. A scout or commander that
+ * has finished is gone from the server, so its last move tells its state.
+ * @param history a role after each of its server's events, the newest first
+ */
+function dropOutdated(history: readonly StripRole[], current: StripRole): readonly StripRole[] {
+  return history.filter(({ main, state, note }) => {
+    const isOneOfSeveral = note !== null;
+    const latest = isOneOfSeveral ? history.find((other) => other.note === note) : current;
+    return main !== null && state === latest?.state;
+  });
+}

@@ -1,0 +1,151 @@
+import { isClerk } from '#protocols/api/clerkCalls';
+import { getPresenter } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
+import type { Address } from '#simulator/address';
+import { findServer } from '#simulator/world';
+import { getRoleInstance } from '../../history/branchRecords';
+import { getMessageFateAt } from '../../history/runTrace';
+import { getRequestedAt } from '../../narration/facts/openRound';
+import { isForgottenByAll } from '../../narration/facts/slotFacts';
+import type { Snapshot } from '../../scenario/run';
+import { getFollowedProposer } from '../../snapshot/followedProposer';
+import { getHighestSlot } from '../../snapshot/logCells';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
+import { isAutoplayOn } from '../state/playerMachine';
+import type { SessionState } from '../state/state';
+import { findEventRole, findLastActiveRole, getForgettingRole } from './actingRoles';
+import { getCitedSlot, isScriptCaption, resolveCaption } from './caption';
+import { type CaptionEvidence, getEventEvidence } from './captionEvidence';
+import { findActor, getEventServer } from './eventServer';
+import type { ServerSlot } from './inspector';
+
+/** Whose machines the strip shows, and the events whose transitions count as just taken. */
+export interface StripSubject extends ServerSlot {
+  readonly firstEvent: number;
+  /** The machines are in the states that they have after this event. */
+  readonly lastEvent: number;
+  /** The event that the caption describes, if it describes one. */
+  readonly describedEvent: number | null;
+}
+
+/** What the Inspector, the servers' table, the strip and the timeline's emphasis are about. */
+export interface Subject extends StripSubject {
+  /** Null if no server ran any code in the described event. */
+  readonly role: string | null;
+  /** The user's selection holds it in place. */
+  readonly isPinned: boolean;
+}
+
+/** Several parts of the screen ask for the subject on every change of the session's state. */
+const SUBJECTS = new WeakMap<SessionState, Subject>();
+
+/** The caption's subject, unless the user has selected another. */
+export function getSubject(state: SessionState, records: CurrentBranchReader): Subject {
+  const known = SUBJECTS.get(state);
+  if (known) return known;
+  const followed = getCaptionSubject(state, records);
+  const shown = findSelectedSubject(state, records, followed) ?? followed;
+  const subject = { ...shown, role: state.pickedRole ?? shown.role };
+  SUBJECTS.set(state, subject);
+  return subject;
+}
+
+function findSelectedSubject(
+  state: SessionState,
+  records: CurrentBranchReader,
+  followed: Subject,
+): Subject | null {
+  const { selection, snapshot, trace, eventIndex } = state;
+  const seq = state.getCurrentSlot();
+  const pinned = { ...followed, seq, isPinned: true };
+  const server = getPickedServer(state);
+  if (server !== null) {
+    const isFollowed = server === followed.server && seq === followed.seq;
+    const scope = { server, seq: getRoleInstance(snapshot.protocol, seq) };
+    const role = (isFollowed && followed.role) || findLastActiveRole(scope, eventIndex, records);
+    return { ...pinned, server, role: role ?? 'acceptor' };
+  }
+  if (selection?.kind === 'instance')
+    return { ...pinned, server: getFollowedProposer(snapshot, seq) };
+
+  const atEvent = (at: number): Subject => ({
+    ...pinned,
+    server: getEventServer(at, trace, records) ?? followed.server,
+    describedEvent: at,
+    role: findEventRole(records.recordAt(at)),
+  });
+  if (selection?.kind === 'event')
+    return records.eventAt(selection.depth) ? atEvent(selection.depth) : null;
+  const message = selection?.kind === 'message' && trace.messages[selection.id - 1];
+  if (!message) return null;
+  const { from, to, endEventIndex } = message;
+  const hasArrived = getMessageFateAt(message, eventIndex) === 'received';
+  if (hasArrived && endEventIndex !== null) return atEvent(endEventIndex);
+  return { ...pinned, server: isClerk(from) ? to : from, role: null };
+}
+
+/** The server that a run's caption is about. While it is about no server, the proposer stands in. */
+export function getCaptionSubject(state: SessionState, records: CurrentBranchReader): Subject {
+  const { captionTopic, eventIndex, snapshot, getCurrentSlot } = state;
+  const stepped = findSteppedEvidence(state, records);
+  const evidence = stepped ?? resolveCaption(state, records).evidence;
+  const seq =
+    stepped?.slot ?? getCitedSlot(state, records) ?? getKeptSlot(snapshot, getCurrentSlot());
+  const server = evidence.server ?? getFollowedProposer(snapshot, seq);
+  const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
+  // A routine request of Keep sending is one stop, so all of its transitions count as just taken.
+  const stopStart =
+    captionTopic === 'routine' ? getRequestedAt(state.trace, eventIndex) : eventIndex;
+  return {
+    server,
+    seq,
+    firstEvent: Math.min(stopStart, ...parts.map(({ step }) => step.eventIndex)),
+    lastEvent: eventIndex,
+    describedEvent: evidence.eventIndex ?? null,
+    isPinned: false,
+    role: stepped
+      ? findEventRole(records.recordAt(eventIndex))
+      : findRole(state, records, evidence, server),
+  };
+}
+
+/** A slot that all servers have forgotten has no machines, so the newest stands in for it. */
+const getKeptSlot = (snapshot: Snapshot, slot: number): number =>
+  isForgottenByAll(snapshot, slot) ? Math.max(slot, getHighestSlot(snapshot)) : slot;
+
+/** An event that the user has stepped onto keeps its own code, also under an outcome or a lesson's text. */
+function findSteppedEvidence(
+  state: SessionState,
+  records: CurrentBranchReader,
+): CaptionEvidence | null {
+  const { captionTopic, eventIndex, playing, player, lesson, lookBack } = state;
+  const isStepped = captionTopic === 'event' && !playing && !isAutoplayOn(player) && eventIndex > 0;
+  const isNarrated = lesson.stepping === 'events' && isScriptCaption(state, records);
+  if (!isStepped || isNarrated || lookBack.round?.lastStep === eventIndex) return null;
+  // Once the run rests, its outcome stays the subject while the last polls pass.
+  const isPoll = records.eventAt(eventIndex)?.type === 'fire' && !records.isRoutineAt(eventIndex);
+  return isPoll ? null : getEventEvidence(eventIndex, records);
+}
+
+function findRole(
+  { snapshot: { protocol }, scenario }: SessionState,
+  records: CurrentBranchReader,
+  { state, eventIndex, kind }: CaptionEvidence,
+  server: Address,
+): string | null {
+  if (state === 'min' && kind !== 'min') return getForgettingRole(protocol);
+  if (state === 'cells') return getPresenter(protocol).getApplyingRole(scenario.cluster);
+  const proposingRole = getProtocol(protocol).hasLeader ? 'leader' : 'proposer';
+  if (eventIndex === undefined) return proposingRole;
+  const actor = findActor(eventIndex, records);
+  // A client has no pseudo-code, and the server has yet to receive its request.
+  const isSending = kind === 'request' || kind === 'action';
+  if (isSending && actor !== null && isClerk(actor)) return null;
+  return server === actor ? findEventRole(records.recordAt(eventIndex), kind) : proposingRole;
+}
+
+/** The selected server, or that of the selected cell. A selected client does not count. */
+export function getPickedServer({ selection, snapshot }: SessionState): Address | null {
+  const selected = selection && 'server' in selection ? selection.server : null;
+  return selected !== null && findServer(snapshot.world, selected) ? selected : null;
+}

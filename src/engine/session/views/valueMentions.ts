@@ -1,0 +1,52 @@
+import { decodeOperation } from '#protocols/shared/kv/index';
+import type { Value } from '#protocols/shared/value';
+import {
+  findBadgeForWord,
+  getValueBadge,
+  type ValueBadge,
+} from '../../narration/facts/valueBadges';
+import { findTerms } from '../../scenario/course/findTerms';
+import type { Scenario } from '../../scenario/format';
+
+export interface ValueMention {
+  readonly badge: ValueBadge;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Text in quotes, or a word, which may be an operation such as k+=a or a ballot such as 1.S2. */
+const CANDIDATE = /“([^“”]+)”|[\p{L}\p{N}_]+(?:(?:\+?=|[.-]|’(?!s\b))[\p{L}\p{N}_]+)*/gu;
+/** A read is written as two words, such as "get a". */
+const CANDIDATE_OR_READ = new RegExp(`get [\\p{L}\\p{N}_]+|${CANDIDATE.source}`, 'gu');
+/** More often a slot, a server or an English word than a value. */
+const AMBIGUOUS = /^(?:[SC]?\d+|a|I|s)$/;
+const CAPITALIZED = /^\p{Lu}\p{Ll}+$/u;
+const SENTENCE_START = /(?:^|[.?!]\s+)$/;
+
+/**
+ * Where prose names a value of the run, without any markup. Quotes belong to the mention.
+ * @param others values that the scenario does not know of, such as the user's
+ */
+export function findValueMentions(
+  scenario: Scenario,
+  text: string,
+  others: readonly Value[] = [],
+): readonly ValueMention[] {
+  const badges = others.map((value) => getValueBadge(scenario, value));
+  const hasRead = others.some((value) => decodeOperation(value)?.op === 'get');
+  const candidates = [...text.matchAll(hasRead ? CANDIDATE_OR_READ : CANDIDATE)];
+  return candidates.flatMap(({ 0: word, 1: quoted, index: start }) => {
+    const startsSentence = SENTENCE_START.test(text.slice(0, start));
+    const badge =
+      badges.find((one) => one.text === (quoted ?? word)) ??
+      findBadgeForWord(scenario, quoted ?? word) ??
+      (startsSentence && CAPITALIZED.test(word)
+        ? findBadgeForWord(scenario, word.toLowerCase())
+        : null);
+    if (!badge) return [];
+    const end = start + word.length;
+    const isArticle = word === 'A' && startsSentence && text[end] === ' ';
+    const isInTerm = findTerms(text).some((term) => term.start < end && term.end > start);
+    return AMBIGUOUS.test(word) || isArticle || isInTerm ? [] : { badge, start, end };
+  });
+}

@@ -1,0 +1,15 @@
+import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
+import { ALL_PRESENTERS } from '#protocols/registry/presenters';
+import { isHeartbeat } from './messageTitles';
+
+const ROUTINE_RULES = new Set(ALL_PRESENTERS.flatMap(({ events }) => events.routineRules));
+const TIMERS = new Set(ALL_PRESENTERS.flatMap(({ events }) => events.routineTimers));
+
+/** True for the many heartbeats, replies and checks that change nothing of interest. */
+export function isRoutineHeartbeat(event: ClusterEvent, outcome: ClusterOutcome): boolean {
+  if (!outcome.explanations.every(({ rule }) => ROUTINE_RULES.has(rule))) return false;
+  if (event.type === 'fire') return TIMERS.has(event.timer);
+  return (
+    event.type === 'deliver' && outcome.ended !== null && isHeartbeat(outcome.ended.wire.message)
+  );
+}

@@ -1,0 +1,11 @@
+import type { ClerkCall } from '#protocols/api/clerkCalls';
+import type { Snapshot } from '../scenario/run';
+
+/** The latest call, and each other client's last call if that was still open when it began. */
+export function listLatestCalls({ world, facts: { calls } }: Snapshot): readonly ClerkCall[] {
+  const latest = calls.at(-1);
+  if (!latest) return [];
+  return world.clerks
+    .flatMap(({ address }) => calls.findLast(({ clerk }) => clerk === address) ?? [])
+    .filter((call) => call === latest || (call.returnedAt ?? Infinity) > latest.calledAt);
+}

@@ -1,0 +1,22 @@
+import { getPresenter } from '#protocols/registry/presenters';
+import type { LeaderView } from '#protocols/shared/leaderViewModels';
+import type { Address } from '#simulator/address';
+import type { Snapshot } from '../scenario/run';
+import { getServerContext } from './serverView';
+
+/** @throws TypeError if the protocol has no leader */
+export function getLeaderPresenter({ protocol }: Snapshot) {
+  const { leader } = getPresenter(protocol);
+  if (!leader) throw new TypeError(`The protocol ${protocol} has no leader.`);
+  return leader;
+}
+
+export function getLeaderView(snapshot: Snapshot, server: Address): LeaderView {
+  return getLeaderPresenter(snapshot).getLeaderView(getServerContext(snapshot, server));
+}
+
+/** Every server that believes it leads. There may be none or several. */
+export function getActiveLeaders(snapshot: Snapshot): readonly Address[] {
+  const servers = snapshot.world.nodes.map(({ address }) => address);
+  return servers.filter((server) => getLeaderView(snapshot, server).leadership?.active);
+}

@@ -1,0 +1,67 @@
+import { getPresenter } from '#protocols/registry/presenters';
+import { getProtocolOf } from '#protocols/registry/protocols';
+import {
+  getFirstRetainedVote,
+  getLastKnownSlot,
+  getNodeKvState,
+  getServerData,
+  getProposalWindow as windowIn,
+} from '#protocols/registry/serverQueries';
+import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
+import type { LogMarker, LogProgress } from '#protocols/shared/viewModels';
+import type { Address } from '#simulator/address';
+import { findServer } from '#simulator/world';
+import type { Snapshot } from '../scenario/run';
+import { getProtocolLabels } from './protocolLabels';
+
+export function getLogMarkers(
+  protocol: Snapshot['protocol'],
+  labels: ProtocolLabels,
+): readonly LogMarker[] {
+  return getPresenter(protocol).log.getMarkers(labels);
+}
+
+/** For a crashed server, reads its disk. */
+export function getLogProgress({ world, protocol }: Snapshot, server: Address): LogProgress {
+  const { first } = getProtocolLabels(protocol);
+  const node = findServer(world, server);
+  const serverData = node ? getServerData(node) : null;
+  if (!node || !serverData) return { firstKept: first, lastHeard: null, applied: null, done: null };
+  const begun = (slot: number | undefined) => (slot === undefined || slot < first ? null : slot);
+  return {
+    firstKept: getFirstRetainedVote(serverData),
+    lastHeard: begun(getLastKnownSlot(serverData)),
+    applied: begun(
+      getProtocolOf(serverData).getLastExecutedSlot(serverData) ?? getNodeKvState(node)?.applied,
+    ),
+    done: begun(getPresenter(protocol).log.getDone?.(serverData, server)),
+  };
+}
+
+/**
+ * The slots in which a server may propose (PMMC's WINDOW). Null if they are unbounded or the server
+ * is down.
+ */
+export function getProposalWindow(
+  { world }: Snapshot,
+  server: Address,
+): readonly [number, number] | null {
+  const node = findServer(world, server);
+  const serverData = node?.state ? getServerData(node) : null;
+  return serverData && windowIn(serverData);
+}
+
+/** "S2, Min 0", "S2, last non-empty none". */
+export function formatLogMarkerLabel(
+  server: string,
+  { name }: LogMarker,
+  value: number | null,
+): string {
+  return `${server}, ${name} ${value ?? 'none'}`;
+}
+
+/** The first slot that the server which has garbage-collected most still keeps. */
+export const getHighestMin = (snapshot: Snapshot): number =>
+  Math.max(
+    ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
+  );

@@ -1,0 +1,204 @@
+import type { ClusterWorld } from '#protocols/api/world';
+import { isProposing } from '#protocols/registry/serverQueries';
+import { capitalize } from '#protocols/shared/protocolLabels';
+import { formatServers } from '#protocols/shared/ruleText';
+import type { ServerRole, ServerStatus } from '#protocols/shared/viewModels';
+import { type Address, formatAddress } from '#simulator/address';
+import { isLinkCut } from '#simulator/links';
+import { getNode } from '#simulator/world';
+import type { Snapshot } from '../scenario/run';
+import { getCurrentAcceptors, isCutOff } from './cutOff';
+import { getPartitionGroups } from './partitionGroups';
+import { createRestartRemedy, HEAL_REMEDY, type Remedy } from './remedies';
+import { getServerRoles } from './serverRoles';
+
+/** A present condition that stands in the way of progress. */
+export interface Obstacle {
+  readonly text: string;
+  /** The user has chosen to wait, so this is a reminder and not the headline. */
+  readonly isReminder?: boolean;
+  /** Null if no single action ends the condition. */
+  readonly remedy: Remedy | null;
+  /** A setting cannot change within a run, so this one is offered for a new run. */
+  readonly otherPolicy?: 'backoff';
+}
+
+/** A crash or network fault that keeps the cluster, a proposer or a client from making progress; null if there is none. */
+export function describeProgressObstacle(snapshot: Snapshot): string | null {
+  const { nodes, clerks } = snapshot.world;
+  const proposers = nodes.filter(({ state }) => state && isProposing(state)).map(getAddress);
+  const obstacle =
+    findClusterObstacle(snapshot) ??
+    findCutOff(snapshot, proposers) ??
+    clerks.map(({ address }) => findStrandedClient(snapshot, address)).find(Boolean);
+  return obstacle?.text ?? null;
+}
+
+/** What keeps anything more from being chosen, whoever asks. */
+export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
+  const obstacle = findObstacleClause(snapshot);
+  return obstacle && { remedy: obstacle.remedy, text: `${capitalize(obstacle.text)}.` };
+}
+
+/** The same, as a clause of a longer caption. */
+export function findObstacleClause(snapshot: Snapshot): Obstacle | null {
+  return (
+    findMissingMajority(snapshot) ??
+    findMissingRole(snapshot, 'leader', 'every server that can lead') ??
+    findMissingRole(snapshot, 'replica', 'every replica') ??
+    findSplitNetwork(snapshot)
+  );
+}
+
+/** Whether too many servers are down or apart for anything to be chosen. */
+export const hasNoMajority = (snapshot: Snapshot): boolean =>
+  (findMissingMajority(snapshot) ?? findSplitNetwork(snapshot)) !== null;
+
+const getAddress = ({ address }: { readonly address: Address }): Address => address;
+
+export const isUp = (world: ClusterWorld, node: Address): boolean =>
+  getNode(world, node).status === 'up';
+
+export const isOrAre = (count: number): string => (count === 1 ? 'is' : 'are');
+
+/** Whether a request gets there and its reply gets back. */
+export function canCall(world: ClusterWorld, from: Address, to: Address): boolean {
+  if (from === to) return true;
+  const { cuts } = world;
+  return (
+    isUp(world, to) &&
+    !getNode(world, to).deaf &&
+    !isLinkCut(cuts, from, to) &&
+    !isLinkCut(cuts, to, from)
+  );
+}
+
+/** @param servers none of them is up */
+function nameOutage(world: ClusterWorld, servers: readonly Address[]): string {
+  const words = servers.map((one) =>
+    getNode(world, one).status === 'paused' ? 'suspended' : 'down',
+  );
+  return [...new Set(words)].sort().join(' or ');
+}
+
+const nameAcceptors = ({ nodes }: ClusterWorld, acceptors: readonly Address[]): string =>
+  acceptors.length === nodes.length ? 'servers' : 'acceptors';
+
+function findMissingMajority(snapshot: Snapshot): Obstacle | null {
+  const { world } = snapshot;
+  const { acceptors, majority } = getCurrentAcceptors(snapshot);
+  const up = acceptors.filter((address) => isUp(world, address)).length;
+  if (up >= majority) return null;
+  const kind = nameAcceptors(world, acceptors);
+  const count =
+    up === 0
+      ? `all ${kind} are ${nameOutage(world, acceptors)}`
+      : `only ${up} of ${acceptors.length} ${kind} ${isOrAre(up)} up, and ${majority} are needed`;
+  return {
+    text: `no majority: ${count}`,
+    remedy: createRestartRemedy(world, acceptors),
+  };
+}
+
+function findMissingRole(snapshot: Snapshot, role: ServerRole, subject: string): Obstacle | null {
+  const { world } = snapshot;
+  const holders = world.nodes
+    .map(getAddress)
+    .filter((server) => getServerRoles(snapshot, server).includes(role));
+  if (holders.some((server) => isUp(world, server))) return null;
+  const text = `${subject} is ${nameOutage(world, holders)}`;
+  return { text, remedy: createRestartRemedy(world, holders) };
+}
+
+/** Those of the servers that are up but cannot reach a majority. */
+export function getCutOffServers(
+  snapshot: Snapshot,
+  servers: readonly Address[],
+): readonly Address[] {
+  const { world } = snapshot;
+  return servers.filter(
+    (from) => isUp(world, from) && isCutOff(snapshot, (to) => canCall(world, from, to)),
+  );
+}
+
+function findSplitNetwork(snapshot: Snapshot): Obstacle | null {
+  const { world } = snapshot;
+  const up = world.nodes.map(getAddress).filter((server) => isUp(world, server));
+  if (getCutOffServers(snapshot, up).length < up.length) return null;
+  return { text: describeSplit(snapshot), remedy: HEAL_REMEDY };
+}
+
+function describeSplit(snapshot: Snapshot): string {
+  const { world } = snapshot;
+  const { acceptors, majority } = getCurrentAcceptors(snapshot);
+  const down = describeDownServers(world);
+  const sizes = (getPartitionGroups(world) ?? []).map(
+    (side) => acceptors.filter((one) => side.includes(one)).length,
+  );
+  const largest = Math.max(0, ...sizes);
+  const isDueToPartition = down === null && largest > 0 && largest < majority;
+  if (isDueToPartition) {
+    const sides = sizes.every((size) => size === largest) ? 'each side' : 'the largest side';
+    return `${sides} has ${largest} of ${acceptors.length} ${nameAcceptors(world, acceptors)}, and a majority is ${majority}`;
+  }
+  const faults = [down, describeNetworkFault(world)].filter(Boolean);
+  return `no server can reach the ${majority} needed for a majority: ${faults.join(', and ')}`;
+}
+
+/** Names those of the proposers that cannot reach a majority. */
+export function findCutOff(snapshot: Snapshot, proposers: readonly Address[]): Obstacle | null {
+  const cutOff = getCutOffServers(snapshot, proposers);
+  if (cutOff.length === 0) return null;
+  return {
+    text: `${formatServers(cutOff)} ${isOrAre(cutOff.length)} cut off from a majority.`,
+    remedy: HEAL_REMEDY,
+  };
+}
+
+/** The servers to which the client sends its outstanding request; none if it has no request. */
+export function getCalledServers(world: ClusterWorld, client: Address): readonly Address[] {
+  const context = world.clerks.find(({ address }) => address === client)?.state?.context;
+  return context?.operation ? context.servers : [];
+}
+
+export function findStrandedClient({ world }: Snapshot, client: Address): Obstacle | null {
+  const servers = getCalledServers(world, client);
+  if (servers.length === 0 || servers.some((server) => canCall(world, client, server))) return null;
+  const areDown = !servers.some((server) => isUp(world, server));
+  const state = areDown ? nameOutage(world, servers) : 'unreachable';
+  const name = formatAddress(client);
+  return {
+    text:
+      servers.length === world.nodes.length
+        ? `${name} cannot reach any server.`
+        : `${name} only calls ${formatServers(servers)}, which ${isOrAre(servers.length)} ${state}.`,
+    remedy: areDown ? createRestartRemedy(world, servers) : HEAL_REMEDY,
+  };
+}
+
+/** A clause such as "S3 is down"; null if all servers are up. */
+export function describeDownServers(world: ClusterWorld): string | null {
+  const describe = (status: ServerStatus, word: string): readonly string[] => {
+    const servers = world.nodes.filter((node) => node.status === status).map(getAddress);
+    return servers.length > 0
+      ? [`${formatServers(servers)} ${isOrAre(servers.length)} ${word}`]
+      : [];
+  };
+  return (
+    [...describe('crashed', 'down'), ...describe('paused', 'suspended')].join(', and ') || null
+  );
+}
+
+/** A clause on what healing would undo between running nodes; null if there is nothing. */
+export function describeNetworkFault(world: ClusterWorld): string | null {
+  const cuts = world.cuts.filter(({ from, to }) => isUp(world, from) && isUp(world, to));
+  const deaf = world.nodes.filter((node) => node.deaf && node.status === 'up').map(getAddress);
+  const [first] = cuts;
+  if (!first) return deaf.length > 0 ? `requests to ${formatServers(deaf)} are blocked` : null;
+  if (getPartitionGroups(world)) return 'the network is partitioned';
+  const [from, to] = [formatAddress(first.from), formatAddress(first.to)];
+  if (cuts.length === 1) return `the link from ${from} to ${to} is cut`;
+  return cuts.length === 2 && isLinkCut(cuts, first.to, first.from)
+    ? `the link between ${from} and ${to} is cut`
+    : 'several links are cut';
+}

@@ -1,0 +1,43 @@
+import { sort } from 'd3-array';
+import { isClerk } from '#protocols/api/clerkCalls';
+import type { ClusterMessage, ClusterWorld } from '#protocols/api/world';
+import { isRoutineMessage } from '#protocols/registry/presenters';
+import type { Envelope, PendingTimer } from '#simulator/world';
+import { isUp } from './obstacles';
+
+export interface MessageInFlight extends Envelope<ClusterMessage> {
+  readonly isHeld: boolean;
+  /** It is routine, or its receiver is not running. */
+  readonly isMinor: boolean;
+}
+
+/** In order of arrival, with held messages after the others, and the minor ones last. */
+export function listMessagesInFlight(world: ClusterWorld): readonly MessageInFlight[] {
+  const messages = [...world.wires, ...world.held].map((envelope) => {
+    const { message, from, to } = envelope;
+    // A client's retry may be the only request that reaches a leader.
+    const isRoutine = isRoutineMessage(message) && !isClerk(from);
+    return {
+      ...envelope,
+      isHeld: world.held.includes(envelope),
+      isMinor: isRoutine || !isUp(world, to),
+    };
+  });
+  return sort(messages, ({ isMinor }) => isMinor);
+}
+
+/** A suspended server's timers wait until it is resumed. */
+export const findNextTimer = (world: ClusterWorld): PendingTimer | undefined =>
+  world.timers.find(({ node }) => isUp(world, node));
+
+const TIMER_LABELS: Readonly<Record<string, string>> = {
+  clerkRetry: 'retry',
+  heartbeatCheck: 'leader check',
+  grant: 'lease expiry',
+};
+
+/** For example, "poll timer" or "retry timer for instance 3". */
+export function formatTimer(name: string): string {
+  const [kind = '', instance] = name.split(' ');
+  return `${TIMER_LABELS[kind] ?? kind} timer${instance ? ` for instance ${instance}` : ''}`;
+}

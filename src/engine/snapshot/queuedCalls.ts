@@ -1,0 +1,22 @@
+/* A client makes one call at a time, and queues those that it is given meanwhile. */
+
+import { range, sum } from 'd3-array';
+import { getAt } from '#lib/intMap';
+import type { ClusterWorld } from '#protocols/api/world';
+import { encodeOperation, formatOperation } from '#protocols/shared/kv/index';
+
+type Clerk = ClusterWorld['clerks'][number];
+
+export const getQueueLength = ({ state }: Clerk): number => state?.context.queue.size ?? 0;
+
+export const countQueuedCalls = ({ clerks }: ClusterWorld): number => sum(clerks, getQueueLength);
+
+/** The first calls of a client's queue, such as "a=x", in the order in which it will send them. */
+export function formatQueuedCalls(clerk: Clerk, maxCount: number): readonly string[] {
+  if (!clerk.state) return [];
+  const { queue, calls } = clerk.state.context;
+  return range(calls + 1, calls + 1 + maxCount).flatMap((id) => {
+    const call = getAt(queue, id);
+    return call ? formatOperation(encodeOperation({ ...call, clerk: clerk.address, id })) : [];
+  });
+}

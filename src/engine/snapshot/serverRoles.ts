@@ -1,0 +1,14 @@
+import { getPresenter } from '#protocols/registry/presenters';
+import { ALL_SERVER_ROLES } from '#protocols/shared/presenterHelpers';
+import type { ServerRole } from '#protocols/shared/viewModels';
+import type { Address } from '#simulator/address';
+import type { Snapshot } from '../scenario/run';
+import { getServerData } from './logCells';
+
+/**
+ * All roles, unless the protocol separates them. For a crashed server they are read from its disk.
+ */
+export function getServerRoles(snapshot: Snapshot, server: Address): readonly ServerRole[] {
+  const data = getServerData(snapshot, server);
+  return (data && getPresenter(snapshot.protocol).getRoles?.(data)) ?? ALL_SERVER_ROLES;
+}

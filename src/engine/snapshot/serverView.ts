@@ -1,0 +1,58 @@
+import { type ClusterTypes, getPresenter } from '#protocols/registry/presenters';
+import {
+  getFirstRetainedSlot,
+  getServerDataAt,
+  getSlotState,
+} from '#protocols/registry/serverQueries';
+import { isSameBallot } from '#protocols/shared/ballot';
+import { applyBugs } from '#protocols/shared/bug';
+import type { ServerContext } from '#protocols/shared/presenter';
+import type { ServerView } from '#protocols/shared/viewModels';
+import type { Address } from '#simulator/address';
+import { findServer } from '#simulator/world';
+import { getSlotFacts } from '../safety/recordFacts';
+import type { Snapshot } from '../scenario/run';
+import { getServerRoles } from './serverRoles';
+
+/** The server data available to a presenter. */
+export function getServerContext(
+  { world, facts }: Snapshot,
+  address: Address,
+): ServerContext<ClusterTypes> {
+  const { status = 'up', deaf = false, state = null } = findServer(world, address) ?? {};
+  return {
+    address,
+    status,
+    deaf,
+    state,
+    data: getServerDataAt(world, address),
+    withEnabledBugs: (rules, bugs) =>
+      applyBugs(
+        rules,
+        bugs.filter(({ id }) => world.broken?.includes(id)),
+      ),
+    getDeadline: (timer) =>
+      world.timers.find(({ node, name }) => node === address && name === timer)?.at ?? null,
+    getVoters: (slot, { ballot, value }) =>
+      getSlotFacts(facts, slot).ballots.find(
+        (cast) => isSameBallot(cast.ballot, ballot) && cast.value === value,
+      )?.acceptors ?? [],
+  };
+}
+
+export function getServerView(snapshot: Snapshot, address: Address, slot: number): ServerView {
+  const server = getServerContext(snapshot, address);
+  const { status, deaf, data } = server;
+  const { vote = null, decided = null } = getSlotState(data, slot) ?? {};
+  return {
+    ...getPresenter(snapshot.protocol).describeServer(server, slot),
+    address,
+    status,
+    deaf,
+    slot,
+    accepted: vote,
+    decided,
+    roles: getServerRoles(snapshot, address),
+    gone: data === null ? 'lost' : slot < getFirstRetainedSlot(data) ? 'forgotten' : null,
+  };
+}

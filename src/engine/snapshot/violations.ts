@@ -1,0 +1,15 @@
+import type { Violation } from '#protocols/api/properties/property';
+import { type PhraseOrString, toPhrase } from '#protocols/shared/phrase';
+import { findPropertyById } from '../safety/properties/lookup';
+import type { Snapshot } from '../scenario/run';
+
+/** If a broken rule went on to do harm of its own, returns that. */
+export function findViolation(snapshot: Snapshot, property: string): Violation | null {
+  return snapshot.violations.findLast((one) => one.property === property) ?? null;
+}
+
+/** Falls back to the id for an unknown property. */
+export function getPropertyStatement(property: string): PhraseOrString {
+  const known = findPropertyById(property);
+  return known ? toPhrase(known.says) : property;
+}

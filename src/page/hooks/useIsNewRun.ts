@@ -1,4 +1,0 @@
-import { isNewRun } from '../../session/state/isNewRun';
-import { useSession } from './useSession';
-
-export const useIsNewRun = (): boolean => useSession(isNewRun);

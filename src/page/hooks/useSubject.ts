@@ -1,9 +1,0 @@
-import { useShallow } from 'zustand/react/shallow';
-import type { Subject } from '../../session/views/subject';
-import { getSubject } from '../../session/views/subject';
-import { useSession, useSessionPart } from './useSession';
-/** What the caption is about, or else what the user has selected. */
-export function useSubject(): Subject {
-  const records = useSessionPart('record');
-  return useSession(useShallow((state) => getSubject(state, records)));
-}

@@ -1,8 +1,0 @@
-import { useSession } from '../../../page/hooks/useSession';
-import { translateVocabulary } from '../../../paxos/translateVocabulary';
-
-/** Charts and pseudo-code contain no user text, so they are translated as a whole. */
-export function useChartText(): (text: string) => string {
-  const vocabulary = useSession(({ preferences }) => preferences.words);
-  return (text) => translateVocabulary(text, vocabulary);
-}

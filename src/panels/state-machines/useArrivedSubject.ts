@@ -1,9 +1,0 @@
-import { useTransitionFrame } from '../../page/hooks/useTransition';
-import type { StripSubject } from '../../session/views/subject';
-
-/** During a transition, a machine must not move before the message that moves it has arrived. */
-export function useArrivedSubject(subject: StripSubject): StripSubject {
-  const { phase } = useTransitionFrame();
-  if (!phase) return subject;
-  return { ...subject, lastEvent: phase.kind === 'arriving' ? phase.from : phase.to };
-}

@@ -1,0 +1,102 @@
+import type { Address } from '#simulator/address';
+import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot';
+import type { Value } from '../../shared/value';
+import type { Vote } from '../../shared/vote';
+import { type BallotVotes, getSlotFacts, type HistoryVariables } from '../historyVariables';
+import type { ClusterMessage } from '../world';
+
+/**
+ * Evidence for a violation, as plain data from which a view can highlight servers, messages and
+ * quorums.
+ */
+export interface ViolationProof {
+  /** The servers and clerks involved, ascending. */
+  readonly nodes: readonly Address[];
+  /** The slot, or null if the violation is not about one. */
+  readonly position: number | null;
+  readonly quorums: readonly ProofQuorum[];
+  readonly deeds: readonly ServerEvidence[];
+  /** Patterns for the messages involved, to be matched against the trace's envelopes. */
+  readonly messages: readonly MessagePattern[];
+  readonly calls: readonly { readonly clerk: Address; readonly id: number }[];
+}
+
+/**
+ * Acceptors that made the same promise or vote. May be fewer than a majority, if that is the
+ * violation.
+ */
+export interface ProofQuorum {
+  readonly did: 'voted' | 'promised';
+  readonly ballot: Ballot;
+  /** Null for promises. */
+  readonly value: Value | null;
+  /** Ascending. */
+  readonly acceptors: readonly Address[];
+}
+
+/** Something one server did or holds. */
+export interface ServerEvidence {
+  readonly node: Address;
+  readonly did: 'voted' | 'promised' | 'asked' | 'learned' | 'began';
+  readonly ballot: Ballot | null;
+  readonly value: Value | null;
+}
+
+/** Matches messages on every field that is not null. */
+export interface MessagePattern {
+  readonly kind: ClusterMessage['kind'];
+  readonly ballot: Ballot | null;
+  readonly position: number | null;
+  readonly from: Address;
+  readonly to: Address;
+}
+
+/** The part of a proof that a property supplies. */
+export type PartialProof = Partial<Omit<ViolationProof, 'nodes' | 'messages'>> & {
+  /** Nodes not already named in the other fields. */
+  readonly nodes?: readonly Address[];
+};
+
+const sortAscending = (addresses: readonly Address[]) => [...addresses].sort((a, b) => a - b);
+
+// ---- helpers for properties ----
+
+export function toVoteQuorum({ ballot, value, acceptors }: BallotVotes): ProofQuorum {
+  return { did: 'voted', ballot, value, acceptors: sortAscending(acceptors) };
+}
+
+/** All acceptors that cast this vote; possibly none. */
+export function getVoteQuorum(facts: HistoryVariables, slot: number, vote: Vote): ProofQuorum {
+  const cast = getSlotFacts(facts, slot).ballots.find(
+    ({ ballot, value }) => value === vote.value && isSameBallot(ballot, vote.ballot),
+  );
+  return toVoteQuorum({ ballot: vote.ballot, value: vote.value, acceptors: cast?.acceptors ?? [] });
+}
+
+/** All acceptors that promised this ballot (basic Paxos). */
+export function getPromiseQuorum(
+  facts: HistoryVariables,
+  slot: number,
+  ballot: Ballot,
+): ProofQuorum {
+  const given = getSlotFacts(facts, slot).promises.filter((one) =>
+    isSameBallot(one.ballot, ballot),
+  );
+  const acceptors = sortAscending(given.map(({ acceptor }) => acceptor));
+  return { did: 'promised', ballot, value: null, acceptors };
+}
+
+/** The quorum of each ballot that chose a value in this slot, lowest ballot first. */
+export function getChosenQuorums(facts: HistoryVariables, slot: number): ProofQuorum[] {
+  return [...getSlotFacts(facts, slot).chosen]
+    .sort((a, b) => compareBallots(a.ballot, b.ballot))
+    .map((choice) => getVoteQuorum(facts, slot, choice));
+}
+
+export function intersectQuorums(a: ProofQuorum, b: ProofQuorum): readonly Address[] {
+  return a.acceptors.filter((acceptor) => b.acceptors.includes(acceptor));
+}
+
+export const proposalEvidence = ({ ballot, value }: Vote): ServerEvidence => {
+  return { node: ballot.server, did: 'asked', ballot, value };
+};

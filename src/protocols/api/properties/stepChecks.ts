@@ -1,0 +1,73 @@
+import type { RuleFacts } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import type { HistoryVariables } from '../historyVariables';
+import type { ObservedStep } from '../world';
+import type { SafetyProperty } from './property';
+
+/** A property's checks, written against a view of one step at one server. */
+export interface StepChecks<S> {
+  concerns(view: S): boolean;
+  check(view: S): RuleFacts | null;
+  findHarm?(view: S): RuleFacts | null;
+  readonly prove?: SafetyProperty['prove'];
+}
+
+type PropertyChecks = Pick<SafetyProperty, 'concerns' | 'check' | 'findHarm' | 'prove'>;
+
+/** Turns checks on a view of a step into a property's methods. */
+export type ChecksAdapter<S> = (checks: StepChecks<S>) => PropertyChecks;
+
+type CreateView<V> = (step: ObservedStep, facts: HistoryVariables) => V;
+
+/** Caches the latest view, because all properties request it for the same step in turn. */
+export function cacheLatestView<V>(createView: CreateView<V>): CreateView<V> {
+  let latest: { step: ObservedStep; facts: HistoryVariables; view: V } | null = null;
+  return (step, facts) => {
+    if (latest?.step !== step || latest.facts !== facts)
+      latest = { step, facts, view: createView(step, facts) };
+    return latest.view;
+  };
+}
+
+/** For checks on the server that took the step. `createView` returns null to skip a step. */
+export function checksFromStepView<S extends { readonly server: Address }>(
+  createView: CreateView<S | null>,
+): ChecksAdapter<S> {
+  const getView = cacheLatestView(createView);
+  const onStep =
+    (find: StepChecks<S>['check']): SafetyProperty['check'] =>
+    (step, facts) => {
+      const view = getView(step, facts);
+      const broken = view && find(view);
+      return broken ? { server: view.server, ...broken } : null;
+    };
+  return ({ concerns, check, findHarm, prove }) => ({
+    concerns(step, facts) {
+      const view = getView(step, facts);
+      return view !== null && concerns(view);
+    },
+    check: onStep(check),
+    ...(findHarm && { findHarm: onStep(findHarm) }),
+    ...(prove && { prove }),
+  });
+}
+
+/** For checks on each slot that a step touches. */
+export function checksFromSlotViews<S extends { readonly seq: number; readonly server: Address }>(
+  getViews: CreateView<readonly S[]>,
+): ChecksAdapter<S> {
+  return ({ concerns, check, prove }) => ({
+    concerns(step, facts) {
+      for (const view of getViews(step, facts)) if (concerns(view)) return true;
+      return false;
+    },
+    check(step, facts) {
+      for (const view of getViews(step, facts)) {
+        const broken = concerns(view) ? check(view) : null;
+        if (broken) return { seq: view.seq, server: view.server, ...broken };
+      }
+      return null;
+    },
+    ...(prove && { prove }),
+  });
+}

@@ -1,0 +1,31 @@
+import type { Address } from '#simulator/address';
+import type { SimEvent, StepOutcome } from '#simulator/events';
+import { findServer, type World } from '#simulator/world';
+import type { ProtocolName, ProtocolTypes } from '../registry/protocolTypes';
+import type { ClerkCommand, ClerkState, KvMessage } from '../shared/kv';
+
+/** All servers in a cluster run the same protocol. */
+export type ServerState = ProtocolTypes[ProtocolName]['state'];
+/** The data available from both a running server and a crashed server's disk. */
+export type ServerData = ProtocolTypes[ProtocolName]['data'];
+/** A message between servers. */
+export type PaxosMessage = ProtocolTypes[ProtocolName]['message'];
+/** Also includes clerk requests and replies. */
+export type ClusterMessage = PaxosMessage | KvMessage;
+export type ClusterCall = ProtocolTypes[ProtocolName]['call'] | ClerkCommand;
+export type ClusterWorld = World<ServerState, ClusterMessage, ClerkState>;
+export type ClusterEvent = SimEvent<ClusterCall>;
+export type ClusterOutcome = StepOutcome<ClusterMessage>;
+
+/** One step, as passed to properties. */
+export interface ObservedStep {
+  readonly before: ClusterWorld;
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly after: ClusterWorld;
+}
+
+/** Null if the server is down. */
+export function getServerState(world: ClusterWorld, server: Address): ServerState | null {
+  return findServer(world, server)?.state ?? null;
+}

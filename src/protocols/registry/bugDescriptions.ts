@@ -1,0 +1,17 @@
+import type { ProtocolName } from '../api/settings';
+import { BASIC_BUG_DESCRIPTIONS } from '../basic/bugs/descriptions';
+import { BASIC_KV_BUG_DESCRIPTIONS } from '../basic/kv/bugDescriptions';
+import { MULTI_BUG_DESCRIPTIONS } from '../multi/bugs/descriptions';
+import { MULTI_KV_BUG_DESCRIPTIONS } from '../multi/kv/bugDescriptions';
+import { PMMC_BUG_DESCRIPTIONS } from '../pmmc/bugs/descriptions';
+import type { BugDescriptions } from '../shared/bug';
+
+/**
+ * Covers the bugs of each protocol and of its key/value service. They are kept apart from the
+ * inspectors, so that only the list of bugs downloads them.
+ */
+export const BUG_DESCRIPTIONS: Readonly<Record<ProtocolName, BugDescriptions>> = {
+  basic: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
+  multi: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
+  pmmc: PMMC_BUG_DESCRIPTIONS,
+};

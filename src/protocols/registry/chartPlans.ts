@@ -1,0 +1,14 @@
+import type { ProtocolName } from '../api/settings';
+import { chartPlans as basic } from '../basic/inspector/chartPlans';
+import { chartPlans as multi } from '../multi/inspector/chartPlans';
+import { chartPlans as pmmc } from '../pmmc/inspector/chartPlans';
+import type { ChartPlan, ChartPlans } from '../shared/chartPlan';
+
+/** These are registered apart from the machines, since only a full chart needs to download them. */
+const CHART_PLANS: Readonly<Record<ProtocolName, ChartPlans>> = { basic, multi, pmmc };
+
+export function getChartPlan(protocol: ProtocolName, role: string): ChartPlan {
+  const plan = CHART_PLANS[protocol][role];
+  if (!plan) throw new Error(`The ${role} of ${protocol} has no chart plan`);
+  return plan;
+}

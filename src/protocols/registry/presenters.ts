@@ -1,0 +1,78 @@
+import type { ClusterSettings, ProtocolName } from '../api/settings';
+import type {
+  ClusterCall,
+  ClusterMessage,
+  ClusterWorld,
+  PaxosMessage,
+  ServerData,
+  ServerState,
+} from '../api/world';
+import { basicPresenter } from '../basic/presenter';
+import { multiPresenter } from '../multi/presenter';
+import { pmmcPresenter } from '../pmmc/presenter';
+import { describeKvMessage, getKvMessageFields } from '../shared/kv/presenter';
+import type { Presenter, ProtocolTypes } from '../shared/presenter';
+import type { ProtocolLabels } from '../shared/protocolLabels';
+import type { MessageField, MessageView } from '../shared/viewModels';
+import { isPaxosMessage } from './messages';
+import { getProtocolOf } from './protocols';
+
+const PRESENTERS: Readonly<Record<ProtocolName, Presenter<ProtocolTypes>>> = {
+  basic: basicPresenter,
+  multi: multiPresenter,
+  pmmc: pmmcPresenter,
+};
+
+/** Callers pass a presenter only the messages and state of its own protocol. */
+export interface ClusterTypes {
+  readonly message: ClusterMessage;
+  readonly call: ClusterCall;
+  readonly state: ServerState;
+  readonly data: ServerData;
+  readonly settings: ClusterSettings;
+}
+
+export const ALL_PRESENTERS: readonly Presenter<ClusterTypes>[] = Object.values(PRESENTERS);
+
+export const getPresenter = (protocol: ProtocolName): Presenter<ClusterTypes> =>
+  PRESENTERS[protocol];
+
+export const getPresenterOf = (message: PaxosMessage): Presenter<ClusterTypes> =>
+  getPresenter(getProtocolOf(message).name);
+
+export function describeMessage(message: ClusterMessage): MessageView {
+  return isPaxosMessage(message)
+    ? getPresenterOf(message).describeMessage(message)
+    : describeKvMessage(message);
+}
+
+/**
+ * The envelope with its message reduced to what the receiver reads under the enabled bugs. It is
+ * for labels only, and must not be given to the simulator.
+ */
+export function withMessageAsRead<T extends { readonly message: ClusterMessage }>(
+  envelope: T,
+  { broken }: Pick<ClusterWorld, 'broken'>,
+): T {
+  const { message } = envelope;
+  if (!broken || !isPaxosMessage(message)) return envelope;
+  const read = getPresenterOf(message).getMessageAsRead?.(message, broken) ?? message;
+  return read === message ? envelope : { ...envelope, message: read };
+}
+
+/** The payload apart from kind and ballot. Long slot maps are cut to the slots around `currentSlot`. */
+export function getPayloadFields(
+  message: ClusterMessage,
+  labels: ProtocolLabels,
+  currentSlot: number,
+): readonly MessageField[] {
+  return isPaxosMessage(message)
+    ? getPresenterOf(message).getMessageFields(message, labels, currentSlot)
+    : getKvMessageFields(message);
+}
+
+/** Acknowledgements, heartbeats and retransmissions are drawn only if something comes of them. */
+export function isRoutineMessage(message: ClusterMessage): boolean {
+  const { routine, category } = describeMessage(message);
+  return category === 'ack' || (routine !== null && category !== 'reply');
+}

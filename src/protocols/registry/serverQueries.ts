@@ -1,0 +1,122 @@
+import type { SimNode } from '#simulator/world';
+import type { AppliedKvState, SlotState } from '../api/protocol';
+import { readDiskData } from '../api/serverData';
+import { getServerState, type ObservedStep, type ServerData, type ServerState } from '../api/world';
+import type { DslabsSlotStatus, InstanceStatus } from '../shared/slotStatus';
+import { getProtocolOf } from './protocols';
+
+export { getServerData, getServerDataAt } from '../api/serverData';
+
+/**
+ * Protocol-independent queries on servers. Properties, facts and views use these instead of reading
+ * protocol state directly.
+ */
+
+/** Undefined if the slot is unknown or garbage-collected. */
+export function getSlotState(
+  serverData: ServerData | null | undefined,
+  slot: number,
+): SlotState | undefined {
+  return serverData ? getProtocolOf(serverData).getSlotState(serverData, slot) : undefined;
+}
+
+/** The MIT lab's Status for any protocol: decided, pending or forgotten. A purely local lookup. */
+export function getSlotStatus(state: ServerState, slot: number): InstanceStatus {
+  if (slot < getFirstRetainedSlot(state)) return { fate: 'forgotten' };
+  const value = getSlotState(state, slot)?.decided ?? null;
+  return value === null ? { fate: 'pending' } : { fate: 'decided', value };
+}
+
+/** The status as DSLabs' interface methods report it, for any protocol. */
+export function getDslabsSlotStatus(state: ServerState, slot: number): DslabsSlotStatus {
+  const { fate } = getSlotStatus(state, slot);
+  if (fate === 'forgotten') return 'cleared';
+  if (fate === 'decided') return 'chosen';
+  return getSlotState(state, slot)?.vote ? 'accepted' : 'empty';
+}
+
+/** The lowest slot not garbage-collected: Min, or DSLabs' firstNonCleared. */
+export const getFirstRetainedSlot = (serverData: ServerData): number =>
+  getProtocolOf(serverData).getFirstRetainedSlot(serverData);
+
+/** The lowest slot for which the acceptor still knows whether it voted. */
+export function getFirstRetainedVote(serverData: ServerData): number {
+  return (
+    getProtocolOf(serverData).getFirstRetainedVote?.(serverData) ?? getFirstRetainedSlot(serverData)
+  );
+}
+
+/** The slots in which a server may propose now; null if it cannot propose or has no bound. */
+export const getProposalWindow = (
+  serverData: ServerData,
+): readonly [first: number, last: number] | null =>
+  getProtocolOf(serverData).getProposalWindow?.(serverData) ?? null;
+
+/** The highest slot heard of: Max, or DSLabs' lastNonEmpty. */
+export const getLastKnownSlot = (serverData: ServerData): number =>
+  getProtocolOf(serverData).getLastKnownSlot(serverData);
+
+/** Returns -1 if nothing is decided. */
+export const getLastDecidedSlot = (serverData: ServerData): number =>
+  getProtocolOf(serverData).getLastDecidedSlot(serverData);
+
+/**
+ * Less than the first slot if nothing has been executed. Null if this server does not execute the
+ * log.
+ */
+export function getLastExecutedSlot(state: ServerState): number | null {
+  return getProtocolOf(state).getLastExecutedSlot(state) ?? getKvState(state)?.applied ?? null;
+}
+
+/** An undecided slot below a decided one. */
+export function isHole(serverData: ServerData, slot: number): boolean {
+  if (slot < getFirstRetainedSlot(serverData) || isDecidedIn(serverData, slot)) return false;
+  return getLastDecidedSlot(serverData) > slot;
+}
+
+export function isDecidedIn(serverData: ServerData, slot: number): boolean {
+  return (getSlotState(serverData, slot)?.decided ?? null) !== null;
+}
+
+/** Null if the server runs no key/value service. */
+export function getKvState(state: ServerState | null | undefined): AppliedKvState | null {
+  return state ? getProtocolOf(state).getKvState(state) : null;
+}
+
+/** Like {@link getKvState}, but falls back to the disk of a crashed server. */
+export function getNodeKvState({ state, disk }: SimNode<ServerState>): AppliedKvState | null {
+  if (state) return getKvState(state);
+  const serverData = readDiskData(disk);
+  // The disk stores the service under the same key as a running server's state does.
+  return serverData && getProtocolOf(serverData).getKvState(disk as unknown as ServerState);
+}
+
+/** One ballot per slot, or a single one for the whole log with a null slot. */
+export const getPromises = (serverData: ServerData) =>
+  getProtocolOf(serverData).getPromises(serverData);
+
+/** The value the server has issued for the slot, as proposer or leader. */
+export const getProposal = (state: ServerState, slot: number) =>
+  getProtocolOf(state).getProposal(state, slot);
+
+/** Whether the server believes it is the leader. */
+export const isLeading = (state: ServerState): boolean =>
+  getProtocolOf(state).getCampaign(state)?.leads ?? false;
+
+export const isProposingInSlot = (state: ServerState, slot: number): boolean =>
+  getProtocolOf(state).isProposing(state, slot);
+
+/** Whether a crash would interrupt any proposal. */
+export const isProposing = (state: ServerState): boolean => getProtocolOf(state).isProposing(state);
+
+/** The slots that a step may have changed at this server, ascending. */
+export function getTouchedSlots(step: ObservedStep, server: number): readonly number[] {
+  const is = getServerState(step.after, server) ?? getServerState(step.before, server);
+  return is ? getProtocolOf(is).getTouchedSlots(step, server) : [];
+}
+
+/** The slots whose leader proposal or vote count changed, ascending. */
+export function getChangedProposalSlots(step: ObservedStep, server: number): readonly number[] {
+  const is = getServerState(step.after, server);
+  return is ? getProtocolOf(is).getChangedProposalSlots(step, server) : [];
+}

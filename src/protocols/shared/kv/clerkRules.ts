@@ -1,0 +1,193 @@
+import type { IntMap } from '#lib/intMap';
+import { deleteKeysBelow, emptyIntMap, getAt, setAt } from '#lib/intMap';
+import { type Effect, send } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import type { Outbox } from '#simulator/stepper';
+import type { KvMessage } from './messages';
+import type { KvRequest } from './operation';
+import { encodeOperation, type KvOperation } from './operation';
+import { explainRule } from './ruleFacts';
+
+/** A clerk has at most one outstanding call; later ones are queued. */
+export interface QueuedCall extends KvRequest {
+  /** The servers to try, in order. */
+  readonly servers: readonly Address[];
+  /** Think time before the call, in milliseconds. */
+  readonly pauseMs?: number;
+}
+
+export interface ClerkContext {
+  readonly self: Address;
+  readonly retryMs: number;
+  /** Send to all servers at once rather than in turn (DSLabs, where only the leader replies). */
+  readonly asksAll: boolean;
+  /** Number of operations started, which is also the id of the latest. */
+  readonly calls: number;
+  /** The outstanding operation, if any. */
+  readonly operation: KvOperation | null;
+  readonly servers: readonly Address[];
+  /** Zero-based attempt number of the outstanding operation. */
+  readonly attempt: number;
+  /**
+   * Queued calls by their future id. An IntMap, because there may be thousands and steps share most
+   * of them.
+   */
+  readonly queue: IntMap<QueuedCall>;
+}
+
+export interface ClerkCallEvent {
+  readonly type: 'CALL';
+  readonly call: QueuedCall;
+}
+
+export interface ClerkReplyEvent {
+  readonly type: 'REPLY';
+  readonly from: Address;
+  readonly id: number;
+  readonly result: string | null;
+}
+
+export interface ClerkTimeoutEvent {
+  readonly type: 'TIMEOUT';
+}
+
+export type ClerkEvent = ClerkCallEvent | ClerkReplyEvent | ClerkTimeoutEvent;
+
+type Update = Partial<ClerkContext> & Outbox<KvMessage>;
+
+export const CLERK_RETRY_TIMER = 'clerkRetry';
+
+export function createIdleClerk(self: Address, retryMs: number, asksAll = false): ClerkContext {
+  const enqueueCall = emptyIntMap<QueuedCall>();
+  return {
+    self,
+    retryMs,
+    asksAll,
+    calls: 0,
+    operation: null,
+    servers: [],
+    attempt: 0,
+    queue: enqueueCall,
+  };
+}
+
+/** The servers contacted by the current attempt. */
+export function getTargetServers({ asksAll, servers, attempt }: ClerkContext): readonly Address[] {
+  return asksAll ? servers : [servers[attempt % servers.length] as Address];
+}
+
+export function isReplyToCall(clerk: ClerkContext, { id }: ClerkReplyEvent): boolean {
+  return clerk.operation?.id === id;
+}
+
+export function beginCall(clerk: ClerkContext, { call }: ClerkCallEvent): Update {
+  const { op, key, value, servers } = call;
+  const operation: KvOperation = { op, key, value, clerk: clerk.self, id: clerk.calls + 1 };
+  const next = { ...clerk, calls: operation.id, operation, servers, attempt: 0 };
+  return {
+    ...next,
+    outbox: [
+      explainRule('clerk.call', {
+        operation: encodeOperation(operation),
+        to: getTargetServers(next),
+        among: servers,
+      }),
+      ...sendRequests(next),
+    ],
+  };
+}
+
+export function enqueueCall(clerk: ClerkContext, { call }: ClerkCallEvent): Update {
+  const waiting = setAt(clerk.queue, clerk.calls + clerk.queue.size + 1, call);
+  return {
+    queue: waiting,
+    outbox: [
+      explainRule('clerk.queue', {
+        op: call.op,
+        key: call.key,
+        waiting: waiting.size,
+        isCalling: clerk.operation !== null,
+      }),
+    ],
+  };
+}
+
+/** The server may be down, slow or partitioned, and may already have applied the operation. */
+export function retryCall(clerk: ClerkContext): Update {
+  const next = { ...clerk, attempt: clerk.attempt + 1 };
+  const facts = {
+    operation: encodeOutstandingCall(clerk),
+    silent: getTargetServers(clerk),
+    to: getTargetServers(next),
+    attempt: next.attempt,
+  };
+  return {
+    attempt: next.attempt,
+    outbox: [explainRule('clerk.retry', facts), ...sendRequests(next)],
+  };
+}
+
+export function finishCall(clerk: ClerkContext, { from, result }: ClerkReplyEvent): Update {
+  const explanation = explainRule('clerk.return', {
+    operation: encodeOutstandingCall(clerk),
+    from,
+    result,
+  });
+  return {
+    operation: null,
+    servers: [],
+    attempt: 0,
+    outbox: [explanation, { type: 'cancelTimer', name: CLERK_RETRY_TIMER }],
+  };
+}
+
+/** The next call implicitly acknowledges the one that just returned. */
+export function finishAndCallNext(clerk: ClerkContext, event: ClerkReplyEvent): Update {
+  const finished = finishCall(clerk, event);
+  const begun = callNext(clerk);
+  return { ...begun, outbox: [...finished.outbox, ...begun.outbox] };
+}
+
+const nextCall = ({ queue: enqueueCall, calls }: ClerkContext) => getAt(enqueueCall, calls + 1);
+
+export function nextCallHasPause(clerk: ClerkContext): boolean {
+  return (nextCall(clerk)?.pauseMs ?? 0) > 0;
+}
+
+/** Workload clients pause between a reply and their next call. */
+export function finishAndPause(clerk: ClerkContext, event: ClerkReplyEvent): Update {
+  const finished = finishCall(clerk, event);
+  const pause = nextCall(clerk)?.pauseMs ?? 0;
+  return {
+    ...finished,
+    outbox: [
+      ...finished.outbox,
+      { type: 'setTimer', name: CLERK_RETRY_TIMER, after: [pause, pause] },
+    ],
+  };
+}
+
+export function callNext(clerk: ClerkContext): Update {
+  const call = nextCall(clerk) as QueuedCall;
+  const enqueueCall = deleteKeysBelow(clerk.queue, clerk.calls + 2);
+  return beginCall({ ...clerk, queue: enqueueCall }, { type: 'CALL', call });
+}
+
+export function ignoreReply(clerk: ClerkContext, { from, id }: ClerkReplyEvent): Update {
+  return {
+    outbox: [explainRule('clerk.ignoreReply', { from, id, present: clerk.operation?.id ?? null })],
+  };
+}
+
+function sendRequests(clerk: ClerkContext): Effect<KvMessage>[] {
+  const { operation, attempt, retryMs } = clerk;
+  if (!operation) return [];
+  const requests = getTargetServers(clerk).map((to) =>
+    send(to, { kind: 'request', operation, attempt } as const),
+  );
+  return [...requests, { type: 'setTimer', name: CLERK_RETRY_TIMER, after: [retryMs, retryMs] }];
+}
+
+function encodeOutstandingCall({ operation }: ClerkContext): string | null {
+  return operation && encodeOperation(operation);
+}

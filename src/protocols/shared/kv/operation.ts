@@ -1,0 +1,69 @@
+import { memoize } from '#lib/memoize';
+import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
+import type { Value } from '../value';
+
+export type OperationKind = 'get' | 'put' | 'append';
+
+/** `value` is '' for a get. */
+export interface KvRequest {
+  readonly op: OperationKind;
+  readonly key: string;
+  readonly value: string;
+}
+
+/** One clerk call, identified by clerk and id (starting at 1). This is the lab's tagged Op. */
+export interface KvOperation extends KvRequest {
+  readonly clerk: Address;
+  readonly id: number;
+}
+
+export { NO_OP } from '../value';
+
+const ENTRY_PATTERN = /^(get|put|append)\((.*)\) C([1-9]\d*)\.([1-9]\d*)$/s;
+
+/**
+ * Encodes an operation as a log entry such as `append("k","x") C1.3`. The entry is human-readable,
+ * round-trips exactly and never contains a result.
+ */
+export function encodeOperation({ op, key, value, clerk, id }: KvOperation): Value {
+  const list = op === 'get' ? [key] : [key, value];
+  return `${op}(${JSON.stringify(list).slice(1, -1)}) ${formatAddress(clerk)}.${id}`;
+}
+
+/** Null for a no-op or any other text that is not an encoded operation. */
+export const decodeOperation = memoize(parse, 100);
+
+function parse(entry: Value): KvOperation | null {
+  const match = ENTRY_PATTERN.exec(entry);
+  if (!match) return null;
+  const [, op, args = '', clerk, id] = match;
+  const list = parseStringArray(`[${args}]`);
+  if (list?.length !== (op === 'get' ? 1 : 2)) return null;
+  const [key = '', value = ''] = list;
+  return {
+    op: op as OperationKind,
+    key,
+    value,
+    clerk: CLERK_ADDRESS_BASE + Number(clerk),
+    id: Number(id),
+  };
+}
+
+function parseStringArray(json: string): readonly string[] | null {
+  try {
+    const list = JSON.parse(json) as readonly unknown[];
+    return list.every((part) => typeof part === 'string') ? list : null;
+  } catch {
+    return null;
+  }
+}
+
+export type OperationId = Pick<KvOperation, 'clerk' | 'id'>;
+
+/** For example, "C1.3". */
+export const formatOperationId = ({ clerk, id }: OperationId): string =>
+  `${formatAddress(clerk)}.${id}`;
+
+export function isSameOperation(a: OperationId | null, b: OperationId): boolean {
+  return a !== null && a.clerk === b.clerk && a.id === b.id;
+}

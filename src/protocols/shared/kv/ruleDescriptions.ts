@@ -1,0 +1,135 @@
+import { isJsonEqual } from '#lib/json';
+import type { RuleFacts } from '#simulator/actor';
+import { type Address, formatAddress } from '#simulator/address';
+import { inInstance, type PhraseOrString, phrase, withPlainForm } from '../phrase';
+import {
+  formatOperation,
+  formatServers,
+  formatShortValue,
+  type RuleDescription,
+  type RuleDescriptions,
+} from '../ruleText';
+import type { Value } from '../value';
+import { decodeOperation } from './operation';
+import type { KvRuleFacts } from './ruleFacts';
+
+// All English descriptions of the rules of clerks and key/value servers.
+
+export type KvRuleId = keyof KvRuleFacts;
+
+export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
+  'clerk.call': ({ operation, to, among, servers }, me) =>
+    phrase`${me} sends the request ${formatCall(operation)} to ${describeTargets(to, among, servers)}.`,
+  'clerk.queue': ({ waiting, isCalling }, me) =>
+    phrase`${me} ${isCalling ? 'has a call outstanding' : 'pauses before its next call'}: this one is queued at position ${waiting}.`,
+  'clerk.retry': ({ operation, silent, to, servers }, me) =>
+    phrase`${me} has no reply from ${formatTargets(silent, servers, 'any server')} to ${formatCall(operation)}: it ${isJsonEqual(silent, to) ? 'retransmits' : `tries ${formatTargets(to, servers)}`}, without knowing whether the call took effect.`,
+  'clerk.return': ({ operation, from, result }, me) =>
+    phrase`${me} gets a reply from ${formatAddress(from)}: ${formatAnswer(operation, result)}.`,
+  'clerk.ignoreReply': ({ from }, me) =>
+    phrase`${me} ignores ${formatAddress(from)}’s reply: that call has already returned.`,
+  'replica.propose': ({ operation, seq }, me) =>
+    phrase`${me} proposes ${formatCall(operation)}${inInstance(seq)}, the next one it believes to be free.`,
+  'replica.proposeAgain': ({ operation, lost, seq }, me) =>
+    phrase`${me} lost instance ${lost} to another value: it proposes ${formatCall(operation)}${inInstance(seq)} instead.`,
+  'replica.pending': ({ operation }, me) =>
+    phrase`${me} receives the request for ${formatCall(operation)} again while it is still pending: it starts no new instance.`,
+  'replica.duplicate': ({ operation, isLatest, source }, me) => {
+    const call = formatCall(operation);
+    if (source === 'store')
+      return phrase`${me} answers ${call} from its own store, without going through the log.`;
+    if (source === 'proposal')
+      return phrase`${me} has only proposed ${call}, but replies as if it had applied it.`;
+    return isLatest
+      ? phrase`${me} has applied ${call} before: it resends the cached reply and changes nothing.`
+      : describeOldRequest(operation, me);
+  },
+  'replica.heard': ({ max, applied }, me) =>
+    phrase`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it starts polling Status.`,
+  'replica.poll': ({ waitsFor, pollMs }, me) =>
+    phrase`${me} polls Status: it does not yet know what is decided${inInstance(waitsFor)}; it polls again in ${pollMs} ms.`,
+  'replica.apply': ({ operation, seq }, me) =>
+    phrase`${me} applies instance ${seq}: ${formatEntry(operation)}.`,
+  'replica.skipRepeated': ({ operation, seq }, me) =>
+    phrase`${me} skips instance ${seq}: ${formatCall(operation)} appears earlier in the log and is applied only once.`,
+  'replica.fillHole': ({ seq, waitedMs }, me) => {
+    const starts = withPlainForm(
+      phrase`calls Start(${seq}, no-op)`,
+      phrase`proposes no-op${inInstance(seq)}`,
+    );
+    return phrase`${me} has applied nothing for ${waitedMs} ms: it ${starts}, to learn what is decided there or to fill the hole.`;
+  },
+  'service.take': ({ operation, repliesEarly }, me) =>
+    phrase`${me} believes it leads, so it handles ${formatCall(operation)} and ${repliesEarly ? 'replies at once, without waiting for the log' : phrase`will reply once it is applied`}.`,
+  'service.duplicate': ({ operation, isLatest, isUnanswered }, me) =>
+    isLatest || isUnanswered
+      ? phrase`${me} has applied ${formatCall(operation)} before: it ${isLatest ? 'resends the cached reply' : 'sends no reply'} and proposes nothing.`
+      : describeOldRequest(operation, me),
+  'service.apply': ({ operation, slot }, me) =>
+    phrase`${me} applies slot ${slot}: ${formatEntry(operation)}.`,
+  'service.skipRepeated': ({ operation, slot, appliedAgain }, me) =>
+    appliedAgain
+      ? phrase`${me} applies slot ${slot}: ${formatEntry(operation)}.`
+      : phrase`${me} skips slot ${slot}: ${formatCall(operation)} appears earlier in the log and is applied only once.`,
+};
+
+/** Null if the rule is not a clerk or replica rule. */
+export function describeKvRule(
+  rule: string,
+  because: RuleFacts,
+  me: string,
+): PhraseOrString | null {
+  const sentences: Readonly<Record<string, RuleDescription>> = KV_RULE_DESCRIPTIONS;
+  return Object.hasOwn(sentences, rule) ? (sentences[rule]?.(because, me) ?? null) : null;
+}
+
+function formatCall(encoded: Value | null): string {
+  return encoded !== null ? formatOperation(encoded) : 'a call';
+}
+
+function formatEntry(encoded: Value): string {
+  const operation = decodeOperation(encoded);
+  return operation
+    ? `${formatCall(encoded)} of ${formatAddress(operation.clerk)}`
+    : formatCall(encoded);
+}
+
+/** For example, "get a returns x". */
+export function formatAnswer(encoded: Value | null, result: string | null): string {
+  const operation = encoded !== null ? decodeOperation(encoded) : null;
+  if (operation?.op !== 'get') return `${formatCall(encoded)} is answered`;
+  return result !== null
+    ? `${formatCall(encoded)} returns ${formatShortValue(result)}`
+    : `${formatCall(encoded)} finds nothing`;
+}
+
+/** A newer call shows that the clerk got the earlier reply, so an old request needs no answer. */
+function describeOldRequest(encoded: Value, me: string): string {
+  const operation = decodeOperation(encoded);
+  const clerk = operation ? formatAddress(operation.clerk) : 'its clerk';
+  return `${me} ignores an old request for ${formatCall(encoded)}: ${clerk} has already received the reply.`;
+}
+
+/** Describes which servers a clerk contacts, now and on retries. */
+function describeTargets(
+  to: readonly Address[],
+  among: readonly Address[],
+  clusterSize?: number,
+): string {
+  const first = formatTargets(to, clusterSize);
+  if (to.length > 1) return `${first} at once`;
+  return among.length > 1
+    ? `${formatTargets(among, clusterSize)} in turn until one replies, ${first} first`
+    : first;
+}
+
+function formatTargets(
+  targets: readonly Address[],
+  clusterSize?: number,
+  all = 'all servers',
+): string {
+  if (targets.length > 1 && targets.length === clusterSize) return all;
+  return targets.length > 0 ? formatServers(targets) : 'a server';
+}
+
+const upTo = (applied: number) => (applied >= 0 ? `everything up to ${applied}` : 'nothing yet');

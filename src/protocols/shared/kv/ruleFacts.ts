@@ -1,0 +1,36 @@
+import { createExplanation, type Explain } from '#simulator/actor';
+import type { Address } from '#simulator/address';
+import type { Value } from '../value';
+import type { OperationKind } from './operation';
+
+type Servers = readonly Address[];
+/** An operation, encoded as in the log. */
+type Call = { operation: Value };
+type OutstandingCall = { operation: Value | null };
+
+/** The facts that each rule of the clerks and key/value servers reports. */
+export type KvRuleFacts = {
+  'clerk.call': Call & { to: Servers; among: Servers };
+  'clerk.queue': { op: OperationKind; key: string; waiting: number; isCalling: boolean };
+  'clerk.retry': OutstandingCall & { silent: Servers; to: Servers; attempt: number };
+  'clerk.return': OutstandingCall & { from: Address; result: string | null };
+  'clerk.ignoreReply': { from: Address; id: number; present: number | null };
+  'replica.propose': Call & { seq: number };
+  'replica.proposeAgain': Call & { lost: number; seq: number };
+  'replica.pending': Call;
+  /** A bug can take the reply from elsewhere than the cache. Run hashes cover the rule id. */
+  'replica.duplicate': Call & { isLatest: boolean; source?: 'cache' | 'store' | 'proposal' };
+  'replica.heard': { max: number; applied: number };
+  'replica.poll': { waitsFor: number; pollMs: number; max: number };
+  'replica.apply': Call & { seq: number };
+  'replica.skipRepeated': Call & { seq: number };
+  'replica.fillHole': { seq: number; waitedMs: number };
+  /** Only a bug sets `repliesEarly` or `isUnanswered`. */
+  'service.take': Call & { repliesEarly?: boolean };
+  'service.duplicate': Call & { isLatest: boolean; isUnanswered?: boolean };
+  'service.apply': Call & { slot: number };
+  /** A bug can apply the duplicate anyway. The rule id stays the same, since run hashes cover it. */
+  'service.skipRepeated': Call & { slot: number; appliedAgain?: boolean };
+};
+
+export const explainRule: Explain<KvRuleFacts> = createExplanation;

@@ -1,0 +1,136 @@
+import type { Json } from '#lib/json';
+import type { RuleFacts } from '#simulator/actor';
+import { type Address, formatAddress } from '#simulator/address';
+import { type Micros, microsToMs } from '#simulator/time';
+import type { Ballot } from './ballot';
+import { decodeOperation } from './kv/operation';
+import type { PhraseOrString } from './phrase';
+import { decodeReconfiguration, formatReconfiguration } from './reconfiguration';
+import type { Tally } from './ruleFacts';
+import type { Value } from './value';
+
+/** The type of a rule description, and text helpers shared by all protocols. */
+
+/** Facts that a rule cannot know. They are added when its event is described. */
+export type ContextFacts = {
+  /** The size of the cluster. */
+  servers?: number;
+  /** The proposer's state before the event. */
+  phase?: string | undefined;
+  /** The promise that caused a rejection. */
+  behind?: Ballot | undefined;
+  /** Whether the acceptor has lost an earlier promise. */
+  forgot?: boolean;
+};
+
+/**
+ * Describes the rule and the comparison that triggered it. `me` is the server's name, such as "S3".
+ */
+export type Sentence<Facts> = (because: Facts & ContextFacts, me: string) => PhraseOrString;
+
+/** A description for every rule in `Facts`, a map from rule id to that rule's facts. */
+export type RuleDescriptions<Facts> = {
+  readonly [Rule in keyof Facts]: Sentence<Facts[Rule]>;
+};
+
+/** The description of any rule. Callers must pass it the facts that this rule reported. */
+export type RuleDescription = {
+  // As a method, it also stands for descriptions that take one rule's own facts.
+  describe(because: RuleFacts, me: string): PhraseOrString;
+}['describe'];
+
+// ---- values and numbers --------------------------------------------------------------------------------------------
+
+/** Puts a value on one line. It is truncated and followed by its length, if that makes it shorter. */
+export function formatShortValue(value: string): string {
+  if (value === '') return 'the empty value';
+  const ending = `… (${formatThousands(value.length)} characters)`;
+  const toLine = (text: string): string => text.replace(/\s/g, ' ');
+  if (value.length <= TRUNCATED_LENGTH + ending.length) return toLine(value);
+  // Drop half a surrogate pair at the cut.
+  const head = value.slice(0, TRUNCATED_LENGTH).replace(/[\uD800-\uDBFF]$/, '');
+  return `${toLine(head)}${ending}`;
+}
+
+/** "12 345", with non-breaking spaces. */
+export function formatThousands(integer: number): string {
+  return String(integer).replace(/\B(?=(\d{3})+$)/g, '\u00a0');
+}
+
+const TRUNCATED_LENGTH = 12;
+
+/** "1 scout", "0 scouts". */
+export const pluralize = (count: number, noun: string): string =>
+  `${count} ${count === 1 ? noun : `${noun}s`}`;
+
+/** "in 25 ms", rounded up. */
+export const formatCountdown = (delay: Micros): string =>
+  `in ${formatThousands(Math.max(0, Math.ceil(microsToMs(delay))))}\u00a0ms`;
+
+/** "slot 3", "slots 3 to 5". */
+export function formatSlotRange(first: number, last: number): string {
+  return first === last ? `slot ${first}` : `slots ${first} to ${last}`;
+}
+
+// ---- sentence fragments ----
+
+export function formatTally({ count, majority }: Tally): string {
+  return count > majority
+    ? `it has the ${majority} it needs already`
+    : `${count} of the ${majority} it needs`;
+}
+
+/** "3 of 5" where the size of the cluster is known, else "3 servers". */
+export function formatCountOfServers({ count, servers }: Tally & ContextFacts): string {
+  return servers ? `${count} of ${servers}` : pluralize(count, 'server');
+}
+
+/** "2 of 3, a majority". A bug can settle for fewer, or be wrong about how many it needs. */
+export function formatMajority(because: Tally & ContextFacts): string {
+  const { count, majority, servers = 0 } = because;
+  const isEnough = count >= majority && 2 * count > servers;
+  return `${formatCountOfServers(because)}, ${isEnough ? 'a majority' : 'which it wrongly treats as enough'}`;
+}
+
+export function formatPossessive(from: Address | null, me: string): string {
+  return formatServer(from) === me ? 'its own' : `${formatServer(from)}’s`;
+}
+
+/** "S1", "S1 and S3", "S1, S2 and S3". */
+export function formatList(items: readonly string[], conjunction = 'and'): string {
+  const last = items.at(-1) ?? 'nobody';
+  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`;
+}
+
+export function formatValue(value: Value | null): string {
+  return value === null ? 'nothing' : formatOperation(value);
+}
+
+/** A log entry as the diagrams write it: `a=1`, `a+=1`, `get a` or “use S2–S4”. Other values are only shortened. */
+export function formatOperation(entry: Value): string {
+  const members = decodeReconfiguration(entry);
+  // Without the quotes, its words would run into those of the sentence.
+  if (members) return `“${formatReconfiguration(members)}”`;
+  const operation = decodeOperation(entry);
+  if (!operation) return formatShortValue(entry);
+  const { op, key, value } = operation;
+  const shorten = (text: string): string => (text === '' ? '""' : formatShortValue(text));
+  if (op === 'get') return `get ${shorten(key)}`;
+  return `${shorten(key)}${op === 'put' ? '=' : '+='}${shorten(value)}`;
+}
+
+export function formatServer(server: Address | null): string {
+  return server === null ? 'a server' : formatAddress(server);
+}
+
+export function formatServers(servers: readonly Address[]): string {
+  return formatList(servers.map(formatAddress));
+}
+
+/** Reads a ballot from the facts of an unknown rule. */
+export function readBallot(fact: Json | undefined): Ballot | null {
+  if (typeof fact !== 'object' || fact === null || !('round' in fact) || !('server' in fact))
+    return null;
+  const { round, server: owner } = fact;
+  return typeof round === 'number' && typeof owner === 'number' ? { round, server: owner } : null;
+}

@@ -1,0 +1,59 @@
+import { shortenText } from '#lib/shortenText';
+import { formatAddress } from '#simulator/address';
+import { decodeOperation } from './kv';
+import { decodeReconfiguration, formatReconfiguration } from './reconfiguration';
+import { formatShortValue as shortText } from './ruleText';
+import type { Value } from './value';
+
+/** A compact label for a log cell, distinguishable without colour. */
+export interface LogEntryLabel {
+  /**
+   * `a=1` for a put, `a+=1` an append, `get a`, `no-op`, and `use S2,S3,S5` for new acceptors. Other
+   * values are unchanged.
+   */
+  readonly text: string;
+  /** The clerk's name, such as "C1"; null if no clerk sent it. */
+  readonly owner: string | null;
+}
+
+const OPERATOR = { put: '=', append: '+=' } as const;
+
+export function getLogEntryLabel(value: Value): LogEntryLabel {
+  const members = decodeReconfiguration(value);
+  if (members) return { text: formatReconfiguration(members), owner: null };
+  const operation = decodeOperation(value);
+  if (!operation) return { text: value, owner: null };
+  const { op, key, value: argument, clerk } = operation;
+  const text = op === 'get' ? `get ${key}` : `${key}${OPERATOR[op]}${argument}`;
+  return { text, owner: formatAddress(clerk) };
+}
+
+/** A shortened key keeps this much, with its ellipsis, or a third of a very short label. */
+const MIN_KEY_LENGTH = 4;
+
+const fitText = (text: string, maxLength: number): string =>
+  text.length > maxLength ? shortenText(text, maxLength - 1) : text;
+
+/** An entry's label within a length. The key gives way first, since the values tell requests apart. */
+export function shortenEntryLabel(value: Value, maxLength: number): string {
+  const { text } = getLogEntryLabel(value);
+  if (text.length <= maxLength) return text || '""';
+  const operation = decodeOperation(value);
+  if (!operation || operation.op === 'get') return fitText(text, maxLength);
+  const operator = OPERATOR[operation.op];
+  const room = maxLength - operator.length;
+  const minKeyLength = Math.min(MIN_KEY_LENGTH, Math.floor(maxLength / 3));
+  const key = fitText(operation.key, Math.max(minKeyLength, room - operation.value.length));
+  return `${key}${operator}${fitText(operation.value, room - key.length)}`;
+}
+
+/** For use inside a sentence. */
+export function formatShortEntry(value: Value): string {
+  const { text, owner } = getLogEntryLabel(value);
+  if (decodeReconfiguration(value)) return text;
+  return owner ? `${shortText(text)} ${owner}` : shortText(text);
+}
+
+/** Whether a plain value reads like a client's request, such as `a=1`, `get a` or `Put(a, 1)`. */
+export const resemblesRequest = (value: Value): boolean =>
+  decodeOperation(value) === null && /^[^=]+=|^\s*(get|put|append)[\s(]/i.test(value);

@@ -1,0 +1,24 @@
+import { equal, ok } from 'node:assert/strict';
+import { digestSnapshot } from '#engine/scenario/sharing/digests';
+import { createTestSession } from './session/session.testkit';
+
+/** A session's run, with the user's requests and faults at their event indexes. */
+export function describeRun({ session, state }) {
+  const { trace, snapshot, eventIndex, scenario } = state();
+  const moments = [...trace.requests.map((one) => one.eventIndex), ...trace.actions];
+  const actions = moments.map((at) => ({ at, event: session.record.eventAt(at) }));
+  return { trace, eventIndex, scenario, actions, digest: digestSnapshot(snapshot) };
+}
+
+/** Steps through a new run, and makes each action when its turn has come. */
+export function digestOfLiveRun({ scenario, actions, eventIndex }) {
+  const { session, state } = createTestSession(scenario);
+  session.playback.electFirstLeader();
+  for (let next = state().eventIndex + 1; next <= eventIndex; next++) {
+    const due = actions.find(({ at }) => at === next);
+    if (due) ok(session.actions.perform(due.event, ''), `the action at event ${next}`);
+    else session.playback.step();
+    equal(state().eventIndex, next);
+  }
+  return digestSnapshot(state().snapshot);
+}

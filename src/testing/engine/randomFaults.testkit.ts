@@ -1,0 +1,107 @@
+/* The faults of generated runs in the sandbox. A sweep picks among those that leave its checks meaningful. */
+
+import { keyedHash, randomIntBetween } from '#lib/random';
+import { describeMessage } from '#protocols/registry/presenters';
+
+/** Returns a function that picks an item of a list, or a number below a count. The keys determine all its picks. */
+export function createPicker(...keys) {
+  let draws = 0;
+  const draw = (count) => randomIntBetween(keyedHash(...keys, draws++), 0, count - 1);
+  return (choices) => (Array.isArray(choices) ? choices[draw(choices.length)] : draw(choices));
+}
+
+/** Each fault strikes a random target unless it is given one, and does nothing if there is none. */
+export function createFaults(getWorld, act, pick) {
+  const servers = getWorld().nodes.map(({ address }) => address);
+  const listOthers = (node) => servers.filter((one) => one !== node);
+  const getStatus = (node) => getWorld().nodes[node - 1].status;
+  const listUp = () => servers.filter((node) => getStatus(node) === 'up');
+
+  function drop() {
+    const { wires } = getWorld();
+    if (wires.length > 0) act({ type: 'drop', wire: pick(wires).id });
+  }
+
+  /** Gives each message in flight one of these fates, of which null leaves it alone. */
+  function disturbMessages(fates, isTarget = (_view) => true) {
+    for (const { id, message } of getWorld().wires) {
+      const type = pick(fates);
+      if (type && isTarget(describeMessage(message))) act({ type, wire: id });
+    }
+  }
+
+  function releaseMessages() {
+    for (const { id } of getWorld().held) act({ type: 'release', wire: id });
+  }
+
+  function crash(node = pick(listUp())) {
+    act({ type: 'crash', node });
+  }
+
+  /** Crashes a server that is up, and brings any other back. */
+  function toggleServer(node = pick(servers)) {
+    act({ type: { up: 'crash', crashed: 'restart', paused: 'resume' }[getStatus(node)], node });
+  }
+
+  function toggleServerTwice(node = pick(servers)) {
+    toggleServer(node);
+    toggleServer(node);
+  }
+
+  function suspend(node = pick(servers)) {
+    if (getStatus(node) === 'up') act({ type: 'pause', node });
+  }
+
+  /** The server may lose its disk on the way down or on the way up. */
+  function riskDisk(node = pick(servers)) {
+    act({ type: 'crash', node, storage: pick(['kept', 'kept', 'lost']) });
+    act({ type: 'restart', node, storage: pick(['kept', 'lost']) });
+  }
+
+  /** @param clients those that lose their way to the server too */
+  function cutOff(node = pick(servers), clients = []) {
+    if (servers.length > 1)
+      act({ type: 'partition', groups: [[node], [...listOthers(node), ...clients]] });
+  }
+
+  function togglePartition() {
+    if (getWorld().cuts.length > 0) act({ type: 'heal' });
+    else cutOff();
+  }
+
+  function toggleLink() {
+    const to = pick(servers);
+    const from = pick(listOthers(to));
+    const isCut = getWorld().cuts.some((one) => one.from === from && one.to === to);
+    act({ type: isCut ? 'mend' : 'cut', link: { from, to } });
+  }
+
+  function setConditions(conditions) {
+    act({ type: 'weather', weather: { ...getWorld().weather, ...conditions } });
+  }
+
+  const isBroken = () => getWorld().cuts.length > 0 || listUp().length < servers.length;
+
+  function repair() {
+    if (getWorld().cuts.length > 0) act({ type: 'heal' });
+    for (const node of servers) if (getStatus(node) !== 'up') toggleServer(node);
+  }
+
+  return {
+    drop,
+    disturbMessages,
+    releaseMessages,
+    crash,
+    toggleServer,
+    toggleServerTwice,
+    suspend,
+    riskDisk,
+    cutOff,
+    togglePartition,
+    toggleLink,
+    setConditions,
+    listUp,
+    isBroken,
+    repair,
+  };
+}

@@ -1,0 +1,16 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
+import type { Scenario } from '#engine/scenario/format/index';
+import { getBundledScenarios } from './bundledScenarios.testkit';
+
+const readJson = (file: string) => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8'));
+
+/** The bundled files that have a challenge, or are named as if they had one, apart from the puzzles. */
+export function getBundledExercises(): (readonly [file: string, scenario: Scenario])[] {
+  const { load } = getBundledScenarios('.');
+  return readdirSync('public/scenarios', { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.json') && file !== 'index.json')
+    .filter((file) => file.includes('-exercise') || readJson(file).challenge)
+    .map((file) => [file, load(file)] as const)
+    .filter(([file, scenario]) => file.includes('-exercise') || !isPuzzle(scenario));
+}

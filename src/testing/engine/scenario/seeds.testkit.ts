@@ -1,0 +1,26 @@
+import { test } from 'vitest';
+import { TEST_SCALE } from '../../lib/scale.testkit';
+
+/**
+ * Checks `count` seeds as one test in each tier. No seed runs twice.
+ * @param check called with 0, 1, …: the offset from the scenario's own seed
+ * @param fast how many of them run in the fast tier. A sweep of under twenty seeds has long runs, and so none by default.
+ */
+export function testSeeds(
+  title: string,
+  count: number,
+  check: (offset: number) => void,
+  fast = Math.floor(count / 20),
+): void {
+  const register = (from: number, to: number, tags: string[]) => {
+    if (from >= to) return;
+    test(`${title}, seeds ${from + 1} to ${to}`, { tags }, () => {
+      for (let offset = from; offset < to; offset++) check(offset);
+    });
+  };
+  // Only the longest runs have so few seeds that a sample rounds them down to none.
+  const sampled = fast + Math.floor((count - fast) * TEST_SCALE);
+  register(0, fast, []);
+  register(fast, sampled, ['slow']);
+  register(sampled, count, ['slow', 'soak']);
+}

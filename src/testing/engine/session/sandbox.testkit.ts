@@ -1,0 +1,46 @@
+import {
+  createSandboxScenario,
+  type NewRunOptions,
+  openNewRun,
+} from '#engine/session/sandbox/newRun';
+import { DEFAULT_POLICY } from '#engine/session/state/playerMachine';
+import { getCaption } from '#engine/session/views/caption';
+import { createTestSession } from './session.testkit';
+
+const FRAME_MS = 50;
+const MAX_FRAMES = 3000;
+
+/** A new run as the sandbox plays it with Details closed, under a driven clock. */
+export function openTestSandbox(options: Partial<NewRunOptions>) {
+  const { session, state, frames } = createTestSession(createSandboxScenario());
+  openNewRun(session, options);
+  session.playback.setPolicy({ ...DEFAULT_POLICY, pacesStops: true });
+  const caption = (): string => getCaption(state(), session.record);
+
+  function put(client = 0, called?: readonly number[]): void {
+    const { nodes, clerks } = state().snapshot.world;
+    const servers = called ?? nodes.map(({ address }) => address);
+    const call = { op: 'put', key: 'a', value: 'x', servers } as const;
+    const node = clerks[client]?.address ?? 0;
+    session.actions.perform({ type: 'call', node, request: { type: 'call', call } }, '');
+    session.playback.autoplay();
+  }
+
+  /** Returns the captions up to and including the one at rest, with the real time that each played. */
+  function playOut(onFrame = (): void => {}): { text: string; ms: number }[] {
+    let shown = { text: caption(), ms: 0 };
+    const captions = [shown];
+    for (let count = 0; state().playing; count++) {
+      if (count > MAX_FRAMES) throw new Error('The run does not come to rest.');
+      frames(1);
+      onFrame();
+      shown.ms += FRAME_MS;
+      if (caption() === shown.text) continue;
+      shown = { text: caption(), ms: 0 };
+      captions.push(shown);
+    }
+    return captions;
+  }
+
+  return { session, state, frames, caption, put, playOut };
+}

@@ -1,0 +1,55 @@
+import { resolveCaption } from '#engine/session/views/caption';
+import {
+  buildFocusedTimeline,
+  ROUND_OPTIONS,
+} from '../../../web/diagrams/timeline/model/focusedTimeline';
+import { getText } from '../../../web/diagrams/timeline/types/marks';
+import { layOut } from '../../engine/narration/clicks.testkit';
+
+/** The timeline with its log, beside the sidebar at 1366×768 and in an embed of 720×450. */
+export const SCREENS = {
+  laptop: { width: 1090, height: 380, em: 14 },
+  embed: { width: 696, height: 240, em: 14 },
+};
+
+/** *Messages* as it stands under the run's caption. */
+export function layOutCaptioned({ state, session: { record } }, screen = SCREENS.laptop) {
+  const source = { ...state(), records: record, vocabulary: 'papers' as const };
+  const { evidence } = resolveCaption(source, record);
+  const { point, slide: index } = source.lesson;
+  const slide = point && { point, at: record.getSlideEventIndex(index) };
+  return layOut(
+    buildFocusedTimeline(source, { ...ROUND_OPTIONS, evidence, slide }),
+    source,
+    screen,
+  );
+}
+
+export const listLabels = ({ labels }) => labels.map(({ request }) => getText(request.rows));
+
+const FACTS = { higherBallot: /\d\.S\d/, noVote: /no vote|accepted/ };
+
+/** The citations without an arrow in the plot, or without a label or a heading that gives their fact. */
+export function findUnlabelled({ arrows, labels, phases, width }, { citations }) {
+  return citations.flatMap(({ ids, fact }) => {
+    const placed = arrows.find(
+      ({ arrow, x1, x2 }) => ids.includes(arrow.id) && x1 <= x2 && x2 > 0 && x1 < width,
+    );
+    if (!placed) return `message ${ids} is not drawn`;
+    // One label serves all the copies of a broadcast.
+    const isCopy = (other) =>
+      other?.sent.step === placed.arrow.sent.step &&
+      getText(other.lines) === getText(placed.arrow.lines);
+    const texts = [
+      ...labels.flatMap(({ request }) =>
+        ids.includes(request.arrow?.id) || isCopy(request.arrow) ? getText(request.rows) : [],
+      ),
+      ...phases.flatMap(({ phase }) =>
+        phase.broadcastIds.some((id) => ids.includes(id)) ? getText([phase.heading]) : [],
+      ),
+    ];
+    return texts.some((text) => (FACTS[fact] ?? /\w/).test(text))
+      ? []
+      : `${placed.arrow.name} is labelled “${texts}”`;
+  });
+}

@@ -1,0 +1,57 @@
+import { getShownPicture } from '#engine/session/state/lookBack';
+import { resolveCaption } from '#engine/session/views/caption';
+import { getForecast } from '#engine/session/views/forecast';
+import { getSubject } from '#engine/session/views/subject';
+import { getMessageSlot } from '#engine/snapshot/messageTitles';
+import { isClerk } from '#protocols/api/clerkCalls';
+import { formatAddress } from '#simulator/address';
+import { buildCaptionedColumns } from '../../../web/diagrams/timeline/model/columns/captionedColumns';
+import { listMessageIds } from '../../../web/diagrams/timeline/model/columns/columnParts';
+import { getText } from '../../../web/diagrams/timeline/types/marks';
+import { layOut } from '../../engine/narration/clicks.testkit';
+import { SCREENS } from './citations.testkit';
+
+/** The picture that the sandbox chooses, as it stands under the run's caption. Null if that is *Messages*. */
+export function layOutShownColumns({ state, source, session: { record } }) {
+  const picture = getShownPicture(state(), false);
+  if (picture !== 'ballots' && picture !== 'instances') return null;
+  const followsScript = state().lesson.slides > 0;
+  const futureTrace = followsScript ? getForecast(record, source(), true)?.trace : undefined;
+  const model = buildCaptionedColumns({ ...source(), futureTrace }, picture, {
+    evidence: resolveCaption(state(), record).evidence,
+    describedEvent: getSubject(state(), record).describedEvent ?? undefined,
+    followsScript,
+    showsRoles: true,
+  });
+  // The sandbox keeps the clients' room in every picture.
+  const clients = state().snapshot.world.clerks.map(({ address }) => address);
+  return layOut(model, state(), SCREENS.laptop, clients).columns;
+}
+
+/** The citations that have neither a mark, nor a column for their whole round, nor a place in a footer or the clients' line. */
+export function findColumnProblems(run) {
+  const layout = layOutShownColumns(run);
+  const { citations, state } = resolveCaption(run.state(), run.session.record).evidence;
+  // The log shows how Min moves.
+  if (!layout || state === 'min') return [];
+  const columns = layout.columns.map(({ column }) => column);
+  const drawn = columns.flatMap(({ marks }) => marks.flatMap(listMessageIds));
+  const clients = getText(
+    [layout, ...layout.columns]
+      .flatMap(({ texts }) => texts)
+      .filter(({ kind }) => kind === 'client' || kind === 'footer')
+      .map(({ label }) => label),
+  );
+  return citations.flatMap(({ ids }) => {
+    const { message, from, to } = run.state().trace.messages[ids[0] - 1];
+    const client = [from, to].find(isClerk);
+    if (client) return clients.includes(formatAddress(client)) ? [] : 'the client is not drawn';
+    const hasRound = columns.some(({ slot }) => slot === getMessageSlot(message));
+    const isDrawn = hasRound || ids.some((id) => drawn.includes(id));
+    if (!isDrawn)
+      return `${message.kind} ${ids} has no column in ${getShownPicture(run.state(), false)}`;
+    return columns.filter(({ isOutlined }) => isOutlined).length === 1
+      ? []
+      : 'no column is outlined';
+  });
+}

@@ -1,0 +1,72 @@
+import { memoize } from '#lib/memoize';
+import { getHeadBox } from '../../../web/diagrams/cluster/layout/drawing';
+import { centeredBoxesOverlap } from '../../../web/diagrams/cluster/layout/geometry';
+import { layoutNodes } from '../../../web/diagrams/cluster/layout/layoutNodes';
+import { layoutScene } from '../../../web/diagrams/cluster/layout/layoutScene';
+import { toPlainText } from '../../../web/diagrams/cluster/types';
+
+/** As on the page, the nodes are laid out once for a run. */
+const layOutNodesOnce = memoize((json) => layoutNodes(...JSON.parse(json)), 8);
+
+/** @param size in em */
+export function layOutCluster(model, size, isSlide) {
+  const { servers, clients, cardLines, groups } = model;
+  const counts = {
+    servers: servers.length,
+    clients: clients.length,
+    homes: clients.map(({ home = 0 }) => home),
+    cardLines,
+    groups,
+    hasTitle: !isSlide,
+  };
+  const density = isSlide ? 'presentation' : 'compact';
+  const layout = layOutNodesOnce(JSON.stringify([size, counts, density]));
+  return { model, layout, scene: layoutScene(model, layout, density) };
+}
+
+/** What covers something else or leaves the picture, and the messages that lack their arrow or their pill. */
+export function findClusterFaults({ model, layout, scene }) {
+  const pills = scene.messages.filter(({ visibleLines }) => visibleLines > 0);
+  const texts = [
+    ...pills.map(({ message, label }) => [message.accessibleName, label]),
+    ...scene.notes.map(({ lines, box }) => [toPlainText(lines), box]),
+  ];
+  const things = [
+    ...texts,
+    ...scene.servers.map((box, i) => [`S${i + 1}`, box]),
+    ...layout.groups.map(({ title, titleBox }) => [title, titleBox]),
+    ...scene.clients.map(({ parts, box }) => [toPlainText([parts]), box]),
+    ...scene.discTexts.flatMap(({ rows, box }, i) =>
+      rows.length > 0 ? [[`the text of S${i + 1}`, box]] : [],
+    ),
+    ...(layout.title ? [['the title', layout.title]] : []),
+  ];
+  const faults = [];
+  for (const [i, [name, box]] of things.entries()) {
+    const { x, y, width, height } = box;
+    const across = Math.min(x, layout.bounds.width - x) - width / 2;
+    const down = Math.min(y, layout.bounds.height - y) - height / 2;
+    if (!(Math.min(across, down) > -0.01)) faults.push(`${name} leaves the picture`);
+    for (const [other, otherBox] of things.slice(0, i))
+      if (centeredBoxesOverlap(box, otherBox, -0.01)) faults.push(`${name} covers ${other}`);
+  }
+
+  for (const message of model.messages) {
+    const { accessibleName, isCited, from, lines, group } = message;
+    const placed = scene.messages.find((one) => one.message === message);
+    if (!placed) {
+      faults.push(`${accessibleName} is not drawn`);
+      continue;
+    }
+    for (const [name, box] of texts)
+      if (centeredBoxesOverlap(getHeadBox(placed), box))
+        faults.push(`${name} hides the head of ${accessibleName}`);
+    const isCopy = (other) =>
+      other.from === from && toPlainText([other.lines[0]]) === toPlainText([lines[0]]);
+    const isLabelled = pills.some(
+      (one) => one.message.group === group || (placed.isBlocked && isCopy(one.message)),
+    );
+    if (isCited && !isLabelled) faults.push(`${accessibleName} has no pill`);
+  }
+  return faults;
+}

@@ -1,0 +1,147 @@
+/*
+ * Writes down what a diagram draws, one thing to a line and from left to right. Positions are left
+ * out, so that a lost label is one line of a difference and a moved one is none.
+ */
+
+import { rollups, sort } from 'd3-array';
+import { formatAddress } from '#simulator/address';
+import { toPlainText } from '../../../web/diagrams/cluster/types';
+import { fitCell } from '../../../web/diagrams/log/layout/fitCell';
+import { formatDone } from '../../../web/diagrams/log/layout/fitMinSum';
+import { placeStubLabel } from '../../../web/diagrams/timeline/layout/placeStubLabel';
+import { formatTimelineKey } from '../../../web/diagrams/timeline/layout/timelineKey';
+import { getText } from '../../../web/diagrams/timeline/types/marks';
+import { countMissing } from '../../../web/diagrams/timeline/types/tally';
+
+export const indent = (lines) => lines.map((line) => `  ${line}`);
+
+const readTexts = (texts) => texts.map(({ label }) => getText([label])).join(' / ');
+
+const formatDots = ({ size, dots }) =>
+  Array.from({ length: size }, (_, i) => (dots.some(({ place }) => place === i) ? '●' : '○')).join(
+    '',
+  );
+
+export const describeTimeline = (layout) =>
+  layout.columns ? describeColumns(layout.columns) : describeMessages(layout);
+
+function describeMessages(layout) {
+  const { bands, brackets, phases, labels, arrows } = layout;
+  const stubLabel = placeStubLabel(layout);
+  const counts = rollups(
+    arrows,
+    ({ length }) => length,
+    ({ arrow }) => arrow.category,
+  );
+  return [
+    ...bands.map(describeBand),
+    ...brackets.map(({ name }) => `bracket: ${getText([name])}`),
+    ...phases.flatMap(describePhase),
+    `arrows: ${counts.map(([category, count]) => `${count} ${category}`).join(', ')}`,
+    ...sort(labels, ({ box }) => box.x).map(describeLabel),
+    ...(stubLabel ? [`stub: ${stubLabel.text}`] : []),
+    `key: ${formatTimelineKey(layout).replaceAll(/\s{2,}|\u2003/g, '  ')}`,
+  ];
+}
+
+function describeBand({ isOpen, title, result }) {
+  const texts = [title, result].flatMap((text) => (text ? getText(text.rows) : []));
+  return `${isOpen ? 'open' : 'closed'} band: ${texts.filter(Boolean).join(' / ')}`;
+}
+
+function describePhase({ phase, headingForm, hasBriefTally }) {
+  const { tally } = phase;
+  const finalResult = getText([hasBriefTally ? phase.briefResult : phase.result]);
+  const result = tally.isInProgress ? `needs ${countMissing(tally)}` : finalResult;
+  return [`heading: ${getText([phase[headingForm]])}`, `tally: ${formatDots(tally)} ${result}`];
+}
+
+function describeLabel({ request: { kind, arrow, note, wait, rows } }) {
+  const lane = (note ?? wait)?.lane;
+  const lanes = arrow ? [arrow.from, arrow.to] : [lane].filter((one) => one !== undefined);
+  const owner = [kind === 'arrow' ? 'label' : kind, lanes.map(formatAddress).join('→')];
+  return `${owner.join(' ').trim()}: ${getText(rows)}`;
+}
+
+function describeColumns({ bars, columns, folds, texts }) {
+  const parts = [
+    ...columns.map((placed) => ({ x: placed.x1, lines: describeColumn(placed) })),
+    ...folds.map((fold) => ({ x: fold.x1, lines: [`fold: ${readTexts(fold.texts)}`] })),
+  ];
+  return [
+    ...bars.map((bar) => `bar: ${readTexts(bar.texts)}`),
+    ...sort(parts, ({ x }) => x).flatMap(({ lines }) => lines),
+    ...texts.map(({ kind, label }) => `${kind}: ${getText([label])}`),
+  ];
+}
+
+function describeColumn({ column, texts, marks, dots }) {
+  const kind = column.line?.kind === 'divider' ? 'divider' : 'column';
+  const describeMark = ({ mark, lines }) =>
+    `${formatAddress(mark.lane)}: ${getText(lines) || `(${mark.kind})`}`;
+  return [
+    `${kind}${column.isOutlined ? ', outlined' : ''}: ${readTexts(texts)}`.trimEnd(),
+    ...indent(marks.map(describeMark)),
+    ...indent(dots && column.tally ? [`tally: ${formatDots(column.tally)}`] : []),
+  ];
+}
+
+export function describeLog(picture) {
+  const { model, tracks, scale, labels, footer } = picture;
+  const describeTrack = ({ first, last, isFold, column }) =>
+    isFold ? `+${last - first + 1}` : `${column.chosen?.values.length ? '★' : ''}${column.slot}`;
+  const earlier = scale.start > 0 ? [`${scale.start} earlier`] : [];
+  return [
+    ...describeSum(picture),
+    `columns: ${[...earlier, ...tracks.map(describeTrack)].join(' | ')}`,
+    ...labels.head.map(({ text }) => `label: ${text}`),
+    ...model.rows.flatMap((_, index) => describeRow(picture, index)),
+    ...footer.texts.map((text) => `note: ${text}`),
+  ];
+}
+
+function describeSum({ model: { minSum }, sumForm }) {
+  if (!sumForm) return [];
+  const terms = minSum.terms.map((term) => `${term.server}: ${formatDone(term)}`);
+  const result = `${minSum.minName} ${sumForm.formula} ${minSum.min}${sumForm.ending}`;
+  return [`sum: ${sumForm.lead} ${terms.join(', ')} / ${result}`];
+}
+
+function describeRow({ model, cells, labels, layout }, index) {
+  const { name, values } = model.rows[index];
+  const fields = layout.fields.map(({ id, heading }) => {
+    const entries = values[model.fields.findIndex((field) => field.id === id)]?.entries ?? [];
+    const filled = entries.filter(({ text }) => text !== '');
+    const texts = filled.map(({ key, text }) => (key === undefined ? text : `${key}=${text}`));
+    return `${heading}: ${texts.join(' ') || 'empty'}`;
+  });
+  return [
+    `${name}: ${cells[index].map(describeCell).join(' | ')}`,
+    ...indent([...labels.rows[index].map(({ text }) => `label: ${text}`), ...fields]),
+  ];
+}
+
+/** What is forgotten stands in brackets, since the page hatches it. */
+function describeCell(placed) {
+  if (!placed) return '···';
+  const parts = fitCell(placed.cell, placed).flat();
+  const text = parts.map((part) => part.text).join(' ') || '_';
+  return placed.cell.kind === 'forgotten' ? `(${text})` : text;
+}
+
+export function describeCluster({ model, scene }) {
+  const describeServer = ({ name, status, rows }) =>
+    `${name}, ${status}: ${toPlainText(rows.map(({ parts }) => parts))}`.trimEnd();
+  const pills = scene.messages.filter(({ visibleLines }) => visibleLines > 0);
+  const describePill = ({ message, lines, visibleLines }) => {
+    const text = toPlainText((lines ?? message.lines).slice(0, visibleLines));
+    return `pill ${formatAddress(message.from)}→${formatAddress(message.to)}: ${text}`;
+  };
+  return [
+    ...model.servers.map(describeServer),
+    ...scene.clients.map(({ parts }) => `client: ${toPlainText([parts])}`),
+    `arrows: ${scene.messages.length}`,
+    ...pills.map(describePill),
+    ...scene.notes.map(({ kind, lines }) => `${kind}: ${toPlainText(lines)}`),
+  ];
+}

@@ -1,0 +1,79 @@
+import { expect } from 'vitest';
+import { segmentCrossesBox } from '#lib/geometry';
+import {
+  getBoxDistance,
+  getPointDistance,
+  measurePlot,
+} from '../../../web/diagrams/timeline/layout/geometry/geometry';
+import { layoutTimeline } from '../../../web/diagrams/timeline/layout/layout';
+import { getText } from '../../../web/diagrams/timeline/types/marks';
+import { buildPicture, layOut } from '../../engine/narration/clicks.testkit';
+
+/** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */
+export const LAPTOP = { width: 1318, height: 330, em: 15 };
+const PHONE = { width: 350, height: 230, em: 14 };
+
+function layOutOnPhone(model) {
+  const { fontSize, plotWidth } = measurePlot(PHONE, model.lanes, 'compact');
+  const room = { width: plotWidth, height: PHONE.height / fontSize };
+  return layoutTimeline(model, { ...room, zoom: 1, maxStretch: 4, spacing: 'even' });
+}
+
+/** In em. Less than a pixel. */
+const ROUNDING = 0.05;
+
+function findMisplacedLabels({ arrows, labels }) {
+  const strong = arrows.filter(({ arrow }) => arrow.focus !== 'past');
+  return labels.flatMap(({ request, box }) => {
+    if (request.kind !== 'arrow') return [];
+    // One label serves all the copies of a broadcast, and all the replies to it.
+    const isOwn = ({ arrow }) => arrow.category === request.arrow.category;
+    const ownDistance = Math.min(...arrows.filter(isOwn).map((own) => getBoxDistance(own, box)));
+    return strong
+      .filter((other) => !isOwn(other) && getBoxDistance(other, box) < ownDistance - ROUNDING)
+      .map(({ arrow }) => `“${getText(request.rows)}” is nearer to ${arrow.name}`);
+  });
+}
+
+/** In em. The cross reaches 0.45 from its middle. */
+const MIN_CROSS_DISTANCE = 0.7;
+
+function findCrowdedCrosses({ arrows }) {
+  const live = arrows.filter(({ arrow }) => arrow.status !== 'dropped' && arrow.focus !== 'past');
+  return arrows
+    .filter(({ arrow }) => arrow.status === 'dropped' && arrow.focus !== 'past')
+    .flatMap(({ arrow, x2, y2 }) =>
+      live
+        .filter((other) => getPointDistance(other, { x: x2, y: y2 }) < MIN_CROSS_DISTANCE)
+        .map((other) => `the cross of ${arrow.name} is on ${other.arrow.name}`),
+    );
+}
+
+/** For each label of a loss, how many of the arrows that arrived run through it. */
+function countCrossingArrows({ arrows, labels }) {
+  const live = arrows.filter(({ arrow }) => arrow.status !== 'dropped' && arrow.focus !== 'past');
+  return labels
+    .filter(({ request }) => request.kind === 'drop')
+    .map(({ box }) => live.filter((other) => segmentCrossesBox(other, box)).length);
+}
+
+/**
+ * Checks the labels and crosses of a Put that has come to rest, on each screen. Returns the number of
+ * losses that are labelled on a laptop.
+ */
+export function checkRoundLabels(run, about) {
+  const state = run.state();
+  const model = buildPicture(run.source(), 'messages');
+  const layouts = { laptop: layOut(model, state, LAPTOP), phone: layOutOnPhone(model) };
+  for (const [screen, layout] of Object.entries(layouts))
+    expect(
+      [...findMisplacedLabels(layout), ...findCrowdedCrosses(layout)],
+      `on a ${screen}, ${about}`,
+    ).toEqual([]);
+  const counts = countCrossingArrows(layouts.laptop);
+  for (const count of counts)
+    expect(count, `arrows through the label of the loss, ${about}`).toBeLessThanOrEqual(
+      state.snapshot.protocol === 'basic' ? 0 : 1,
+    );
+  return counts.length;
+}

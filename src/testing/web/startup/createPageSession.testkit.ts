@@ -1,0 +1,54 @@
+import { readFile } from 'node:fs/promises';
+import type { PageOptions, PageSession } from '../../../web/services/pageSession';
+import {
+  fetchBundledPlaylist,
+  loadBundledScenario,
+  loadCatalogue,
+} from '../../../web/services/scenarios/loadScenario';
+import { parseUrlOptions } from '../../../web/services/url/urlHash';
+import { createPageSession } from '../../../web/startup/createPageSession';
+import { createFakeExplorer } from '../panels/fakeExplorer.testkit';
+import { directChecker } from '../screens/directChecker.testkit';
+import { fakeDrafts, fakeHistory } from '../services/browser.testkit';
+
+/**
+ * Opens a paused page for a URL hash, with the bundled scenarios. Frames run only when the test
+ * asks.
+ * @param now the clock that limits the work of one frame
+ */
+export async function openTestPage(
+  address: string,
+  outside: Partial<PageOptions> = {},
+  now = () => 0,
+) {
+  const explorer = createFakeExplorer();
+  let waiting: ((milliseconds: number) => void)[] = [];
+  let frameTime = 0;
+  const session: PageSession = await createPageSession({
+    frames: { request: (callback) => void waiting.push(callback), now },
+    storage: { load: () => ({}), save: () => {} },
+    link: parseUrlOptions(`#paused&${address}`),
+    loadScenario: (id, digest) => loadBundledScenario(fetchShipped, id, digest),
+    loadCatalogue: (size) => loadCatalogue(fetchShipped, size),
+    fetchPlaylist: (name) => fetchBundledPlaylist(fetchShipped, name),
+    lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
+    explorer: explorer.explorer,
+    checker: directChecker,
+    drafts: fakeDrafts(),
+    history: fakeHistory(`#paused&${address}`),
+    ...outside,
+  });
+  /** Runs `count` frames. Returns false if no further frame is requested. */
+  function frames(count: number): boolean {
+    for (let i = 0; i < count; i++) {
+      const due = waiting;
+      waiting = [];
+      for (const callback of due) callback(frameTime);
+      frameTime += 50;
+    }
+    return waiting.length > 0;
+  }
+  return { session, explorer, frames, state: () => session.store.getState() };
+}
+
+const fetchShipped = (path: string) => readFile(`public/${path}`, 'utf8');

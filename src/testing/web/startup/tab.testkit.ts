@@ -1,0 +1,173 @@
+import { expect, onTestFinished, vi } from 'vitest';
+import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
+import { browserLayoutStorage } from '../../../web/services/browser';
+import type { PageOptions } from '../../../web/services/pageSession';
+import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
+import { parseUrlOptions } from '../../../web/services/url/urlHash';
+import {
+  browserHistory,
+  browserPlaylistStorage,
+  browserSessionStorage,
+} from '../../../web/startup/browserSessionStorage';
+import { fakeDrafts, fakeHistory } from '../services/browser.testkit';
+import { openTestPage } from './createPageSession.testkit';
+
+const SOON = { interval: 1, timeout: 10_000 };
+
+export type Tab = Awaited<ReturnType<typeof loadPage>>;
+
+/** A page that uses the storage of happy-dom as it would a browser's. */
+export function openTab(hash: string): Promise<Tab> {
+  sessionStorage.clear();
+  return loadPage(fakeHistory(hash), 'navigate');
+}
+
+export async function reload(tab: Tab): Promise<Tab> {
+  await tab.rest();
+  tab.close();
+  return loadPage(tab.history, 'reload');
+}
+
+/** Reloads a tab on a device so slow that its run is replayed until the test calls `finishReplay`. */
+export async function reloadSlowly(tab: Tab): Promise<Tab> {
+  await tab.rest();
+  tab.close();
+  return loadPage(tab.history, 'reload', true);
+}
+
+/** Reloads a tab before it has been idle, so only what was saved at once is kept. */
+export async function reloadAtOnce(tab: Tab): Promise<Tab> {
+  const link = await tab.session.sharing.share();
+  const getSaved = () => sessionStorage.getItem('paxoscope.session');
+  await vi.waitFor(() => expect(link).toMatchObject({ text: getSaved() }), SOON);
+  tab.close();
+  return loadPage(tab.history, 'reload');
+}
+
+/** Reloads a tab that another release left in this state. */
+export function reopenTab(left: {
+  hash: string;
+  historyState: HistoryEntry;
+  localStorage: Record<string, string>;
+  sessionStorage: Record<string, string>;
+}): Promise<Tab> {
+  for (const name of ['localStorage', 'sessionStorage'] as const)
+    for (const [key, value] of Object.entries(left[name])) window[name].setItem(key, value);
+  const history = fakeHistory('');
+  history.replace(left.hash, left.historyState);
+  return loadPage(history, 'reload');
+}
+
+/** What a reload would show. The tab and the storage stay as they are. */
+export async function previewReload(tab: Tab): Promise<ReturnType<Tab['shown']>> {
+  await tab.rest();
+  const stored = [localStorage, sessionStorage].map((one) => [one, Object.entries(one)] as const);
+  const history = fakeHistory('');
+  history.replace(tab.history.hash(), tab.history.entry() ?? { key: '', reopen: null });
+  const preview = await loadPage(history, 'reload');
+  preview.close();
+  for (const [storage, entries] of stored) {
+    storage.clear();
+    for (const [key, value] of entries) storage.setItem(key, value);
+  }
+  showInAddressBar(tab.history.hash());
+  return preview.shown();
+}
+
+const showInAddressBar = (hash: string): void =>
+  window.history.replaceState(null, '', location.pathname + hash);
+
+async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, startsSlow = false) {
+  vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
+  showInAddressBar(history.hash());
+  let settle = (): void => {};
+  const mirrored: BrowserHistory = {
+    ...history,
+    push(hash, entry) {
+      history.push(hash, entry);
+      showInAddressBar(hash);
+    },
+    replace(hash, entry) {
+      history.replace(hash, entry);
+      browserHistory.replace(hash, entry);
+      settle();
+    },
+    onNavigate: (callback) =>
+      history.onNavigate(() => {
+        showInAddressBar(history.hash());
+        callback();
+      }),
+  };
+  const drafts = fakeDrafts(localStorage, sessionStorage);
+  let hasChanged = false;
+  /** A page that is gone does not finish its saves, which would land in the next page's storage. */
+  let isOpen = true;
+  const close = (): void => {
+    isOpen = false;
+  };
+  onTestFinished(close);
+  let isSlow = startsSlow;
+  let time = 0;
+  function now(): number {
+    if (isSlow) time += 100;
+    return time;
+  }
+  const outside: Partial<PageOptions> = {
+    link: parseUrlOptions(history.hash()),
+    history: mirrored,
+    drafts,
+    lastSession: {
+      ...browserSessionStorage,
+      save: (...run) => isOpen && browserSessionStorage.save(...run),
+      saveSandbox: (...run) => isOpen && browserSessionStorage.saveSandbox?.(...run),
+      onIdle() {
+        hasChanged = true;
+      },
+      onPageHide() {},
+    },
+    playlistStorage: browserPlaylistStorage,
+    layoutStorage: browserLayoutStorage,
+    prefersReducedMotion: () => true,
+  };
+  const page = await openTestPage('', outside, now);
+  const { session, state } = page;
+  return {
+    ...page,
+    history,
+    close,
+    /** Runs Back, Forward or a typed address, and waits until its place is shown. */
+    navigate(go: () => void): Promise<void> {
+      go();
+      return new Promise((resolve) => {
+        settle = resolve;
+      });
+    },
+    /** Lets the replays end, with the steps that follow them. Those take a task, but no time. */
+    async finishReplay(): Promise<void> {
+      isSlow = false;
+      page.frames(1);
+      await new Promise(setImmediate);
+    },
+    /** Waits for the save that follows a change of address, if the tab has saved anything. */
+    async whenSavedHere(): Promise<void> {
+      const getAddress = () => sessionStorage.getItem('paxoscope.session.address');
+      await vi.waitFor(() => expect([history.hash(), null]).toContain(getAddress()), SOON);
+    },
+    /** Lets the delayed saves happen. */
+    async rest(): Promise<void> {
+      drafts.wait();
+      if (hasChanged) await session.sharing.saveNow();
+      hasChanged = false;
+    },
+    shown() {
+      const { view } = session.layout.getState();
+      if (view === 'home') return { view };
+      const deck = session.order.getState();
+      const { snapshot, eventIndex, lesson } = state();
+      const draft = session.drafts.store.getState().openId;
+      const slide = deck ? [deck.title, deck.at, getFigureStep(deck)] : draft ? null : lesson.slide;
+      const down = snapshot.world.nodes.map(({ status }) => status);
+      return { view, draft, slide, eventIndex, down };
+    },
+  };
+}

@@ -1,0 +1,186 @@
+import {
+  type CSSProperties,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useReducer,
+  useRef,
+  useState,
+} from 'react';
+import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
+import { clamp } from '#lib/geometry';
+import { POPUP } from './popups';
+import {
+  NO_SUBJECTS,
+  POINTING_DELAY_MS,
+  type ReasonSubject,
+  reasonSubjects,
+  selectSubject,
+} from './reasonSubjects';
+import { useHeldCard } from './useHeldCard';
+import { useWindowKeys } from './useWindowKeys';
+import './clickLabel.css';
+
+/** In px. */
+const MIN_FONT_SIZE = 14;
+const MARGIN = 8;
+/** In em. */
+const MAX_WIDTH = 23;
+const ROOM_BELOW = 8;
+
+/** Whether a condition has held for the whole delay. */
+function useHasLasted(holds: boolean): boolean {
+  const [hasLasted, setHasLasted] = useState(false);
+  useLayoutEffect(() => {
+    if (!holds) return;
+    const timer = setTimeout(() => setHasLasted(true), POINTING_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      setHasLasted(false);
+    };
+  }, [holds]);
+  return hasLasted;
+}
+
+/** Makes the nearest element with a reason the subject. */
+function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void {
+  const isOnPage = target instanceof Element && target.isConnected;
+  const element = isOnPage ? target.closest('[data-reason]') : null;
+  const reason = element?.getAttribute('data-reason');
+  const subject = element && reason ? { element, reason } : null;
+  const current = reasonSubjects.getState()[by];
+  const isSame = current?.element === subject?.element && current?.reason === subject?.reason;
+  if (!isSame) reasonSubjects.setState({ [by]: subject });
+}
+
+/** Below its subject, which leaves the place above to a click's label, and within the window. */
+function getPosition({ element, parts = [] }: ReasonSubject): CSSProperties {
+  const boxes = [element, ...parts].map((part) => part.getBoundingClientRect());
+  const { left, right } = element.getBoundingClientRect();
+  const top = Math.min(...boxes.map((box) => box.top));
+  const bottom = Math.max(...boxes.map((box) => box.bottom));
+  // On a slide, the card is as legible as the diagram that it explains.
+  const fontSize = Math.max(MIN_FONT_SIZE, Number.parseFloat(getComputedStyle(element).fontSize));
+  const width = Math.min(MAX_WIDTH * fontSize, innerWidth - 2 * MARGIN);
+  const x = clamp((left + right - width) / 2, MARGIN, innerWidth - width - MARGIN);
+  const fitsBelow = innerHeight - bottom >= Math.min(ROOM_BELOW * fontSize, top);
+  const y = fitsBelow ? { top: bottom + MARGIN } : { bottom: innerHeight - top + MARGIN };
+  return { left: x, width, fontSize, ...y };
+}
+
+/** @returns a function that removes the listeners */
+function followPointerAndFocus(): () => void {
+  const listening = new AbortController();
+  const options = { signal: listening.signal, capture: true, passive: true };
+  function onPointerMove({ target, pointerType, buttons }: PointerEvent): void {
+    if (pointerType !== 'touch') setSubject('pointed', buttons === 0 ? target : null);
+  }
+  function onPointerUp({ target, pointerType }: PointerEvent): void {
+    if (pointerType !== 'mouse') setSubject('pointed', target);
+  }
+  function onPointerOut({ relatedTarget, pointerType }: PointerEvent): void {
+    const hasLeftPage = pointerType === 'mouse' && relatedTarget === null;
+    if (hasLeftPage) setSubject('pointed', null);
+  }
+  function onFocus({ target }: FocusEvent): void {
+    if ((target as Element).matches(':focus-visible')) setSubject('focused', target);
+  }
+  document.addEventListener('pointermove', onPointerMove, options);
+  document.addEventListener('pointerup', onPointerUp, options);
+  document.addEventListener('pointerout', onPointerOut, options);
+  // This waits for the diagrams, which may find a reason only when they get the focus.
+  document.addEventListener('focusin', onFocus, { ...options, capture: false });
+  for (const type of ['pointerdown', 'wheel', 'pointercancel'])
+    document.addEventListener(type, () => setSubject('pointed', null), options);
+  for (const type of ['pointerdown', 'focusout'])
+    document.addEventListener(type, () => setSubject('focused', null), options);
+  return () => listening.abort();
+}
+
+/** The run may change a subject or remove it, and the card must not outlast what it says. */
+function refreshSubjects(): void {
+  for (const by of ['pointed', 'focused'] as const)
+    setSubject(by, reasonSubjects.getState()[by]?.element ?? null);
+}
+
+/** Whether the run has removed a subject that the pointer has left, or given it another reason. */
+function isOutdated({ element, parts, reason }: ReasonSubject): boolean {
+  if (parts) return !parts.some((part) => part.isConnected);
+  return !element.isConnected || element.getAttribute('data-reason') !== reason;
+}
+
+/**
+ * Explains whatever the mouse points at, the keyboard has reached or a finger has tapped.
+ * It must be mounted before the screens, so that it is the first to hear Escape.
+ */
+export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): ReactNode {
+  const current = useStore(reasonSubjects, (subjects) =>
+    isEnabled ? selectSubject(subjects) : null,
+  );
+  const isPointed = useStore(
+    reasonSubjects,
+    ({ pointed, aimed }) => pointed !== null || aimed?.isByKeyboard === false,
+  );
+  const position = useRef<CSSProperties>(undefined);
+  const card = useRef<HTMLParagraphElement>(null);
+  const [held, releaseCard] = useHeldCard(card, isPointed ? current : null);
+  const subject = held?.subject ?? current;
+  const isDue = useHasLasted(subject !== null);
+  const [, moveCard] = useReducer((count: number) => count + 1, 0);
+  useEffect(followPointerAndFocus, []);
+
+  function onKeyDown(event: KeyboardEvent): void {
+    // After a key has changed the picture, something else may be under a pointer that rests.
+    setSubject('pointed', null);
+    releaseCard();
+    const closesCard = event.key === 'Escape' && subject !== null && !document.querySelector(POPUP);
+    if (!closesCard) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    subject.onClose?.();
+    reasonSubjects.setState(NO_SUBJECTS);
+  }
+  useWindowKeys(onKeyDown, { capture: true });
+
+  const onPageChange = useEffectEvent(() => {
+    refreshSubjects();
+    if (held && isOutdated(held.subject)) releaseCard();
+  });
+
+  useEffect(() => {
+    if (!subject) return;
+    refreshSubjects();
+    const observer = new MutationObserver(() => onPageChange());
+    observer.observe(document.body, {
+      subtree: true,
+      childList: true,
+      attributeFilter: ['data-reason'],
+    });
+    document.addEventListener('scroll', moveCard, { capture: true });
+    return () => {
+      observer.disconnect();
+      document.removeEventListener('scroll', moveCard, { capture: true });
+    };
+  }, [subject]);
+
+  if (!subject) return null;
+  // The element of a timeline's subject is gone once the pointer has left the arrow.
+  if (!held) position.current = isDue ? getPosition(subject) : { display: 'none' };
+  const isLeft = subject.reason !== current?.reason;
+  return createPortal(
+    <div className="reason-anchor" style={position.current} aria-hidden="true">
+      <p ref={isDue ? card : null} className="reason-card" data-left={isLeft}>
+        {subject.reason}
+        {subject.action && (
+          <span className="click-label" data-verb={subject.isByKeyboard ? 'Press Enter' : 'Click'}>
+            {subject.action}
+          </span>
+        )}
+        {subject.hint && <span className="reason-hint">{subject.hint}</span>}
+      </p>
+    </div>,
+    subject.element.closest('dialog') ?? document.body,
+  );
+}

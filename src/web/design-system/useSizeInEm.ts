@@ -1,0 +1,16 @@
+import { type RefObject, useMemo } from 'react';
+import type { Size } from '#lib/geometry';
+import { useElementSize } from './useElementSize';
+
+/** Tracks an element's size in em of its own text, which must change only when its size does. */
+export function useSizeInEm<T extends HTMLElement>(): readonly [
+  ref: RefObject<T | null>,
+  size: Size,
+] {
+  const [ref, pixels] = useElementSize<T>();
+  const size = useMemo(() => {
+    const fontSize = ref.current && Number.parseFloat(getComputedStyle(ref.current).fontSize);
+    return fontSize ? { width: pixels.width / fontSize, height: pixels.height / fontSize } : pixels;
+  }, [ref, pixels]);
+  return [ref, size];
+}

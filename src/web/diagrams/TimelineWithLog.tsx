@@ -1,0 +1,67 @@
+import { type CSSProperties, type ReactElement, type ReactNode, useMemo } from 'react';
+import { useElementSize } from '../design-system/useElementSize';
+import type { LogMeasures } from './log/sizes';
+import { getMinRowsHeight, layoutSharedRows, type SharedRows, type TimelineRoom } from './rowScale';
+import './timelineWithLog.css';
+
+interface TimelineWithLogProps {
+  /** The ids of the lanes from top to bottom: the clients, then the servers. */
+  readonly lanes: readonly number[];
+  readonly serverCount: number;
+  readonly log: LogMeasures;
+  /** If the timeline needs more than a slide's. */
+  readonly room?: TimelineRoom;
+  renderTimeline(rows: SharedRows): ReactNode;
+  renderLog(rows: SharedRows): ReactNode;
+}
+
+const PROBE_WIDTH_EM = 10;
+/** The size on a slide, for a handout that stays hidden until it is printed. */
+const UNMEASURED = { width: 1140, height: 420, em: 18 };
+
+/** One picture of both diagrams: each server's lane runs into its row of the log. */
+export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const [probe, probeSize] = useElementSize<HTMLSpanElement>();
+  const { width, height, em } =
+    size.height > 0 && probeSize.width > 0
+      ? { ...size, em: probeSize.width / PROBE_WIDTH_EM }
+      : UNMEASURED;
+  const { lanes, serverCount, log, room } = props;
+  const latest = layoutSharedRows({ width, height }, em, lanes, serverCount, log, room);
+  const laneYs = lanes.map(latest.scale.yOf);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new scale would make the timeline lay itself out again, although no lane has moved
+  const scale = useMemo(
+    () => latest.scale,
+    [JSON.stringify([lanes, laneYs, latest.scale.gap, latest.scale.bottom])],
+  );
+  const { fontSize, pictureWidth, logShare, panelPadding } = latest;
+  const rows = useMemo(
+    () => ({ scale, fontSize, pictureWidth, logShare, panelPadding }),
+    [scale, fontSize, pictureWidth, logShare, panelPadding],
+  );
+  const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
+  // What a new run offers lies between the last client's lane and the next.
+  const [upperY = 0, lowerY = upperY + scale.gap] = laneYs.slice(
+    Math.max(0, lanes.length - serverCount - 1),
+  );
+  const measures = {
+    '--min-rows-height': `${minHeight.toFixed(2)}em`,
+    '--first-lane': `${Math.round(upperY * fontSize)}px`,
+    '--lane-gap': `${Math.round((lowerY - upperY) * fontSize)}px`,
+  };
+  return (
+    <div className="timeline-with-log" style={measures as CSSProperties}>
+      <div
+        ref={box}
+        style={{
+          gridTemplateColumns: `minmax(0, 1fr) max(${(100 * logShare).toFixed(4)}%, var(--min-log-width, 0px))`,
+        }}
+      >
+        <span ref={probe} className="timeline-probe" style={{ width: `${PROBE_WIDTH_EM}em` }} />
+        {props.renderTimeline(rows)}
+        {props.renderLog(rows)}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,138 @@
+/*
+ * A ring of discs, for a cluster whose cards do not fit. Each server has one line of text, on the
+ * side that faces away from the ring. In a narrow picture, that is above or below its disc.
+ *
+ *                  ●○○ has 1 vote
+ *                       (S1)
+ *
+ *   promised 1.S1 (S2)        (S3) crashed
+ */
+
+import type { Size } from '#lib/geometry';
+import { type CenteredBox, centeredBoxesOverlap, distance, fitBox, growBox } from './geometry';
+import {
+  CLIENT,
+  CLIENT_ROW_HEIGHT,
+  type LineBox,
+  MARGIN,
+  MIN_ZOOM,
+  type NodeCounts,
+  type NodeLayout,
+  placeClientsInRow,
+  placeInCorners,
+  placeOnRing,
+} from './nodeLayout';
+import { LINE_HEIGHT } from './textLayout';
+
+/** They include the ring around a disc. The larger ones need a link that can show a dot on its way. */
+const DIAMETERS = [5.8, 5.2, 4.6, 4, 3.5];
+const SMALLEST_DIAMETER = 3;
+const LINK_LENGTH = { comfortable: 5, least: 1.6 };
+/** A full line holds "accepted 1.S1 a=x", and a short one "promised 1.S1". */
+const LINE_WIDTH = { full: 10.5, short: 7.2 };
+/** The wide gap clears the edge of a majority's ground. */
+const LINE_GAP = { wide: 0.7, narrow: 0.45 };
+/** In a narrow picture, a line at the ring's side moves outwards, off the arrows to its neighbours. */
+const SIDE_SHIFT = 2.7;
+const EDGE_GAP = 0.4;
+/** The share of the height that stays free under the ring, to balance the title above it. */
+const FOOT_SHARE = 0.09;
+/** How much wider than high the ring may be, and the reverse. */
+const MAX_STRETCH = { width: 1.7, height: 1.1 };
+/** A pentagon's upper two discs stand lower by this share of its height, to make room for a partition's line. */
+const SHOULDER_DROP = 0.04;
+/** From this width on, the lines stand beside their discs. */
+const WIDE_PICTURE = 43;
+
+/** Shrinks the discs, and then the text, only as far as the links need. */
+export function layoutDiscs(size: Size, counts: NodeCounts, maxZoom = 1): NodeLayout {
+  for (const diameter of DIAMETERS) {
+    const layout = arrange(size, counts, diameter, maxZoom);
+    const isInProportion = 5.5 * diameter < layout.bounds.height;
+    if (isInProportion && hasRoom(layout, LINK_LENGTH.comfortable)) return layout;
+  }
+  for (let zoom = maxZoom; ; zoom *= 0.95) {
+    const layout = arrange(size, counts, SMALLEST_DIAMETER, zoom);
+    if (hasRoom(layout, LINK_LENGTH.least) || zoom < MIN_ZOOM) return layout;
+  }
+}
+
+function hasRoom({ servers, clients, lines = [] }: NodeLayout, linkLength: number): boolean {
+  const boxes = [...servers, ...lines, ...clients];
+  return (
+    servers.every((a, i) =>
+      servers.slice(i + 1).every((b) => distance(a, b) >= a.width + linkLength),
+    ) && boxes.every((a, i) => boxes.slice(i + 1).every((b) => !centeredBoxesOverlap(a, b)))
+  );
+}
+
+export function placeLineBeside({ x, y, width }: CenteredBox, side: number): LineBox {
+  const offset = side * ((width + LINE_WIDTH.full) / 2 + LINE_GAP.wide);
+  return { x: x + offset, y, width: LINE_WIDTH.full, height: LINE_HEIGHT, side };
+}
+
+function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number): NodeLayout {
+  const bounds = { width: size.width / zoom, height: size.height / zoom };
+  const isWide = bounds.width >= WIDE_PICTURE;
+  const usesCorners = counts.clients <= 2;
+  const gap = isWide ? LINE_GAP.wide : LINE_GAP.narrow;
+  const lineRoom = LINE_HEIGHT + gap + EDGE_GAP;
+  // Up to three servers have none at the ring's sides.
+  const overhang = counts.servers > 3 ? LINE_WIDTH.short / 2 + SIDE_SHIFT : LINE_WIDTH.full / 2;
+  const sideRoom = isWide ? gap + LINE_WIDTH.full + MARGIN : overhang - diameter / 2 + EDGE_GAP;
+  // Lines under a pentagon's base leave room for a straight partition between any two neighbours.
+  const hasLineBelow = !isWide || counts.servers % 2 === 0 || counts.servers === 5;
+  const roomBelow =
+    Math.max(hasLineBelow ? lineRoom : MARGIN, isWide ? FOOT_SHARE * bounds.height : 0) +
+    (usesCorners ? 0 : CLIENT_ROW_HEIGHT);
+  const maxWidth = bounds.width - 2 * sideRoom;
+  const maxHeight = bounds.height - lineRoom - roomBelow;
+  const ring = {
+    x: bounds.width / 2,
+    y: lineRoom + maxHeight / 2,
+    width: Math.min(maxWidth, MAX_STRETCH.width * maxHeight),
+    height: Math.min(maxHeight, MAX_STRETCH.height * maxWidth),
+  };
+  const disc = { width: diameter, height: diameter, lines: 0, padding: 0, isRound: true };
+  const servers = placeOnRing(counts.servers, ring, disc).map((server, i) => {
+    const isShoulder = isWide && counts.servers === 5 && (i === 1 || i === 4);
+    return isShoulder ? { ...server, y: server.y + SHOULDER_DROP * ring.height } : server;
+  });
+
+  function placeLine({ x, y }: CenteredBox): LineBox {
+    const outwards = Math.sign(Math.round(x - ring.x));
+    const isAtEnd = Math.abs(y - ring.y) > (ring.height - diameter) / 2 - 0.01;
+    const isAtBase = isAtEnd && y > ring.y && hasLineBelow;
+    if (isWide && outwards !== 0 && !isAtBase) return placeLineBeside({ x, y, ...disc }, outwards);
+    const isAtSide = !isAtEnd && counts.servers > 3;
+    // In a small ring, lines hang below their discs, and leave room above for a partition's line.
+    const isAbove = y < ring.y - 0.01 && (isAtEnd || counts.servers > 5);
+    const down = isAbove ? -1 : 1;
+    const size = { width: isAtSide ? LINE_WIDTH.short : LINE_WIDTH.full, height: LINE_HEIGHT };
+    // Two lines at the same end of the ring meet in the middle.
+    const overlap = Math.max(0, (size.width + EDGE_GAP) / 2 - Math.abs(x - ring.x));
+    const centre = {
+      x: x + outwards * (isAtSide ? SIDE_SHIFT : overlap),
+      y: y + down * ((diameter + LINE_HEIGHT) / 2 + gap),
+    };
+    return { ...fitBox(centre, size, bounds), side: 0 };
+  }
+
+  return {
+    zoom,
+    bounds,
+    groups: [],
+    servers,
+    lines: servers.map(placeLine),
+    clients: usesCorners
+      ? placeInCorners(
+          counts.clients,
+          growBox({ x: ring.x, y: bounds.height / 2, ...bounds }, -MARGIN),
+        )
+      : placeClientsInRow(
+          counts.clients,
+          bounds.width,
+          bounds.height - CLIENT.height / 2 - EDGE_GAP,
+        ),
+  };
+}

@@ -1,0 +1,111 @@
+import type { Size } from '#lib/geometry';
+import type { ServerGroup } from '../types';
+import type { CenteredBox } from './geometry';
+import type { CardShape } from './textLayout';
+
+/** What decides where the nodes stand. It is constant in a run. */
+export interface NodeCounts {
+  readonly servers: number;
+  readonly clients: number;
+  /** For each client, the index of the server near which it stands in the sandbox. */
+  readonly homes?: readonly number[];
+  readonly cardLines: number;
+  readonly hasTitle?: boolean;
+  readonly groups?: readonly ServerGroup[];
+}
+
+export type CardBox = CenteredBox & CardShape;
+
+/** One client, or a range of clients if there are too many to draw singly. */
+export interface ClientBox extends CenteredBox {
+  /** 0-based and inclusive. */
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface LineBox extends CenteredBox {
+  /** It stands left of its disc at -1, right of it at 1, and above or below it at 0. */
+  readonly side: number;
+}
+
+export interface GroupBox extends CenteredBox {
+  readonly title: string;
+  readonly titleBox: CenteredBox;
+}
+
+export interface NodeLayout {
+  /** Scales the font, and with it the whole diagram. */
+  readonly zoom: number;
+  readonly bounds: Size;
+  /** In the order of the model. */
+  readonly servers: readonly CardBox[];
+  /** Where each server has its line of text, if the servers are discs instead of cards. */
+  readonly lines?: readonly LineBox[];
+  /** The strip at the top that a title takes. */
+  readonly title?: CenteredBox;
+  readonly clients: readonly ClientBox[];
+  readonly groups: readonly GroupBox[];
+}
+
+/** Leaves room for outlines. */
+export const MARGIN = 0.85;
+/** The shortest link that can show an arrow. */
+export const MIN_LINK_LENGTH = 1.6;
+export const MAX_ZOOM = 1.9;
+export const MIN_ZOOM = 0.3;
+export const CLIENT: Size = { width: 2.9, height: 2 };
+/** It holds "C1 waits for a=x". */
+export const WAITING_CLIENT: Size = { ...CLIENT, width: 11.6 };
+export const CLIENT_ROW_HEIGHT = 4.6;
+const CLIENT_RANGE_WIDTH = 5.6;
+
+/** Spreads the clients over `width`, from the left edge. */
+export function placeClientsInRow(count: number, width: number, y: number): readonly ClientBox[] {
+  const capacity = (boxWidth: number) => Math.max(1, Math.floor(width / (boxWidth + 0.4)));
+  const perBox =
+    count <= capacity(CLIENT.width) ? 1 : Math.ceil(count / capacity(CLIENT_RANGE_WIDTH));
+  const boxes = Math.ceil(count / perBox);
+  return Array.from({ length: boxes }, (_, i) => ({
+    width: perBox > 1 ? CLIENT_RANGE_WIDTH : CLIENT.width,
+    height: CLIENT.height,
+    x: (width * (i + 0.5)) / boxes,
+    y,
+    first: i * perBox,
+    last: Math.min(count, (i + 1) * perBox) - 1,
+  }));
+}
+
+/** A ring stretched to touch all four sides of the area. The first server is at the top, but two stand side by side. */
+export function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
+  const { width, height } = card;
+  const start = count === 2 ? Math.PI : -Math.PI / 2;
+  const angles = Array.from({ length: count }, (_, i) => start - (i * 2 * Math.PI) / count);
+  const xs = normalize(angles.map(Math.cos));
+  // Where three cards do not fit side by side, five servers form three evenly spaced rows.
+  const hasRows = count === 5 && area.width < 3 * width + 2 * MIN_LINK_LENGTH;
+  const ys = normalize(angles.map(Math.sin)).map((y) => (hasRows ? Math.round(y) : y));
+  const reach = Math.max(0, area.width - width) / 2;
+  // In a narrow area, servers that face each other across the middle move apart.
+  const minOffset = Math.min(reach, (width + 2 * MIN_LINK_LENGTH) / 2);
+  return xs.map((x, i) => ({
+    x: area.x + (Math.abs(x) < 0.01 ? 0 : Math.sign(x) * Math.max(minOffset, Math.abs(x) * reach)),
+    y: area.y + ((ys[i] as number) * Math.max(0, area.height - height)) / 2,
+    ...card,
+  }));
+}
+
+/** Maps values to the range -1 to 1, or all to 0 if they are equal. */
+function normalize(values: readonly number[]): readonly number[] {
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  return values.map((value) => (max - min < 0.01 ? 0 : (2 * (value - min)) / (max - min) - 1));
+}
+
+export function placeInCorners(count: number, ring: CenteredBox): readonly ClientBox[] {
+  return Array.from({ length: count }, (_, i) => ({
+    ...CLIENT,
+    x: ring.x + (i - 0.5) * (ring.width - CLIENT.width),
+    y: ring.y + (CLIENT.height - ring.height) / 2,
+    first: i,
+    last: i,
+  }));
+}

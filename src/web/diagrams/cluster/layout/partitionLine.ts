@@ -1,0 +1,304 @@
+/* One line that stands for all the cut links of a partition. */
+
+import { cross, max, min, pairs, range } from 'd3-array';
+import { clamp, type Point } from '#lib/geometry';
+import type { ClusterModel } from '../types';
+import {
+  type CenteredBox,
+  findCrossing,
+  fitBox,
+  getConvexHull,
+  growBox,
+  interpolate,
+  isInHull,
+  type Path,
+  pathCrossesBox,
+} from './geometry';
+import { MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout';
+
+export interface Partition {
+  readonly line: Path;
+  /** The polygon on which the smaller side stands. */
+  readonly ground: Path;
+  /** Indexes into the model's servers, the smaller side first. */
+  readonly sides: Sides<number>;
+}
+
+type Sides<T> = readonly [readonly T[], readonly T[]];
+
+/** The points whose projection on the normal is at most the limit. */
+interface HalfPlane {
+  readonly normal: Point;
+  readonly limit: number;
+}
+
+const NO_CLIENTS: Sides<Point> = [[], []];
+const DIRECTIONS = 72;
+const MIN_GAP = 0.4;
+/** A level or upright line is calmer, and is worth this much of the gap between the sides. */
+const STRAIGHT_BONUS = 4;
+/** Between the line and a client that it has to pass. */
+const CLIENT_GAP = 0.5;
+/** Between the line and a server, for an arrow that ends at the line. */
+const STUB_ROOM = 1.3;
+/** In a narrow picture a client says less, and takes about this share of the width. */
+const MAX_CLIENT_SHARE = 0.24;
+
+/** Null unless the cuts split the servers in two, and a line can pass between them. */
+export function getPartition(
+  model: Pick<ClusterModel, 'servers' | 'clients' | 'cuts'>,
+  layout: NodeLayout,
+): Partition | null {
+  const sides = findSides(model);
+  if (!sides) return null;
+  const clients = getClientCorners(model, sides, layout);
+  const ground =
+    findStraightGround(sides, clients, layout) ??
+    (clients.flat().length > 0 ? findBentGround(sides, clients, layout) : null) ??
+    findStraightGround(sides, NO_CLIENTS, layout) ??
+    findSteppedGround(sides, layout) ??
+    findBentGround(sides, NO_CLIENTS, layout) ??
+    findWrappedGround(sides, clients, layout);
+  const line = ground && getInnerEdge(ground, layout);
+  return ground && line ? { ground, sides, line } : null;
+}
+
+function findSides({
+  servers,
+  cuts: allCuts,
+}: Pick<ClusterModel, 'servers' | 'cuts'>): Sides<number> | null {
+  const ids = servers.map(({ id }) => id);
+  const cuts = allCuts.filter(({ from, to }) => ids.includes(from) && ids.includes(to));
+  const farIds = new Set(cuts.filter(({ from }) => from === ids[0]).map(({ to }) => to));
+  const far = ids.flatMap((id, i) => (farIds.has(id) ? i : []));
+  const near = ids.flatMap((id, i) => (farIds.has(id) ? [] : i));
+  const isSplit =
+    far.length > 0 &&
+    cuts.length === 2 * far.length * near.length &&
+    cuts.every(({ from, to }) => farIds.has(from) !== farIds.has(to));
+  const changes = ids.filter((id, i) => farIds.has(id) !== farIds.has(ids.at(i - 1) as number));
+  const areNeighbours = changes.length === 2;
+  if (!isSplit || !areNeighbours) return null;
+  return far.length < near.length ? [far, near] : [near, far];
+}
+
+const project = ({ x, y }: Point, normal: Point): number => x * normal.x + y * normal.y;
+
+const getCorners = (side: readonly number[], { servers, lines = [] }: NodeLayout): Path =>
+  getConvexHull([servers, lines].flatMap((boxes) => side.flatMap((i) => boxes[i] ?? [])));
+
+const getPicture = ({ bounds }: NodeLayout): Path =>
+  getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
+
+/** Where no straight line passes, each part of the larger side gets its own, and the two meet. */
+function findBentGround(
+  [smaller, larger]: Sides<number>,
+  clients: Sides<Point>,
+  layout: NodeLayout,
+): Path | null {
+  const start = smaller[0] as number;
+  const inRingOrder = [...larger.filter((i) => i > start), ...larger.filter((i) => i < start)];
+  const inside = [...getCorners(smaller, layout), ...clients[0]];
+  const others = larger.map((i) => layout.servers[i] as CenteredBox);
+  const divisions = range(larger.length).flatMap((split) => {
+    const before = getCorners(inRingOrder.slice(0, split), layout);
+    const after = getCorners(inRingOrder.slice(split), layout);
+    return [
+      [[...before, ...clients[1]], after],
+      [before, [...after, ...clients[1]]],
+    ];
+  });
+  for (const parts of divisions) {
+    if (parts.some((part) => part.length === 0)) continue;
+    const [first, second] = parts.map((part) => findHalfPlane(listCorridors(inside, part)));
+    if (!first || !second) continue;
+    const ground = clip(clip(getPicture(layout), first), second);
+    const cutsWorkingLink = cross(others, others).some((link) => findCrossing(link, ground));
+    if (!cutsWorkingLink && getInnerEdge(ground, layout)) return ground;
+  }
+  return null;
+}
+
+/**
+ * As a last resort, the line bends as often as it must: once for each server or client of the
+ * larger side that is in its way, and once for each working link.
+ */
+function findWrappedGround(
+  [smaller, larger]: Sides<number>,
+  clients: Sides<Point>,
+  layout: NodeLayout,
+): Path | null {
+  const inside = [...getCorners(smaller, layout), ...clients[0]];
+  const others = larger.map((i) => layout.servers[i] as CenteredBox);
+  const links = others.flatMap((a, i) => others.slice(0, i).map((b) => [a, b]));
+  const obstacles = [...larger.map((i) => getCorners([i], layout)), clients[1], ...links];
+  const halfPlanes: HalfPlane[] = [];
+  for (const obstacle of obstacles) {
+    const isOutside = ({ normal, limit }: HalfPlane): boolean =>
+      obstacle.every((point) => project(point, normal) > limit);
+    if (obstacle.length === 0 || halfPlanes.some(isOutside)) continue;
+    const halfPlane = findHalfPlane(listCorridors(inside, obstacle));
+    if (!halfPlane) return null;
+    halfPlanes.push(halfPlane);
+  }
+  return halfPlanes.reduce(clip, getPicture(layout));
+}
+
+/** Whether a straight line can pass between these servers and the others. */
+export function canSplitStraight(side: readonly number[], layout: NodeLayout): boolean {
+  const others = range(layout.servers.length).filter((i) => !side.includes(i));
+  return listCorridorsBetween([side, others], layout).length > 0;
+}
+
+/** A client belongs to the only side that it can reach, or else to that of the server near which it stands. */
+function getClientCorners(
+  { servers, clients, cuts }: Pick<ClusterModel, 'servers' | 'clients' | 'cuts'>,
+  sides: Sides<number>,
+  layout: NodeLayout,
+): Sides<Point> {
+  const corners: [Point[], Point[]] = [[], []];
+  for (const box of layout.clients) {
+    const client = clients[box.first];
+    if (!client || client.isHidden) continue;
+    const [reachesSmaller, reachesLarger] = sides.map((side) =>
+      side.some((i) => !cuts.some(({ from, to }) => from === client.id && to === servers[i]?.id)),
+    );
+    const isInside =
+      reachesSmaller === reachesLarger ? sides[0].includes(client.home ?? 0) : reachesSmaller;
+    const width = Math.min(WAITING_CLIENT.width, MAX_CLIENT_SHARE * layout.bounds.width);
+    const pill = fitBox(box, { ...WAITING_CLIENT, width }, layout.bounds, MARGIN);
+    corners[isInside ? 0 : 1].push(...getPillCorners(pill));
+  }
+  return corners;
+}
+
+/** A slanted line that grazes a disc would leave no room for the arrows that end at it. */
+function listCorridorsBetween(
+  [smaller, larger]: Sides<number>,
+  layout: NodeLayout,
+): readonly Corridor[] {
+  const corridors = listCorridors(getCorners(smaller, layout), getCorners(larger, layout));
+  return corridors.filter(
+    ({ start, end, isStraight }) => !layout.lines || isStraight || end - start > 2 * STUB_ROOM,
+  );
+}
+
+function findStraightGround(
+  sides: Sides<number>,
+  clients: Sides<Point>,
+  layout: NodeLayout,
+): Path | null {
+  const halfPlane = findHalfPlane(listCorridorsBetween(sides, layout), clients);
+  return halfPlane && clip(getPicture(layout), halfPlane);
+}
+
+/** The room between two sets of points, along a normal. */
+interface Corridor {
+  readonly normal: Point;
+  readonly start: number;
+  readonly end: number;
+  readonly isStraight: boolean;
+}
+
+function listCorridors(inside: Path, outside: Path): readonly Corridor[] {
+  return range(DIRECTIONS).flatMap((i) => {
+    const angle = (2 * Math.PI * i) / DIRECTIONS;
+    const normal = { x: Math.cos(angle), y: Math.sin(angle) };
+    const start = max(inside, (point) => project(point, normal)) as number;
+    const end = min(outside, (point) => project(point, normal)) as number;
+    return end - start < MIN_GAP
+      ? []
+      : { normal, start, end, isStraight: i % (DIRECTIONS / 4) === 0 };
+  });
+}
+
+/** Its edge runs midway between the servers, or as near to that as the clients allow. */
+function findHalfPlane(
+  corridors: readonly Corridor[],
+  clients: Sides<Point> = NO_CLIENTS,
+): HalfPlane | null {
+  let best: HalfPlane | null = null;
+  let bestScore = 0;
+  for (const { normal, start, end, isStraight } of corridors) {
+    const low = Math.max(start, ...clients[0].map((point) => project(point, normal)));
+    const high = Math.min(end, ...clients[1].map((point) => project(point, normal)));
+    const middle = (start + end) / 2;
+    const limit = clamp(middle, low, high);
+    const crowdsServer = limit !== middle && Math.min(limit - start, end - limit) < STUB_ROOM;
+    const score = high - low + (isStraight ? STRAIGHT_BONUS : 0);
+    if (high < low || crowdsServer || score <= bestScore) continue;
+    best = { normal, limit };
+    bestScore = score;
+  }
+  return best;
+}
+
+/** Returns a test of whether a straight line can cut off this server with some clients, and without the others. */
+export function createCutOffTest(
+  server: number,
+  layout: NodeLayout,
+  maySlant: boolean,
+): (clients: Sides<CenteredBox>) => boolean {
+  const others = range(layout.servers.length).filter((i) => i !== server);
+  const corridors = listCorridorsBetween([[server], others], layout).filter(
+    ({ isStraight }) => isStraight || maySlant,
+  );
+  return ([inside, outside]) =>
+    corridors.length > 0 &&
+    findHalfPlane(corridors, [inside.flatMap(getPillCorners), outside.flatMap(getPillCorners)]) !==
+      null;
+}
+
+const getPillCorners = (pill: CenteredBox): Path => getConvexHull([growBox(pill, CLIENT_GAP)]);
+
+function clip(polygon: Path, { normal, limit }: HalfPlane): Path {
+  return polygon.flatMap((end, i) => {
+    const start = polygon.at(i - 1) as Point;
+    const before = project(start, normal) - limit;
+    const after = project(end, normal) - limit;
+    const crossing = before * after < 0 ? [interpolate(start, end, before / (before - after))] : [];
+    return after <= 0 ? [...crossing, end] : crossing;
+  });
+}
+
+/** In a narrow ring, the line has a step in the middle. */
+function findSteppedGround(
+  [smaller]: Sides<number>,
+  { bounds, servers, lines = [] }: NodeLayout,
+): Path | null {
+  const gaps = servers.flatMap((box, i) => {
+    const next = (i + 1) % servers.length;
+    const isSameSide = smaller.includes(i) === smaller.includes(next);
+    return isSameSide ? [] : interpolate(box, servers[next] as CenteredBox, 0.5);
+  });
+  const [left, right] = gaps.sort((a, b) => a.x - b.x);
+  if (!left || !right) return null;
+  const { width, height } = bounds;
+  const line = [
+    { x: 0, y: left.y },
+    { x: width / 2, y: left.y },
+    { x: width / 2, y: right.y },
+    { x: width, y: right.y },
+  ];
+  if ([...servers, ...lines].some((box) => pathCrossesBox(line, box))) return null;
+  const holdsSmallerSide = (ground: Path): boolean =>
+    servers.every((box, i) => isInHull(ground, box) === smaller.includes(i));
+  return (
+    [0, height].map((y) => [...line, { x: width, y }, { x: 0, y }]).find(holdsSmallerSide) ?? null
+  );
+}
+
+/** The part of a ground's outline that is not the picture's edge, nor behind its title. Null if it has several. */
+function getInnerEdge(whole: Path, { bounds, title }: NodeLayout): Path | null {
+  const top = title?.height ?? 0;
+  const ground = title ? clip(whole, { normal: { x: 0, y: -1 }, limit: -top }) : whole;
+  function isInner([a, b]: readonly [Point, Point]): boolean {
+    const { x, y } = interpolate(a, b, 0.5);
+    return Math.min(x, y - top, bounds.width - x, bounds.height - y) > 0.001;
+  }
+  const edges = pairs([...ground, ground[0] as Point]);
+  const firstOuter = edges.findIndex((edge) => !isInner(edge));
+  const inner = [...edges.slice(firstOuter), ...edges.slice(0, firstOuter)].filter(isInner);
+  const line = [...new Set(inner.flat())];
+  return line.length === inner.length + 1 ? line : null;
+}

@@ -1,0 +1,57 @@
+import { max, sum } from 'd3-array';
+import type { Point } from '#lib/geometry';
+import {
+  type CenteredBox,
+  distance,
+  getConvexHull,
+  growBox,
+  isInHull,
+  isLevel,
+  pathCrossesBox,
+  toSvgPath,
+} from './geometry';
+
+/** How far a quorum's edge is from its members. */
+export const QUORUM_MARGIN = 0.6;
+
+/** Cards that differ only by a foot count as equally high, so that the ground's edge does not slant. */
+export function levelFeet(cards: readonly CenteredBox[]): readonly CenteredBox[] {
+  return cards.map((card) => {
+    const { core } = card;
+    const row = cards.filter((other) => core && other.core && isLevel(core, other.core));
+    const height = max(row, (other) => other.height) ?? card.height;
+    return { ...card, y: card.y + (height - card.height) / 2, height };
+  });
+}
+
+export function getOutline(boxes: readonly CenteredBox[]): readonly Point[] {
+  const hull = getConvexHull(boxes);
+  return [...hull, ...hull.slice(0, 1)];
+}
+
+/**
+ * The members' convex hull, bent inwards around the corners of other servers. Where that does not
+ * clear them, the members' boxes joined by lines.
+ */
+export function getQuorumPath(
+  members: readonly CenteredBox[],
+  servers: readonly CenteredBox[],
+  waist: number,
+): string {
+  const hull = getConvexHull(levelFeet(members).map((one) => growBox(one, -waist)));
+  const others = servers.filter((one) => !members.includes(one));
+  const bent = hull.flatMap((end, i) => {
+    const start = hull.at(i - 1) as Point;
+    const corners = others
+      .map((one) => growBox(one, 1.4 * QUORUM_MARGIN))
+      .filter((box) => pathCrossesBox([start, end], box))
+      .flatMap((box) => getConvexHull([box]).filter((corner) => isInHull(hull, corner)));
+    return [start, ...corners.sort((a, b) => distance(start, a) - distance(start, b)), end];
+  });
+  const x = sum(members, (one) => one.x) / members.length;
+  const branches = members.flatMap((one) => [{ x, y: one.y }, one, { x, y: one.y }]);
+  const isClear = !others.some((one) => pathCrossesBox(bent, one) || isInHull(hull, one));
+  return [isClear ? bent : branches, ...members.map((one) => getOutline([one]))]
+    .map((path) => `${toSvgPath(path)}Z`)
+    .join('');
+}

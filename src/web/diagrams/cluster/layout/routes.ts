@@ -1,0 +1,195 @@
+/* The ways that an arrow can take between two nodes: parallel straight lines, and curves for when those are taken. */
+
+import { cross, range } from 'd3-array';
+import { clamp, type Point, type Size } from '#lib/geometry';
+import {
+  type CenteredBox,
+  containsPoint,
+  getDirection,
+  getEdgePoint,
+  interpolate,
+  movePoint,
+  type Path,
+} from './geometry';
+import { CLIENT } from './nodeLayout';
+
+type Segment = readonly [Point, Point];
+
+export interface Route {
+  readonly path: Path;
+  /** How much worse it is than the preferred route. Costs are comparable to a detour of that many em. */
+  readonly cost: number;
+}
+
+export interface RouteRoom {
+  readonly bounds: Size;
+  /** The servers stand in a group for each role, and not in a ring. */
+  readonly hasRoleGroups: boolean;
+}
+
+/** Between a node and an arrow's ends. It clears the outline of an emphasized card. */
+const ARROW_GAP = 0.3;
+const CORNER_MARGIN = 0.6;
+/** Where straight routes run, from one side of their nodes at -1 to the other at 1. */
+const SIDES = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
+const SIDE_COST = 4;
+/** Where routes meet the facing edges of two cards, from their tops at -1 to their bottoms at 1. */
+const FACING_SIDES = [0, -0.7, 0.7];
+const MIN_FACING_GAP = 4;
+const FACING_COST = 8;
+const CURVE_COST = 10;
+/** Where a curve has its apex, along and beside the link. */
+const BENDS = cross(
+  [0.5, 0.2, 0.8],
+  [2, 3.5, 5, 6.5, 8, 10, 12, 15].flatMap((bend) => [bend, -bend]),
+)
+  .map(([along, aside]) => ({
+    along,
+    aside,
+    cost: CURVE_COST + Math.abs(aside) + 20 * Math.abs(along - 0.5),
+  }))
+  .sort((a, b) => a.cost - b.cost);
+const SEGMENTS = 16;
+const LOOP_LENGTHS = [3, 4.5, 6.5, 9];
+const LOOP_DIRECTIONS = 12;
+const LOOP_RADIUS = 1;
+
+/** Where a line from a client aims at a card: straight across or down if it can, and else at `anchor`. */
+function alignAnchor(anchor: Point, card: CenteredBox, other: CenteredBox, start: Point): Point {
+  if (card.isRound || other.height > CLIENT.height) return anchor;
+  const aligned = [
+    { x: card.x, y: start.y },
+    { x: start.x, y: card.y },
+  ];
+  return aligned.find((point) => containsPoint(card, point, -ARROW_GAP)) ?? anchor;
+}
+
+function join(from: CenteredBox, to: CenteredBox, [a, b]: Segment, gap: number): Segment {
+  const start = alignAnchor(a, from, to, b);
+  const end = alignAnchor(b, to, from, a);
+  return [getEdgePoint(from, end, gap, start), getEdgePoint(to, start, gap, end)];
+}
+
+export const getCore = (box: CenteredBox): CenteredBox => box.core ?? box;
+
+/** The line that stands for the link between two nodes. */
+export const getLinkLine = (a: CenteredBox, b: CenteredBox): Segment =>
+  join(a, b, [getCore(a), getCore(b)], 0);
+
+/** The unit vector across a link that points away from the diagram's middle. Both directions have the same. */
+function getOutwards(a: Point, b: Point, bounds: Size): Point {
+  const { x: dx, y: dy } = getDirection(a, b);
+  const middle = interpolate(a, b, 0.5);
+  const offCenter = -dy * (middle.x - bounds.width / 2) + dx * (middle.y - bounds.height / 2);
+  const sign = Math.sign(Math.abs(offCenter) > 0.01 ? offCenter : -dx - dy / 10);
+  return { x: -dy * sign, y: dx * sign };
+}
+
+/** @param side from -1 at the nodes' inner side to 1 at their outer side */
+export function getStraightRoute(
+  from: CenteredBox,
+  to: CenteredBox,
+  side: number,
+  bounds: Size,
+): Path {
+  const outwards = getOutwards(getCore(from), getCore(to), bounds);
+  function getAnchor(box: CenteredBox): Point {
+    if (box.isRound) return movePoint(box, outwards, (side * box.width) / 2);
+    const corner = { x: Math.sign(outwards.x) * box.width, y: Math.sign(outwards.y) * box.height };
+    return movePoint(box, corner, side / 2);
+  }
+  return join(from, to, [getAnchor(getCore(from)), getAnchor(getCore(to))], ARROW_GAP);
+}
+
+/** All routes, the cheapest first. Most searches end after a few, so they are made on demand. */
+export function* listRoutes(
+  from: CenteredBox,
+  to: CenteredBox,
+  preferredSide: number,
+  { bounds, hasRoleGroups }: RouteRoom,
+): Generator<Route> {
+  if (from === to) return yield* listLoops(from);
+  const getCost = (side: number): number => SIDE_COST * Math.abs(side - preferredSide);
+  const sides = [...new Set([preferredSide, ...SIDES])].sort((a, b) => getCost(a) - getCost(b));
+  for (const [i, side] of sides.entries()) {
+    yield { path: getStraightRoute(from, to, side, bounds), cost: getCost(side) };
+    const vertical = i === 1 && getVerticalRoute(from, to, bounds);
+    if (vertical) yield { path: vertical, cost: getCost(side) };
+  }
+  if (hasRoleGroups)
+    for (const path of listFacingRoutes(from, to)) yield { path, cost: FACING_COST };
+
+  const link = getLinkLine(from, to);
+  const outwards = getOutwards(from, to, bounds);
+  for (const { along, aside, cost } of BENDS) {
+    const apex = movePoint(interpolate(...link, along), outwards, aside);
+    const isOutside = Math.min(apex.x, apex.y, bounds.width - apex.x, bounds.height - apex.y) < 0;
+    if (isOutside || containsPoint(from, apex, 1) || containsPoint(to, apex, 1)) continue;
+    yield { path: getCurve(from, to, apex), cost };
+  }
+}
+
+/** In a narrow ring, the way across leads between two other cards, near the middle of the diagram. */
+function getVerticalRoute(from: CenteredBox, to: CenteredBox, bounds: Size): Path | null {
+  const reach = from.width / 2 - CORNER_MARGIN;
+  const min = Math.max(from.x, to.x) - reach;
+  const max = Math.min(from.x, to.x) + reach;
+  if (from.isRound || from.width !== to.width || min > max) return null;
+  const x = clamp(bounds.width / 2, min, max);
+  const sign = Math.sign(to.y - from.y);
+  return [
+    { x, y: from.y + sign * (from.height / 2 + ARROW_GAP) },
+    { x, y: to.y - sign * (to.height / 2 + ARROW_GAP) },
+  ];
+}
+
+/** Between two columns of cards, a slanted route cuts the neighbours' corners unless it joins the facing edges. */
+function listFacingRoutes(from: CenteredBox, to: CenteredBox): readonly Path[] {
+  const gap = Math.abs(to.x - from.x) - (from.width + to.width) / 2;
+  if (from.isRound || to.isRound || gap < MIN_FACING_GAP) return [];
+  const getEnd = (box: CenteredBox, other: CenteredBox, side: number): Point => ({
+    x: box.x + Math.sign(other.x - box.x) * (box.width / 2 + ARROW_GAP),
+    y: box.y + (side * box.height) / 2,
+  });
+  return cross(FACING_SIDES, FACING_SIDES, (start, end) => [
+    getEnd(from, to, start),
+    getEnd(to, from, end),
+  ]);
+}
+
+/** A quadratic curve through the apex. */
+function getCurve(from: CenteredBox, to: CenteredBox, apex: Point): Path {
+  const start = getEdgePoint(from, apex, ARROW_GAP);
+  const end = getEdgePoint(to, apex, ARROW_GAP);
+  const control = interpolate(interpolate(start, end, 0.5), apex, 2);
+  return range(SEGMENTS + 1).map((i) => {
+    const t = i / SEGMENTS;
+    return interpolate(interpolate(start, control, t), interpolate(control, end, t), t);
+  });
+}
+
+function* listLoops(node: CenteredBox): Generator<Route> {
+  for (const [cost, length] of LOOP_LENGTHS.entries())
+    for (const i of range(LOOP_DIRECTIONS)) {
+      const angle = (2 * Math.PI * i) / LOOP_DIRECTIONS;
+      yield { path: getLoop(node, { x: Math.cos(angle), y: Math.sin(angle) }, length), cost };
+    }
+}
+
+/** Half an ellipse that leaves the node and comes back. */
+function getLoop(node: CenteredBox, direction: Point, length: number): Path {
+  function getEnd(side: number): Point {
+    const anchor = movePoint(node, { x: -direction.y, y: direction.x }, side * LOOP_RADIUS);
+    return getEdgePoint(node, movePoint(anchor, direction, 2 * node.width), ARROW_GAP, anchor);
+  }
+  const start = getEnd(1);
+  const middle = interpolate(start, getEnd(-1), 0.5);
+  return range(SEGMENTS + 1).map((i) => {
+    const angle = (Math.PI * i) / SEGMENTS;
+    return movePoint(
+      interpolate(middle, start, Math.cos(angle)),
+      direction,
+      length * Math.sin(angle),
+    );
+  });
+}

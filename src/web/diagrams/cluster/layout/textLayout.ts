@@ -1,0 +1,267 @@
+import type { Size } from '#lib/geometry';
+import { countLines, getTextWidth } from '../../textWidth';
+import type { CardRow, ServerModel, TextLine, TextPart } from '../types';
+import { BOX_LINES, toPlainText, withComma } from '../types';
+import type { CenteredBox } from './geometry';
+
+// Text is estimated instead of measured, so that the layout is a pure function of the model. The
+// lengths match clusterDiagram.css.
+
+export const LINE_HEIGHT = 1.35;
+export const PART_GAP = 0.35;
+const BADGE_PADDING = 0.7;
+const MAX_BADGE_WIDTH = 8;
+const CARD_PADDING = 1.3;
+/** What a box around rows adds to their width, in em. */
+const BOX_PADDING = 0.8;
+const DOT_WIDTH = 0.74;
+/** The server's name, and an icon beside it. */
+const NAME_WIDTH = 1.4;
+export const ICON_WIDTH = 1.1;
+const TIMEOUT = 'timeout';
+/** Sets the slot apart from what the server is doing, so that "leads" is not read as being about it. */
+const SLOT_GAP = 0.1;
+
+function getPartWidth({ text, kind }: TextPart): number {
+  if (kind === 'dots') return text.length * DOT_WIDTH;
+  if (kind === 'value') return Math.min(MAX_BADGE_WIDTH, getTextWidth(text) + BADGE_PADDING);
+  return getTextWidth(text) * (kind === 'strong' ? 1 : 0.96);
+}
+
+export const getLineWidth = (line: TextLine): number =>
+  line.reduce((sum, part) => sum + getPartWidth(part) + PART_GAP, -PART_GAP);
+
+export const getLabelSize = (lines: readonly TextLine[]): Size => ({
+  width: Math.max(...lines.map(getLineWidth)) + 1.4,
+  height: lines.length * LINE_HEIGHT + 0.5,
+});
+
+export const getNoteSize = (lines: readonly TextLine[]): Size => ({
+  width: Math.max(...lines.map(getLineWidth)) + 0.8,
+  height: lines.length * LINE_HEIGHT + 0.2,
+});
+
+/** Breaks a line between its parts, wherever it gets wider than `available`. */
+export function wrapLine(line: TextLine, available: number): readonly TextLine[] {
+  const lines: TextLine[] = [];
+  for (const part of line) {
+    const joined = [...(lines.at(-1) ?? []), part];
+    if (lines.length > 0 && !part.startsLine && getLineWidth(joined) <= available)
+      lines[lines.length - 1] = joined;
+    else lines.push([part]);
+  }
+  return lines;
+}
+
+export interface CardShape extends Size {
+  /** The lines below the heading. */
+  readonly lines: number;
+  /** From 0 for the tightest card to 1 or more for a spacious one. */
+  readonly padding: number;
+  /** It is only as high as its rows need, so that they line up with those of its neighbours. */
+  readonly isTrimmed?: boolean;
+}
+
+export const PADDINGS = [1, 0.75, 0.5, 0.25];
+/** What full padding adds to the head and to each line. */
+const LINE_PADDING = 0.35;
+
+export const createCardShape = (width: number, lines: number, padding = 0): CardShape => ({
+  width,
+  lines,
+  padding,
+  height: (lines + 1) * (LINE_HEIGHT + padding * LINE_PADDING) + 1.05,
+});
+
+/** A promise and a vote. */
+const CORE_LINES = 2;
+/** What a foot takes beyond its line. */
+const FOOT_PADDING = 0.28;
+
+/** Cuts off the lines that a card does not use. Its head stays in place. */
+export function trimCard(
+  card: CardShape & CenteredBox,
+  server: ServerModel,
+): CardShape & CenteredBox {
+  if (!card.isTrimmed) return card;
+  function cut(lines: number, hasFoot: boolean): CenteredBox {
+    const shape = createCardShape(card.width, Math.max(CORE_LINES, lines), card.padding);
+    const height = shape.height - (hasFoot ? 0 : FOOT_PADDING);
+    return { x: card.x, y: card.y + (height - card.height) / 2, width: card.width, height };
+  }
+  const { usedLines } = fitCardContent(server, null, card);
+  return { ...card, ...cut(usedLines, usedLines > CORE_LINES), core: cut(CORE_LINES, false) };
+}
+
+/** The lines, to the nearest half below, that a card of this height has under its heading. */
+export const getCardLines = (height: number): number =>
+  Math.floor((2 * (height - createCardShape(0, 0).height)) / LINE_HEIGHT) / 2;
+
+export interface CardContent {
+  readonly tags: readonly string[];
+  readonly slotLabel: string | null;
+  /** The slot stands beside the server's name, and otherwise at the heading's end. */
+  readonly isSlotFirst: boolean;
+  readonly intent: TextLine | null;
+  readonly hasCrown: boolean;
+  /** The server's icon takes only room that nothing else needs. */
+  readonly hasIcon: boolean;
+  /** Stands beside the timer's icon if there is room. */
+  readonly timerLabel: string | null;
+  /** Stands in the heading if there is no line for it. */
+  readonly tally: CardRow | null;
+  readonly rows: readonly CardRow[];
+  readonly usedLines: number;
+}
+
+const withoutComma = (text: string): string => text.replace(/,$/, '');
+
+const isTally = ({ parts }: Pick<CardRow, 'parts'>): boolean => parts[0]?.kind === 'dots';
+
+/** Only values can be truncated, so a row with any other part wider than the card never fits. */
+const countRowLines = (parts: TextLine, available: number): number =>
+  parts.some((part) => part.kind !== 'value' && getPartWidth(part) > available)
+    ? Number.POSITIVE_INFINITY
+    : countLines(parts.map(getPartWidth), available, PART_GAP);
+
+/** From the longest to the shortest. */
+function getShortForms(parts: TextLine): readonly TextLine[] {
+  const data = parts.filter(({ kind }) => kind !== 'term');
+  const value = data.filter(({ kind }) => kind === 'value');
+  const withoutBallot = value.length > 0 ? parts.filter(({ kind }) => kind !== 'strong') : [];
+  return [withoutBallot, data, value, data.slice(0, 1)].filter((one) => one.length > 0);
+}
+
+/** Chooses what fits on a card: the heading first, then the rows by priority. */
+export function fitCardContent(
+  server: ServerModel,
+  slotLabel: string | null,
+  card: CardShape,
+): CardContent {
+  const available = card.width - CARD_PADDING;
+  const isWide = card.width > 10;
+  const hasCrown = server.isLeader && isWide;
+  // On a narrow card, a list of roles needs the room beside the name.
+  const isSlotFirst = isWide || server.tags.length < 2;
+  const getHeadingWidths = (texts: readonly string[], slot: string | null = null) => [
+    NAME_WIDTH,
+    ...(slot !== null && isSlotFirst ? [getPartWidth({ text: slot })] : []),
+    ...[hasCrown, server.hasTimedOut].filter(Boolean).map(() => ICON_WIDTH),
+    ...texts.map((text) => getPartWidth({ text })),
+    ...(slot !== null && !isSlotFirst ? [getPartWidth({ text: slot })] : []),
+  ];
+  const countHeadingLines = (texts: readonly string[], slot: string | null = null) =>
+    countLines(getHeadingWidths(texts, slot), available, PART_GAP);
+  // The heading leaves at least one line for a row, and takes none from a box.
+  const maxLines = server.rows.some(({ box }) => box) ? 1 : card.lines;
+  const fits = (texts: readonly string[]) => countHeadingLines(texts) <= maxLines;
+  const tags = fits(server.tags) ? server.tags : server.tags.slice(0, 1).map(withoutComma);
+  const slot =
+    slotLabel !== null && countHeadingLines(tags, slotLabel) <= maxLines ? slotLabel : null;
+  let linesLeft = card.lines + 1 - countHeadingLines(tags, slot);
+
+  const intents = listIntentForms(server.intent);
+  const isPreparing = server.rows.some(({ tone }) => tone === 'phase-1');
+  const fitsBesideName = intents.some(
+    (one) => countHeadingLines([...tags, toPlainText([one])]) === 1,
+  );
+  // In phase 1 nothing else shows a proposer's value, so a narrow card's heading takes a second line.
+  const mayWrap = !isWide && slotLabel === null && isPreparing && !fitsBesideName && linesLeft > 1;
+  const wrappedIntent = mayWrap ? intents.find((one) => getLineWidth(one) <= available) : undefined;
+  if (wrappedIntent) linesLeft--;
+
+  const kept = new Map<CardRow, CardRow>();
+  for (const row of server.rows.toSorted((a, b) => b.priority - a.priority)) {
+    const title = row.box && server.rows.find(({ box }) => box === row.box);
+    if (title && title !== row && !kept.get(title)?.box) continue;
+    const width = available - (title ? BOX_PADDING : 0);
+    const parts = getLineWidth(row.parts) > width ? (row.shortParts ?? row.parts) : row.parts;
+    const required = getRequired(parts);
+    const lines = countRowLines(required, width);
+    const cost = lines + (title === row ? BOX_LINES : 0);
+    if (cost <= linesLeft) {
+      const fullest = countRowLines(parts, width) === lines ? parts : required;
+      kept.set(row, { ...row, parts: fullest });
+      linesLeft -= cost;
+    } else if (isTally(row) && countRowLines(required.slice(1), width) <= linesLeft) {
+      // On a narrow card, the words fit on a line without their dots.
+      kept.set(row, { ...row, parts: required.slice(1) });
+      linesLeft -= countRowLines(required.slice(1), width);
+    } else if (kept.size === 0) {
+      // The most important row is shortened rather than left out.
+      const parts = getShortForms(required).find(
+        (one) => countRowLines(one, available) <= linesLeft,
+      );
+      if (!parts) continue;
+      const { box: _box, ...unboxed } = row;
+      kept.set(row, { ...unboxed, parts });
+      linesLeft = 0;
+    }
+  }
+  const rows = server.rows.flatMap((row) => kept.get(row) ?? []);
+  const omitted = [...kept.keys()].some(isTally) ? undefined : server.rows.find(isTally);
+  const heading = getHeadingWidths(tags, slot);
+  const fitsHeading = (...widths: number[]): boolean =>
+    countLines([...heading, ...widths], available, PART_GAP) ===
+    countLines(heading, available, PART_GAP);
+  /** Adds something to the heading, if that takes no further line. */
+  function addToHeading(width: number): boolean {
+    const fits = fitsHeading(width);
+    if (fits) heading.push(width);
+    return fits;
+  }
+  const addFirstOf = (forms: readonly TextLine[]): TextLine | null =>
+    forms.find((one) => addToHeading(getLineWidth(one))) ?? null;
+
+  if (slot !== null) addToHeading(SLOT_GAP);
+  const leastIntent = wrappedIntent ? [] : intents.slice(-1).map(getLineWidth);
+  const isTimerLast = tags.length === 0 && intents.length === 0;
+  // The word stands closer to its icon than other parts do, which leaves room for the comma.
+  const timeout = isTimerLast ? TIMEOUT : `${TIMEOUT},`;
+  const hasTimerRoom = !omitted && fitsHeading(getTextWidth(TIMEOUT), ...leastIntent);
+  const timerLabel =
+    server.hasTimedOut && hasTimerRoom && addToHeading(getTextWidth(TIMEOUT)) ? timeout : null;
+  // Cards whose rows line up also keep their names in line, so the icon comes before optional words.
+  const keepsIcon = (one: TextLine): boolean =>
+    !card.isTrimmed || fitsHeading(getLineWidth(one), ICON_WIDTH);
+  const intent = wrappedIntent ?? addFirstOf(intents.filter((one, i) => i > 0 || keepsIcon(one)));
+  const parts =
+    omitted && addFirstOf([omitted.shortParts ?? omitted.parts, omitted.parts.slice(0, 1)]);
+  const tally = omitted && parts ? { ...omitted, parts } : null;
+  const hasIcon = !hasCrown && isWide && addToHeading(ICON_WIDTH);
+  const usedLines = card.lines - linesLeft;
+  return {
+    tags: intent ? withComma(tags) : tags,
+    slotLabel: slot,
+    isSlotFirst,
+    intent,
+    hasCrown,
+    hasIcon,
+    timerLabel,
+    tally,
+    rows,
+    usedLines,
+  };
+}
+
+const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);
+
+/** From the longest to the shortest, in which the value is plain text. */
+function listIntentForms(intent: TextLine | undefined): readonly TextLine[] {
+  if (!intent) return [];
+  const required = getRequired(intent);
+  return [intent, required, [{ text: toPlainText([required]) }]];
+}
+
+/** The fullest form of a row that fits on one line. */
+export function fitRow(row: CardRow, width: number): CardRow {
+  const required = getRequired(row.shortParts ?? row.parts);
+  const forms = [
+    row.parts,
+    required,
+    ...(isTally(row) ? [required.slice(1)] : []),
+    ...getShortForms(required),
+  ];
+  const parts = forms.find((one) => getLineWidth(one) <= width) ?? (forms.at(-1) as TextLine);
+  return { ...row, parts };
+}

@@ -1,0 +1,212 @@
+import { type ButtonHTMLAttributes, type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { clamp } from '#lib/geometry';
+import { useElementSize } from '../../../design-system/useElementSize';
+import { formatClusterKey } from '../layout/clusterKey';
+import { findFreeCorner } from '../layout/findFreeCorner';
+import { layoutNodes } from '../layout/layoutNodes';
+import { layoutScene } from '../layout/layoutScene';
+import type { PlacedMessage } from '../layout/placeMessages';
+import { CLUSTER_OPTIONS } from '../options';
+import type {
+  ClusterHighlight,
+  ClusterModel,
+  ClusterTarget,
+  Density,
+  MessageMotion,
+} from '../types';
+import { ClientPill } from './ClientPill';
+import { ClusterTitle } from './ClusterTitle';
+import { Ground } from './Ground';
+import { getBoxStyle, getLook, getPointStyle, Line } from './Line';
+import { MessageArrow, MessageLabel } from './Message';
+import { createMover } from './moveMessage';
+import { ServerCard } from './ServerCard';
+import { ServerDisc } from './ServerDisc';
+import { usePointedReason } from './usePointedReason';
+import './clusterDiagram.css';
+
+interface ClusterDiagramProps {
+  readonly model: ClusterModel;
+  readonly density: Density;
+  readonly highlight?: ClusterHighlight | null;
+  readonly motion?: MessageMotion;
+  /** If given, servers and messages are buttons with these props. */
+  getButtonProps?(target: ClusterTarget): ButtonHTMLAttributes<HTMLElement>;
+  /** One sentence on what happened to a message or what a server holds, and why. */
+  readonly getReason?: ((target: ClusterTarget) => string | null) | undefined;
+  /** Controls that are laid over a server or message. */
+  renderControls?(target: ClusterTarget): ReactNode;
+  /** It stands in a free corner. Without one, its class places it. */
+  readonly cornerButton?: CornerButton | undefined;
+}
+
+interface CornerButton {
+  readonly text: string;
+  readonly className: string;
+  onClick(): void;
+}
+
+/** The width of `.cluster-ruler` in em. */
+const RULER_WIDTH = 10;
+/** Among more servers, only the cited arrows are thick. */
+const MAX_SPARSE_SERVERS = 5;
+/** Used while the diagram has no size, such as in a hidden tab. */
+const DEFAULT_SIZE = { width: 44, height: 28 };
+
+const listHomes = ({ clients }: ClusterModel): readonly number[] =>
+  clients.map(({ home = 0 }) => home);
+
+/** Servers, clients and the messages between them. Fills its positioned parent. */
+export function ClusterDiagram(props: ClusterDiagramProps) {
+  const { model, density, highlight, motion, getButtonProps, renderControls, cornerButton } = props;
+  const [root, size] = useElementSize<HTMLDivElement>();
+  const [ruler, rulerSize] = useElementSize<HTMLSpanElement>();
+  const em = clamp(rulerSize.width / RULER_WIDTH, 1, 100);
+  const [servers, clients] = [model.servers.length, model.clients.length];
+  const { cardLines, groups } = model;
+  const options = CLUSTER_OPTIONS[density];
+  const hasTitle = options.slotLabelPlace === 'title' && model.slotLabel !== null;
+  const homes = useShallow(listHomes)(model);
+  const layout = useMemo(() => {
+    const measured = { width: size.width / em, height: size.height / em };
+    const isMeasured = measured.width > 0 && measured.height > 0;
+    const area = isMeasured ? measured : DEFAULT_SIZE;
+    return layoutNodes(area, { servers, clients, homes, cardLines, groups, hasTitle }, density);
+  }, [size, em, servers, clients, homes, cardLines, groups, density, hasTitle]);
+  const scene = useMemo(() => layoutScene(model, layout, density), [model, layout, density]);
+
+  const pointed = usePointedReason(props.getReason);
+
+  useLayoutEffect(() => {
+    const diagram = root.current;
+    if (!motion || !diagram) return;
+    const movers = scene.messages.map((placed) => createMover(diagram, placed, motion));
+    function draw(): void {
+      for (const move of movers) move();
+    }
+    draw();
+    return motion.subscribe(draw);
+  }, [motion, scene, root]);
+
+  function getMessageProps(placed: PlacedMessage) {
+    const { id, state } = placed.message;
+    const hasEnded = state === 'dropped' || state === 'delivered';
+    return {
+      placed,
+      isHighlighted: highlight?.messages.has(id) ?? false,
+      hasDot: motion?.moves === 'dot',
+      reason: pointed.getReason(`message:${id}`),
+      buttonProps: hasEnded ? undefined : getButtonProps?.({ kind: 'message', id }),
+    };
+  }
+
+  const { bounds, zoom } = layout;
+  const corner = cornerButton && findFreeCorner(cornerButton.text, layout, scene);
+  const pointsAtServers =
+    options.mutesOtherServers && model.servers.some(({ id }) => highlight?.servers.has(id));
+  return (
+    <div
+      ref={root}
+      className="cluster-diagram"
+      data-density={density}
+      data-grouped={groups.length > 0 || undefined}
+      data-crowded={servers > MAX_SPARSE_SERVERS || undefined}
+      translate="no"
+      {...pointed.handlers}
+    >
+      <span ref={ruler} className="cluster-ruler" />
+      {hasTitle && <ClusterTitle model={model} width={bounds.width * zoom} />}
+      <div className="cluster-scene" style={{ fontSize: `${zoom.toFixed(3)}em` }}>
+        {layout.groups.map((group) => (
+          <div key={group.title} className="cluster-group" style={getBoxStyle(group)} />
+        ))}
+        <svg viewBox={`0 0 ${bounds.width} ${bounds.height}`} aria-hidden="true">
+          <Ground scene={scene} hasTargets={getButtonProps !== undefined} />
+          {scene.messages.map((placed) => (
+            <MessageArrow key={placed.message.id} {...getMessageProps(placed)} />
+          ))}
+        </svg>
+        {layout.groups.map(({ title, titleBox }) => (
+          <div
+            key={title}
+            className="cluster-note"
+            data-kind="group"
+            style={getPointStyle(titleBox)}
+          >
+            <Line parts={[{ text: title, kind: 'strong' }]} />
+          </div>
+        ))}
+        {scene.notes.map(({ kind, lines, box, styleIndex, isCrossed }) => (
+          <div
+            key={`${box.x} ${box.y}`}
+            className="cluster-note"
+            data-kind={kind}
+            data-crossed={isCrossed || undefined}
+            data-look={getLook(styleIndex)}
+            style={getPointStyle(box)}
+          >
+            {lines.map((parts, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: lines are never reordered
+              <Line key={i} parts={parts} />
+            ))}
+          </div>
+        ))}
+        {scene.servers.map((box, i) => {
+          const server = model.servers[i];
+          if (!server) return null;
+          const target = { kind: 'server', server: server.id } as const;
+          const text = scene.discTexts[i];
+          const serverProps = {
+            server,
+            isHighlighted: highlight?.servers.has(server.id) ?? false,
+            buttonProps: getButtonProps?.(target),
+            reason: pointed.getReason(`server:${server.id}`),
+          };
+          return text ? (
+            <ServerDisc key={server.id} {...serverProps} box={box} text={text}>
+              {renderControls?.(target)}
+            </ServerDisc>
+          ) : (
+            <ServerCard
+              key={server.id}
+              {...serverProps}
+              slotLabel={model.slotLabel}
+              showsSlot={options.slotLabelPlace === 'cards'}
+              isSubject={server.id === model.subject}
+              isMuted={pointsAtServers && !serverProps.isHighlighted}
+              groupTitle={groups.find(({ members }) => members.includes(i))?.title}
+              box={box}
+            >
+              {renderControls?.(target)}
+            </ServerCard>
+          );
+        })}
+        {scene.clients.map((client) => (
+          <ClientPill key={client.members[0]?.id} {...client} />
+        ))}
+        {scene.messages.map((placed) => {
+          const { id, state } = placed.message;
+          const target = { kind: 'message', id } as const;
+          return (
+            <MessageLabel key={id} {...getMessageProps(placed)} isOpen={id === highlight?.hovered}>
+              {state !== 'dropped' && renderControls?.(target)}
+            </MessageLabel>
+          );
+        })}
+      </div>
+      {cornerButton && (
+        <button
+          type="button"
+          className={cornerButton.className}
+          data-placed={corner !== undefined}
+          style={corner && getPointStyle({ x: corner.x * zoom, y: corner.y * zoom })}
+          onClick={cornerButton.onClick}
+        >
+          {cornerButton.text}
+        </button>
+      )}
+      {options.hasKey && <p className="cluster-key">{formatClusterKey(model, scene)}</p>}
+    </div>
+  );
+}

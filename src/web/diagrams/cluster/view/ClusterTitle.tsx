@@ -1,0 +1,57 @@
+import { TriangleAlert } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { VIOLATION_TITLES } from '#protocols/api/properties/property';
+import { getTextWidth } from '../../textWidth';
+import { getLineWidth, ICON_WIDTH } from '../layout/textLayout';
+import type { ClusterModel } from '../types';
+import { Line } from './Line';
+
+interface ClusterTitleProps {
+  readonly model: ClusterModel;
+  /** In em. */
+  readonly width: number;
+}
+
+/** At each end of the title, and between its parts. */
+const GAP = 0.9;
+
+/** The slot that the servers show, what is chosen in it, and what has gone wrong, as far as these fit. */
+export function ClusterTitle({
+  model: { slotLabel, chosen, violation },
+  width,
+}: ClusterTitleProps): ReactElement {
+  const verdict = violation && VIOLATION_TITLES[violation.kind];
+  const verdictWidth = verdict ? getTextWidth(verdict) + ICON_WIDTH + 2 * GAP : 0;
+  let room = width - 2 * GAP - getTextWidth(slotLabel ?? '') - verdictWidth;
+  function takeRoom(needed: number): boolean {
+    const fits = needed + GAP <= room;
+    if (fits) room -= needed + GAP;
+    return fits;
+  }
+  const hasDetail = violation !== null && takeRoom(getLineWidth([{ text: violation.detail }]));
+  // Naming only one of two chosen values would hide the harm.
+  const hasChosen = takeRoom(getLineWidth(chosen.flatMap(({ label }) => label)) + GAP);
+  const lines = chosen.map(({ label, remark }) =>
+    remark && chosen.length === 1 && takeRoom(getTextWidth(remark) - GAP)
+      ? [...label, { text: remark }]
+      : label,
+  );
+  return (
+    <div className="cluster-title">
+      <b>{slotLabel}</b>
+      {lines.map((parts, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two values may have one label
+        <span key={i} className={hasChosen ? undefined : 'visually-hidden'}>
+          <Line parts={parts} />
+        </span>
+      ))}
+      {violation && (
+        <span className="cluster-violation" data-kind={violation.kind}>
+          <TriangleAlert aria-hidden />
+          <b>{verdict}</b>
+          {hasDetail && violation.detail}
+        </span>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,215 @@
+import { cross, range } from 'd3-array';
+import { describe, expect, test } from 'vitest';
+import {
+  createExperimentScenario,
+  getExperiments,
+  playExperiment,
+} from '#engine/session/experiments/experiments';
+import { openNewRun } from '#engine/session/sandbox/newRun';
+import { listNamedSlots } from '#engine/session/views/namedSlots';
+import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import {
+  buildPicture,
+  layOut,
+  listBandNames,
+  openRun,
+} from '#testing/engine/narration/clicks.testkit';
+import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
+import { sampleCases } from '#testing/lib/scale.testkit';
+import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
+import { getLogMeasures } from '../../../panels/log/sandboxLog';
+import { layoutSharedRows, SANDBOX_ROOM } from '../../rowScale';
+import { hasColumn } from '../layout/selectColumns';
+
+/** The joined picture beside Details, and in windows of three sizes, in px. */
+const WIDTHS = [880, 980, 1232, 1318];
+const HEIGHT = 380;
+const EM = 14;
+const SLOW = { tags: ['slow'] };
+
+/** The log's width in whole em, in a picture of each of these widths. */
+function measure({ session, state }) {
+  const labels = getProtocolLabels(state().snapshot.protocol);
+  const log = getLogMeasures(state(), session.record, { labels, toggled: {}, isDetailed: false });
+  return [42, 63, 73, 83, 110].map((width) => {
+    const box = { width: width * EM, height: HEIGHT };
+    return Math.round(
+      layoutSharedRows(box, EM, [101, 1, 2, 3], 3, log, SANDBOX_ROOM).logShare * width,
+    );
+  });
+}
+const USUAL = [21, 22, 28, 38, 55];
+const WIDE = [21, 32, 37, 38, 55];
+
+function expectNamedSlotsInView(run): void {
+  const named = [...run.caption().matchAll(/(?:instance|slot) (\d+)/gi)].map(([, slot]) => +slot);
+  for (const width of WIDTHS.slice(0, 2)) {
+    const { model, tracks, layout } = layOutSandboxLog(run.session, {
+      width,
+      height: HEIGHT,
+      em: EM,
+    });
+    const first = model.getColumn(0).slot;
+    const columns = [...named.map((slot) => slot - first), model.holes[0]];
+    const hidden = columns.filter((one) => one < model.columnCount && !hasColumn(tracks, one));
+    expect(hidden, `${run.caption()} (${layout.gridWidth} em)`).toEqual([]);
+  }
+}
+
+function finish(run, edge = USUAL) {
+  do {
+    expect(measure(run), run.caption()).toEqual(edge);
+    expectNamedSlotsInView(run);
+  } while (run.goByPhase(1).length > 0);
+}
+
+function put(run, count): void {
+  for (const value of range(count)) {
+    run.call(0, 'put', String(10 ** (value % 3)));
+    finish(run);
+  }
+}
+
+const crash = (run, node) => run.act({ type: 'crash', node, storage: 'kept' });
+
+describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
+  for (const [node, steps] of sampleCases(cross([1, 3], [0, 2, 5])))
+    test(
+      `stays through faults at S${node} after ${steps} events, and in every picture`,
+      SLOW,
+      () => {
+        const run = openRun({ protocol, peers: 3 });
+        put(run, 4);
+        run.call();
+        run.step(steps);
+        const wire = run.state().snapshot.world.wires.find(({ to }) => to === node);
+        if (wire) run.act({ type: 'drop', wire: wire.id });
+        crash(run, node);
+        finish(run);
+        put(run, 2);
+        run.act({ type: 'restart', node });
+        finish(run);
+        put(run, 2);
+        for (const picture of ['ballots', 'instances']) {
+          run.session.choosePicture(picture);
+          expect(measure(run)).toEqual(USUAL);
+        }
+      },
+    );
+
+  for (const experiment of sampleCases(getExperiments(protocol)))
+    test(`is one in “${experiment.title}”, until the user sends a request`, SLOW, () => {
+      const run = openRun({ protocol, peers: 3 });
+      playExperiment(
+        run.session,
+        createExperimentScenario(experiment, run.state().scenario.cluster),
+      );
+      const edge = measure(run);
+      run.session.playback.pause();
+      for (const _ of range(12)) {
+        run.session.playback.nextPhase();
+        expect(measure(run)).toEqual(edge);
+      }
+      crash(run, 2);
+      run.goByPhase(5);
+      expect(measure(run)).toEqual(edge);
+      run.call();
+      expect(measure(run)).toEqual(USUAL);
+    });
+
+  test('stays wide through an outage under Keep sending, and shows five slots', SLOW, () => {
+    const run = openBusySandbox({ protocol });
+    const expectWide = () => expect(measure(run)).toEqual(WIDE);
+    run.playRequests(3, expectWide);
+    crash(run, 3);
+    run.playRequests(7, expectWide);
+    const { model, tracks } = layOutSandboxLog(run.session, PICTURE_BOXES['1280×720']);
+    const slots = tracks.filter(({ isFold, first }) => !isFold && first < model.columnCount);
+    expect(slots.length).toBeGreaterThanOrEqual(5);
+    run.act({ type: 'restart', node: 3 });
+    run.playRequests(3, expectWide);
+  });
+});
+
+test('Keep sending widens the log until a request is sent by hand, or a new run begins', () => {
+  const run = openRun({});
+  const switchOnAndOff = () => [true, false].map(run.session.playback.setKeepSending);
+  expect(measure(run)).toEqual(USUAL);
+  switchOnAndOff();
+  crash(run, 3);
+  expect(measure(run)).toEqual(WIDE);
+  run.call();
+  expect(measure(run)).toEqual(USUAL);
+  switchOnAndOff();
+  expect(measure(run)).toEqual(WIDE);
+  openNewRun(run.session, {});
+  expect(measure(run)).toEqual(USUAL);
+});
+
+test('under Keep sending, a no-op takes the width for its three bands, once', SLOW, () => {
+  const run = openBusySandbox({ protocol: 'basic' });
+  run.playRequests(4);
+  run.awaitMessage('promise');
+  crash(run, run.state().trace.attempts.at(-1).server);
+  const edges = [measure(run)];
+  let bandCount = 0;
+  run.playRequests(2, () => {
+    const edge = measure(run);
+    if (`${edge}` !== `${edges.at(-1)}`) edges.push(edge);
+    if (!run.caption().startsWith('A no-op filled')) return;
+    const source = { ...run.state(), records: run.session.record, vocabulary: 'papers' };
+    bandCount ||= layOut(buildPicture(source, 'messages'), source, PICTURE_BOXES['1280×720']).bands
+      .length;
+  });
+  expect(edges).toEqual([WIDE, USUAL, WIDE]);
+  expect(bandCount).toBe(3);
+});
+
+test('a single event’s slot counts as named, also if it is not the current one', () => {
+  const run = openRun({ protocol: 'multi', peers: 3 });
+  for (const value of range(12)) run.call(0, 'put', String(value));
+  const earlierSlots = range(150).flatMap(() => {
+    run.step(1);
+    const slot = Number(run.caption().match(/applied everything up to slot (\d+)/)?.[1]);
+    if (!(slot < run.state().getCurrentSlot())) return [];
+    expect(listNamedSlots(run.state(), run.session.record)).toContain(slot);
+    return slot;
+  });
+  expect(earlierSlots).not.toEqual([]);
+});
+
+test.each(WIDTHS)(
+  'a hole after ten Puts shows its cause and its tallies in %i px',
+  { tags: ['slow'] },
+  (width) => {
+    const run = openRun({ protocol: 'basic', peers: 3 });
+    put(run, 10);
+    run.call();
+    run.goByPhase(1);
+    run.act({ type: 'crash', node: 1, storage: 'kept' });
+    finish(run);
+    const model = buildPicture(run.source(), 'messages');
+    const layout = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
+    const names = listBandNames(layout).join();
+    expect(layout.model.notes.flatMap(({ kinds }) => kinds)).toContain('crash');
+    // The narrowest picture has room only for the no-op's own band.
+    const bands = width > WIDTHS[0] ? /^instance 10 tried a=x: unfinished.*instance 11/ : /no-op/;
+    expect(names).toMatch(bands);
+    expect(layout.phases).toHaveLength(2);
+  },
+);
+
+test('the closed bands of a hole keep the word “instance” at every width', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  run.call();
+  run.goByPhase(1);
+  run.act({ type: 'crash', node: 1, storage: 'kept' });
+  run.rest();
+  const model = buildPicture(run.source(), 'messages');
+  for (const width of range(900, 1400, 60)) {
+    const { bands } = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
+    const names = bands.map(({ title }) => title.rows[0][0].text);
+    expect(names, `${width} px`).toEqual(['instance 0', 'instance 1', 'instance 0']);
+  }
+});

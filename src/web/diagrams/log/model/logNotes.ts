@@ -1,0 +1,116 @@
+import type { Fact } from '#engine/narration/facts/facts';
+import { describeFact } from '#engine/narration/sentences/factWords';
+import { toSentence } from '#engine/narration/sentences/toSentence';
+import type { LogPartName } from '#engine/scenario/format/types';
+import { getLogCell } from '#engine/snapshot/logCells';
+import type { ClerkCall } from '#protocols/api/clerkCalls';
+import { getServerState } from '#protocols/api/world';
+import { getProtocol } from '#protocols/registry/protocols';
+import { getKvState, getSlotState } from '#protocols/registry/serverQueries';
+import { decodeOperation, encodeOperation } from '#protocols/shared/kv/index';
+import { renderPhrase } from '#protocols/shared/phrase';
+import { formatServers } from '#protocols/shared/ruleText';
+import { getLogEntryLabel } from '#protocols/shared/valueLabels';
+import { type Address, formatAddress } from '#simulator/address';
+import type { LogNote } from '../types';
+import type { LogSource, NoteContext, NoteWriter } from './logSource';
+import { shorten } from './logStore';
+import { shortenKey } from './shortenKey';
+
+export type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
+
+/** More calls, holes or queued commands than this do not fit below the log. */
+export const MAX_LISTED = 4;
+
+export const formatFact = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
+  renderPhrase(describeFact(fact, snapshot.protocol, labels));
+
+export const formatFactSentence = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
+  renderPhrase(toSentence(describeFact(fact, snapshot.protocol, labels)));
+
+/** A running log has one note: that of the first writer with something to say. */
+export const chooseNote =
+  (...writers: readonly NoteWriter[]): NoteWriter =>
+  (context) => {
+    for (const write of writers) {
+      const [note] = write(context);
+      if (note) return [note];
+    }
+    return [];
+  };
+
+const isPointedAt = ({ highlights }: LogSource, servers: readonly Address[], part: LogPartName) =>
+  servers.some((server) => highlights?.part?.(server, part));
+
+/**
+ * Without a leader, only a replica looks at the log, and from edition 2 only up to the last request.
+ * Nothing fills a hole beyond that.
+ */
+export function mindsHoles({ snapshot, scenario }: HoleSource, server: Address): boolean {
+  const { hasLeader, getPendingRequests, getStoredSlots } = getProtocol(snapshot.protocol);
+  const state = getServerState(snapshot.world, server);
+  if (!state || hasLeader) return state !== null;
+  const { isWaiting, requests } = getPendingRequests(state);
+  const applied = getKvState(state)?.applied ?? -1;
+  const holdsRequest = (slot: number): boolean =>
+    slot > applied && decodeOperation(getSlotState(state, slot)?.decided ?? '') !== null;
+  return (
+    isWaiting &&
+    (scenario.cluster.edition < 2 ||
+      requests.length > 0 ||
+      getStoredSlots(state).some(holdsRequest))
+  );
+}
+
+/** A replica waits for a hole if that is its next slot and it knows of a later decision. */
+export function describeHoles(source: NoteContext): readonly LogNote[] {
+  const { snapshot, labels, rows } = source;
+  const waiting = new Map<number, Address[]>();
+  for (const { server, progress, store, markers } of rows) {
+    const appliesLog = store !== null || markers.some(({ of }) => of === 'applied');
+    const next = progress.applied === null ? labels.first : progress.applied + 1;
+    if (appliesLog && mindsHoles(source, server) && getLogCell(snapshot, server, next).hole)
+      waiting.set(next, [...(waiting.get(next) ?? []), server]);
+  }
+  return [...waiting].slice(0, MAX_LISTED).map(([slot, servers]) => ({
+    kind: 'hole',
+    text: formatFactSentence(source, { kind: 'holeAwaited', servers, slot }),
+    briefText: formatFactSentence(source, { kind: 'applyingBlocked', slot }),
+    isEmphasized: isPointedAt(source, servers, 'waiting'),
+  }));
+}
+
+/** Explains decisions before the boundary, on a server whose roles garbage-collect separately. */
+export function describeKeptDecisions({ snapshot, labels, rows }: NoteContext): readonly LogNote[] {
+  const servers = rows
+    .filter(
+      ({ server, progress: { firstKept } }) =>
+        firstKept > labels.first && getLogCell(snapshot, server, firstKept - 1).state === 'decided',
+    )
+    .map(({ server }) => server);
+  if (servers.length === 0) return [];
+  const text = `On ${formatServers(servers)}, only the acceptor has ${labels.forgotten} the earlier ${labels.position}s.`;
+  return [{ kind: 'info', text }];
+}
+
+export function describeCalls({ snapshot: { world, facts } }: LogSource): readonly LogNote[] {
+  if (world.clerks.length > MAX_LISTED) return [];
+  return world.clerks.flatMap(({ address }): LogNote[] => {
+    const call = facts.calls.findLast(({ clerk }) => clerk === address);
+    return call ? [{ kind: 'info', text: describeCall(call) }] : [];
+  });
+}
+
+/** "C1: get k → x", "C2: a=1 waiting". */
+function describeCall({ clerk, op, key, value, returnedAt, result }: ClerkCall): string {
+  const operation = encodeOperation({
+    clerk,
+    id: 1,
+    op,
+    key: shortenKey(key),
+    value: shorten(value),
+  });
+  const call = `${formatAddress(clerk)}: ${getLogEntryLabel(operation).text}`;
+  if (returnedAt === null) return `${call} waiting`;
+  return `${call} → ${op !== 'get' ? 'ok' : result === null ? 'nothing' : shorten(result)}`;
+}

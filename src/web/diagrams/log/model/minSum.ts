@@ -1,0 +1,96 @@
+import { descending, sort } from 'd3-array';
+import { listFaultsBetween, type Position, sliceBetween } from '#engine/history/traceQueries';
+import { findConnectedLeader } from '#engine/narration/facts/busyRunQueries';
+import type { Evidence } from '#engine/narration/facts/evidence';
+import { listConnected } from '#engine/snapshot/connectedServers';
+import { canCall } from '#engine/snapshot/obstacles';
+import { getPresenter } from '#protocols/registry/presenters';
+import type { LogRowView } from '#protocols/shared/viewModels';
+import { type Address, formatAddress } from '#simulator/address';
+import type { MinSum } from '../types';
+import { getProgressMarker } from './logFields';
+import type { LogSource } from './logSource';
+
+/** The candidates for the sum: the server that a caption on Min names, the one that acts, and then the others that are connected. */
+export function listSumServers(run: Position, { state, server }: Evidence): readonly Address[] {
+  const connected = listConnected(run.snapshot);
+  const faults = listFaultsBetween(run.trace, 0, run.eventIndex);
+  // The server that has been up the longest changes only when it fails.
+  const steadiest = sort(connected, (one) =>
+    faults.findLastIndex((fault) => fault.kind === 'crash' && fault.server === one),
+  );
+  const named = state === 'min' ? server : null;
+  const actor = findConnectedLeader(run.snapshot) ?? findLatestProposer(run, connected);
+  return [named, actor, ...steadiest].filter((one) => typeof one === 'number');
+}
+
+/** Bounds the search in a long run. */
+const MAX_ATTEMPTS = 50;
+
+/** Undefined with several clients, whose servers take turns too quickly for the sum to follow. */
+function findLatestProposer(run: Position, connected: readonly Address[]): Address | undefined {
+  const { trace, eventIndex, snapshot } = run;
+  if (snapshot.world.clerks.length > 1) return undefined;
+  const attempts = sliceBetween(
+    trace.attempts,
+    (one) => one.startedAt,
+    0,
+    eventIndex,
+    MAX_ATTEMPTS,
+  );
+  // The rounds of a server that catches up serve no request.
+  return attempts.findLast(
+    ({ server, succeededAt, isRedundant }) =>
+      succeededAt <= eventIndex && !isRedundant && connected.includes(server),
+  )?.server;
+}
+
+const RANKS = ['highest', '2nd highest', '3rd highest', '4th highest', '5th highest'];
+
+/** Undefined if the server's numbers do not give its real Min, as with a bug or under a new leader. */
+export function findMinSum(source: LogSource, rows: readonly LogRowView[]): MinSum | undefined {
+  const { snapshot, scenario, sumServers = [] } = source;
+  if (getPresenter(snapshot.protocol).log.keepsEverything?.(scenario.cluster)) return undefined;
+  const row = sumServers
+    .map((server) => rows[server - 1])
+    .find((one) => one?.status === 'up' && one.heardProgress.length > 0);
+  return row && buildSum(source, row);
+}
+
+function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
+  const { snapshot, labels } = source;
+  const { heardProgress, neededCount = heardProgress.length, progress, markers } = row;
+  const known = heardProgress.map(({ server, slot }) => ({
+    server,
+    done: slot ?? labels.first - 1,
+  }));
+  const decisive = sort(
+    known.map(({ done }) => done),
+    descending,
+  )[neededCount - 1];
+  const minName = markers.find(({ of }) => of === 'firstKept')?.label;
+  if (decisive !== progress.firstKept - 1 || !minName) return undefined;
+  const needsAll = neededCount === known.length;
+  return {
+    server: formatAddress(row.server),
+    progressName: getProgressMarker(source).label,
+    minName,
+    terms: known.map(({ server, done }) => ({
+      server: formatAddress(server),
+      done: done < labels.first ? null : done,
+      isDecisive: done === decisive,
+      isStuck:
+        needsAll &&
+        done === decisive &&
+        server !== row.server &&
+        !canCall(snapshot.world, row.server, server),
+    })),
+    rule: needsAll ? 'lowest' : (RANKS[neededCount - 1] as string),
+    min: progress.firstKept,
+    consequence: decisive < labels.first ? null : describeConsequence(labels.first, decisive),
+  };
+}
+
+function describeConsequence(first: number, last: number): string {
+  return `so it forgets ${last === first ? 'only' : 'up to'} ${last}`;
+}

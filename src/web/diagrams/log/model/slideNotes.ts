@@ -1,0 +1,53 @@
+/* The notes under the log that only slides have. */
+
+import type { MinReason } from '#engine/narration/facts/facts';
+import { findMinFormula, findMinReason } from '#engine/narration/facts/minFacts';
+import { listHolders } from '#engine/snapshot/minStanding';
+import type { LogColumn, LogNote } from '../types';
+import { formatFact, formatFactSentence } from './logNotes';
+import type { NoteContext } from './logSource';
+import { findExplainedStanding } from './minNote';
+
+/** For whom the best informed server's Min waits. */
+export function describeMinWait(source: NoteContext): readonly LogNote[] {
+  const { snapshot, highlights, standing } = source;
+  if (!standing) return [];
+  const { observer, min, lowestHeard } = standing;
+  const holders = standing.holders.map(({ server }) => server);
+  if (holders.length === 0 || holders.includes(observer)) return [];
+  const stuck = listHolders(standing, 'fault', 'behind');
+  const reason: MinReason | null =
+    stuck.length > 0
+      ? { kind: 'holdersStuck', observer, min, holders: stuck }
+      : findMinReason(snapshot, { observer, min, holders }, lowestHeard);
+  if (!reason) return [];
+  const text = formatFactSentence(source, reason);
+  const briefText = formatFactSentence(source, { ...reason, kind: 'progressAwaited' });
+  const isEmphasized = holders.some((server) => highlights?.part?.(server, 'blocking'));
+  return [{ kind: 'gc', text, briefText, isEmphasized }];
+}
+
+/** Works out one server's Min, briefly enough for one line of a phone, unless another note explains something. */
+export function describeMinRule(source: NoteContext): readonly LogNote[] {
+  if (source.model.notes.some(({ kind }) => kind !== 'info')) return [];
+  const standing = findExplainedStanding({ ...source, explainsMin: 'always' });
+  if (!standing) return [];
+  const text = formatFact(source, findMinFormula(source.snapshot, standing));
+  return [{ kind: 'gc', text }];
+}
+
+/** Stands in for the window field, and names the frames around the cells. */
+export function describeWindows({ labels, model }: NoteContext): readonly LogNote[] {
+  const { position, first } = labels;
+  const windows = model.rows.flatMap(({ name, window }) =>
+    window ? `${name} ${position}s ${window.map((column) => column + first).join('–')}` : [],
+  );
+  return windows.length > 0 ? [{ kind: 'window', text: `window: ${windows.join(', ')}` }] : [];
+}
+
+export function describeMajorities({ cells }: LogColumn): readonly LogNote[] {
+  const notes = cells.flatMap(({ value, majority }): LogNote[] =>
+    value && majority ? [{ kind: 'info', value, text: majority }] : [],
+  );
+  return [...new Map(notes.map((note) => [note.text, note])).values()];
+}

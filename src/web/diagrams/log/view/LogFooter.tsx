@@ -1,0 +1,25 @@
+import type { ReactNode } from 'react';
+import { ValueChip } from '../../../design-system/ValueChip';
+import type { Footer } from '../layout/layoutLog';
+
+/** The notes under the log. Those without room are there only for screen readers. */
+export function LogFooter({ notes, texts, reach, buttonRoom }: Footer): ReactNode {
+  return (
+    <div
+      className="log-footer"
+      data-reach={reach}
+      style={buttonRoom ? { paddingRight: `${buttonRoom}em` } : undefined}
+    >
+      {notes.map(({ kind, value, text, isEmphasized }, i) => (
+        <p
+          key={text}
+          className={i < texts.length ? undefined : 'visually-hidden'}
+          data-note={kind}
+          data-emphasized={isEmphasized || undefined}
+        >
+          {value && <ValueChip {...value} />} {texts[i] ?? text}
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+/* The slider's track as a map of the run: a segment for each request, and a line under each outage. */
+
+import { greatest } from 'd3-array';
+import type { BranchRecords } from '#engine/history/branchRecords';
+import type { RunTrace, TracedRequest } from '#engine/history/runTrace';
+import { type ClusterStanding, isPresent, type SlotEvent } from '#engine/history/slotTrace';
+import { countRequests, countSlotEvents } from '#engine/history/traceQueries';
+import { findRequestDecision } from '#engine/narration/facts/firstDecisions';
+
+export interface MapSource {
+  readonly trace: RunTrace;
+  readonly records: Pick<BranchRecords, 'eventAt'>;
+  /** The last event on the track. The trace of a run that is being replayed is ahead of it. */
+  readonly length: number;
+}
+
+/** In events. */
+export interface Extent {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** From a request to the next one that does not overlap it. */
+export interface Segment extends Extent {
+  readonly requests: readonly TracedRequest[];
+}
+
+/** Several busy clients overlap without end, so their requests are cut into segments of so many. */
+const STREAM_SEGMENT = 10;
+/** In em. Narrower segments would turn the track into a dotted line. */
+const MIN_SEGMENT_WIDTH = 1.2;
+
+const getStandingAt = ({ slotEvents }: RunTrace, eventIndex: number): ClusterStanding =>
+  (slotEvents[countSlotEvents(slotEvents, eventIndex) - 1] as SlotEvent).after;
+
+function overlapsPrevious(trace: RunTrace, index: number): boolean {
+  const previous = trace.requests[index - 1];
+  const request = trace.requests[index];
+  if (!previous || !request) return false;
+  if (request.call && request.call.clerk === previous.call?.clerk) return false;
+  const decision = findRequestDecision(trace, previous);
+  if (decision) return decision.eventIndex > request.eventIndex;
+  // A value that is never decided is over once another one is.
+  const before = getStandingAt(trace, previous.eventIndex);
+  return getStandingAt(trace, request.eventIndex).decidedCount === before.decidedCount;
+}
+
+function continuesSegment(trace: RunTrace, index: number): boolean {
+  const cutsStream = index % STREAM_SEGMENT === 0 && overlapsPrevious(trace, index - 1);
+  return !cutsStream && overlapsPrevious(trace, index);
+}
+
+/** Null before the first request. */
+export function findSegment({ trace, length }: MapSource, eventIndex: number): Segment | null {
+  const count = countRequests(trace, length);
+  let end = Math.min(count, countRequests(trace, eventIndex));
+  if (end === 0) return null;
+  let first = end - 1;
+  while (continuesSegment(trace, first)) first--;
+  while (end < count && continuesSegment(trace, end)) end++;
+  return {
+    from: (trace.requests[first] as TracedRequest).eventIndex,
+    to: Math.min(length, trace.requests[end]?.eventIndex ?? length),
+    requests: trace.requests.slice(first, end),
+  };
+}
+
+/** The segments that are wide enough to be told apart. The work depends on the width, in em, and not on the run. */
+export function listSegments(source: MapSource, width: number): readonly Segment[] {
+  const minLength = (MIN_SEGMENT_WIDTH * source.length) / width;
+  const segments: Segment[] = [];
+  let at = source.trace.requests[0]?.eventIndex ?? Infinity;
+  while (at < source.length) {
+    const segment = findSegment(source, at) as Segment;
+    if (segment.to - segment.from >= minLength) segments.push(segment);
+    at = Math.max(segment.to, at + minLength);
+  }
+  return segments;
+}
+
+/** The times in which some server was down or cut off. */
+export function listOutages({ trace, length }: MapSource): readonly Extent[] {
+  const outages: Extent[] = [];
+  let from: number | null = null;
+  for (const at of trace.actions.filter((one) => one <= length)) {
+    const isComplete = getStandingAt(trace, at).servers.every(isPresent);
+    if (isComplete && from !== null) outages.push({ from, to: at });
+    from = isComplete ? null : (from ?? at);
+  }
+  return from === null ? outages : [...outages, { from, to: length }];
+}
+
+/** The request that gives a segment its colour: the last to be sent or decided, so that a loser does not keep it. */
+export function findCurrentRequest(
+  { trace }: MapSource,
+  { requests }: Segment,
+  eventIndex: number,
+): TracedRequest | undefined {
+  function getLatestEvent(request: TracedRequest): number {
+    const decidedAt = findRequestDecision(trace, request)?.eventIndex ?? Infinity;
+    return decidedAt <= eventIndex ? decidedAt : request.eventIndex;
+  }
+  return greatest(
+    requests.filter((request) => request.eventIndex <= eventIndex),
+    getLatestEvent,
+  );
+}

@@ -1,0 +1,191 @@
+/*
+ * Makes the arrows fit a given width. `packSteps.ts` says how wide they are with certain labels, and
+ * this file gives up one thing after another until the focus fits:
+ *
+ *   1. inline labels      accept 1.S1 a=x
+ *   2. stacked labels     the same in two rows
+ *   3. brief labels       accept a=x
+ *   4. fewer labels
+ *   5. arrows closer together, and then the beginning of the focus
+ *
+ * The past gets the width that is left.
+ */
+
+import { binarySearchFirst } from '#lib/binarySearch';
+import type { TimelineModel } from '../../types/timelineModel';
+import type { LaneLayout } from '../geometry/geometry';
+import { cutBefore, getMoments } from '../geometry/window';
+import type { Detail, Fit } from '../labels/fit';
+import type { StepScale } from '../labels/labelCandidates';
+import {
+  getLabelRequests,
+  LABEL_FORMS,
+  type LabelForm,
+  type LabelRequest,
+  PHASES,
+} from '../labels/labelRequests';
+import { getPhaseRoom } from '../phases/phaseRoom';
+import { type Packing, packTimeline } from './packSteps';
+
+export interface Room {
+  /** In em. */
+  readonly width: number;
+  readonly zoom: number;
+  readonly maxStretch: number;
+  /** The width is what closed bands have left of a wider plot, so the labels keep their usual forms. */
+  readonly isBesideBands?: boolean;
+}
+
+interface Attempt extends Packing {
+  readonly model: TimelineModel;
+  readonly requests: readonly LabelRequest[];
+  readonly width: number;
+}
+
+interface Choice {
+  readonly detail: Detail;
+  /** The focus alone with that detail, if it is known to fit. */
+  readonly focus?: Attempt | undefined;
+}
+
+/** Labels are stacked rather than leave the past less than this share of the width. */
+const PAST_SHARE = 0.3;
+/** In less room, as on a phone, every phase's name has a clear place only in the narrow form. */
+const MIN_FULL_ROUND_WIDTH = 29;
+/** The latest labels stay, even if the beginning of the focus then has to go. */
+const MIN_LABELS = 3;
+/** More room for a label is of no use to what is already this much too wide. */
+const MAX_WIDENED = 1.08;
+/** Arrows are drawn this much closer together before any of the focus is cut off. */
+const MAX_SQUEEZE = 1.35;
+
+/**
+ * Gives each event the room that its labels need. The focus first gets shorter labels, then fewer,
+ * until it fits. The past gets the rest, and its oldest steps are cut off.
+ */
+export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Room): Fit {
+  const room = options.width / options.zoom;
+  const isNarrow =
+    whole.namesPhases === true && room < MIN_FULL_ROUND_WIDTH && !options.isBesideBands;
+  const { arrowWidths, listPackedLabels } = getPhaseRoom(whole, lanes, room, isNarrow);
+  function pack(firstStep: number, { form, omitted }: Detail, limit = Infinity): Attempt {
+    const model = cutBefore(whole, firstStep);
+    const requests = getLabelRequests(model, lanes, form, omitted);
+    // Room that only keeps a label off an arrow is worth less than the name of a phase.
+    const maxWidth = omitted && whole.namesPhases ? 0 : room * MAX_WIDENED;
+    const packed = listPackedLabels(requests);
+    const packing = packTimeline(model, packed, lanes, maxWidth, limit * MAX_WIDENED, arrowWidths);
+    return { ...packing, model, requests, width: packing.end + packing.overhang };
+  }
+
+  const { focusStep, currentStep, arrows } = whole;
+  const pointedStep = Math.min(
+    currentStep,
+    ...arrows.flatMap(({ focus, sent }) =>
+      focus === 'pointed' || focus === 'evidence' ? sent.step : [],
+    ),
+    whole.keptStep ?? currentStep,
+  );
+  // Where the first strong thing is. A message that arrives in the focus is drawn from its send.
+  const start = Math.min(
+    pointedStep,
+    ...[...whole.notes, ...whole.markers].flatMap(({ at }) =>
+      at.step >= (focusStep ?? 0) ? at.step : [],
+    ),
+    ...(whole.waits ?? []).flatMap(({ to, isPast }) => (isPast ? [] : to.step)),
+    ...arrows.flatMap(({ focus, sent }) => (focus === 'past' ? [] : sent.step)),
+  );
+  const focusStart = Math.max(start, whole.firstStep);
+  const pastWidth = start > whole.firstStep ? PAST_SHARE * room : 0;
+  const forms: readonly LabelForm[] = isNarrow ? ['narrow'] : LABEL_FORMS;
+  const { detail, focus }: Choice =
+    focusStep === undefined
+      ? { detail: { form: 'inline' } }
+      : findDetail((one, limit) => pack(focusStart, one, limit), room, pastWidth, forms);
+  const packFrom = (step: number): Attempt => (step === focusStart && focus) || pack(step, detail);
+
+  const steps = getMoments(whole).flatMap(({ step }) =>
+    step > whole.firstStep && step <= pointedStep ? step : [],
+  );
+  const getRoomFrom = (step: number): number =>
+    room * (focusStep !== undefined && step >= start ? MAX_SQUEEZE : 1);
+  const isMidMessage = (step: number): boolean =>
+    arrows.some(({ sent, end }) => sent.step < step && end.step > step);
+  let fit = packFrom(whole.firstStep);
+  while (fit.width > getRoomFrom(fit.model.firstStep)) {
+    const { model, width, xs } = fit;
+    const later = steps.filter((step) => step > model.firstStep);
+    const fitting = later.filter((step) => width - (xs.get(step) ?? 0) <= getRoomFrom(step));
+    // The past is easier to read if it does not begin in the middle of a message.
+    const next =
+      fitting.find((step) => step <= start && !isMidMessage(step)) ?? fitting[0] ?? later.at(-1);
+    if (next === undefined) break;
+    // Without the past, the focus may need less room than it has taken.
+    fit = packFrom(model.firstStep < start ? Math.min(next, start) : next);
+  }
+
+  const { model, requests, xs, labels, end } = fit;
+  const overhang = whole.keepsRoomForLastLabel ? getFullOverhang(fit) : fit.overhang;
+  const factor = Math.min(
+    Math.max(1, options.width - overhang) / end,
+    options.maxStretch * options.zoom,
+  );
+  const xOf: StepScale = (step) => factor * (xs.get(step) ?? 0);
+  const { form, omitted } = detail;
+  const spare = omitted
+    ? getLabelRequests(model, lanes, form)
+        .filter(({ key }) => omitted.has(key))
+        .map((request) => ({ ...request, isOptional: true }))
+    : [];
+  return {
+    model,
+    requests: [...requests, ...spare],
+    xOf,
+    detail,
+    reserved: factor >= 1 ? labels.filter(({ request }) => requests.includes(request)) : [],
+  };
+}
+
+/** A squeezed arrow is steeper, so the label on the right of the last one no longer fits under its slope. */
+function getFullOverhang({ labels, xs, end, overhang }: Packing): number {
+  const trailing = labels.filter(({ request, box }) => {
+    const isRightOfArrow = request.kind === 'arrow' && box.align === 0 && !box.isAtEnd;
+    return isRightOfArrow && xs.get(request.step) === end;
+  });
+  return Math.max(overhang, ...trailing.map(({ box }) => box.width));
+}
+
+/** The most detail with which the focus fits. */
+function findDetail(
+  pack: (detail: Detail, limit: number) => Attempt,
+  room: number,
+  pastWidth: number,
+  forms: readonly LabelForm[],
+): Choice {
+  let all: readonly LabelRequest[] = [];
+  for (const form of forms) {
+    const limit = form === 'inline' ? room - pastWidth : room;
+    const focus = pack({ form }, limit);
+    if (focus.width <= limit) return { detail: { form }, focus };
+    all = focus.requests;
+  }
+  const requests = all.toSorted((a, b) => a.step - b.step);
+  const normal = requests.filter(({ importance }) => importance === 'normal').slice(0, -MIN_LABELS);
+  const dispensable = [...requests.filter(({ importance }) => importance === 'minor'), ...normal];
+  // The phases' names are essential, and go only when nothing else is left.
+  const phaseNames = PHASES.flatMap((category) =>
+    requests.filter(({ isPhaseName, arrow }) => isPhaseName && arrow?.category === category),
+  );
+  const keys = [...dispensable, ...phaseNames].map(({ key }) => key);
+  const omit = (count: number): Detail => ({
+    form: forms.at(-1) as LabelForm,
+    omitted: new Set(keys.slice(0, count)),
+  });
+  const attempts = new Map<number, Attempt>();
+  const count = binarySearchFirst(keys.length, (count) => {
+    const attempt = pack(omit(count), room);
+    attempts.set(count, attempt);
+    return attempt.width <= room;
+  });
+  return { detail: omit(count), focus: attempts.get(count) };
+}

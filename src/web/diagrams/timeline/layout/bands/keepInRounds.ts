@@ -1,0 +1,76 @@
+/*
+ * A slide's rounds are drawn behind arrows that already stand, so a label near a round's edge may
+ * reach into the next one, where it would be read as part of that round.
+ */
+
+import { least } from 'd3-array';
+import { type Box, clamp } from '#lib/geometry';
+import type { LaneLayout } from '../geometry/geometry';
+import type { StepScale } from '../labels/labelCandidates';
+import type { LabelRequest } from '../labels/labelRequests';
+import { listForms } from '../labels/placeLeftovers';
+import { findPosition, type Obstacles, type PlacedLabel } from '../labels/placement';
+import type { Extent } from '../phases/extents';
+import type { PlacedBand } from './placeBands';
+
+/** In em, between a label that has been moved and the edge of its round. */
+const MARGIN = 0.15;
+
+/** The rounds that a label's arrow, note or timer lies in. A slow message may span several. */
+function findOwnRounds(
+  { arrow, wait, note, step }: LabelRequest,
+  rounds: readonly PlacedBand[],
+): Extent {
+  const firstStep = (arrow?.sent ?? wait?.from ?? note?.at)?.step ?? step;
+  const lastStep = (arrow?.end ?? wait?.to ?? note?.at)?.step ?? step;
+  // Only the edges between two rounds count. The picture's own are kept by every label.
+  const first = rounds.findLast(({ band }, i) => i > 0 && band.firstStep <= firstStep);
+  const last = rounds.find((_, i) => lastStep < (rounds[i + 1]?.band.firstStep ?? -Infinity));
+  return {
+    x1: first ? first.ground.x : -Infinity,
+    x2: last ? last.ground.x + last.ground.width : Infinity,
+  };
+}
+
+const isWithin = ({ x, width }: Box, { x1, x2 }: Extent): boolean => x >= x1 && x + width <= x2;
+
+/** The slide needs such a label even where its round is too narrow for it. */
+const isNeeded = ({ importance, arrow }: LabelRequest): boolean =>
+  importance === 'evidence' || importance === 'essential' || arrow?.focus === 'pointed';
+
+/** Moves each label that leaves its round to its best place inside, or leaves it out if there is none. */
+export function keepInRounds(
+  rounds: readonly PlacedBand[],
+  lanes: LaneLayout,
+  xOf: StepScale,
+  area: Obstacles,
+): readonly PlacedLabel[] {
+  let { labels } = area;
+  for (const label of area.labels) {
+    const room = findOwnRounds(label.request, rounds);
+    if (isWithin(label.box, room)) continue;
+    const others = { ...area, labels: labels.filter((one) => one !== label) };
+    const forms = listForms(label.request, lanes);
+    const places = forms.flatMap((form) => findPlaceWithin(room, form, xOf, others) ?? []);
+    const moved = least(places, ({ cost }) => Math.floor(cost));
+    if (moved) labels = labels.map((one) => (one === label ? moved : one));
+    else if (!isNeeded(label.request)) labels = others.labels;
+  }
+  return labels;
+}
+
+function findPlaceWithin(
+  room: Extent,
+  request: LabelRequest,
+  xOf: StepScale,
+  area: Obstacles,
+): PlacedLabel | null {
+  const usual = request.getCandidates(xOf);
+  const pushedIn = usual.map((box) => ({
+    ...box,
+    x: clamp(box.x, room.x1 + MARGIN, room.x2 - MARGIN - box.width),
+  }));
+  const boxes = [...usual, ...pushedIn].filter((box) => isWithin(box, room));
+  const position = findPosition({ ...request, getCandidates: () => boxes }, xOf, area);
+  return position && { ...position, request };
+}

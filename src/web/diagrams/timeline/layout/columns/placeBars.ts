@@ -1,0 +1,80 @@
+/* The bars above the columns, which name the slots. */
+
+import { greatest } from 'd3-array';
+import type { Box } from '#lib/geometry';
+import type { Column, ColumnsModel } from '../../types/columns';
+import { getText, type Label } from '../../types/marks';
+import { LINE_HEIGHT } from '../geometry/geometry';
+import { PANEL_GAP, type Rows } from './columnRows';
+import { chooseWording } from './columnWordings';
+import type { ShownColumn } from './foldColumns';
+import { centreText, type Extent, type PlacedText } from './placeTexts';
+
+export interface PlacedBar {
+  readonly box: Box;
+  readonly texts: readonly PlacedText[];
+  readonly isViolation?: boolean;
+}
+
+interface SlotSpan extends Extent {
+  readonly name: Label;
+}
+
+export function placeBars(
+  { violation, columns }: ColumnsModel,
+  places: readonly (ShownColumn & Extent)[],
+  rows: Rows,
+  width: number,
+): PlacedBar[] {
+  const { slotsTop, barHeight: height } = rows;
+  if (slotsTop === null) return placeViolationBelow(violation, rows, width);
+
+  const spans = listSlotSpans(columns, places, width);
+  const widest = greatest(spans, ({ x1, x2 }) => x2 - x1);
+  const y = slotsTop + (height - LINE_HEIGHT) / 2;
+  function placeSpan(span: SlotSpan): PlacedBar {
+    const { x1, x2, name } = span;
+    const box = { x: x1, y: slotsTop ?? 0, width: x2 - x1, height };
+    const verdict = span === widest ? violation : undefined;
+    const [title = []] = chooseWording([[verdict ?? name]], box.width);
+    const isViolation = verdict !== undefined;
+    return { box, isViolation, texts: [centreText('slot', title, (x1 + x2) / 2, y)] };
+  }
+  return spans.map(placeSpan);
+}
+
+/** Without a bar for the slots, the verdict takes the key's line. */
+function placeViolationBelow(
+  violation: Label | undefined,
+  { keyTop }: Rows,
+  width: number,
+): PlacedBar[] {
+  if (!violation || keyTop === null) return [];
+  const texts = chooseWording([[violation]], width).map((label) =>
+    centreText('slot', label, width / 2, keyTop),
+  );
+  return [{ box: { x: 0, y: keyTop, width, height: LINE_HEIGHT }, texts, isViolation: true }];
+}
+
+/** Faults and the empty rest of the plot lie under the slot to their left. A fold of several slots lies under no name. */
+function listSlotSpans(
+  columns: readonly Column[],
+  places: readonly (ShownColumn & Extent)[],
+  width: number,
+): SlotSpan[] {
+  const named = places.flatMap(({ first, last, x1 }) => {
+    const contents = columns.slice(Math.max(0, first), last + 1);
+    const [name, ...others] = contents.flatMap(({ slotName }) => (slotName ? [slotName] : []));
+    if (!name) return [];
+    const isMixed = others.some((other) => getText([other]) !== getText([name]));
+    return { name: isMixed ? [] : name, x1 };
+  });
+  const starts = named.filter(
+    ({ name }, index) => index === 0 || getText([name]) !== getText([named[index - 1]?.name ?? []]),
+  );
+  if (starts.length === 0) return [{ name: [], x1: 0, x2: width }];
+  return starts.map(({ name, x1 }, index) => {
+    const next = starts[index + 1];
+    return { name, x1: index === 0 ? 0 : x1, x2: next ? next.x1 - PANEL_GAP : width };
+  });
+}

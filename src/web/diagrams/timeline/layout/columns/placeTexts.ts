@@ -1,0 +1,42 @@
+import type { Box } from '#lib/geometry';
+import type { Label } from '../../types/marks';
+import { getLabelWidth, LINE_HEIGHT } from '../geometry/geometry';
+import type { Rows } from './columnRows';
+
+export interface Extent {
+  readonly x1: number;
+  readonly x2: number;
+}
+
+export interface PlacedText {
+  readonly kind: 'heading' | 'footer' | 'word' | 'stretch' | 'row' | 'key' | 'slot' | 'client';
+  readonly label: Label;
+  readonly box: Box;
+  /** It reads from the bottom of its box to the top. */
+  readonly isUpright?: boolean;
+}
+
+type Kind = PlacedText['kind'];
+
+export function placeText(kind: Kind, label: Label, x: number, y: number): PlacedText {
+  return { kind, label, box: { x, y, width: getLabelWidth(label), height: LINE_HEIGHT } };
+}
+
+export const centreText = (kind: Kind, label: Label, x: number, y: number): PlacedText =>
+  placeText(kind, label, x - getLabelWidth(label) / 2, y);
+
+/** An empty line only keeps the next one level with its neighbours. */
+export function placeHeading(lines: readonly Label[], x: number, rows: Rows): PlacedText[] {
+  const { headingTop, headingPitch } = rows;
+  const firstTop = headingTop + (headingPitch - LINE_HEIGHT) / 2;
+  return lines.flatMap((label, index) =>
+    label.length > 0 ? centreText('heading', label, x, firstTop + index * headingPitch) : [],
+  );
+}
+
+/** The heading of a divider or a fold that is only as wide as a line is high. */
+export function placeUprightHeading(label: Label, x: number, { headingTop }: Rows): PlacedText {
+  const size = { width: LINE_HEIGHT, height: getLabelWidth(label) };
+  const box = { x: x - LINE_HEIGHT / 2, y: headingTop, ...size };
+  return { kind: 'heading', label, box, isUpright: true };
+}

@@ -1,0 +1,88 @@
+import { least } from 'd3-array';
+import { boxesOverlap, clamp, type Point, type Segment } from '#lib/geometry';
+import { isJsonEqual } from '#lib/json';
+import type { Pointer, TimelineTarget } from '../types/targets';
+import type { PlacedBand } from './bands/placeBands';
+import {
+  findColumnTarget,
+  getColumnTargetPoint,
+  listColumnTargets,
+} from './columns/findColumnTarget';
+import { getLoopHeight } from './geometry/geometry';
+import type { TimelineLayout } from './layout';
+
+/** In em. An arrow's tip touches a lane, where a click that just misses it would crash the server. */
+const TIP_REACH = 0.9;
+
+/** The open band takes no click, because the run is there already. */
+export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | null {
+  if (isOpen) return null;
+  return band.kind === 'earlier'
+    ? { kind: 'fold', direction: -1, pannedBy: 0 }
+    : { kind: 'band', step: band.lastStep };
+}
+
+/** A column comes first, and a label stands for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
+export function findTarget(
+  { labels, arrows, lanes, model, columns, bands, findStepAt }: TimelineLayout,
+  pointer: Pointer,
+  isClickable: (id: number) => boolean,
+): TimelineTarget | null {
+  const { x, y, reach } = pointer;
+  const inColumn = columns && findColumnTarget(columns, pointer);
+  if (inColumn) return inColumn;
+  const titled = bands.find(({ title }) => boxesOverlap(title.box, { x, y, width: 0, height: 0 }));
+  if (titled) return getBandTarget(titled);
+  const label = labels.findLast(({ box }) => boxesOverlap(box, { x, y, width: 0, height: 0 }));
+  const named = label?.request.arrow?.id;
+  // The note of an earlier loss may lie across a message in flight, which is the likelier aim.
+  const isOnMessageInFlight =
+    label?.request.kind === 'drop' &&
+    arrows.some(
+      (one) => one.arrow.status === 'pending' && getDistanceToSegment(pointer, one) <= reach / 2,
+    );
+  if (named !== undefined && isClickable(named) && !isOnMessageInFlight)
+    return { kind: 'arrow', id: named };
+  const getDistance = ({ x1, y1, x2, y2 }: Segment): number => {
+    // A message to oneself is an arc above its lane.
+    const rise = y1 === y2 ? 0.8 * getLoopHeight(lanes) : 0;
+    return getDistanceToSegment(pointer, { x1, y1: y1 - rise, x2, y2: y2 - rise });
+  };
+  const near = arrows.filter((one) => getDistance(one) <= reach && isClickable(one.arrow.id));
+  const getTipDistance = ({ x2, y2 }: Segment): number => Math.hypot(x - x2, y - y2);
+  const justMissed = arrows.filter(
+    (one) => getTipDistance(one) <= TIP_REACH && isClickable(one.arrow.id),
+  );
+  const nearest = least(near, getDistance) ?? least(justMissed, getTipDistance);
+  if (nearest) return { kind: 'arrow', id: nearest.arrow.id };
+  const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - y) <= reach);
+  if (!lane || x < 0) return null;
+  return { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? model.firstStep - 1 };
+}
+
+function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): number {
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  const along = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+  return Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
+}
+
+/** Where a target that the keyboard has reached gets its label. */
+export function getTargetPoint(
+  { arrows, lanes, columns, bands, getEdgeAfter }: TimelineLayout,
+  target: TimelineTarget,
+): Point | null {
+  if (target.kind === 'lane') return { x: getEdgeAfter(target.step), y: lanes.yOf(target.lane) };
+  const placed = arrows.find(({ arrow }) => target.kind === 'arrow' && arrow.id === target.id);
+  if (placed) return { x: (placed.x1 + placed.x2) / 2, y: (placed.y1 + placed.y2) / 2 };
+  const title = bands.find((one) => isJsonEqual(getBandTarget(one), target))?.title.box;
+  if (title) return { x: title.x + title.width / 2, y: title.y + title.height };
+  return columns && getColumnTargetPoint(columns, target);
+}
+
+/** The targets that the keyboard goes through: the columns with their marks, or the bands and then the arrows. */
+export function listTargets({ columns, bands, model }: TimelineLayout): readonly TimelineTarget[] {
+  const arrows = model.arrows.map(({ id }): TimelineTarget => ({ kind: 'arrow', id }));
+  return columns
+    ? listColumnTargets(columns)
+    : [...bands.flatMap((one) => getBandTarget(one) ?? []), ...arrows];
+}

@@ -1,0 +1,92 @@
+import { clamp } from '#lib/geometry';
+import type { Journey } from '../../types/marks';
+
+/**
+ * Half of one hop of a transition, which covers the steps after `from` up to `to`. While `arriving`,
+ * the messages in flight travel to their receivers. While `leaving`, the effects show and new
+ * messages set out.
+ */
+export interface Hop {
+  readonly kind: 'arriving' | 'leaving';
+  readonly from: number;
+  readonly to: number;
+}
+
+/** What moves the messages of a timeline: the run's clock, or a transition to the model's last step. */
+export interface TimelineMotion {
+  /** Stays the same object throughout a transition. Null without one. */
+  readonly hops: readonly Hop[] | null;
+  readonly hop: Hop | null;
+  /** Virtual milliseconds per real millisecond, or 0 while the clock stands still. */
+  readonly speed: number;
+  /** From 0 to 1 within the hop. */
+  getProgress(): number;
+  /** The virtual time in milliseconds. */
+  getTime(): number;
+  /** Calls back on every frame in which either has changed. */
+  subscribe(onFrame: () => void): () => void;
+}
+
+/** The last step whose effects are drawn. A transition holds back the later ones. */
+export function getShownStep(hop: Hop | null): number {
+  if (!hop) return Number.POSITIVE_INFINITY;
+  return hop.kind === 'arriving' ? hop.from : hop.to;
+}
+
+export type TravelState = 'unsent' | 'travelling' | 'ended';
+
+/** A lost message ends at no event of its own. Its fractional step belongs to the event before. */
+const getEndStep = ({ end }: Journey): number => Math.floor(end.step);
+
+const isLostAtOnce = (journey: Journey): boolean =>
+  journey.status === 'dropped' && getEndStep(journey) === journey.sent.step;
+
+/** Whether the message gets to its receiver or its cross in this part of the hop. */
+function endsIn(journey: Journey, { kind, from, to }: Hop): boolean {
+  const step = getEndStep(journey);
+  if (journey.status === 'pending' || step <= from || step > to) return false;
+  return kind === (isLostAtOnce(journey) ? 'leaving' : 'arriving');
+}
+
+export function getTravelState(journey: Journey, hop: Hop | null): TravelState {
+  if (hop && endsIn(journey, hop)) return 'travelling';
+  const shownStep = getShownStep(hop);
+  if (journey.sent.step > shownStep) return 'unsent';
+  const isInFlight = journey.status === 'pending' || getEndStep(journey) > shownStep;
+  return isInFlight ? 'travelling' : 'ended';
+}
+
+/** A token reaches the share `target` of its way while a clock goes from `start` to `end`. */
+export interface Leg {
+  readonly start: number;
+  readonly end: number;
+  readonly target: number;
+}
+
+/**
+ * The way that a message goes in one hop, in the hop's progress.
+ * @param rest the share of the way at which it waits between hops
+ * @param isMerged several hops share this one, so a reply has to wait for its request
+ */
+export function getHopLeg(journey: Journey, hop: Hop, rest: number, isMerged: boolean): Leg {
+  if (!endsIn(journey, hop)) return { start: 0, end: 1, target: rest };
+  if (!isMerged || hop.kind === 'leaving') return { start: 0, end: 1, target: 1 };
+  const getProgress = (step: number): number =>
+    clamp((step - hop.from) / (hop.to - hop.from), 0, 1);
+  return {
+    start: getProgress(journey.sent.step),
+    end: getProgress(getEndStep(journey)),
+    target: 1,
+  };
+}
+
+/**
+ * Moves a token on from wherever it is, so that it never jumps when its leg changes.
+ * @param before the clock's reading when the token was at `share`
+ */
+export function advanceShare(share: number, leg: Leg, before: number, now: number): number {
+  const start = Math.max(leg.start, before);
+  if (now >= leg.end) return leg.target;
+  if (now <= start) return share;
+  return share + ((leg.target - share) * (now - start)) / (leg.end - start);
+}

@@ -1,0 +1,17 @@
+import { type Box, getBoxAround } from '#lib/geometry';
+import type { TimelineModel } from '../../types/timelineModel';
+import type { LaneLayout } from '../geometry/geometry';
+import type { StepScale } from './labelCandidates';
+
+/** The middle of a crash's mark. Its own note begins just outside this, beside or above it. */
+const MARK_CORE = { width: 0.88, height: 0.58 };
+
+/** The marks of the crashes, which no label may cover. */
+export const getCrashBoxes = (
+  { notes }: TimelineModel,
+  lanes: LaneLayout,
+  xOf: StepScale,
+): readonly Box[] =>
+  notes
+    .filter(({ kinds, span }) => kinds.includes('crash') && !span)
+    .map(({ at, lane }) => getBoxAround({ x: xOf(at.step), y: lanes.yOf(lane) }, MARK_CORE));

@@ -1,0 +1,319 @@
+/*
+ * Chooses a position for each label once the arrows stand. A label has a list of candidate boxes. A
+ * box that overlaps another label is ruled out, and of the others the cheapest wins:
+ *
+ *   candidate for "accept"         cost
+ *   nearest to another message     10
+ *   on another strong arrow        1
+ *   on a pale arrow or a stub      0.3
+ *   near another strong arrow      up to 0.1
+ *   clear of everything            0
+ *
+ * A label whose cheapest box costs too much for its importance is left out.
+ */
+
+import { cross, least, sort } from 'd3-array';
+import { type Box, boxesOverlap, clamp, type Segment, segmentCrossesBox } from '#lib/geometry';
+import { getParts, getText, type Importance, type TimelineArrow } from '../../types/marks';
+import {
+  getArrowSegment,
+  getBoxDistance,
+  getPointDistance,
+  type LaneLayout,
+} from '../geometry/geometry';
+import type { LabelBox, StepScale } from './labelCandidates';
+import type { LabelRequest } from './labelRequests';
+
+export interface PlacedArrow extends Segment {
+  readonly arrow: TimelineArrow;
+}
+
+export interface PlacedLabel {
+  readonly request: LabelRequest;
+  readonly box: LabelBox;
+  /** Which of the request's candidates `box` is. */
+  readonly candidate: number;
+  /** The cost of the arrows that it covers or could be taken for; below 1 if it covers no strong one. */
+  readonly cost: number;
+}
+
+export interface Obstacles {
+  readonly labels: readonly PlacedLabel[];
+  readonly arrows: readonly PlacedArrow[];
+  /** Further places that no label may cover. */
+  readonly blocked?: readonly Box[];
+  /** A label directly under one of these would read as its second row. */
+  readonly headings?: readonly Box[];
+  readonly stubs?: readonly Segment[];
+  /** Where the vertical lines of markers are. */
+  readonly markerXs?: readonly number[];
+  /** Also keeps a label away from what it could be taken to belong to. Worth it only for final positions. */
+  readonly avoidsNeighbours?: boolean;
+  readonly width: number;
+  readonly height: number;
+}
+
+export const placeArrow = (
+  arrow: TimelineArrow,
+  xOf: StepScale,
+  lanes: LaneLayout,
+): PlacedArrow => {
+  const { x1, y1, x2, y2 } = getArrowSegment(
+    arrow,
+    xOf(arrow.sent.step),
+    xOf(arrow.end.step),
+    lanes,
+  );
+  return { arrow, x1, y1, x2, y2 };
+};
+
+/**
+ * The free position that covers the fewest arrows; null if none is free. A layout calls this
+ * hundreds of times, so it gives up on a candidate as early as it can.
+ * @param limit a position with this cost is of no use
+ */
+export function findPosition(
+  request: LabelRequest,
+  xOf: StepScale,
+  obstacles: Obstacles,
+  limit = Infinity,
+): PlacedLabel | null {
+  let best: PlacedLabel | null = null;
+  let toBeat = limit;
+  const candidates = request.getCandidates(xOf);
+  let left = Infinity;
+  let right = -Infinity;
+  for (const { x, width } of candidates) {
+    left = Math.min(left, x - NEIGHBOUR_DISTANCE);
+    right = Math.max(right, x + width + NEIGHBOUR_DISTANCE);
+  }
+  const labels = obstacles.labels.filter(({ box }) => box.x < right && box.x + box.width > left);
+  const arrows = obstacles.arrows.filter(({ x1, x2 }) => x1 < right && x2 > left);
+  const strong = arrows.filter(({ arrow }) => arrow.focus !== 'past');
+  const past = arrows.filter(({ arrow }) => arrow.focus === 'past');
+  const rivals = obstacles.avoidsNeighbours ? getRivals(request, strong) : [];
+  // One label serves all the copies of a broadcast, or all the replies to it.
+  const own = arrows.filter(
+    ({ arrow: { category, from } }) =>
+      category === request.arrow?.category &&
+      (category !== 'request' || from === request.arrow.from),
+  );
+  for (let candidate = 0; candidate < candidates.length && toBeat > 0; candidate++) {
+    const box = candidates[candidate] as LabelBox;
+    if (box.x < 0 || box.x + box.width > obstacles.width) continue;
+    if (box.y < 0 || box.y + box.height > obstacles.height) continue;
+    if (overlapsAny(box, labels)) continue;
+    if (obstacles.blocked?.some((other) => boxesOverlap(box, other))) continue;
+    const strongCost = sumCosts(request, box, strong, toBeat);
+    if (strongCost >= toBeat) continue;
+    const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
+    let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
+    if (obstacles.stubs?.some((stub) => segmentCrossesBox(stub, widen(box))))
+      cost += PAST_ARROW_COST;
+    for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
+    if (isNearerToAnother(box, own, rivals)) cost += MISLEADING_COST;
+    if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
+      cost += 2 * NEIGHBOUR_COST;
+    if (obstacles.headings?.some((other) => boxesOverlap(box, other, 0.8))) cost += NEIGHBOUR_COST;
+    if (box.isAtEnd) cost += AT_END_COST + NEIGHBOUR_COST * countTipsAt(box, rivals);
+    cost += strongCost;
+    // However many past arrows it covers, that is better than one in focus.
+    cost += sumCosts(request, box, past, Math.min(toBeat - cost, 2 * PAST_ARROW_COST));
+    if (cost >= toBeat) continue;
+    best = { request, box, candidate, cost };
+    toBeat = cost;
+  }
+  return best;
+}
+
+/** How far, in em, a cited label may move from its usual positions. */
+const LAST_RESORT_SHIFTS = cross([0, 1.5, -1.5, 3, -3, 6, -6], [0, 1.2, -1.2, 2.4, -2.4]);
+
+/** A label that the caption needs moves inwards and aside, even onto its own arrow. Null for any other. */
+export function findLastResort(
+  request: LabelRequest,
+  xOf: StepScale,
+  obstacles: Obstacles,
+): PlacedLabel | null {
+  if (!request.arrow?.isCited || request.importance !== 'evidence') return null;
+  const usual = request.getCandidates(xOf);
+  for (const [dx, dy] of LAST_RESORT_SHIFTS) {
+    const moved = usual.map((box) => ({
+      ...box,
+      x: clamp(box.x + dx, 0, Math.floor(obstacles.width - box.width)),
+      y: box.y + dy,
+    }));
+    const position = findPosition({ ...request, getCandidates: () => moved }, xOf, obstacles);
+    if (position) return { ...position, request };
+  }
+  return null;
+}
+
+/** Stops adding once the sum has reached `limit`. */
+function sumCosts(
+  request: LabelRequest,
+  box: Box,
+  arrows: readonly PlacedArrow[],
+  limit: number,
+): number {
+  let sum = 0;
+  for (let i = 0; i < arrows.length && sum < limit; i++)
+    sum += getCost(request, box, arrows[i] as PlacedArrow);
+  return sum;
+}
+
+/** Labels side by side need a gap, or they would read as one. */
+export const widen = ({ x, y, width, height }: Box): Box => ({
+  x: x - 0.4,
+  y,
+  width: width + 0.8,
+  height,
+});
+
+export function overlapsAny(own: Box, labels: readonly PlacedLabel[]): boolean {
+  const widened = widen(own);
+  for (const { box } of labels) if (boxesOverlap(widened, box)) return true;
+  return false;
+}
+
+/** Such a label needs no background, which would show as a patch on a band's tint. */
+export function liesOnNothing(
+  box: Box,
+  { arrows, lanes }: { readonly arrows: readonly PlacedArrow[]; readonly lanes: LaneLayout },
+): boolean {
+  const isOnLane = lanes.ys.some((y) => box.y < y && y < box.y + box.height);
+  return !isOnLane && !arrows.some((arrow) => segmentCrossesBox(arrow, box));
+}
+
+export const STRONG_ARROW_COST = 1;
+export const PAST_ARROW_COST = 0.3;
+const AT_END_COST = 0.2;
+/** A message's label that is nearer than this to another arrow or label could be taken for that one's. */
+const NEIGHBOUR_DISTANCE = 3;
+const NEIGHBOUR_COST = 0.1;
+const MISLEADING_COST = 10;
+
+/** What it costs that a label lies on an arrow; 0 if it does not. */
+export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: PlacedArrow): number {
+  const { arrow } = placed;
+  if (kind === 'fixed') return 0;
+  if (placed.x2 < box.x - 1 || placed.x1 > box.x + box.width + 1) return 0;
+  if (own?.id === arrow.id && kind === 'arrow') return 0;
+  if (!segmentCrossesBox(placed, box) && (own === arrow || !coversTip(box, placed))) return 0;
+  return arrow.focus === 'past' ? PAST_ARROW_COST : STRONG_ARROW_COST;
+}
+
+/** The arrows that a message's label does not describe. */
+function getRivals(
+  { arrow: own, kind }: LabelRequest,
+  arrows: readonly PlacedArrow[],
+): readonly PlacedArrow[] {
+  if (kind !== 'arrow' || !own) return [];
+  const text = getText(own.lines);
+  return arrows.filter(({ arrow }) => getText(arrow.lines) !== text);
+}
+
+const getNearness = (box: Box, placed: PlacedArrow): number =>
+  Math.max(0, 1 - getBoxDistance(placed, box) / NEIGHBOUR_DISTANCE);
+
+/** A reply begins where its request ends, so a label's middle decides between two equal gaps. */
+const MIDDLE_WEIGHT = 0.01;
+
+function isNearerToAnother(
+  box: Box,
+  own: readonly PlacedArrow[],
+  rivals: readonly PlacedArrow[],
+): boolean {
+  const others = rivals.filter((placed) => !own.includes(placed));
+  if (others.length === 0 || own.length === 0) return false;
+  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const measure = (placed: PlacedArrow): number =>
+    getBoxDistance(placed, box) + MIDDLE_WEIGHT * getPointDistance(placed, middle);
+  return Math.min(...others.map(measure)) < Math.min(...own.map(measure));
+}
+
+/** An arrow that ends just above or below a label seems to point at it. */
+const countTipsAt = (box: Box, arrows: readonly PlacedArrow[]): number =>
+  arrows.filter(({ x2, y2 }) => boxesOverlap(box, { x: x2, y: y2 - 0.5, width: 0.01, height: 1 }))
+    .length;
+
+/** A label directly above another could be read as its first row. */
+const isStackedOn = (box: Box, { box: other }: PlacedLabel): boolean =>
+  boxesOverlap(box, other, 0.8);
+
+function coversTip(box: Box, { x2, y1, y2, arrow }: PlacedArrow): boolean {
+  if (x2 < box.x - 1 || x2 > box.x + box.width + 1) return false;
+  const y = arrow.status === 'dropped' ? y2 - 0.35 : y2 > y1 ? y2 - 0.7 : y2;
+  return boxesOverlap(box, { x: x2 - 0.4, y, width: 0.7, height: 0.7 });
+}
+
+/** In a diagram with a focus, a label is left out rather than cover so many arrows. */
+const MAX_COST: Readonly<Record<Importance, number>> = {
+  minor: 1,
+  normal: 2,
+  essential: Number.POSITIVE_INFINITY,
+  evidence: Number.POSITIVE_INFINITY,
+};
+
+/** What the picture is about is placed first, and a label for which no room was kept last. */
+function getTurn({ importance, isOptional, arrow, kind, rows }: LabelRequest): number {
+  if (isOptional) return 4;
+  if (arrow?.isCited && importance === 'evidence') return -1;
+  const isPointedAt = kind === 'arrow' && arrow?.focus === 'pointed';
+  if (importance !== 'evidence' && !isPointedAt) return importance === 'essential' ? 2 : 3;
+  // An arrow's place tells its phase, but only its label names its value.
+  return getParts(rows).some((part) => part.kind === 'value') ? 0 : 1;
+}
+
+function getMaxCost(request: LabelRequest, hasFocus: boolean): number {
+  const { isOptional, isPhaseName, arrow, importance } = request;
+  if (isPhaseName) return isOptional ? STRONG_ARROW_COST : MISLEADING_COST;
+  if (isOptional) return PAST_ARROW_COST;
+  if (!hasFocus) return MAX_COST.essential;
+  // On another message, the label of a message or of its loss would seem to describe that one.
+  return MAX_COST[arrow && importance === 'normal' ? 'minor' : importance];
+}
+
+/**
+ * Places the labels once all arrows are known. Each `reserved` position stays free until its own
+ * label has had its turn, unless a more important label has no other place.
+ */
+export function placeLabels(
+  requests: readonly LabelRequest[],
+  reserved: readonly PlacedLabel[],
+  xOf: StepScale,
+  area: Omit<Obstacles, 'labels'> & { readonly hasFocus: boolean },
+): PlacedLabel[] {
+  let labels = reserved.map((label) => ({
+    ...label,
+    box: label.request.getCandidates(xOf)[label.candidate] ?? label.box,
+  }));
+  // A phase's name has a second turn, because a later label may have left its reserved position.
+  const phaseNames = requests.filter(({ isPhaseName }) => isPhaseName);
+  for (const request of [...sort(requests, getTurn), ...phaseNames]) {
+    labels = labels.filter(
+      (label) => label.request !== request && !request.shorter?.includes(label.request),
+    );
+    const peers = labels.filter((label) => getTurn(label.request) <= getTurn(request));
+    const whole =
+      findPosition(request, xOf, { ...area, labels }) ??
+      findPosition(request, xOf, { ...area, labels: peers }) ??
+      findLastResort(request, xOf, { ...area, labels: peers });
+    const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
+    // A heading may have taken all the usual places beside a cross.
+    const isUnplacedLoss = whole === null && request.kind === 'drop';
+    const shorter = ((hidesArrow || isUnplacedLoss) && request.shorter) || [];
+    // The label of a loss is shortened to hide fewer arrows, and any other only to hide none.
+    const limit = request.kind === 'drop' ? Infinity : STRONG_ARROW_COST;
+    // A loss is the point of its picture, so it may take the place that was kept for a phase's name.
+    const standing = labels.filter(
+      (label) => request.kind !== 'drop' || peers.includes(label) || !label.request.isPhaseName,
+    );
+    const others = shorter.flatMap(
+      (one) => findPosition(one, xOf, { ...area, labels: standing }, limit) ?? [],
+    );
+    const position = least(whole ? [whole, ...others] : others, ({ cost }) => Math.floor(cost));
+    if (position && position.cost < getMaxCost(request, area.hasFocus)) labels.push(position);
+  }
+  return labels;
+}

@@ -1,0 +1,122 @@
+/*
+ * Puts the label of each phase's broadcast where its arrows leave the proposer, before any other label has a place:
+ *
+ *   C1 --\---------------------------------
+ *         \ prepare 1.S1   accept 1.S1 a=x
+ *   S1 ----\-------------/\----------------
+ */
+
+import { cross, least, sum } from 'd3-array';
+import { type Box, boxesOverlap, clamp, segmentCrossesBox } from '#lib/geometry';
+import type { TimelineModel } from '../../types/timelineModel';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
+import type { StepScale } from '../labels/labelCandidates';
+import { getLabelRequests } from '../labels/labelRequests';
+import { placeArrow } from '../labels/placement';
+import type { Extent, PhaseExtent } from './extents';
+import { placeStub } from './placeStubs';
+
+/** From the widest to the narrowest. */
+const HEADING_FORMS = ['heading', 'plainHeading', 'briefHeading'] as const;
+
+export interface PlacedHeading {
+  readonly headingForm: (typeof HEADING_FORMS)[number];
+  readonly heading: Box;
+}
+
+const NO_HEADING: PlacedHeading = {
+  headingForm: 'heading',
+  heading: { x: 0, y: 0, width: 0, height: 0 },
+};
+
+interface Surroundings {
+  readonly lanes: LaneLayout;
+  readonly xOf: StepScale;
+  readonly room: Extent;
+  /** The title, brackets and tallies. */
+  readonly texts: readonly Box[];
+}
+
+/** All lengths are in em. */
+const LANE_DISTANCE = 0.3;
+const TEXT_DISTANCE = 0.4;
+/** From the start of the arrows to the start of their label. */
+const SHIFTS = [0.35, -0.6, 1, -1.5, 1.8, 2.6, -2.5, -4];
+
+/** What speaks against a place. */
+const COSTS = {
+  perEmAway: 0.05,
+  innerSide: 0.25,
+  onPaleLine: 0.3,
+  onNote: 0.6,
+  shorterForm: 0.95,
+  onOwnArrow: 1,
+  onOtherArrow: 1.5,
+  onText: 100,
+};
+
+/** Above and below a lane, the side with fewer arrows first. */
+export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [number, number] {
+  const distance = clamp((lanes.gap - LINE_HEIGHT) / 4, 0, LANE_DISTANCE);
+  const laneY = lanes.yOf(lane);
+  const above = laneY - distance - LINE_HEIGHT;
+  const below = laneY + distance;
+  return laneY === lanes.ys.at(-1) ? [below, above] : [above, below];
+}
+
+/** @param round its plan, if it has one, so that no label has to make way for a later arrow */
+export function placeHeadings(
+  round: TimelineModel,
+  extents: readonly PhaseExtent[],
+  { lanes, xOf, room, texts }: Surroundings,
+): readonly PlacedHeading[] {
+  const arrows = round.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
+  const stubs = (round.stubs ?? []).map((stub) => placeStub({ lanes, xOf }, stub));
+  // No plan foresees a crash, so a heading that made way for its note would hop.
+  const notes = getLabelRequests({ ...round, arrows: [] }, lanes, 'inline')
+    .filter(({ note }) => !note?.kinds.some((kind) => kind === 'chosen' || kind === 'crash'))
+    .flatMap(({ getCandidates }) => getCandidates(xOf).find(({ x }) => x >= room.x1) ?? []);
+  // A band's title says what the proposer wants.
+  const forms = HEADING_FORMS.slice(round.story ? 1 : 0);
+  const taken = [...texts];
+
+  function place({ phase, x1, sender }: PhaseExtent): PlacedHeading {
+    if (phase.keepsLabels) return NO_HEADING;
+    const sides = listHeadingTops(sender, lanes);
+    const candidates = forms.flatMap((headingForm) => {
+      const width = getLabelWidth(phase[headingForm]);
+      return cross(sides, SHIFTS, (y, shift) => {
+        const x = clamp(x1 + shift, room.x1, room.x2 - width);
+        return { headingForm, heading: { x, y, width, height: LINE_HEIGHT } };
+      });
+    });
+    function getCost({ headingForm, heading }: PlacedHeading): number {
+      const padded = {
+        ...heading,
+        x: heading.x - TEXT_DISTANCE,
+        width: heading.width + 2 * TEXT_DISTANCE,
+      };
+      const count = (boxes: readonly Box[]): number =>
+        boxes.filter((box) => boxesOverlap(box, padded)).length;
+      const crossed = arrows.filter((arrow) => segmentCrossesBox(arrow, heading));
+      const arrowsCost = sum(crossed, ({ arrow }) => {
+        if (arrow.focus === 'past') return COSTS.onPaleLine;
+        return phase.broadcastIds.includes(arrow.id) ? COSTS.onOwnArrow : COSTS.onOtherArrow;
+      });
+      return (
+        arrowsCost +
+        COSTS.perEmAway * Math.abs(heading.x - x1) +
+        COSTS.innerSide * sides.indexOf(heading.y) +
+        COSTS.onPaleLine * Number(stubs.some((stub) => segmentCrossesBox(stub, heading))) +
+        COSTS.onNote * count(notes) +
+        COSTS.shorterForm * forms.indexOf(headingForm) +
+        COSTS.onText * count(taken)
+      );
+    }
+    const best = least(candidates, getCost) as PlacedHeading;
+    taken.push(best.heading);
+    return best;
+  }
+  // An accept's label is the longer one, and the prepare's can move left to make room for it.
+  return extents.toReversed().map(place).reverse();
+}

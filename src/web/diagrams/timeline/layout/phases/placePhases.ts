@@ -1,0 +1,293 @@
+/*
+ * Gives each phase of a round a bracket above the lanes, a heading at its proposer and a tally
+ * below the lanes. They take no width from the arrows:
+ *
+ *        ┌── Phase 1 ─────┐┌── Phase 2 ─────┐
+ *        prepare 1.S1      accept 1.S1 a=x
+ *   S1   \        /        \
+ *   S2    \______/          \
+ *        ●●○ majority      ●○○ needs 1 more
+ */
+
+import { max } from 'd3-array';
+import { type Box, clamp } from '#lib/geometry';
+import {
+  getParts,
+  type Label,
+  type TimelineArrow,
+  type TimelineNote,
+  type TimelinePhase,
+} from '../../types/marks';
+import { DOT_SPACING, describeBriefShortfall, describeShortfall } from '../../types/tally';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
+import type { Fit } from '../labels/fit';
+import { getArrowRequest, getNoteRequest, type LabelRequest } from '../labels/labelRequests';
+import type { Extent, PhaseExtent } from './extents';
+import { getBracketBox, getPhaseName, type PlacedBracket, placeBrackets } from './placeBrackets';
+import { type PlacedHeading, placeHeadings } from './placeHeadings';
+
+export interface PlacedPhase extends PhaseExtent, PlacedHeading {
+  /** Precedes the tally in a picture that is too low for brackets. */
+  readonly tallyName: Label;
+  readonly hasBriefTally: boolean;
+  /** Has room for the longest result, so that the dots stay in place as they fill. */
+  readonly tally: Box;
+}
+
+export interface PlacedRound {
+  readonly phases: readonly PlacedPhase[];
+  readonly brackets: readonly PlacedBracket[];
+}
+
+export const TALLY_GAP = 0.15;
+/** Two tallies that stood closer together would be read as one. */
+const GAP = 0.8;
+/** The least room between the last lane and the tallies, which are otherwise read as its labels. */
+const MIN_TALLY_DISTANCE = 1.6;
+const MAX_BOTTOM_PADDING = 0.9;
+/** A heading moves down from the top edge as far as it stays this far above the first lane. */
+const MAX_HEADING_TOP = 0.45;
+const HEADING_CLEARANCE = 0.6;
+const ROUNDING = 0.01;
+
+interface TallyForm {
+  readonly isNamed: boolean;
+  readonly isBrief: boolean;
+}
+
+/** A result's words matter more than the phase's name. */
+const TALLY_FORMS: readonly TallyForm[] = [
+  { isNamed: true, isBrief: false },
+  { isNamed: false, isBrief: false },
+  { isNamed: false, isBrief: true },
+];
+
+export const getTallyNameWidth = (name: Label): number =>
+  name.length > 0 ? getLabelWidth(name) + TALLY_GAP : 0;
+
+function getTallyWidth(phase: TimelinePhase, { isNamed, isBrief }: TallyForm): number {
+  const { tally, result, briefResult } = phase;
+  const nameWidth = isNamed ? getTallyNameWidth(getPhaseName(phase)) : 0;
+  const results = isBrief
+    ? [briefResult, describeBriefShortfall(tally.majority)]
+    : [result, describeShortfall(tally.majority)];
+  return nameWidth + tally.size * DOT_SPACING + TALLY_GAP + Math.max(...results.map(getLabelWidth));
+}
+
+/** A phase lasts from its broadcast until its last reply, or until the next phase begins. */
+function getExtents(
+  phases: readonly TimelinePhase[],
+  arrows: readonly TimelineArrow[],
+  xOf: Fit['xOf'],
+): readonly PhaseExtent[] {
+  const extents = phases.flatMap((phase) => {
+    const own = arrows.filter(({ id }) => phase.messageIds.includes(id));
+    const broadcast = own.find(({ id }) => phase.broadcastIds.includes(id));
+    if (!broadcast) return [];
+    const x2 = max(own, ({ end }) => xOf(end.step)) as number;
+    return { phase, sender: broadcast.from, x1: xOf(broadcast.sent.step), x2 };
+  });
+  return extents.map((one, i) => ({ ...one, x2: Math.min(one.x2, extents[i + 1]?.x1 ?? one.x2) }));
+}
+
+/** Centres each text on its phase, and moves neighbours apart. Null if one would leave its phase. */
+function placeRow(
+  widths: readonly number[],
+  extents: readonly Extent[],
+  room: Extent,
+): readonly number[] | null {
+  const lefts: number[] = [];
+  let earliest = room.x1;
+  extents.forEach(({ x1, x2 }, i) => {
+    const width = widths[i] as number;
+    const left = Math.max(earliest, (x1 + x2 - width) / 2);
+    lefts.push(left);
+    earliest = left + width + GAP;
+  });
+  let latest = room.x2;
+  for (let i = extents.length - 1; i >= 0; i--) {
+    const width = widths[i] as number;
+    const { x1, x2 } = extents[i] as Extent;
+    const left = Math.min(lefts[i] as number, latest - width);
+    const isUnderPhase = left + (3 * width) / 4 >= x1 && left + width / 4 <= x2;
+    if (left < room.x1 || !isUnderPhase) return null;
+    lefts[i] = left;
+    latest = left - GAP;
+  }
+  return lefts;
+}
+
+/** A row of texts in the first form that fits. */
+function placeBoxes<Form>(
+  forms: readonly Form[],
+  getWidths: (form: Form) => readonly number[],
+  extents: readonly Extent[],
+  room: Extent,
+  y: number,
+): { readonly form: Form; readonly boxes: readonly Box[] } | null {
+  for (const form of forms) {
+    const widths = getWidths(form);
+    const lefts = placeRow(widths, extents, room);
+    const boxes = lefts?.map((x, i) => ({ x, y, width: widths[i] as number, height: LINE_HEIGHT }));
+    if (boxes) return { form, boxes };
+  }
+  return null;
+}
+
+/**
+ * The tallies stand where the plan puts them. A result may be longer for a while than the planned
+ * one, such as "chosen, nobody knows", and moves them only if it has no room there.
+ * @param current each planned phase as it is now
+ */
+function placeTallies(
+  forms: readonly TallyForm[],
+  extents: readonly PhaseExtent[],
+  current: readonly TimelinePhase[],
+  room: Extent,
+  y: number,
+): { readonly form: TallyForm; readonly boxes: readonly Box[] } | null {
+  const getWidths = (phases: readonly TimelinePhase[], form: TallyForm): readonly number[] =>
+    phases.map((phase) => getTallyWidth(phase, form));
+  const plannedPhases = extents.map(({ phase }) => phase);
+  const planned = placeBoxes(forms, (form) => getWidths(plannedPhases, form), extents, room, y);
+  if (!planned) return null;
+  const widths = getWidths(current, planned.form);
+  const boxes = planned.boxes.map((box, i) => ({
+    ...box,
+    width: Math.max(box.width, widths[i] as number),
+  }));
+  const hasRoom = boxes.every(
+    ({ x, width }, i) => x + width <= (boxes[i + 1]?.x ?? room.x2 + ROUNDING),
+  );
+  if (hasRoom) return { ...planned, boxes };
+  return placeBoxes(forms, (form) => getWidths(current, form), extents, room, y);
+}
+
+/** The tops of the row of headings and of the row of tallies. Null if the picture is too low for them. */
+export function getPhaseRows(
+  lanes: LaneLayout,
+): { readonly headingY: number; readonly tallyY: number } | null {
+  const lastLane = lanes.ys.at(-1) ?? 0;
+  const spareBelow = lanes.bottom - lastLane - MIN_TALLY_DISTANCE - LINE_HEIGHT;
+  const insidePanel = lanes.bottom - LINE_HEIGHT - Math.min(0.6 * spareBelow, MAX_BOTTOM_PADDING);
+  // In a low picture, the tallies take the line of the key.
+  const tallyY = spareBelow >= 0 ? insidePanel : lanes.bottom - 0.1;
+  if (tallyY - lastLane < MIN_TALLY_DISTANCE) return null;
+  const spareHeight = (lanes.ys[0] ?? 0) - LINE_HEIGHT - HEADING_CLEARANCE;
+  return { headingY: clamp(spareHeight, 0, MAX_HEADING_TOP), tallyY };
+}
+
+type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
+
+const NO_PHASES: PlacedRound = { phases: [], brackets: [] };
+
+/**
+ * The phases that have begun, or none if the round has no room for all its tallies. A round with
+ * a plan is judged by that, so nothing comes and goes or moves while it plays.
+ * @param title of the round's band
+ */
+export function placePhases(
+  { model, plannedArrows, xOf }: ArrowsFit,
+  lanes: LaneLayout,
+  room: Extent,
+  title?: Box,
+): PlacedRound {
+  const round = plannedArrows && model.plan ? { ...model.plan, arrows: plannedArrows } : model;
+  const extents = getExtents(round.phases ?? [], round.arrows, xOf);
+  const rows = getPhaseRows(lanes);
+  if (extents.length === 0 || !rows) return NO_PHASES;
+
+  const top = title ? title.y + title.height : 0;
+  const brackets = placeBrackets(round, extents, { lanes, xOf, room, top });
+  const forms = TALLY_FORMS.filter(({ isNamed }) => !isNamed || brackets.length === 0);
+  const current = extents.map(
+    ({ phase }) => model.phases?.find(({ key }) => key === phase.key) ?? phase,
+  );
+  const tallies = placeTallies(forms, extents, current, room, rows.tallyY);
+  if (!tallies) return NO_PHASES;
+  const texts = [...(title ? [title] : []), ...brackets.map(getBracketBox), ...tallies.boxes];
+  const headings = placeHeadings(round, extents, { lanes, xOf, room, texts });
+  const phases = extents.flatMap((extent, i) => {
+    const phase = model.phases?.find(({ key }) => key === extent.phase.key);
+    if (!phase) return [];
+    return {
+      ...extent,
+      ...(headings[i] as PlacedHeading),
+      phase,
+      tallyName: tallies.form.isNamed ? getPhaseName(phase) : [],
+      hasBriefTally: tallies.form.isBrief,
+      tally: tallies.boxes[i] as Box,
+    };
+  });
+  const isShown = ({ firstStep }: PlacedBracket): boolean =>
+    model.showsComingPhases === true || firstStep <= model.currentStep;
+  return { phases, brackets: brackets.filter(isShown) };
+}
+
+/** The phase in which this note's vote has completed a majority. */
+export const findChoosingPhase = (
+  note: TimelineNote,
+  phases: readonly TimelinePhase[],
+): TimelinePhase | undefined =>
+  note.kinds.includes('chosen')
+    ? phases.find(({ tally }) => tally.value && tally.steps[tally.majority - 1] === note.at.step)
+    : undefined;
+
+/** A heading replaces the label of its broadcast, unless that says more. */
+function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePhase[]): boolean {
+  const { kind, arrow, note, rows } = request;
+  if (phases.some(({ keepsLabels }) => keepsLabels)) return false;
+  // The phases show what the client is waiting for.
+  if (note?.span?.kind === 'calling') return phases.length > 0;
+  if (kind !== 'arrow' || !arrow) return false;
+  const saysMore = getParts(rows).some((part) => part.kind === 'data' || part.kind === 'term');
+  const valueCount = getParts(rows).filter((part) => part.kind === 'value').length;
+  const isBroadcast = phases.some(({ broadcastIds }) => broadcastIds.includes(arrow.id));
+  return isBroadcast && !saysMore && valueCount <= 1;
+}
+
+/** A cited accept that says more than its heading, such as "own vote", need not repeat its name and ballot. */
+function omitHeadingWords(
+  request: LabelRequest,
+  phases: readonly TimelinePhase[],
+  lanes: LaneLayout,
+): LabelRequest {
+  const { kind, arrow, rows } = request;
+  if (kind !== 'arrow' || !arrow?.isCited) return request;
+  const hasHeading = phases.some(
+    ({ broadcastIds, keepsLabels }) => !keepsLabels && broadcastIds.includes(arrow.id),
+  );
+  const rest = getParts(rows).filter((part) => part.kind !== 'name' && part.kind !== 'tag');
+  const hasOneValue = rest.filter((part) => part.kind === 'value').length === 1;
+  return hasHeading && hasOneValue ? getArrowRequest(arrow, [rest], lanes, 'inline') : request;
+}
+
+/** The labels without what the phases say. Where a tally says "chosen", the lane has only a disc with a star. */
+export function omitRepeatedLabels(
+  fit: Pick<Fit, 'requests' | 'reserved'>,
+  phases: readonly TimelinePhase[],
+  lanes: LaneLayout,
+): Pick<Fit, 'requests' | 'reserved'> {
+  const repeatsTally = (note: TimelineNote | undefined): note is TimelineNote =>
+    note !== undefined && findChoosingPhase(note, phases) !== undefined;
+  function omitStar(note: TimelineNote): readonly LabelRequest[] {
+    const lines = note.lines.filter((line) => !line[0]?.text.startsWith('★'));
+    return lines.length > 0 ? [getNoteRequest(note, lines, lanes)] : [];
+  }
+  const requests = fit.requests
+    .filter((request) => !isReplacedByHeading(request, phases))
+    .map((request) => omitHeadingWords(request, phases, lanes))
+    .flatMap((request) => (repeatsTally(request.note) ? omitStar(request.note) : request));
+  return { requests, reserved: fit.reserved.filter(({ request }) => requests.includes(request)) };
+}
+
+export function movePhase(placed: PlacedPhase, move: (x: number) => number): PlacedPhase {
+  const { x1, x2, heading, tally } = placed;
+  return {
+    ...placed,
+    x1: move(x1),
+    x2: move(x2),
+    heading: { ...heading, x: move(heading.x) },
+    tally: { ...tally, x: move(tally.x) },
+  };
+}

@@ -1,0 +1,71 @@
+import { type Box, boxesOverlap, type Size } from '#lib/geometry';
+import type { TimelineArrow } from '../types/marks';
+import { getBoxDistance } from './geometry/geometry';
+import type { PlacedArrow } from './labels/placement';
+import type { TimelineLayout } from './layout';
+import { getPointOnRoute, listTakenBoxes, type Tokens } from './placeTokens';
+
+// All lengths are in em.
+
+/** The shares of an arrow's way beside which the invitation may stand, the best first. */
+const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8] as const;
+/** From its own arrow to its nearest corner. */
+const DISTANCES = [0.5, 1, 1.6] as const;
+/** To all else. A lane needs more, for the dots and crosses on it. */
+const CLEARANCE = 0.2;
+const LANE_CLEARANCE = 0.4;
+
+export interface PlacedInvitation {
+  readonly arrow: TimelineArrow;
+  readonly box: Box;
+  /** Where the arrow passes at the height of the box's middle. */
+  readonly arrowX: number;
+}
+
+/** Left and right of an arrow. */
+function listBoxes(placed: PlacedArrow, size: Size): readonly Box[] {
+  const run = Math.abs((placed.x2 - placed.x1) / (placed.y2 - placed.y1));
+  const toCorner = (run * size.height) / 2;
+  return DISTANCES.flatMap((distance) =>
+    SHARES.flatMap((share) => {
+      const { x, y } = getPointOnRoute(placed, share);
+      const offset = toCorner + distance;
+      const lefts = [x + offset, x - offset - size.width];
+      return lefts.map((left) => ({ ...size, x: left, y: y - size.height / 2 }));
+    }),
+  );
+}
+
+/**
+ * A place beside the earliest message that has room for the invitation to click, so that it stays
+ * still while later ones are sent. It covers nothing, and no other arrow is nearer to it.
+ */
+export function placeInvitation(
+  layout: TimelineLayout,
+  tokens: Tokens,
+  size: Size,
+  isCandidate: (arrow: TimelineArrow) => boolean,
+): PlacedInvitation | null {
+  const { arrows, lanes } = layout;
+  const taken = listTakenBoxes(layout, tokens);
+  function isFree(box: Box, own: PlacedArrow): boolean {
+    const isInPlot = box.x >= layout.left && box.x + box.width <= layout.width;
+    const middle = box.y + box.height / 2;
+    const isOnLane = lanes.ys.some((y) => Math.abs(y - middle) < box.height / 2 + LANE_CLEARANCE);
+    if (!isInPlot || isOnLane) return false;
+    if (taken.some((other) => boxesOverlap(box, other, CLEARANCE))) return false;
+    const distance = Math.max(CLEARANCE, getBoxDistance(own, box));
+    const isFarAside = ({ x1, x2 }: PlacedArrow): boolean =>
+      Math.max(x1, x2) < box.x - distance || Math.min(x1, x2) > box.x + box.width + distance;
+    return arrows.every((other) => isFarAside(other) || getBoxDistance(other, box) >= distance);
+  }
+  for (const placed of arrows) {
+    const isToItself = placed.y1 === placed.y2;
+    if (isToItself || !isCandidate(placed.arrow)) continue;
+    const box = listBoxes(placed, size).find((one) => isFree(one, placed));
+    if (!box) continue;
+    const share = (box.y + box.height / 2 - placed.y1) / (placed.y2 - placed.y1);
+    return { arrow: placed.arrow, box, arrowX: getPointOnRoute(placed, share).x };
+  }
+  return null;
+}

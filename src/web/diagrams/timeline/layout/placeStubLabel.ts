@@ -1,0 +1,41 @@
+import { type Box, boxesOverlap, segmentCrossesBox } from '#lib/geometry';
+import { getTextWidth } from '../../textWidth';
+import type { TimelineLayout } from './layout';
+import { placeStub } from './phases/placeStubs';
+
+/** In em. Without the clearance, it may be read as a line of another label. */
+const LABEL = { gap: 0.55, height: 1, clearance: 1.1 };
+
+interface StubLabel {
+  readonly id: number;
+  readonly text: string;
+  readonly box: Box;
+}
+
+/** A stub seems to point at the next lane, so the first one that has room names its receivers. */
+export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
+  const { model, labels, phases, arrows, left, width } = layout;
+  const stubs = (model.story && model.stubs) || [];
+  const candidates = stubs.flatMap((stub) => {
+    const { x2, y2 } = placeStub(layout, stub);
+    const alike = stubs.filter(
+      (one) => one.sent.step === stub.sent.step && placeStub(layout, one).y2 === y2,
+    );
+    const receivers = model.lanes.filter(({ id }) => alike.some(({ to }) => to === id));
+    const text = `to ${receivers.map(({ name }) => name).join(' ')}`;
+    const box = { y: y2 - LABEL.height / 2, width: getTextWidth(text), height: LABEL.height };
+    return [x2 - LABEL.gap - box.width, x2 + LABEL.gap].map((x) => ({
+      id: stub.id,
+      text,
+      box: { ...box, x },
+    }));
+  });
+  const texts = [...labels.map(({ box }) => box), ...phases.map(({ heading }) => heading)];
+  const findClear = (clearance: number): StubLabel | undefined =>
+    candidates.find(({ box }) => {
+      const isInPlot = box.x >= left && box.x + box.width <= width;
+      const coversLabel = texts.some((text) => boxesOverlap(text, box, clearance));
+      return isInPlot && !coversLabel && !arrows.some((arrow) => segmentCrossesBox(arrow, box));
+    });
+  return findClear(LABEL.clearance) ?? findClear(0);
+}

@@ -1,0 +1,277 @@
+import { range } from 'd3-array';
+import {
+  type Box,
+  boxesOverlap,
+  getBoxAround,
+  type Point,
+  type Segment,
+  segmentCrossesBox,
+} from '#lib/geometry';
+import type { Journey, LabelPart } from '../types/marks';
+import { getLabelWidth, getPartWidth } from './geometry/geometry';
+import { getTravelState, type Hop } from './geometry/motion';
+import type { PlacedLabel } from './labels/placement';
+import type { TimelineLayout } from './layout';
+import { placeStubLabel } from './placeStubLabel';
+
+/** A message's way through the picture, from its sender to its receiver or its cross. */
+export interface Route extends Segment {
+  readonly journey: Journey;
+  readonly isPale: boolean;
+  readonly isPointed: boolean;
+  /** Its token is not drawn, but keeps the others from its place. */
+  readonly isVacated?: boolean;
+  /** Where its trail begins. Null for a reply along a column's line, which is solid already. */
+  readonly trailY: number | null;
+}
+
+/** A message in flight. It is its value's chip, or else a dot. */
+export interface PlacedToken extends Route {
+  readonly chip: LabelPart | null;
+  /** The share of its way at which it stands while nothing moves. */
+  readonly rest: number;
+}
+
+export const CHIP_HEIGHT = 1.45;
+const HELD_CHIP: LabelPart = { text: 'held', kind: 'value' };
+const DOT_SIZE = 0.7;
+/** With more servers or closer lanes, the chips of one broadcast would cover each other. */
+const MAX_SERVERS_WITH_CHIPS = 5;
+const MIN_GAP_FOR_CHIPS = 2.6;
+/** In em. On a shorter way, a token would hide its whole arrow. */
+const MIN_LENGTH = 1.4;
+/** A token rests at the first of these shares of its way at which it covers nothing. */
+const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3, 0.15] as const;
+const HELD_RESTS = [...RESTS, ...range(0.05, 0.9, 0.05)];
+/** A resting token leaves its arrow's head in sight. */
+const HEAD_SIZE = { width: 1.2, height: 1.2 };
+const MARK_CLEARANCE = 1.5;
+const LANE_CLEARANCE = 0.3;
+const CLEARANCE = 0.08;
+/** Boxes are larger than their letters, which stay apart while the boxes overlap by this much. */
+const TIGHT_CLEARANCE = -0.3;
+
+export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
+  return { x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share };
+}
+
+export function getTokenBox(token: Omit<PlacedToken, 'rest'>, share: number): Box {
+  const { x, y } = getPointOnRoute(token, share);
+  const width = token.chip ? getPartWidth(token.chip) : DOT_SIZE;
+  const height = token.chip ? CHIP_HEIGHT : DOT_SIZE;
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+/** The ways of the arrows, and of the messages in columns. */
+export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly Route[] {
+  const routes = arrows.map(
+    ({ arrow, ...ends }): Route => ({
+      ...ends,
+      journey: arrow,
+      isPale: arrow.focus === 'past' && !arrow.keepsColor,
+      isPointed: arrow.focus === 'pointed',
+      trailY: ends.y1,
+    }),
+  );
+  const clearance = (columns?.markHeight ?? 0) / 2 + DOT_SIZE;
+  for (const { column, x } of columns?.columns ?? []) {
+    const proposer = column.proposer ?? column.repliesTo;
+    if (proposer === undefined) continue;
+    const proposerY = lanes.yOf(proposer);
+    for (const { lane, request, answer } of column.marks) {
+      const y = lanes.yOf(lane);
+      // A token sets out from the edge of its sender's mark, so that it hides no word while it waits there.
+      const offset = Math.sign(y - proposerY) * Math.min(clearance, lanes.gap / 4);
+      const line = { x1: x, x2: x, isPale: false, isPointed: false };
+      if (request && !column.isLate)
+        routes.push({
+          ...line,
+          y1: proposerY + offset,
+          y2: y,
+          journey: request,
+          trailY: proposerY,
+        });
+      // A late column has no line, so a reply that waits for ever would float above its mark.
+      const isStranded = column.isLate && answer?.isHeld;
+      if (answer && !isStranded)
+        routes.push({
+          ...line,
+          y1: y - offset,
+          y2: proposerY + offset,
+          journey: answer,
+          trailY: column.isLate ? y - offset : null,
+        });
+    }
+  }
+  return routes;
+}
+
+function hasToken({ journey, x1, y1, x2, y2 }: Route, hop: Hop | null): boolean {
+  if (journey.awaitsRelease) return true;
+  const isToItself = y1 === y2;
+  const isTooShort = Math.hypot(x2 - x1, y2 - y1) < MIN_LENGTH;
+  return !isToItself && !isTooShort && getTravelState(journey, hop) === 'travelling';
+}
+
+function getChip({ journey, isPale }: Route, { model, lanes }: TimelineLayout): LabelPart | null {
+  const serverCount = model.lanes.filter(({ isClient }) => !isClient).length;
+  const hasRoom = serverCount <= MAX_SERVERS_WITH_CHIPS && lanes.gap >= MIN_GAP_FOR_CHIPS;
+  const carriesValue = ['request', 'accept', 'decided'].includes(journey.category);
+  return hasRoom && carriesValue && !isPale ? (journey.value ?? null) : null;
+}
+
+/** The label without the chip that its token shows. The words step away from the arrow to make room. */
+function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabel {
+  const { request, box } = label;
+  const isChip = ({ kind, text }: LabelPart): boolean => kind === 'value' && text === chip.text;
+  const values = request.rows.flat().filter(({ kind }) => kind === 'value');
+  // A label that lists several values stands for several messages.
+  if (values.length !== 1 || !values.every(isChip)) return label;
+  const rows = request.rows
+    .map((row) => row.filter((part) => !isChip(part)))
+    .filter((row) => row.length > 0);
+  if (rows.length === 0) return label;
+  const width = Math.max(...rows.map(getLabelWidth));
+  const height = (box.height * rows.length) / request.rows.length;
+  const isRightOfArrow = box.x + box.width / 2 > (route.x1 + route.x2) / 2;
+  const x = isRightOfArrow ? box.x + (box.width - width) / 2 : box.x;
+  return { ...label, request: { ...request, rows }, box: { ...box, x, width, height } };
+}
+
+/** A chip on a lane would seem to have arrived there, and one on an earlier arrow would hide it. */
+function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayout): boolean {
+  const laneMargin = Math.max(LANE_CLEARANCE, (lanes.gap - CHIP_HEIGHT) / 4);
+  // In a column, it would also seem to belong to a mark just above or below it.
+  const margin = route.x1 === route.x2 ? MARK_CLEARANCE : laneMargin;
+  const isOnLane = lanes.ys.some((y) => box.y - margin < y && y < box.y + box.height + margin);
+  const hidesArrow = arrows.some(
+    (other) => other.arrow.sent.step !== route.journey.sent.step && segmentCrossesBox(other, box),
+  );
+  return isOnLane || hidesArrow;
+}
+
+/**
+ * A message that was dropped in flight keeps its token's place free while the rest of its broadcast
+ * is on the way. Otherwise those tokens would move under the pointer that is about to drop the next.
+ */
+function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route | null {
+  const { id, status, sent, end } = route.journey;
+  const hadToken = status === 'dropped' && Number.isInteger(end.step);
+  if (!hadToken) return null;
+  const broadcast = arrows.map(({ arrow }) => arrow).filter((one) => one.sent.step === sent.step);
+  const own = broadcast.find((one) => one.id === id);
+  if (!own || !broadcast.some((one) => one.status === 'pending')) return null;
+  const journey: Journey = { ...route.journey, status: 'pending' };
+  return { ...route, journey, y2: lanes.yOf(own.to), isVacated: true };
+}
+
+export interface Tokens {
+  readonly tokens: readonly PlacedToken[];
+  /** The layout's labels, without the chips that tokens show. */
+  readonly labels: readonly PlacedLabel[];
+}
+
+/** The boxes of the texts and marks that no token changes. */
+function listFixedTexts(layout: TimelineLayout): Box[] {
+  const { columns, phases, brackets, bands } = layout;
+  const texts = [
+    ...(columns?.columns ?? []).flatMap(({ marks, texts }) => [...marks, ...texts]),
+    ...bands.flatMap(({ title, result }) => [title, result]),
+    ...brackets,
+    placeStubLabel(layout),
+  ];
+  return [...texts.flatMap((one) => one?.box ?? []), ...phases.map(({ heading }) => heading)];
+}
+
+/** What anything has to keep clear of that is added to the finished picture. */
+export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Tokens): Box[] => [
+  ...listFixedTexts(layout),
+  ...labels.map(({ box }) => box),
+  ...tokens.map((token) => getTokenBox(token, token.rest)),
+];
+
+/**
+ * Gives each message in flight a token. Labels never move for a token, so a chip that finds no
+ * free place to rest becomes a dot, and its label keeps the value.
+ */
+export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
+  const routes = listRoutes(layout).flatMap((route) =>
+    hasToken(route, hop) ? route : (getVacatedRoute(route, layout) ?? []),
+  );
+  const taken = routes.length > 0 ? listFixedTexts(layout) : [];
+  const tokens: PlacedToken[] = [];
+  let { labels } = layout;
+
+  function isClear(
+    box: Box,
+    { x2, y2 }: Route,
+    others: readonly PlacedLabel[],
+    clearance = CLEARANCE,
+  ): boolean {
+    const head = getBoxAround({ x: x2, y: y2 }, HEAD_SIZE);
+    const boxes = [head, ...taken, ...others.map((label) => label.box)];
+    const isInPlot = box.x >= 0 && box.x + box.width <= layout.width;
+    return isInPlot && !boxes.some((other) => boxesOverlap(box, other, clearance));
+  }
+
+  function findRest(
+    token: Omit<PlacedToken, 'rest'>,
+    others: readonly PlacedLabel[],
+  ): number | undefined {
+    return RESTS.find((share) => {
+      const box = getTokenBox(token, share);
+      return isClear(box, token, others) && !(token.chip && isChipInTheWay(token, box, layout));
+    });
+  }
+
+  /** Only its chip says that a message is held, so that may also lie on a lane or an arrow, or touch a box. */
+  function placeHeldToken(route: Route): PlacedToken {
+    const held = { ...route, chip: HELD_CHIP };
+    const findAnyRest = (clearance: number): number | undefined =>
+      HELD_RESTS.find((share) => isClear(getTokenBox(held, share), held, labels, clearance));
+    const rest = findRest(held, labels) ?? findAnyRest(CLEARANCE) ?? findAnyRest(TIGHT_CLEARANCE);
+    return rest === undefined ? placeDot(route) : { ...held, rest };
+  }
+
+  function placeDot(route: Route): PlacedToken {
+    const dot = { ...route, chip: null };
+    return { ...dot, rest: findRest(dot, labels) ?? RESTS[0] };
+  }
+
+  function placeToken(route: Route): PlacedToken {
+    if (route.journey.awaitsRelease) return placeHeldToken(route);
+    const chip = getChip(route, layout);
+    // A transition ends this flight, so it only passes by.
+    if (route.journey.status !== 'pending') return { ...route, chip, rest: RESTS[0] };
+    if (chip && !labels.some((label) => listsValuesSentWith(route, label))) {
+      const shortened = labels.map((label) =>
+        isLabelOf(route, label) ? omitChip(label, route, chip) : label,
+      );
+      const rest = findRest({ ...route, chip }, shortened);
+      if (rest !== undefined) {
+        labels = shortened;
+        return { ...route, chip, rest };
+      }
+    }
+    return placeDot(route);
+  }
+
+  // A labelled message goes first, because its shorter label makes room for the other copies.
+  const labelled = routes.filter((route) => labels.some((label) => isLabelOf(route, label)));
+  for (const route of new Set([...labelled, ...routes])) {
+    const labelsBefore = labels;
+    const token = placeToken(route);
+    if (route.isVacated) labels = labelsBefore;
+    else tokens.push(token);
+    if (route.journey.status === 'pending') taken.push(getTokenBox(token, token.rest));
+  }
+  return { tokens, labels };
+}
+
+/** Such a label keeps all its values, which chips on the arrows would only repeat. */
+const listsValuesSentWith = ({ journey }: Route, { request }: PlacedLabel): boolean =>
+  request.arrow?.sent.step === journey.sent.step &&
+  request.rows.flat().filter(({ kind }) => kind === 'value').length > 1;
+
+const isLabelOf = ({ journey }: Route, { request }: PlacedLabel): boolean =>
+  request.kind === 'arrow' && request.arrow?.id === journey.id;

@@ -1,0 +1,46 @@
+/* Joins the pixels of a timeline's container to the em of its layout. */
+
+import type { Size } from '#lib/geometry';
+import type { SharedRows } from '../../rowScale';
+import type { TimelineLane } from '../types/marks';
+import type { LayoutOptions } from './axis/layoutOptions';
+import { measurePlot } from './geometry/geometry';
+
+/** In px, with the smallest allowed size of text. */
+export interface TimelineBox extends Size {
+  readonly em: number;
+}
+
+export type TimelineDensity = 'presentation' | 'compact';
+
+export interface PlotInBox {
+  /** The size of an em, in px. */
+  readonly fontSize: number;
+  /** For an even axis that is not zoomed. */
+  readonly options: LayoutOptions & { readonly nameWidth: number };
+}
+
+const MAX_STRETCH = 4;
+
+/** @param rows where a log beside the timeline has its rows */
+export function fitPlotInBox(
+  box: TimelineBox,
+  lanes: readonly TimelineLane[],
+  density: TimelineDensity,
+  rows: SharedRows | undefined,
+): PlotInBox {
+  const plot = measurePlot(box, lanes, density, rows?.fontSize, rows?.pictureWidth);
+  const { fontSize, nameWidth, plotWidth } = plot;
+  return {
+    fontSize,
+    options: {
+      width: plotWidth,
+      height: box.height / fontSize,
+      nameWidth,
+      laneScale: rows?.scale,
+      maxStretch: MAX_STRETCH,
+      spacing: 'even',
+      zoom: 1,
+    },
+  };
+}

@@ -1,0 +1,69 @@
+import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
+import { getStanding, listBetween, listSentBetween } from '#engine/history/traceQueries';
+import type { Evidence } from '#engine/narration/facts/evidence';
+import { getMessageEndedAt } from '#engine/narration/facts/traceSelections';
+import { getLogProgress } from '#engine/snapshot/logMarkers';
+import { type CarriedDone, findCarriedDone } from '#engine/snapshot/minStanding';
+import { getMessageCategory } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import type { TimelineSource } from './timelineSource';
+
+/** Bounds the search for what a server has heard. */
+const MAX_EARLIER_MESSAGES = 200;
+
+/**
+ * The messages whose labels say which Done they carried: those that the caption is about, or else
+ * the one that last moved the proposer's Min in this round.
+ * @param focus the ids of the round's messages
+ */
+export function findDoneCarriers(
+  source: TimelineSource,
+  evidence: readonly Evidence[],
+  focus: ReadonlySet<number>,
+): ReadonlyMap<number, CarriedDone> {
+  const { trace, records, snapshot } = source;
+  const cited = evidence
+    .filter(({ state }) => state === 'min')
+    .flatMap(({ citations }) => citations.flatMap(({ ids }) => ids));
+  const told = cited.flatMap((id) => trace.messages[id - 1]?.endEventIndex ?? []);
+  const carriers = new Map<number, CarriedDone>();
+  for (const movedAt of told.length > 0 ? told : findProposersMove(source, focus)) {
+    const cause = getMessageEndedAt(trace, records.eventAt, movedAt);
+    const done =
+      cause && findCarriedDone(cause.message, getLogProgress(snapshot, cause.to).firstKept);
+    if (done) carriers.set(cause.id, done);
+  }
+  return carriers;
+}
+
+function findProposersMove(source: TimelineSource, focus: ReadonlySet<number>): readonly number[] {
+  const { trace, eventIndex } = source;
+  const prepare = [...focus]
+    .sort((a, b) => b - a)
+    .map((id) => trace.messages[id - 1])
+    .find((one) => one && getMessageCategory(one.message) === 'prepare');
+  if (!prepare) return [];
+  const { notables } = trace;
+  const move = listBetween(notables, prepare.sentEventIndex + 1, eventIndex).findLast(
+    ({ kind, server }) => kind === 'forget' && server === prepare.from,
+  );
+  // Where a fault holds Min back, the point is that it stays, and not how it got there.
+  const isHeld = move && getStanding(source, move.eventIndex).minHeldBy.length > 0;
+  return move && !isHeld ? [move.eventIndex] : [];
+}
+
+/** The Done of a dropped message, if no message before it had brought that to its receiver. */
+export function findLostDone({ trace }: TimelineSource, dropped: TracedMessage): number | null {
+  const readOwn = ({ message }: TracedMessage): number => describeMessage(message).done ?? -1;
+  const readRelayed = ({ message }: TracedMessage): number =>
+    'allDone' in message ? (message.allDone ?? -1) : -1;
+  const droppedAt = dropped.endEventIndex ?? 0;
+  const received = listSentBetween(trace, 0, droppedAt, MAX_EARLIER_MESSAGES).filter(
+    (one) => one.to === dropped.to && getMessageFateAt(one, droppedAt) === 'received',
+  );
+  const relayed = readRelayed(dropped);
+  if (relayed >= 0 && received.every((one) => readRelayed(one) < relayed)) return relayed;
+  const own = readOwn(dropped);
+  const isNews = received.every((one) => one.from !== dropped.from || readOwn(one) < own);
+  return own >= 0 && isNews ? own : null;
+}

@@ -1,0 +1,66 @@
+import { getValueBadge, type ValueBadge } from '#engine/narration/facts/valueBadges';
+import type { Scenario } from '#engine/scenario/format/index';
+import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
+import type { Value } from '#protocols/shared/value';
+import { shortenEntryLabel } from '#protocols/shared/valueLabels';
+import type { Label, LabelPart, Moment } from '../../types/marks';
+import { DEFAULT_STYLE, type TimelineStyle } from './timelineStyle';
+
+export interface LabelContext {
+  readonly scenario: Scenario;
+  readonly terms: ProtocolLabels;
+  /** False if the run has only one slot, which then needs no mention. */
+  readonly namesSlots: boolean;
+  readonly style: TimelineStyle;
+  getMoment(step: number): Moment;
+}
+
+type SlotContext = Pick<LabelContext, 'terms' | 'namesSlots'> & { readonly style?: TimelineStyle };
+
+const MAX_VALUE_LENGTH = 14;
+
+export function getValuePart(
+  value: Value,
+  { scenario }: Pick<LabelContext, 'scenario'>,
+): LabelPart & ValueBadge {
+  const { styleIndex } = getValueBadge(scenario, value);
+  return { text: shortenEntryLabel(value, MAX_VALUE_LENGTH), kind: 'value', styleIndex };
+}
+
+/** "slot 2" or "slots 2–4"; null if slots need no mention. */
+export function formatSlots(first: number, last: number, context: SlotContext): string | null {
+  if (!context.namesSlots) return null;
+  return first === last
+    ? `${getSlotWord(context)} ${first}`
+    : `${context.terms.position}s ${first}–${last}`;
+}
+
+export function getSlotPart(
+  first: number,
+  last: number,
+  context: SlotContext,
+  preposition = '',
+): LabelPart | '' {
+  const text = formatSlots(first, last, context);
+  return text === null ? '' : { text: preposition + text, kind: 'slot', slots: text };
+}
+
+export const getSlotWord = ({ terms, style }: SlotContext): string =>
+  (style ?? DEFAULT_STYLE).abbreviatesSlots ? terms.shortPosition : terms.position;
+
+/** Joins neighbouring words into one part, and leaves out empty ones. */
+export function createLabel(
+  items: readonly (string | LabelPart)[],
+  tone?: LabelPart['tone'],
+): Label {
+  const parts: LabelPart[] = [];
+  for (const item of items) {
+    const last = parts.at(-1);
+    if (typeof item !== 'string') parts.push({ ...item, ...(tone && { tone }) });
+    else if (item === '') continue;
+    else if (last && last.kind === undefined)
+      parts[parts.length - 1] = { ...last, text: `${last.text} ${item}` };
+    else parts.push({ text: item, ...(tone && { tone }) });
+  }
+  return parts;
+}

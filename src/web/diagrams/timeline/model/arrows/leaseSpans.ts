@@ -1,0 +1,45 @@
+import type { Snapshot } from '#engine/scenario/run';
+import { getPresenter } from '#protocols/registry/presenters';
+import type { Address } from '#simulator/address';
+import type { Moment, TimelineSpan } from '../../types/marks';
+import { MAX_DESCRIBED_STEPS } from './timelineNotes';
+import type { TimelineSource } from './timelineSource';
+
+const LOOKS = {
+  valid: { kind: 'lease', label: 'has the lease' },
+  expired: { kind: 'expired-lease', label: 'lease expired' },
+} as const;
+
+/** The periods between two steps in which servers rely on a lease. A window that would take long to replay has none. */
+export function getLeaseSpans(
+  { records, snapshot, scenario }: TimelineSource,
+  firstStep: number,
+  lastStep: number,
+  getMoment: (step: number) => Moment,
+): TimelineSpan[] {
+  const { getLease, hasRole } = getPresenter(snapshot.protocol);
+  if (!getLease || !hasRole('lease', scenario.cluster)) return [];
+  if (lastStep - firstStep > MAX_DESCRIBED_STEPS) return [];
+  const ended: TimelineSpan[] = [];
+  const open = new Map<Address, TimelineSpan>();
+  for (let step = firstStep - 1; step <= lastStep; step++) {
+    for (const { address: lane, state } of records.snapshotAt(step)?.world.nodes ?? []) {
+      const lease = state && getLease(state);
+      const look = lease && LOOKS[lease];
+      const span = open.get(lane);
+      if (span?.kind === look?.kind) continue;
+      if (span) ended.push({ ...span, to: getMoment(step) });
+      if (look) open.set(lane, { ...look, lane, from: getMoment(step), to: null });
+      else open.delete(lane);
+    }
+  }
+  return [...ended, ...open.values()];
+}
+
+/** The server that still relies on a lease after its end. */
+export function findExpiredLease(snapshot: Snapshot | undefined): Address | undefined {
+  if (!snapshot) return undefined;
+  const { getLease } = getPresenter(snapshot.protocol);
+  return snapshot.world.nodes.find(({ state }) => state && getLease?.(state) === 'expired')
+    ?.address;
+}

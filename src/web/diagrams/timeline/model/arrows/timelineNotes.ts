@@ -1,0 +1,135 @@
+import { group } from 'd3-array';
+import type { BranchRecords } from '#engine/history/branchRecords';
+import type { NotableEvent } from '#engine/history/runTrace';
+import { isClerk } from '#protocols/api/clerkCalls';
+import { formatBallot } from '#protocols/shared/ballot';
+import type { Address } from '#simulator/address';
+import type { Importance, Label, NoteKind, TimelineArrow, TimelineNote } from '../../types/marks';
+import { getText } from '../../types/marks';
+import { createLabel, type LabelContext } from './labelParts';
+import { describeStateChanges, type NoteLine } from './stateChanges';
+
+export interface NoteSource {
+  readonly records: BranchRecords;
+  /** The events whose changes are described. */
+  readonly steps: readonly number[];
+  readonly arrows: readonly TimelineArrow[];
+  readonly notables: readonly NotableEvent[];
+  /** Leaves out changes to other slots. */
+  readonly slot: number | null;
+  readonly focusStep: number;
+}
+
+/** Describing an event's changes may replay it, so it is done only for this many. */
+export const MAX_DESCRIBED_STEPS = 200;
+
+const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
+  crash: 'essential',
+  status: 'essential',
+  decision: 'essential',
+  chosen: 'normal',
+  proposal: 'normal',
+  progress: 'minor',
+  slot: 'minor',
+};
+
+/** What happened at the servers. Of the past, only crashes, leaders and chosen values are noted. */
+export function getNotes(
+  { records, steps, arrows, notables, slot, focusStep }: NoteSource,
+  context: LabelContext,
+): TimelineNote[] {
+  const notes = new Map<string, TimelineNote>();
+  const explicitLabels = new Map<Label, NoteLine>();
+  const { noteKinds, explainsChoices } = context.style;
+  function getImportance({ kind, isEvidence }: NoteLine, isPast: boolean): Importance {
+    if (!explainsChoices) return IMPORTANCE[kind];
+    if (isEvidence && !isPast) return 'evidence';
+    return kind === 'decision' ? 'normal' : IMPORTANCE[kind];
+  }
+  const written = new Set<string>();
+  function isRepeated({ kind, label }: NoteLine): boolean {
+    if (!explainsChoices || (kind !== 'decision' && kind !== 'proposal')) return false;
+    return written.size === written.add(getText([label])).size;
+  }
+  function add(lane: Address, step: number, all: readonly NoteLine[]): void {
+    const isPast = step < focusStep;
+    const shown = all.filter(
+      (line) => noteKinds.includes(line.kind) && (!isPast || line.past) && !isRepeated(line),
+    );
+    if (shown.length === 0) return;
+    for (const line of shown) if (line.explicit) explicitLabels.set(line.label, line);
+    const key = `${lane} ${step}`;
+    const earlier = notes.get(key);
+    const lines = shown.map(({ label, past }) => (isPast && past) || label);
+    const ranks = [earlier?.importance, ...shown.map((line) => getImportance(line, isPast))];
+    const importance = (['evidence', 'essential', 'normal'] as const).find((one) =>
+      ranks.includes(one),
+    );
+    notes.set(key, {
+      lane,
+      at: context.getMoment(step),
+      lines: [...(earlier?.lines ?? []), ...lines],
+      kinds: [...(earlier?.kinds ?? []), ...shown.map(({ kind }) => kind)],
+      importance: importance ?? 'minor',
+    });
+  }
+  for (const notable of notables.slice(-MAX_DESCRIBED_STEPS))
+    add(notable.server, notable.eventIndex, describeNotable(notable));
+  const sentByStep = group(arrows, ({ sent }) => sent.step);
+  const endedByStep = new Map(arrows.map((arrow) => [arrow.end.step, arrow]));
+  for (const step of steps) {
+    const before = records.snapshotAt(step - 1);
+    const after = records.snapshotAt(step);
+    const [event, outcome] = [records.eventAt(step), records.recordAt(step)];
+    const server = outcome?.node ?? null;
+    if (!before || !after || !event || !outcome || server === null || isClerk(server)) continue;
+    if (event.type === 'restart' || event.type === 'crash') continue;
+    const sent = sentByStep.get(step)?.map(({ category }) => category) ?? [];
+    const received = endedByStep.get(step);
+    const serverStep = { server, event, outcome, before, after, sent, received };
+    add(server, step, describeStateChanges(serverStep, context, slot));
+  }
+  const brief = [...notes.values()].sort((a, b) => a.at.step - b.at.step);
+  if (explicitLabels.size === 0) return brief;
+  const reword = (form: 'explicit' | 'placed'): TimelineNote[] =>
+    brief.map((note) => ({
+      ...note,
+      lines: note.lines.map((line) => explicitLabels.get(line)?.[form] ?? line),
+    }));
+  const explicit = reword('explicit');
+  const strong = arrows.filter(({ focus }) => focus !== 'past');
+  if (countParts([...strong, ...explicit], 'value') > 1) return explicit;
+  return countParts(strong, 'slot') > 1 ? reword('placed') : brief;
+}
+
+const countParts = (
+  items: readonly (TimelineArrow | TimelineNote)[],
+  wanted: 'value' | 'slot',
+): number =>
+  new Set(
+    items
+      .flatMap(({ lines }) => lines.flat())
+      .flatMap(({ kind, text }) => (kind === wanted ? text : [])),
+  ).size;
+
+/** The notable events that are not evident from a change of state. */
+export function describeNotable({
+  kind,
+  ballot,
+}: Pick<NotableEvent, 'kind' | 'ballot'>): readonly NoteLine[] {
+  const status = (label: Label): NoteLine => ({ kind: 'status', label, past: label });
+  const action = (label: Label): NoteLine => ({ ...status(label), isEvidence: true });
+  const lines: Partial<Record<NotableEvent['kind'], NoteLine>> = {
+    crash: { ...action(createLabel(['crashed'], 'fault')), kind: 'crash' },
+    restart: action(createLabel(['restarted'], 'strong')),
+    pause: action(createLabel(['suspended'], 'fault')),
+    resume: action(createLabel(['resumed'], 'strong')),
+    lead: status(createLabel(['leader', formatBallot(ballot ?? null)], 'strong')),
+    stepDown: { kind: 'decision', label: createLabel(['preempted'], 'fault') },
+    missedHeartbeat: { kind: 'decision', label: createLabel(['no heartbeat'], 'fault') },
+    droppedRequest: { kind: 'decision', label: createLabel(['not the leader: drops it']) },
+    retry: { kind: 'proposal', label: createLabel(['tries again']) },
+    poll: { kind: 'progress', label: createLabel(['polls Status']) },
+  };
+  return lines[kind] ? [lines[kind]] : [];
+}

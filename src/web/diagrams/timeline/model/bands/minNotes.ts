@@ -1,0 +1,39 @@
+/* The log shows only where Min is now, so the lanes say when it had to wait and when it moved on. */
+
+import { getStanding } from '#engine/history/traceQueries';
+import type { Band } from '#engine/narration/facts/divideIntoBands';
+import { findLeapAfterLag } from '#engine/narration/facts/minLeap';
+import { getLogProgress } from '#engine/snapshot/logMarkers';
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatServers } from '#protocols/shared/ruleText';
+import type { TimelineNote } from '../../types/marks';
+import type { ColumnSource } from '../columns/columnParts';
+import { createLaneNote } from './laneMarks';
+
+const hasMin = ({ snapshot }: ColumnSource): boolean => !getProtocol(snapshot.protocol).hasLeader;
+
+/** @param band the last round of a block */
+export function noteWaitingMin(source: ColumnSource, { subject }: Band): readonly TimelineNote[] {
+  if (subject.kind !== 'attempt' || !hasMin(source)) return [];
+  const { minHeldBy } = getStanding(source, subject.start);
+  if (minHeldBy.length === 0) return [];
+  const rows = ['Min waits', `for ${formatServers(minHeldBy)}`];
+  return [createLaneNote(source, subject.attempt.server, subject.start, rows, 'fault')];
+}
+
+/** Marks where Min has passed several slots at once, just after a server has lagged behind. */
+export function noteLeapingMin(source: ColumnSource, band: Band): readonly TimelineNote[] {
+  if (!hasMin(source)) return [];
+  const leap = findLeapAfterLag(source, band.firstStep, band.lastStep);
+  const after = leap && source.records.snapshotAt(leap.eventIndex);
+  if (!after) return [];
+  const { server, eventIndex } = leap;
+  const text = `Min moves to ${getLogProgress(after, server).firstKept}`;
+  return [
+    {
+      ...createLaneNote(source, server, eventIndex, [text]),
+      importance: 'essential',
+      isBehindHeadings: true,
+    },
+  ];
+}

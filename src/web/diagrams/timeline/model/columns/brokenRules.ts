@@ -1,0 +1,122 @@
+/* Marks the step at which a server first departed from the protocol, and says what harm came of it. */
+
+import type { Contest } from '#engine/narration/facts/contest';
+import {
+  type BallotPhase,
+  isCountedPromise,
+  isVote,
+  listPhases,
+} from '#engine/narration/facts/phases';
+import { getMainViolationPerStep } from '#engine/safety/mainViolation';
+import { VIOLATION_TITLES, type Violation } from '#protocols/api/properties/property';
+import { pluralize } from '#protocols/shared/ruleText';
+import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
+import type { Label } from '../../types/marks';
+import { type ColumnSource, getChip } from './columnParts';
+
+/** What a server did in one column, and what it should have done. */
+interface Breach {
+  readonly lane: number;
+  readonly deed: string;
+  readonly duty: string;
+  isIn(column: Column): boolean;
+}
+
+export function markBrokenRule(
+  source: ColumnSource,
+  contest: Contest,
+  model: ColumnsModel,
+): ColumnsModel {
+  // Later violations follow from the first, so the servers that commit them are not to blame.
+  const [first] = getMainViolationPerStep(
+    source.snapshot.violations.filter(({ kind }) => kind === 'rule'),
+  );
+  const isInSlot = first !== undefined && (first.proof.position ?? contest.slot) === contest.slot;
+  const breaches = isInSlot ? listBreaches(source, contest, first) : [];
+  const violation = describeHarm(source, contest);
+  if (breaches.length === 0) return { ...model, violation };
+  const columns = model.columns.map((column) => {
+    const breach = breaches.find((one) => one.isIn(column));
+    // A broken rule may have ignored any of the promises.
+    return breach ? blame(column, breach) : { ...column, isRoutine: false };
+  });
+  return { ...model, columns, violation };
+}
+
+function listBreaches(
+  source: ColumnSource,
+  contest: Contest,
+  violation: Violation,
+): readonly Breach[] {
+  const { property, step, event } = violation;
+  const phases = listPhases(source, contest);
+  const lane = Number(violation.because.server);
+  if (property.endsWith('accept-guard')) {
+    const isVoteAtStep = ({ kind, request, own }: ColumnMark): boolean =>
+      kind === 'accepted' && (own?.step ?? request?.end.step) === step;
+    const isIn = ({ marks }: Column): boolean => marks.some(isVoteAtStep);
+    return [{ lane, deed: source.terms.accepted, duty: 'should reject', isIn }];
+  }
+  if (event.type === 'restart' && property === 'SD-promise-monotone') {
+    const voted = phases.findLast(({ responses }) =>
+      responses.some((one) => one.acceptor === lane && isVote(one) && one.eventIndex < step),
+    )?.ballot.proposal;
+    const hasLostVote = voted && violation.because.vote === null;
+    const deed = `forgot ${hasLostVote ? getChip(source, voted.value).text : 'its ballot'}`;
+    return [{ lane, deed, duty: 'should keep it', isIn: ({ key }) => key === `restart ${step}` }];
+  }
+  // The checker reports only the first ballot that goes on too soon, which may not be the harmful one.
+  if (property === 'MP-quorum' || property === 'SD-quorum-distinct')
+    return phases.flatMap((phase) => findShortQuorum(phase, step) ?? []);
+  return phases.flatMap((phase) => findIgnoredVote(source, phase, step) ?? []);
+}
+
+const isColumnOf =
+  ({ kind, startedAt, ballot }: BallotPhase): Breach['isIn'] =>
+  ({ key, firstStep, proposer }) =>
+    key.startsWith(kind) && firstStep === startedAt && proposer === ballot.proposer;
+
+function findShortQuorum(phase: BallotPhase, step: number): Breach | null {
+  const { kind, ballot, responses, majority } = phase;
+  const promises = responses.filter(isCountedPromise);
+  const hasGoneOn =
+    ballot.proposal !== null || promises.some(({ reply }) => reply?.endEventIndex === step);
+  if (kind !== 'prepare' || !hasGoneOn || promises.length >= majority) return null;
+  const deed = pluralize(promises.length, 'promise');
+  return { lane: ballot.proposer, deed, duty: `should await ${majority}`, isIn: isColumnOf(phase) };
+}
+
+function findIgnoredVote(source: ColumnSource, phase: BallotPhase, step: number): Breach | null {
+  const { proposal, proposer } = phase.ballot;
+  if (phase.kind !== 'accept' || phase.startedAt !== step || !proposal?.highest) return null;
+  if (proposal.highest.value === proposal.value) return null;
+  return {
+    lane: proposer,
+    deed: `sends ${getChip(source, proposal.value).text}`,
+    duty: `should adopt ${getChip(source, proposal.highest.value).text}`,
+    isIn: isColumnOf(phase),
+  };
+}
+
+/** A proposer that is no acceptor has no mark until it is blamed. */
+function blame(column: Column, { lane, deed, duty }: Breach): Column {
+  const blamed: ColumnMark = {
+    ...(column.marks.find((mark) => mark.lane === lane) ?? { lane, kind: 'proposed' }),
+    fullLabel: [[{ text: `⚠ ${deed}`, tone: 'warning' }], [{ text: duty, tone: 'strong' }]],
+    label: [{ text: `⚠ ${duty}`, tone: 'warning' }],
+    briefLabel: undefined,
+    brokenRule: `${VIOLATION_TITLES.rule}: ${deed}, but ${duty}`,
+  };
+  const others = column.marks.filter((mark) => mark.lane !== lane);
+  const marks = [...others, blamed].sort((a, b) => a.lane - b.lane);
+  return { ...column, marks, importance: 'pointed' };
+}
+
+function describeHarm(source: ColumnSource, { choices, slot }: Contest): Label | undefined {
+  const [first, second] = choices.map(({ value }) => getChip(source, value).text);
+  if (second === undefined) return undefined;
+  const { chosen, position } = source.terms;
+  const title = `✕ ${VIOLATION_TITLES.outcome}`;
+  const text = `${title}: both ${first} and ${second} are ${chosen} in ${position} ${slot}`;
+  return [{ text, narrowText: title, tone: 'fault' }];
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { layOut, openRun } from '#testing/engine/narration/clicks.testkit';
+import { withCitedColumns } from './citedColumns';
+import { buildBallotsTimeline } from './columnTimeline';
+
+test('no fold hides the column of a cited message', () => {
+  const run = openRun({ clerks: 3 });
+  for (const client of [0, 1, 2]) run.call(client, 'put', String(client));
+  run.rest();
+  const model = buildBallotsTimeline(run.source(), 0);
+  const listShown = (one) =>
+    layOut(one, run.state(), { width: 560, height: 300, em: 14 }).columns.columns.map(
+      ({ column }) => column.key,
+    );
+  const folded = model.columns.columns.filter(({ key }) => !listShown(model).includes(key));
+  const marks = folded.flatMap(({ key, marks }) =>
+    marks.flatMap(({ message }) => (message ? { key, id: message.id } : [])),
+  );
+  expect(marks.length).toBeGreaterThan(0);
+  for (const { key, id } of marks)
+    expect(
+      listShown({
+        ...model,
+        columns: withCitedColumns(model.columns, { citations: [{ ids: [id] }] }),
+      }),
+    ).toContain(key);
+});

@@ -1,0 +1,86 @@
+import { deepStrictEqual } from 'node:assert';
+import { expect } from 'vitest';
+import { resolveCaption } from '#engine/session/views/caption';
+import { findOutcome } from '#engine/session/views/findOutcome';
+import { boxesOverlap } from '#lib/geometry';
+import { findEvidenceProblems } from '#testing/claims/evidence.testkit';
+import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
+import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
+import { layOut } from '#testing/engine/narration/clicks.testkit';
+import { getMarkTarget } from '../../layout/columns/findColumnTarget';
+import { findTarget } from '../../layout/findTarget';
+import { layoutTimeline } from '../../layout/layout';
+import { getText } from '../../types/marks';
+
+/** The joined picture on a laptop and in a window of 1024×768. */
+const PICTURES = [
+  { width: 1320, height: 330, em: 14 },
+  { width: 976, height: 263, em: 14 },
+];
+
+/** The plot on a phone that is 390 px wide, in em. */
+export const PHONE_PLOT = {
+  width: 22,
+  height: 18,
+  nameWidth: 2.3,
+  spacing: 'even',
+  zoom: 1,
+  maxStretch: 4,
+};
+
+/** Lays a model out in every size, and checks that no text or mark covers another, and that each mark takes its click. */
+export function checkLayouts(model, state) {
+  const layouts = [
+    ...PICTURES.map((picture) => layOut(model, state, picture)),
+    layoutTimeline(model, PHONE_PLOT),
+  ];
+  for (const layout of layouts) {
+    if (model.hasOnlyColumns && model.columns?.columns.length > 0)
+      expect(layout.columns).not.toBeNull();
+    if (!layout.columns) continue;
+    const { columns, folds, bars, texts } = layout.columns;
+    const marks = columns.flatMap((placed) => placed.marks);
+    const parts = [
+      ...[
+        ...columns.flatMap((one) => one.texts),
+        ...[...folds, ...bars].flatMap((one) => one.texts),
+        ...texts,
+      ].map(({ label, box }) => ({ name: getText([label]), box })),
+      ...marks.map(({ mark, box }) => ({ name: `${mark.kind} mark on S${mark.lane}`, box })),
+    ];
+    const labels = layout.labels.map(({ request, box }) => ({ name: getText(request.rows), box }));
+    const overlaps = parts.flatMap((a, i) =>
+      [...parts.slice(i + 1), ...labels]
+        .filter((b) => boxesOverlap(a.box, b.box, -0.02))
+        .map((b) => `${a.name} | ${b.name}`),
+    );
+    expect(overlaps).toEqual([]);
+    expect(parts.filter(({ box }) => box.y < -0.02).map(({ name }) => name)).toEqual([]);
+    const footers = columns.flatMap((one) => one.texts).filter(({ kind }) => kind === 'footer');
+    expect(footers.filter(({ box }) => box.x + box.width > layout.width + 0.02)).toEqual([]);
+    for (const { mark, box } of marks.filter((one) => getMarkTarget(one.mark))) {
+      const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2, reach: 0.45 };
+      // This runs for every mark at every stop, where `expect` would take longer than the search.
+      deepStrictEqual(
+        findTarget(layout, middle, () => true),
+        getMarkTarget(mark),
+      );
+    }
+  }
+}
+
+/** @param checksMilestones their claims know only the sentences of runs with a single request */
+export function checkCaption(run, checksMilestones = true) {
+  const { captionTopic } = run.state();
+  const caption = run.caption();
+  expect(
+    findEvidenceProblems(resolveCaption(run.state(), run.session.record), run.state()),
+    caption,
+  ).toEqual([]);
+  const isOutcome = findOutcome(run.state(), run.session.record) !== null;
+  // The answer's own sentence is checked with those of the rules.
+  if (/^C\d gets a reply/.test(caption) || (!isOutcome && !checksMilestones)) return;
+  const observed = observeRun(run);
+  if (isOutcome) expect(findFalseSentences(caption, observed), caption).toEqual([]);
+  else expect(findFalseMilestoneSentences(caption, captionTopic, observed), caption).toEqual([]);
+}

@@ -1,0 +1,80 @@
+/* The order in which the columns of *Instances* are folded. Folding spares what the user did and what came of it. */
+
+import type { DecisionEvent } from '#engine/history/slotTrace';
+import { findLagOf } from '#engine/narration/facts/catchUps';
+import type {
+  CatchUpEntry,
+  DecidedEntry,
+  HistoryEntry,
+  StatusEntry,
+} from '#engine/narration/facts/slotHistory';
+import { decodeOperation } from '#protocols/shared/kv/index';
+import { NO_OP } from '#protocols/shared/value';
+import type { Column } from '../../types/columns';
+import { isProposedAgain } from './catchUpColumn';
+import type { ColumnSource } from './columnParts';
+
+type Rank = Pick<Column, 'importance' | 'noise'>;
+
+/** Such columns are folded from the oldest on. */
+const ORDINARY: Rank = { importance: undefined };
+const KEPT: Rank = { importance: 'kept' };
+
+/** @param isBusy under Keep sending, folds that come and go between the columns would keep them all moving */
+export function rankEntry(
+  source: ColumnSource,
+  entry: HistoryEntry,
+  entries: readonly HistoryEntry[],
+  isBusy: boolean,
+): Rank {
+  switch (entry.kind) {
+    case 'decided':
+      return isRoutineRequest(entry, entries) ? ORDINARY : KEPT;
+    case 'unfinished': {
+      const isEndedNoOp = Number.isFinite(entry.overtakenAt) && entry.proposal.value === NO_OP;
+      return isEndedNoOp ? { importance: 'minor' } : KEPT;
+    }
+    case 'catchUp':
+      if (!isMerelyLate(source, entry)) return KEPT;
+      return isBusy ? ORDINARY : { importance: 'minor', noise: 'message' };
+    case 'status':
+      return entry.event.kind === 'lead' ? rankElection(entry, entries) : KEPT;
+    case 'refused':
+      return KEPT;
+  }
+}
+
+/** Whether a client's request has simply succeeded: without a rival, and without a hole to wait for. */
+function isRoutineRequest(
+  { slot, value, decisions }: DecidedEntry,
+  entries: readonly HistoryEntry[],
+): boolean {
+  const isContested = entries.some(
+    (other) => other.kind === 'unfinished' && other.proposal.slot === slot,
+  );
+  const waitsForNoOp = entries.some(
+    (other) =>
+      other.kind === 'decided' &&
+      other.value === NO_OP &&
+      other.slot === slot - 1 &&
+      (other.decisions[0] as DecisionEvent).eventIndex > (decisions[0] as DecisionEvent).eventIndex,
+  );
+  const isRequest = decodeOperation(value) !== null;
+  return isRequest && !isContested && !waitsForNoOp && !decisions[0]?.isConflict;
+}
+
+/** Whether the servers have missed nothing, and have a column only because something else came first. */
+const isMerelyLate = (source: ColumnSource, entry: CatchUpEntry): boolean =>
+  entry.lostValue === undefined &&
+  !isProposedAgain(source, entry) &&
+  entry.decisions.every((one) => findLagOf(source.trace, one) === null);
+
+/** A takeover is told by the election that won. One that the next replaces at once has changed nothing. */
+function rankElection(entry: StatusEntry, entries: readonly HistoryEntry[]): Rank {
+  const isElection = (one: HistoryEntry | undefined): boolean =>
+    one?.kind === 'status' && one.event.kind === 'lead';
+  const index = entries.indexOf(entry);
+  if (isElection(entries[index + 1])) return { importance: 'minor', noise: 'election' };
+  const isTakeover = index > 0;
+  return isTakeover && entry === entries.findLast(isElection) ? KEPT : ORDINARY;
+}

@@ -1,0 +1,102 @@
+import type { SlotEvent } from '#engine/history/slotTrace';
+import {
+  findContest,
+  findContestWithElections,
+  listDecisions,
+} from '#engine/narration/facts/contest';
+import { findRoundEnd } from '#engine/narration/facts/openRound';
+import { getHighestSlot } from '#engine/snapshot/logCells';
+import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import { formatAddress } from '#simulator/address';
+import type { ColumnsModel } from '../../types/columns';
+import type { TimelineModel } from '../../types/timelineModel';
+import { getLaneState } from '../arrows/laneState';
+import type { TimelineSource } from '../arrows/timelineSource';
+import { buildBallotColumns } from './ballotColumns';
+import type { BallotOptions } from './ballotContext';
+import { markBrokenRule } from './brokenRules';
+import { type ColumnSource, goBackTo } from './columnParts';
+import { buildInstanceColumns, type InstanceOptions } from './instanceColumns';
+import { addMovedColumns } from './movedColumns';
+import { addPreemptions } from './preemptions';
+
+// The two pictures that consist of columns alone.
+
+/** More than the widest window has room for. */
+const MAX_COLUMNS_IN_VIEW = 48;
+
+export const toColumnSource = (source: TimelineSource): ColumnSource => ({
+  ...source,
+  terms: getProtocolLabels(source.snapshot.protocol, source.vocabulary),
+});
+
+/** *Instances*: the whole run. */
+export function buildInstancesTimeline(
+  source: TimelineSource,
+  options: Omit<InstanceOptions, 'minEntries'> = {},
+): TimelineModel {
+  const minEntries = MAX_COLUMNS_IN_VIEW + (options.pannedBy ?? 0);
+  return toTimeline(
+    source,
+    buildInstanceColumns(toColumnSource(source), { ...options, minEntries }),
+  );
+}
+
+interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
+  /** Adds what a slide leaves to its caption: the slot, where its losers went, preemptions and broken rules. */
+  readonly isWholeStory?: boolean;
+  /** Begins with the run's first election, instead of the first that the slot had to wait for. */
+  readonly showsElections?: boolean;
+}
+
+/** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
+export function buildBallotsTimeline(
+  source: TimelineSource,
+  slot: number,
+  options: ContestOptions = {},
+): TimelineModel {
+  // A single server sends no messages, so its ballots leave nothing to draw but their result.
+  const isInOtherSlot = (event: SlotEvent): boolean => 'slot' in event && event.slot !== slot;
+  const isDecidedAlone =
+    source.snapshot.world.nodes.length === 1 && listDecisions(source, slot).length > 0;
+  const recent = findContest(source, slot, 1);
+  if (isDecidedAlone && !recent)
+    return buildInstancesTimeline(source, { isLeftOut: isInOtherSlot, showsMin: false });
+  const seen = toColumnSource(recent ? source : goBackToDecision(source, slot));
+  const contest = options.showsElections
+    ? findContestWithElections(seen, Math.max(slot, seen.terms.first))
+    : (recent ?? findContest(seen, slot, 1));
+  const namesSlot = options.isWholeStory || getHighestSlot(source.snapshot) > seen.terms.first;
+  if (!contest) return toTimeline(source, undefined);
+  const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
+  if (!options.isWholeStory) return toTimeline(source, columns);
+  const whole = addMovedColumns(seen, contest, addPreemptions(seen, columns));
+  return toTimeline(source, markBrokenRule(seen, contest, whole));
+}
+
+/** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */
+function goBackToDecision(source: TimelineSource, slot: number): TimelineSource {
+  const [decision] = listDecisions(source, slot);
+  return decision ? goBackTo(source, findRoundEnd(source, slot, decision.eventIndex)) : source;
+}
+
+function toTimeline(
+  { snapshot, eventIndex }: TimelineSource,
+  columns: ColumnsModel | undefined,
+): TimelineModel {
+  return {
+    lanes: snapshot.world.nodes.map(({ address }) => ({
+      id: address,
+      name: formatAddress(address),
+      state: getLaneState(snapshot, address),
+    })),
+    arrows: [],
+    notes: [],
+    spans: [],
+    markers: [],
+    firstStep: eventIndex + 1,
+    currentStep: eventIndex,
+    columns,
+    hasOnlyColumns: true,
+  };
+}

@@ -1,0 +1,130 @@
+/* Checks against the trace that columns tell the truth about time. It reads only what a picture shows. */
+
+import { deepStrictEqual } from 'node:assert';
+import { decodeOperation } from '#protocols/shared/kv/index';
+import { formatAddress } from '#simulator/address';
+import { getText } from '../../types/marks';
+
+const STATUS_KEY = /^(crash|restart|pause|resume|network|lead) /;
+const DECISION_MARKS = ['decided', 'learned'];
+
+/** From when to when each fault, repair and won election took place. Only a phase 1 takes time. */
+const listTurningPoints = (columns) =>
+  columns.flatMap(({ key, name, firstStep, footer = [], tally }, index) => {
+    if (STATUS_KEY.test(key)) return { name, index, began: firstStep, ended: firstStep };
+    if (!getText([footer]).endsWith('is leader')) return [];
+    return { name, index, began: firstStep, ended: tally.steps[tally.majority - 1] };
+  });
+
+/** The decisions that a mark shows. Its squares name their slots, and a server that loses its disk decides again. */
+function listDecisions({ trace, eventIndex }, column, mark) {
+  const slots = mark.label.map(({ text }) => Number(text));
+  const isShown = (one) => mark.kind === 'learned' || slots.includes(one.slot);
+  const step = mark.kind === 'learned' ? (mark.own?.step ?? mark.request.end.step) : null;
+  return trace.slotEvents.filter(
+    (one) =>
+      one.kind === 'decision' &&
+      one.server === mark.lane &&
+      one.eventIndex <= Math.min(eventIndex, column.lastStep) &&
+      (step === null ? one.eventIndex >= column.firstStep : one.eventIndex === step) &&
+      isShown(one),
+  );
+}
+
+/** The events that a mark shows. A message that has not arrived stands where it was sent. */
+function listSteps(source, column, mark) {
+  if (DECISION_MARKS.includes(mark.kind)) {
+    const decisions = listDecisions(source, column, mark);
+    deepStrictEqual(decisions.length > 0, true, `S${mark.lane} decides in ${column.name}`);
+    return decisions.map(({ eventIndex }) => eventIndex);
+  }
+  if (mark.own) return [mark.own.step];
+  const message = source.trace.messages[(mark.request ?? mark.message)?.id - 1];
+  if (!message) return [column.firstStep];
+  const hasArrived = mark.kind !== 'lost' && mark.kind !== 'pending';
+  return [hasArrived ? message.endEventIndex : message.sentEventIndex];
+}
+
+function findMisplacedMarks(source, columns) {
+  const points = listTurningPoints(columns);
+  return columns.flatMap((column, at) =>
+    column.marks.flatMap((mark) =>
+      listSteps(source, column, mark).flatMap((step) =>
+        points
+          .filter(({ index, began, ended }) =>
+            at < index ? step > ended : at > index && step < began,
+          )
+          .map(({ name }) => `S${mark.lane} in “${column.name}” is on the wrong side of “${name}”`),
+      ),
+    ),
+  );
+}
+
+/** An answer waits for its server to decide its slot and all before it, and stands after any fault in between. */
+function findEarlyAnswers(source, columns) {
+  const { trace, snapshot } = source;
+  const points = listTurningPoints(columns);
+  return columns.flatMap((column, at) => {
+    const [client] = /^C\d/.exec(getText([column.remark ?? []])) ?? [];
+    if (!client || column.footer) return [];
+    const { clerk, id } = columns
+      .slice(0, at + 1)
+      .flatMap(({ decidedValue }) => (decidedValue && decodeOperation(decidedValue)) || [])
+      .findLast((one) => formatAddress(one.clerk) === client);
+    const call = snapshot.facts.calls.find((one) => one.clerk === clerk && one.id === id);
+    const reply = trace.messages.find(
+      ({ message, to, fate, endedAt }) =>
+        message.kind === 'reply' &&
+        to === clerk &&
+        message.id === id &&
+        fate === 'received' &&
+        endedAt === call.returnedAt,
+    );
+    const { slot } = trace.slotEvents.find((one) => {
+      const operation = one.kind === 'decision' && decodeOperation(one.value);
+      return operation && operation.clerk === clerk && operation.id === id;
+    });
+    const isAwaited = (one) => one.slot <= slot && one.eventIndex <= reply.sentEventIndex;
+    const awaited = columns
+      .slice(at + 1)
+      .filter((later) =>
+        later.marks
+          .filter(({ kind, lane }) => DECISION_MARKS.includes(kind) && lane === reply.from)
+          .some((mark) => listDecisions(source, later, mark).some(isAwaited)),
+      );
+    const earlier = points.filter(({ index, ended }) => index > at && ended < reply.sentEventIndex);
+    return [...awaited, ...earlier].map(({ name }) => `${client}’s answer stands before “${name}”`);
+  });
+}
+
+export function checkTimes(source, { columns }) {
+  deepStrictEqual(
+    [...findMisplacedMarks(source, columns), ...findEarlyAnswers(source, columns)],
+    [],
+  );
+}
+
+/** Whatever lies under a bar that names a slot belongs to that slot, or to none. */
+export function checkBars(model, { bars, folds, columns }) {
+  const places = [
+    ...columns.map(({ column, x1, x2 }) => ({ x1, x2, contents: [column] })),
+    ...folds.map(({ first, last, x1, x2 }) => ({
+      x1,
+      x2,
+      contents: model.columns.slice(Math.max(0, first), last + 1),
+    })),
+  ];
+  for (const { box, texts, isViolation } of bars) {
+    const [named] = /\d+$/.exec(getText(texts.map(({ label }) => label))) ?? [];
+    if (isViolation || !named) continue;
+    const strangers = places
+      .filter(({ x1, x2 }) => x1 < box.x + box.width && box.x < x2)
+      .flatMap(({ contents }) => contents)
+      .filter(({ slotName }) => slotName && slotName[0].narrowText !== named);
+    deepStrictEqual(
+      strangers.map(({ name }) => name),
+      [],
+      `under the bar of slot ${named}`,
+    );
+  }
+}

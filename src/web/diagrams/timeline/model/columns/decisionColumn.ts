@@ -1,0 +1,94 @@
+/* The column of *Ballots* in which servers learn the slot's value. It also shows who was told in vain. */
+
+import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
+import type { DecisionEvent } from '#engine/history/slotTrace';
+import { formatValueLabel } from '#engine/narration/facts/valueBadges';
+import { formatAddress } from '#simulator/address';
+import type { Column, ColumnMark } from '../../types/columns';
+import type { Label } from '../../types/marks';
+import { getJourney } from '../arrows/timelineArrows';
+import type { BallotContext } from './ballotContext';
+import {
+  announcesDecision,
+  getChip,
+  getColumnMessage,
+  getDecidedLabel,
+  getLostMark,
+  getSlotName,
+  listAnnouncements,
+} from './columnParts';
+import type { DecisionsEntry } from './phaseHistory';
+
+/** Null if a slide hides all its messages. */
+export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry): Column | null {
+  const { terms, contest } = context;
+  const { decisions } = entry;
+  const first = decisions[0] as DecisionEvent;
+  const announcements = listAnnouncements(context, first);
+  const isHidden =
+    announcements.length > 0 && announcements.every((one) => context.isHidden?.(one));
+  if (isHidden) return null;
+
+  const chip = getChip(context, first.value);
+  const title: Label = [{ text: terms.decided, tone: 'decided' }];
+  const marks = [
+    ...decisions.map((decision) => getLearnedMark(context, decision)),
+    ...announcements.flatMap((one) => getUndeliveredMark(context, one) ?? []),
+  ];
+  // A server that catches up later must not fold the ballots that explain the choice.
+  const isFirst = context.entries.find(({ kind }) => kind === 'decisions') === entry;
+  const isRepetition = !isFirst && contest.choices.length === 1;
+  return {
+    key: `decided ${first.eventIndex}`,
+    name: `${terms.decided} ${formatValueLabel(first.value)}`,
+    firstStep: first.eventIndex,
+    lastStep: decisions.at(-1)?.eventIndex ?? first.eventIndex,
+    heading: [title, [chip]],
+    fullHeading: [title, [], [chip]],
+    brief: { heading: [[{ text: '✓', tone: 'decided' }]] },
+    slotName: getSlotName(context, contest.slot),
+    marks: keepFirstOnEachLane(marks).sort((a, b) => a.lane - b.lane),
+    line: { kind: 'solid', tone: 'decided', styleIndex: chip.styleIndex ?? null },
+    importance: isFirst ? 'kept' : 'minor',
+    noise: isRepetition ? 'message' : undefined,
+    isRoutine: isRepetition,
+    decidedValue: isFirst ? first.value : undefined,
+    proposer: announcements[0]?.from,
+  };
+}
+
+/** A server that has learned the value some other way has no use for the announcement that it missed. */
+const keepFirstOnEachLane = (marks: readonly ColumnMark[]): ColumnMark[] =>
+  marks.filter((mark) => marks.find(({ lane }) => lane === mark.lane) === mark);
+
+/** A server is either told the decision by a message, or finds it by counting the votes itself. */
+function getLearnedMark(context: BallotContext, decision: DecisionEvent): ColumnMark {
+  const { server: lane, value, causeId, eventIndex: step } = decision;
+  const mark: ColumnMark = { lane, kind: 'learned', label: getDecidedLabel(context, value) };
+  const cause = context.trace.messages[(causeId ?? 0) - 1];
+  const wasTold = cause !== undefined && announcesDecision(cause, context.contest.slot);
+  if (!wasTold)
+    return { ...mark, own: { name: `${formatAddress(lane)} ${context.terms.decided}`, step } };
+  return {
+    ...mark,
+    message: getColumnMessage(context, cause),
+    request: getJourney(cause, context),
+  };
+}
+
+/** For an announcement that is in flight or was dropped. A crashed server's lane already says why it hears nothing. */
+function getUndeliveredMark(
+  context: BallotContext,
+  announcement: TracedMessage,
+): ColumnMark | null {
+  const lane = announcement.to;
+  const fate = getMessageFateAt(announcement, context.eventIndex);
+  const isDown = context.snapshot.world.nodes[lane - 1]?.status === 'crashed';
+  if (isDown || fate === 'received' || fate === 'crashed') return null;
+  return {
+    lane,
+    ...(fate === 'underWay' ? { kind: 'pending' } : getLostMark(announcement)),
+    message: getColumnMessage(context, announcement),
+    request: getJourney(announcement, context),
+  };
+}

@@ -1,0 +1,105 @@
+/*
+ * A long contest has more phases than a picture has room for, and most of them change nothing.
+ * These rules find the phases that explain its result, so that the layout folds the others first.
+ */
+
+import type { Contest, ContestBallot } from '#engine/narration/facts/contest';
+import type { BallotPhase } from '#engine/narration/facts/phases';
+import { describeMessage } from '#protocols/registry/presenters';
+import { compareBallots } from '#protocols/shared/ballot';
+import { NO_OP } from '#protocols/shared/value';
+import type { Column } from '../../types/columns';
+import type { BallotContext } from './ballotContext';
+
+/** Two ballots take this many columns, which a reader can still take in at once. */
+const MAX_EQUAL_PHASES = 4;
+
+export function getPhaseImportance(
+  context: BallotContext,
+  phase: BallotPhase,
+): Column['importance'] {
+  const { contest } = context;
+  const { ballot } = phase;
+  // The user may still want to release an accept that is held.
+  if (hasAcceptInFlight(context, ballot)) return 'kept';
+  if (castsFirstVotes(contest, phase) || isDecisive(contest, ballot)) return 'kept';
+  if (!hasEndedInPhase1(contest, ballot)) return undefined;
+  // A ballot that ended in phase 1 has left no vote that anyone could adopt.
+  if (!isUnansweredFirstTry(contest, ballot)) return 'minor';
+  // The closing caption says why a value has lost.
+  const hasLost = contest.choices.some(({ value }) => value !== ballot.ownValue);
+  return hasLost ? 'cited' : 'kept';
+}
+
+/**
+ * When a leader fails, several servers may stand for election at once. A ballot that a higher one
+ * replaced before it got a vote has changed nothing, and its accepts fold together with it.
+ */
+export function isSupersededElection(context: BallotContext, ballot: ContestBallot): boolean {
+  if (ballot.ownValue !== null) return false;
+  const phases = context.entries.flatMap((entry) =>
+    entry.kind === 'phase' && entry.phase.ballot === ballot ? entry.phase : [],
+  );
+  const isElection = phases.some(({ kind }) => kind === 'prepare');
+  const hasVote = phases.some(({ responses }) =>
+    responses.some(({ result }) => result === 'accepted'),
+  );
+  const hasSuccessor = context.contest.ballots.some(
+    (other) => other.proposal !== null && compareBallots(other.ballot, ballot.ballot) > 0,
+  );
+  return isElection && hasSuccessor && !hasVote && !hasAcceptInFlight(context, ballot);
+}
+
+export const hasEndedInPhase1 = ({ choices }: Contest, ballot: ContestBallot): boolean =>
+  ballot.proposal === null && (ballot.supersededAt !== null || choices.length > 0);
+
+/** Whether, in a long contest, a phase 1 has simply succeeded: it has found no vote, stopped no rival and led to no choice. */
+export function isUneventfulPrepare(
+  { phaseCount, rejections, contest }: BallotContext,
+  { kind, ballot, responses }: BallotPhase,
+): boolean {
+  if (kind !== 'prepare' || !ballot.proposal || phaseCount <= MAX_EQUAL_PHASES) return false;
+  const hasChosen = contest.choices.some((one) => compareBallots(one.ballot, ballot.ballot) === 0);
+  const hasStoppedRival = rejections.some(
+    ({ higherBallot = null }) => compareBallots(higherBallot, ballot.ballot) === 0,
+  );
+  const hasOnlyEmptyPromises = responses.every(
+    ({ vote, result }) => !vote && result !== 'rejected',
+  );
+  return !hasChosen && !hasStoppedRival && hasOnlyEmptyPromises;
+}
+
+const hasAcceptInFlight = ({ entries }: BallotContext, ballot: ContestBallot): boolean =>
+  entries.some(
+    (entry) =>
+      entry.kind === 'phase' &&
+      entry.phase.kind === 'accept' &&
+      entry.phase.ballot === ballot &&
+      entry.responses.some(({ result }) => result === 'inFlight'),
+  );
+
+/** A value's first votes are what later promises report. */
+function castsFirstVotes({ ballots }: Contest, { kind, ballot }: BallotPhase): boolean {
+  const value = ballot.proposal?.value;
+  if (kind !== 'accept' || value === NO_OP) return false;
+  return ballots.find(({ proposal }) => proposal?.value === value) === ballot;
+}
+
+/** Whether a ballot chose the value, or cast the vote that the choosing or the latest ballot adopted. */
+function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: ContestBallot): boolean {
+  const chooser = ballots.find((one) => choice && compareBallots(one.ballot, choice.ballot) === 0);
+  const adopter = chooser ?? ballots.findLast(({ proposal }) => proposal);
+  const decisive = [chooser?.ballot, adopter?.proposal?.highest?.ballot];
+  return decisive.some((one) => one !== undefined && compareBallots(one, ballot) === 0);
+}
+
+/** Whether a user's value first failed because too few acceptors answered, which its later ballots only repeat. */
+function isUnansweredFirstTry({ ballots }: Contest, ballot: ContestBallot): boolean {
+  const { ownValue, supersededAt, messages } = ballot;
+  const isUsersValue = ownValue !== null && ownValue !== NO_OP;
+  const isFirstTry = ballots.find((one) => one.ownValue === ownValue) === ballot;
+  const wasRejected = messages.some(
+    ({ message }) => describeMessage(message).category === 'reject',
+  );
+  return isUsersValue && isFirstTry && supersededAt !== null && !wasRejected;
+}

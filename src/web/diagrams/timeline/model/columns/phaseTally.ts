@@ -1,0 +1,134 @@
+import { greatest, sort } from 'd3-array';
+import { isExperiment, isUnscripted } from '#engine/history/slides';
+import { countSlotEvents, getStanding } from '#engine/history/traceQueries';
+import type { Contest } from '#engine/narration/facts/contest';
+import {
+  type AcceptorResponse,
+  type BallotPhase,
+  isCountedPromise,
+  isVote,
+} from '#engine/narration/facts/phases';
+import { getProtocol } from '#protocols/registry/protocols';
+import { isProposing, isProposingInSlot } from '#protocols/registry/serverQueries';
+import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
+import { formatAddress } from '#simulator/address';
+import type { Label, Tally } from '../../types/marks';
+import { getValuePart } from '../arrows/labelParts';
+import type { TimelineSource } from '../arrows/timelineSource';
+import { wasGivenUp } from './rejections';
+
+// *Messages* and *Ballots* name and count a phase in the same way.
+
+export const explainBallotName = (ballot: Ballot): string =>
+  `Ballot ${formatBallot(ballot)} is ${formatAddress(ballot.server)}’s round ${ballot.round}. The higher round wins, and the server’s number breaks a tie.`;
+
+/** A promise counts once its proposer has it, and a vote as soon as it is cast. */
+export function agrees({ kind }: BallotPhase, response: AcceptorResponse): boolean {
+  return kind === 'prepare' ? isCountedPromise(response) : isVote(response);
+}
+
+/** The highest ballot for which one of these acceptors has rejected the phase. */
+export function findHigherBallot(
+  { ballot }: BallotPhase,
+  responses: readonly AcceptorResponse[],
+): Ballot | undefined {
+  const higher = responses.flatMap(({ higherBallot }) =>
+    higherBallot && compareBallots(higherBallot, ballot.ballot) > 0 ? higherBallot : [],
+  );
+  return greatest(higher, compareBallots);
+}
+
+/** A rejection ends a phase only if the others can no longer make a majority, or once a leader has heard it. */
+function isDefeated({ snapshot }: TimelineSource, phase: BallotPhase): boolean {
+  const { responses, majority } = phase;
+  if (!findHigherBallot(phase, responses)) return false;
+  const heard = responses.filter(({ replyFate }) => replyFate === 'counted');
+  if (getProtocol(snapshot.protocol).hasLeader && findHigherBallot(phase, heard)) return true;
+  const isOnItsWay = ({ result, replyFate }: AcceptorResponse): boolean =>
+    result === 'inFlight' || (result === 'promised' && replyFate === 'inFlight');
+  return responses.filter((one) => agrees(phase, one) || isOnItsWay(one)).length < majority;
+}
+
+/** Whether a partition has kept the phase from so many acceptors that the others are no majority. */
+function isInMinority(
+  source: TimelineSource,
+  { ballot, startedAt, responses, majority }: BallotPhase,
+): boolean {
+  const wasCutOff = getStanding(source, startedAt).servers[ballot.proposer - 1]?.isCutOff === true;
+  const reached = responses.filter(({ result }) => result !== 'lost' && result !== 'unreachable');
+  const isLesson = !isUnscripted(source.scenario) && !isExperiment(source.scenario);
+  return !isLesson && wasCutOff && reached.length < majority;
+}
+
+/** The result of a phase that has ended without a majority, and without a rejection. */
+export const describeFailure = (source: TimelineSource, phase: BallotPhase, count: Label): Label =>
+  isInMinority(source, phase) ? [{ text: 'no majority', tone: 'fault' }] : count;
+
+/** A leader in a minority never gives up, but once its side has answered it waits in vain. */
+function isStuck(source: TimelineSource, phase: BallotPhase): boolean {
+  const awaitsReply = phase.responses.some(
+    ({ result, replyFate }) => result === 'inFlight' || replyFate === 'inFlight',
+  );
+  return !awaitsReply && isInMinority(source, phase);
+}
+
+/** Whether the proposer has given up this phase, has gone on, or has crashed since it began. */
+function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhase): boolean {
+  const { trace, eventIndex, snapshot } = source;
+  const { ballot, proposal, supersededAt, abandonedAt } = phase.ballot;
+  const hasGoneOn = phase.kind === 'prepare' && proposal !== null;
+  if (hasGoneOn || supersededAt !== null || abandonedAt !== null) return true;
+  // A majority has promised the ballot that chose, so a lower one can never get its own.
+  const hasLost = contest.choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
+  if (hasLost || isDefeated(source, phase) || wasGivenUp(source, phase.ballot)) return true;
+
+  const state = snapshot.world.nodes[ballot.server - 1]?.state;
+  if (!state) return true;
+  const isElection = phase.kind === 'prepare' && getProtocol(snapshot.protocol).hasLeader;
+  const isAtWork = isProposing(state) && (isElection || isProposingInSlot(state, contest.slot));
+  const eventsSince = trace.slotEvents.slice(
+    countSlotEvents(trace.slotEvents, phase.startedAt),
+    countSlotEvents(trace.slotEvents, eventIndex),
+  );
+  const hasCrashed = eventsSince.some(
+    (event) => event.kind === 'crash' && event.server === ballot.server,
+  );
+  return !isAtWork || hasCrashed;
+}
+
+/** @param responses those of the phase that are counted, which in *Ballots* are the ones up to a column */
+export function getPhaseTally(
+  source: TimelineSource,
+  contest: Contest,
+  phase: BallotPhase,
+  responses: readonly AcceptorResponse[],
+): Tally {
+  const { kind, ballot, majority, acceptors } = phase;
+  const getCountingStep = ({ reply, eventIndex }: AcceptorResponse): number =>
+    kind === 'prepare' ? (reply?.endEventIndex ?? eventIndex) : eventIndex;
+  const counted = sort(
+    responses.filter((one) => agrees(phase, one)),
+    getCountingStep,
+  );
+  const quorum = counted.slice(0, majority);
+  const latePromises = responses.filter(({ replyFate }) => replyFate === 'late');
+  const dots = [...counted, ...latePromises].map((response) => ({
+    place: acceptors.indexOf(response.acceptor),
+    step: getCountingStep(response),
+    isLate: !quorum.includes(response),
+  }));
+  const hasMajority = phase.responses.filter((one) => agrees(phase, one)).length >= majority;
+  const isComplete = phase.responses.every((one) => !agrees(phase, one) || responses.includes(one));
+  return {
+    size: acceptors.length,
+    majority,
+    steps: counted.map(getCountingStep),
+    dots,
+    value:
+      kind === 'accept' && ballot.proposal
+        ? getValuePart(ballot.proposal.value, source)
+        : undefined,
+    isInProgress:
+      !hasMajority && isComplete && !isStuck(source, phase) && !isAbandoned(source, contest, phase),
+  };
+}

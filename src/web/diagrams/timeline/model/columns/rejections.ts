@@ -1,0 +1,43 @@
+/* What a proposer's machine did with the rejections that reached it. */
+
+import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
+import type { ContestBallot } from '#engine/narration/facts/contest';
+import type { RunSource } from '#engine/narration/facts/recentEvents';
+import { getMessageCategory } from '#protocols/registry/messages';
+
+const ENDING_RULES = [
+  'proposer.loseRound',
+  'leader.stepDown',
+  'scout.preempted',
+  'commander.preempted',
+];
+/** With a bug, a leader counts a rejection as a vote. */
+const COUNTING_RULES = [
+  ...ENDING_RULES,
+  'proposer.noteRejection',
+  'leader.countVote',
+  'leader.decide',
+];
+
+/** Reading an old event may replay it, so that is done once. */
+const FIRED_RULES = new WeakMap<TracedMessage, readonly string[]>();
+
+/** Null until the message has arrived. */
+function listFiredRules(source: RunSource, reply: TracedMessage): readonly string[] | null {
+  if (getMessageFateAt(reply, source.eventIndex) !== 'received') return null;
+  const rules =
+    FIRED_RULES.get(reply) ??
+    source.records.recordAt(reply.endEventIndex as number)?.explanations.map(({ rule }) => rule) ??
+    [];
+  FIRED_RULES.set(reply, rules);
+  return rules;
+}
+
+export const wasIgnored = (source: RunSource, rejection: TracedMessage): boolean =>
+  listFiredRules(source, rejection)?.every((rule) => !COUNTING_RULES.includes(rule)) ?? false;
+
+/** A rejection of either phase can make a proposer give up its ballot. */
+export const wasGivenUp = (source: RunSource, { messages }: ContestBallot): boolean =>
+  messages
+    .filter(({ message }) => getMessageCategory(message) === 'reject')
+    .some((one) => listFiredRules(source, one)?.some((rule) => ENDING_RULES.includes(rule)));

@@ -1,0 +1,108 @@
+/*
+ * A fault, a repair or an election is a turning point: a reader takes everything to its left as
+ * having happened before it. A column whose messages were in flight at one is therefore cut there:
+ *
+ *          instance 0 X               arrives X
+ *   S1   ▸ accepted       crashed
+ *   S2     in flight                  accepted
+ */
+
+import { bisectLeft, bisectRight, groups, max, min, sort } from 'd3-array';
+import type { RunTrace } from '#engine/history/runTrace';
+import type { SlotEvent } from '#engine/history/slotTrace';
+import { listBetween } from '#engine/history/traceQueries';
+import type { Column, ColumnMark } from '../../types/columns';
+
+const TURNING_POINTS: readonly SlotEvent['kind'][] = [
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'network',
+  'lead',
+];
+
+export const isTurningPoint = ({ kind }: SlotEvent): boolean => TURNING_POINTS.includes(kind);
+
+/** What a request leaves in the column in which it was sent, if it arrives in a later one. */
+export const IN_FLIGHT_MARK: Omit<ColumnMark, 'lane'> = {
+  kind: 'pending',
+  label: [{ text: 'in flight', narrowText: '…' }],
+};
+
+export interface TimedMark {
+  readonly mark: ColumnMark;
+  readonly step: number;
+  /** Takes its place in the first piece, if it belongs to a later one. */
+  readonly standIn: Omit<ColumnMark, 'lane'>;
+}
+
+export type ColumnPiece = Pick<Column, 'firstStep' | 'lastStep' | 'marks'>;
+
+/** Divides the marks of a broadcast so that no piece spans a turning point. The first piece is where it was sent. */
+export function cutAtTurningPoints(
+  { slotEvents }: RunTrace,
+  sentAt: number,
+  marks: readonly TimedMark[],
+): readonly [ColumnPiece, ...ColumnPiece[]] {
+  const lastStep = max(marks, ({ step }) => step) ?? sentAt;
+  const points = listBetween(slotEvents, sentAt + 1, lastStep)
+    .filter(isTurningPoint)
+    .map(({ eventIndex }) => eventIndex);
+  // The promise that wins an election arrives in the election's own step, and stands before it.
+  const countPassed = ({ step }: TimedMark): number => bisectLeft(points, step);
+  const isInTime = (one: TimedMark): boolean => countPassed(one) === 0;
+  const first: ColumnPiece = {
+    firstStep: sentAt,
+    lastStep: max(marks.filter(isInTime), ({ step }) => step) ?? sentAt,
+    marks: marks.map((one) => (isInTime(one) ? one.mark : { ...one.standIn, lane: one.mark.lane })),
+  };
+  const late = sort(marks, ({ step }) => step).filter((one) => !isInTime(one));
+  const later = groups(late, countPassed).map(([, arrivals]) => ({
+    firstStep: min(arrivals, ({ step }) => step) as number,
+    lastStep: max(arrivals, ({ step }) => step) as number,
+    marks: arrivals.map(({ mark }) => mark),
+  }));
+  return [first, ...later];
+}
+
+interface OrderedColumns {
+  readonly columns: readonly Column[];
+  /** Converts a position among the entries into one among the columns. */
+  movePosition(position: number): number;
+}
+
+/**
+ * The history gives a proposal its entry only once it is clear that it has failed, which may be
+ * several turning points after it was made. This moves each column between the two that enclose it.
+ * @param entryColumns the columns of each entry
+ */
+export function orderAroundTurningPoints(
+  entryColumns: readonly (readonly Column[])[],
+): OrderedColumns {
+  const all = entryColumns.flat();
+  const points = all.filter((column) => column.isTurningPoint).map(({ firstStep }) => firstStep);
+  const columns: Column[] = [];
+  const misplaced: Column[] = [];
+  let passed = 0;
+  const lastInPlace = entryColumns.map((own) => {
+    for (const column of own) {
+      if (column.isTurningPoint) passed++;
+      const isInPlace = column.isTurningPoint || bisectRight(points, column.firstStep) === passed;
+      (isInPlace ? columns : misplaced).push(column);
+    }
+    return columns.at(-1);
+  });
+  for (const column of misplaced) {
+    const previous = columns.findLastIndex(({ firstStep }) => firstStep <= column.firstStep);
+    columns.splice(previous + 1, 0, column);
+  }
+  const indexes = new Map(columns.map((column, index) => [column, index]));
+  function movePosition(position: number): number {
+    const entry = Math.floor(position);
+    const column = lastInPlace[entry];
+    const index = column ? (indexes.get(column) as number) : -1;
+    return index + position - entry;
+  }
+  return { columns, movePosition };
+}

@@ -1,0 +1,58 @@
+import type { TracedMessage } from '#engine/history/runTrace';
+import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
+import type { Scenario } from '#engine/scenario/format/index';
+import { getMessageCategory } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import type { TimelineArrow } from '../types/marks';
+import type { TimelineModel } from '../types/timelineModel';
+import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
+import type { TimelineSource } from './arrows/timelineSource';
+import type { Emphasis } from './arrows/timelineStyle';
+
+/**
+ * A puzzle with two proposers is won by clicks on both of their rounds. Bands would squeeze the
+ * first round, and the usual focus would leave the loser's pale and without labels.
+ */
+export const isDrawnWhole = (scenario: Scenario): boolean =>
+  isPuzzle(scenario) && scenario.cluster.clerks === 0;
+
+/** Every message of a short run, without bands. Only replies that came too late to matter are pale. */
+export function buildWholeRunTimeline(
+  source: TimelineSource,
+  options: Pick<TimelineOptions, 'filter' | 'lastStep' | 'pinned' | 'style' | 'showsWait'>,
+): TimelineModel {
+  const { messages } = source.futureTrace ?? source.trace;
+  const sendingEvents = new Set(messages.map(({ sentEventIndex }) => sentEventIndex));
+
+  function getEmphasis(traced: TracedMessage): Emphasis {
+    const { id, message } = traced;
+    const { fate, endEventIndex } = messages[id - 1] ?? traced;
+    const isReply = !['prepare', 'accept', 'decided'].includes(getMessageCategory(message));
+    if (!isReply || fate !== 'received') return 'strong';
+    const completesMajority = endEventIndex !== null && sendingEvents.has(endEventIndex);
+    if (!completesMajority) return 'pale';
+    // A vote that a majority reports decides what the proposer may ask for.
+    return describeMessage(message).reports.length > 0 ? 'pointed' : 'strong';
+  }
+
+  const model = buildTimelineModel(source, {
+    ...options,
+    firstStep: 1,
+    focusStep: 0,
+    keptStep: 1,
+    messageCount: messages.length + 1,
+    getEmphasis,
+    style: { ...options.style, chosenSlots: 'all', noteKinds: ['chosen', 'proposal'] },
+  });
+  // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
+  const harm = model.markers.filter(({ kind }) => kind !== 'rule');
+  return { ...model, arrows: model.arrows.map(shortenReport), markers: harm };
+}
+
+/** With both ballots, the label of a reported vote has three lines, and hides the arrows that follow. */
+function shortenReport(arrow: TimelineArrow): TimelineArrow {
+  const value = arrow.lines.flat().find(({ kind }) => kind === 'value');
+  const name = arrow.lines[0]?.[0];
+  if (arrow.category !== 'promise' || !name || !value) return arrow;
+  return { ...arrow, lines: [[name], [{ text: 'has', kind: 'term' }, value]] };
+}

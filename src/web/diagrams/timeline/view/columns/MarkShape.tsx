@@ -1,0 +1,55 @@
+import type { ReactElement } from 'react';
+import { clamp } from '#lib/geometry';
+import { LOST_REPLY } from '../../layout/columns/columnWordings';
+import type { PlacedMark } from '../../layout/columns/placeColumn';
+import { isSymbol } from '../../types/columns';
+import { getText } from '../../types/marks';
+import { createToPixels, LabelText } from '../LabelText';
+import { getCrossPoints, POWER_SIGN } from '../paths';
+
+interface MarkShapeProps extends PlacedMark {
+  readonly fontSize: number;
+}
+
+/** In em. The lines in a low mark stand closer together than those of a heading. */
+const LINE_PITCH = { least: 1.18, most: 1.35 };
+
+/** Relative to the mark's middle, so that a new width does not move its text. */
+export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): ReactElement {
+  const px = createToPixels(fontSize);
+  const { width, height } = box;
+  if (isSymbol(mark)) {
+    const isFault = mark.kind === 'fault';
+    return (
+      <>
+        <circle className="column-symbol" r={px(isFault ? width / 2 : 0.36)} />
+        {isFault && (
+          <path className="column-stop" d={POWER_SIGN} transform={`scale(${fontSize})`} />
+        )}
+      </>
+    );
+  }
+  const textHeight = lines.length * clamp(0.39 * height, LINE_PITCH.least, LINE_PITCH.most);
+  const hasUnsaidLoss = mark.reply === 'lost' && !getText(lines).includes(getText([LOST_REPLY]));
+  return (
+    <>
+      <rect
+        className="column-box"
+        x={px(-width / 2)}
+        y={px(-height / 2)}
+        width={px(width)}
+        height={px(height)}
+        rx={px(0.5)}
+      />
+      {lines.length > 0 && (
+        <LabelText rows={lines} align={0.5} height={textHeight} fontSize={fontSize} isBare />
+      )}
+      {hasUnsaidLoss && (
+        <polyline
+          className="timeline-cross"
+          points={getCrossPoints(px(width / 2), px(0.1 - height / 2), px(0.22))}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,275 @@
+import type {
+  FocusEvent,
+  KeyboardEvent,
+  MouseEvent,
+  PointerEvent,
+  RefObject,
+  SyntheticEvent,
+} from 'react';
+import { useRef, useState } from 'react';
+import { createStore } from 'zustand';
+import { isJsonEqual } from '#lib/json';
+import { isTouch } from '../../../design-system/isTouch';
+import { useWindowKeys } from '../../../design-system/useWindowKeys';
+import { findTarget } from '../layout/findTarget';
+import type { TimelineLayout } from '../layout/layout';
+import type { Pointer, TimelineTarget } from '../types/targets';
+import { getTargetKey } from '../types/targets';
+import { PointerLabel } from './PointerLabel';
+import type { TokensHandle } from './Tokens';
+
+/** What a click will do, and the label that says so beforehand. */
+export interface TimelineAction {
+  readonly label: string;
+  /** What else a mouse can do there. */
+  readonly hint?: string | undefined;
+  perform(): void;
+}
+
+export interface TimelinePointerProps {
+  getAction?(target: TimelineTarget): TimelineAction | null;
+  /** One sentence on what happened there, and why. */
+  getReason?(target: TimelineTarget): string | null;
+  /** A click on an arrow that has no action, or with Shift. */
+  onArrowSelect?(id: number): void;
+  /** Likewise on a note or marker, with Shift on a lane, or with null on the background. */
+  onStepClick?(step: number | null): void;
+  onStepDoubleClick?(step: number): void;
+  /** The target under the pointer or the keyboard's focus. It is reported before a menu opens. */
+  onPoint?(target: TimelineTarget | null): void;
+  /** The arrow keys have reached the first or last arrow or moment in view. */
+  onLeaveView?(direction: -1 | 1): void;
+}
+
+export interface Plot {
+  readonly layout: TimelineLayout;
+  readonly svg: RefObject<SVGSVGElement | null>;
+  readonly tokens: RefObject<TokensHandle | null>;
+  /** The size of an em in px, and the widths of the names and of the plot in em. */
+  readonly fontSize: number;
+  readonly nameWidth: number;
+  readonly plotWidth: number;
+  /** In the order in which the keyboard reaches them. */
+  readonly clickable: readonly TimelineTarget[];
+}
+
+/**
+ * What the next click acts on. A mouse aims at a position, because the picture may change beneath
+ * it. A finger has left the screen by then, so it aims at what it has tapped, as the keyboard does.
+ */
+export type Aim =
+  | { readonly by: 'mouse'; readonly at: Pointer }
+  | { readonly by: 'tap'; readonly at: Pointer; readonly target: TimelineTarget }
+  | { readonly by: 'keyboard'; readonly target: TimelineTarget }
+  | null;
+
+/** In em. */
+const REACH = { mouse: 0.45, touch: 0.9 };
+/** A longer movement, in px, is a drag. */
+const MAX_CLICK_DISTANCE = 5;
+
+function findData(target: EventTarget | null, name: 'arrow' | 'step' | 'lane'): number | null {
+  const element = target instanceof Element ? target.closest(`[data-${name}]`) : null;
+  return element ? Number(element.getAttribute(`data-${name}`)) : null;
+}
+
+/** The arrow, the step of the note or marker, or the lane's name that an event happened on. */
+export const findArrowId = (target: EventTarget | null): number | null => findData(target, 'arrow');
+export const findStep = (target: EventTarget | null): number | null => findData(target, 'step');
+export const findTargetKey = (target: EventTarget): string | null =>
+  (target instanceof Element && target.closest('[data-target]')?.getAttribute('data-target')) ||
+  null;
+export const findLane = (target: EventTarget | null): number | null => findData(target, 'lane');
+
+/**
+ * Pointing, clicking and the keyboard on a timeline. A click acts only on what has been pointed at,
+ * so the first tap of a finger shows the label and the second acts.
+ */
+export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
+  const { layout, svg, fontSize, nameWidth, clickable } = plot;
+  const [aim] = useState(() => createStore<Aim>(() => null));
+  const press = useRef({ x: 0, y: 0, isTouch: false });
+
+  const isClickable = (id: number): boolean =>
+    clickable.some((one) => one.kind === 'arrow' && one.id === id);
+
+  /** A token lies on top of everything, and takes the click of its message. */
+  function findTargetAt(at: Pointer): TimelineTarget | null {
+    const id = plot.tokens.current?.findAt(at) ?? null;
+    const hasAction =
+      id !== null && Boolean(isClickable(id) || props.getAction?.({ kind: 'arrow', id }));
+    return hasAction ? { kind: 'arrow', id } : findTarget(layout, at, isClickable);
+  }
+
+  /** The target whose element an event happened on. */
+  function findClickable(element: EventTarget): TimelineTarget | null {
+    const key = findTargetKey(element);
+    return clickable.find((one) => getTargetKey(one) === key) ?? null;
+  }
+
+  function resolve(one: Aim): TimelineTarget | null {
+    return one?.by === 'mouse' ? findTargetAt(one.at) : (one?.target ?? null);
+  }
+
+  /** The moment on a lane that the arrow keys have reached. */
+  function getFocusedMoment(): Extract<TimelineTarget, { kind: 'lane' }> | null {
+    const shown = aim.getState();
+    return shown?.by === 'keyboard' && shown.target.kind === 'lane' ? shown.target : null;
+  }
+
+  function point(next: Aim): void {
+    aim.setState(next, true);
+    props.onPoint?.(resolve(next));
+  }
+
+  function toPointer({ clientX, clientY }: MouseEvent, isByTouch: boolean): Pointer {
+    const { left = 0, top = 0 } = svg.current?.getBoundingClientRect() ?? {};
+    const reach = REACH[isByTouch ? 'touch' : 'mouse'];
+    return { x: (clientX - left) / fontSize - nameWidth, y: (clientY - top) / fontSize, reach };
+  }
+
+  const isDrag = ({ clientX, clientY }: MouseEvent): boolean =>
+    Math.hypot(clientX - press.current.x, clientY - press.current.y) > MAX_CLICK_DISTANCE;
+
+  function activate(target: TimelineTarget | null, event: MouseEvent | KeyboardEvent): void {
+    const action = target && !event.shiftKey && props.getAction?.(target);
+    if (action) {
+      point(null);
+      // A clicker's next key would draw a focus ring around what the mouse has focused.
+      const focused = document.activeElement as HTMLElement | null;
+      if (event.detail > 0) focused?.blur();
+      action.perform();
+    } else if (target?.kind === 'arrow') props.onArrowSelect?.(target.id);
+    else {
+      const shiftClicked = event.shiftKey && target && 'step' in target ? target.step : null;
+      props.onStepClick?.(findStep(event.target) ?? shiftClicked);
+    }
+  }
+
+  function onClick(event: MouseEvent): void {
+    // A screen reader's click has no position.
+    const named = event.detail === 0 ? findClickable(event.target) : null;
+    if (named) activate(named, event);
+    else if (press.current.isTouch || !isDrag(event)) clickAtPointer(event);
+  }
+
+  function clickAtPointer(event: MouseEvent): void {
+    const pointer = toPointer(event, press.current.isTouch);
+    const shown = aim.getState();
+    const target = findTargetAt(pointer);
+    if (confirms(shown, pointer, target)) activate(resolve(shown), event);
+    else if (target && !event.shiftKey && props.getAction?.(target))
+      point(
+        press.current.isTouch ? { by: 'tap', at: pointer, target } : { by: 'mouse', at: pointer },
+      );
+    else {
+      point(null);
+      activate(target, event);
+    }
+  }
+
+  function onDoubleClick(event: MouseEvent): void {
+    const pointer = toPointer(event, false);
+    const target = findTargetAt(pointer);
+    const step = findStep(event.target) ?? layout.findStepAt(pointer.x);
+    if (step !== null && target?.kind !== 'arrow') props.onStepDoubleClick?.(step);
+  }
+
+  /** Up and down go to the earlier and the later target or, from a lane's name, moment. */
+  function move(from: EventTarget, direction: -1 | 1): boolean {
+    const focused = findClickable(from);
+    const lane = findLane(from);
+    if (focused) {
+      const next = clickable[clickable.indexOf(focused) + direction];
+      if (next === undefined) props.onLeaveView?.(direction);
+      else
+        svg.current
+          ?.querySelector<SVGElement>(`[data-target="${getTargetKey(next)}"][role]`)
+          ?.focus();
+      return true;
+    }
+    const { model } = layout;
+    if (lane === null || !props.getAction?.({ kind: 'lane', lane, step: model.currentStep }))
+      return false;
+    const afterColumns = layout.columns?.columns.map(({ column }) => column.lastStep) ?? [];
+    const amongArrows = [model.firstStep - 1, ...layout.steps].sort((a, b) => a - b);
+    const steps = [...new Set([...afterColumns, ...amongArrows])].filter(
+      (step) => Number.isInteger(step) && step < model.currentStep,
+    );
+    const moment = getFocusedMoment();
+    const at = moment ? steps.indexOf(moment.step) : steps.length;
+    const step = steps[Math.max(0, at + direction)];
+    point(step === undefined ? null : { by: 'keyboard', target: { kind: 'lane', lane, step } });
+    return true;
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key, target, ctrlKey, metaKey } = event;
+    const named = findClickable(target);
+    const focused = named ?? getFocusedMoment();
+    // The key may open the menu.
+    if (named) props.onPoint?.(named);
+    if (ctrlKey || metaKey) return;
+    if (key === 'Enter' && focused) activate(focused, event);
+    else if (!/^Arrow(Up|Down)$/.test(key) || !move(target, key === 'ArrowUp' ? -1 : 1)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  /** A lane's name lies above the drawing, so its menu would otherwise be the last target's. */
+  function forgetTargetOnLaneName({ target }: SyntheticEvent): void {
+    const isOnLaneName = findLane(target) !== null && !svg.current?.contains(target as Node);
+    if (isOnLaneName) props.onPoint?.(null);
+  }
+
+  // After a key has changed the picture, something else may be under a pointer that rests.
+  useWindowKeys(() => aim.getState()?.by !== 'keyboard' && aim.setState(null, true), {
+    capture: true,
+  });
+
+  return {
+    label: (
+      <PointerLabel
+        {...{ aim, plot, resolve, findTargetAt, activate }}
+        onCancel={() => point(null)}
+        getAction={props.getAction}
+        getReason={props.getReason}
+      />
+    ),
+    containerProps: {
+      onKeyDown,
+      onPointerDown: forgetTargetOnLaneName,
+      onFocus(event: FocusEvent<Element>): void {
+        const { target } = event;
+        forgetTargetOnLaneName(event);
+        const named = findClickable(target);
+        if (named && target.matches(':focus-visible')) point({ by: 'keyboard', target: named });
+      },
+      onBlur: () => aim.getState()?.by === 'keyboard' && point(null),
+    },
+    svgProps: {
+      onClick,
+      onDoubleClick,
+      onPointerDown(event: PointerEvent): void {
+        press.current = { x: event.clientX, y: event.clientY, isTouch: isTouch(event) };
+        props.onPoint?.(findTargetAt(toPointer(event, isTouch(event))));
+      },
+      onPointerMove(event: PointerEvent): void {
+        if (!isTouch(event))
+          point(
+            event.buttons && isDrag(event) ? null : { by: 'mouse', at: toPointer(event, false) },
+          );
+      },
+      onPointerLeave: (event: PointerEvent) => isTouch(event) || point(null),
+    },
+  };
+}
+
+/** Whether a click is meant for what the label offers. A finger cannot hit the same moment of a lane twice, so near is enough there. */
+function confirms(aim: Aim, click: Pointer, clicked: TimelineTarget | null): boolean {
+  if (!aim || aim.by === 'keyboard') return false;
+  const isNear = Math.hypot(aim.at.x - click.x, aim.at.y - click.y) < 2 * click.reach;
+  if (aim.by === 'mouse') return isNear;
+  if (aim.target.kind !== 'lane') return isJsonEqual(aim.target, clicked);
+  return isNear && clicked?.kind === 'lane' && clicked.lane === aim.target.lane;
+}

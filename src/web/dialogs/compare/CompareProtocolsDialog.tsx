@@ -1,0 +1,15 @@
+import { Dialog } from '../../design-system/Dialog';
+import { useSession } from '../../services/hooks/useSession';
+import { NothingToCompare } from './NothingToCompare';
+import { ProtocolComparison } from './ProtocolComparison';
+import './protocolComparison.css';
+
+/** Compares the run up to the cursor with the same workload under other protocols. */
+export function CompareProtocolsDialog({ onClose }: { onClose(): void }) {
+  const hasCalls = useSession(({ snapshot }) => snapshot.facts.calls.length > 0);
+  return (
+    <Dialog title="The same run with other protocols" onClose={onClose}>
+      {hasCalls ? <ProtocolComparison onClose={onClose} /> : <NothingToCompare />}
+    </Dialog>
+  );
+}

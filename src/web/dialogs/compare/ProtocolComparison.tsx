@@ -1,0 +1,71 @@
+import {
+  COMPARED_VARIANTS,
+  TIME_TO_FINISH,
+  usesVariant,
+} from '#engine/session/sandbox/compareProtocols';
+import { formatMs } from '../../design-system/formatMs';
+import { useSession } from '../../services/hooks/useSession';
+import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { createBarScale } from './barScale';
+import { getComparisonColumns } from './comparisonColumns';
+import { DesignComparisonTable } from './DesignComparisonTable';
+import { useProtocolComparison } from './useProtocolComparison';
+import { VariantLogs } from './VariantLogs';
+import { VariantRow } from './VariantRow';
+
+/** A table with a row for each protocol variant and a bar for each metric. */
+export function ProtocolComparison({ onClose }: { onClose(): void }) {
+  const results = useProtocolComparison();
+  const cluster = useSession(({ scenario }) => scenario.cluster);
+  const now = useSession(({ snapshot }) => snapshot.world.now);
+  const done = [...results.values()];
+  const columns = getComparisonColumns(useProtocolTerms());
+  const scales = columns.map((column) => createBarScale(done.map(column.value)));
+  return (
+    <div className="compare">
+      <p>
+        The same calls at the same intervals, the same faults, network conditions and seed, up to{' '}
+        {formatMs(now)}. Open requests get up to {formatMs(TIME_TO_FINISH)} more. Without a leader
+        every command pays for phase 1, and servers that propose at the same time for it again; a
+        leader pays once for all slots, until another takes the lead away.
+      </p>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: on a phone it scrolls sideways */}
+      <section className="compare-scroll" aria-label="Comparison" tabIndex={0}>
+        <table className="compare-table" aria-busy={done.length < COMPARED_VARIANTS.length}>
+          <thead>
+            <tr>
+              <th scope="col">Protocol variant</th>
+              {columns.map(({ title, hint }) => (
+                <th key={title} scope="col" title={hint}>
+                  {title}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {COMPARED_VARIANTS.map((contender) => (
+              <VariantRow
+                key={contender.name}
+                variant={contender}
+                result={results.get(contender) ?? null}
+                isCurrent={usesVariant(cluster, contender)}
+                until={now}
+                scales={scales}
+                onClose={onClose}
+              />
+            ))}
+          </tbody>
+        </table>
+      </section>
+      <VariantLogs results={results} />
+      <DesignComparisonTable results={results} />
+      <p className="compare-note">
+        Clients of a leader ask every server; without one they ask one server after the other.
+        Messages count as in a script’s <code>sent</code>: lost messages count, duplicates do not.
+      </p>
+      <p className="visually-hidden" role="status">
+        {done.length === COMPARED_VARIANTS.length ? 'The comparison is complete.' : ''}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,113 @@
+import type { ComparedVariant, ComparisonResult } from '#engine/session/sandbox/compareProtocols';
+import { canRunWithProtocol } from '#engine/session/sandbox/switchProtocol';
+import { getProtocol } from '#engine/snapshot/protocolLabels';
+import { pluralize } from '#protocols/shared/ruleText';
+import { formatMs } from '../../design-system/formatMs';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import type { BarScale } from './barScale';
+import { getComparisonColumns } from './comparisonColumns';
+
+interface VariantRowProps {
+  readonly variant: ComparedVariant;
+  /** Null while the variant is still being simulated. */
+  readonly result: ComparisonResult | null;
+  /** Whether this is the variant of the run on screen. */
+  readonly isCurrent: boolean;
+  readonly until: number;
+  /** One per column. */
+  readonly scales: readonly BarScale[];
+  onClose(): void;
+}
+
+export function VariantRow({
+  variant,
+  result,
+  isCurrent,
+  until,
+  scales,
+  onClose,
+}: VariantRowProps) {
+  const columns = getComparisonColumns(useProtocolTerms());
+  return (
+    <tr className={isCurrent ? 'compare-present' : undefined}>
+      <th scope="row">
+        <span className="compare-name">{variant.name}</span>
+        <span className="compare-how">{variant.description}</span>
+        {isCurrent ? (
+          <span className="compare-this">this run</span>
+        ) : (
+          <RunVariantButton variant={variant} onClose={onClose} />
+        )}
+        {result && <Remarks result={result} until={until} />}
+      </th>
+      {columns.map((column, i) => (
+        <td key={column.title}>
+          <span className="compare-number">{result ? column.text(result) : '…'}</span>
+          <Bar length={scales[i]?.((result && column.value(result)) ?? 0) ?? 0} />
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function Bar({ length }: { length: number }) {
+  return <span className="compare-bar" style={{ width: `${length}%` }} aria-hidden="true" />;
+}
+
+/** Notes on where this simulation departs from the original run. */
+function Remarks({ result, until }: RemarksProps) {
+  const { variant, counters, electionMessages, skippedActions, until: reached } = result;
+  const hasElection = electionMessages !== null || counters.phaseOneRuns > 0;
+  return (
+    <>
+      {getProtocol(variant.protocol).hasLeader && !hasElection && (
+        <span className="compare-remark">the run is too short: no election has started yet</span>
+      )}
+      {electionMessages !== null && (
+        <span className="compare-how">
+          plus {pluralize(electionMessages, 'message')} for the first election
+        </span>
+      )}
+      {skippedActions > 0 && (
+        <span className="compare-remark">
+          {skippedActions === 1 ? '1 action is' : `${skippedActions} actions are`} skipped: not
+          supported by this protocol
+        </span>
+      )}
+      {reached < until && (
+        <span className="compare-remark">stopped at {formatMs(reached)}: too many events</span>
+      )}
+    </>
+  );
+}
+
+interface RemarksProps {
+  readonly result: ComparisonResult;
+  readonly until: number;
+}
+
+/** Restarts the scenario under this variant. */
+function RunVariantButton({ variant, onClose }: Pick<VariantRowProps, 'variant' | 'onClose'>) {
+  const { switchProtocol } = useSessionPart('scenarios');
+  const possible = useSession(({ scenario }) => canRunWithProtocol(scenario, variant.protocol));
+  return (
+    <button
+      type="button"
+      className="button compare-run"
+      aria-label={`Run it here: ${variant.name}`}
+      disabled={!possible}
+      title={
+        possible
+          ? 'Opens this scenario with this protocol, from its beginning'
+          : 'This script uses features of its own protocol, so it cannot be played with another'
+      }
+      onClick={() => {
+        onClose();
+        void switchProtocol(variant.protocol, variant.preemption);
+      }}
+    >
+      Run it here
+    </button>
+  );
+}

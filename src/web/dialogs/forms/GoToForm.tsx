@@ -1,0 +1,36 @@
+import { useState } from 'react';
+import { parseJumpTarget } from '#engine/session/playback/jumpTarget';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { ActionFormDialog } from './ActionFormDialog';
+
+/** Jumps to an event number or a time. */
+export function GoToForm() {
+  const { jumpTo } = useSessionPart('playback');
+  const eventIndex = useSession((state) => state.eventIndex);
+  const length = useSession((state) => state.length);
+  const [error, setError] = useState<string | null>(null);
+  return (
+    <ActionFormDialog
+      title="Go to event"
+      submitLabel="Go"
+      error={error}
+      setError={setError}
+      submit={(data) => {
+        const jump = parseJumpTarget(String(data.get('place')));
+        if (!jump)
+          return 'A whole number is an event, like 318; with ms it is a time, like 1 240 ms.';
+        jumpTo(jump);
+        return null;
+      }}
+    >
+      <label>
+        Event number, or a time in ms
+        <input name="place" defaultValue={eventIndex} autoComplete="off" data-focus />
+      </label>
+      <p>
+        This branch has {length} events so far; what lies beyond is played. With “ms”, as in
+        “1 240 ms”, it is a time.
+      </p>
+    </ActionFormDialog>
+  );
+}

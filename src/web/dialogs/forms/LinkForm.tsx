@@ -1,0 +1,53 @@
+import { type ReactElement, useState } from 'react';
+import { capitalize } from '#protocols/shared/protocolLabels';
+import { formatAddress } from '#simulator/address';
+import { isLinkCut } from '#simulator/links';
+import { getCommand } from '../../services/commands/command';
+import { type DirectedLink, LINK_COMMANDS } from '../../services/commands/linkCommands';
+import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { ActionFormDialog } from './ActionFormDialog';
+
+const ENDS = ['from', 'to'] as const;
+
+/** Cuts one direction of a link, or heals it if it is cut. */
+export function LinkForm(): ReactElement {
+  const session = usePageSession();
+  const { nodes, cuts } = useSession(({ snapshot }) => snapshot.world);
+  const [link, setLink] = useState<DirectedLink>({ from: 1, to: 2 });
+  const [error, setError] = useState<string | null>(null);
+  const isCut = isLinkCut(cuts, link.from, link.to);
+  const command = getCommand(LINK_COMMANDS, isCut ? 'mend' : 'cut');
+
+  function submit(): string | null {
+    if (link.from === link.to) return 'Choose two different servers.';
+    command.perform(session, link);
+    return null;
+  }
+
+  return (
+    <ActionFormDialog
+      title="Cut or heal one link"
+      submitLabel={command.label}
+      error={error}
+      setError={setError}
+      submit={submit}
+    >
+      <p>{isCut ? 'This direction is cut.' : 'Only messages in this direction will be dropped.'}</p>
+      {ENDS.map((end) => (
+        <label key={end}>
+          {capitalize(end)}
+          <select
+            value={link[end]}
+            onChange={({ target }) => setLink({ ...link, [end]: Number(target.value) })}
+          >
+            {nodes.map(({ address }) => (
+              <option key={address} value={address}>
+                {formatAddress(address)}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
+    </ActionFormDialog>
+  );
+}

@@ -1,0 +1,48 @@
+import { useState } from 'react';
+import { formatAddress } from '#simulator/address';
+import { startWorkload } from '../../panels/key-value/workload';
+import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { ActionFormDialog } from './ActionFormDialog';
+import { NumberField } from './NumberField';
+
+const ALL_CLERKS = 0;
+
+/** Starts a mix of calls from one clerk or all, at a given rate over a given number of keys. */
+export function WorkloadForm() {
+  const session = usePageSession();
+  const clerks = useSession((state) => state.snapshot.world.clerks);
+  const [error, setError] = useState<string | null>(null);
+  return (
+    <ActionFormDialog
+      title="Send many requests"
+      submitLabel="Send"
+      error={error}
+      setError={setError}
+      submit={(data) => {
+        const number = (name: string) => Number(String(data.get(name)).replace(',', '.'));
+        const chosen = number('clerk');
+        const selectedClerks = clerks
+          .map(({ address }) => address)
+          .filter((address) => chosen === ALL_CLERKS || address === chosen);
+        const load = { calls: number('calls'), perSecond: number('rate'), keys: number('keys') };
+        return startWorkload(session, { clerks: selectedClerks, ...load });
+      }}
+    >
+      <p>Gets, puts and appends in mixed order. Each request waits for the previous reply.</p>
+      <label>
+        Client
+        <select name="clerk" defaultValue={ALL_CLERKS}>
+          <option value={ALL_CLERKS}>every client</option>
+          {clerks.map(({ address }) => (
+            <option key={address} value={address}>
+              {formatAddress(address)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <NumberField name="calls" label="Requests per client" value={10} />
+      <NumberField name="rate" label="Requests per second (virtual time)" value={2} />
+      <NumberField name="keys" label="Keys" value={3} />
+    </ActionFormDialog>
+  );
+}

@@ -1,0 +1,113 @@
+import type { Snapshot } from '#engine/scenario/run';
+import type { Session } from '#engine/session/session';
+import { getHighestSlot } from '#engine/snapshot/logCells';
+import type { MembershipConfiguration } from '#protocols/api/protocol';
+import type { ClusterEvent } from '#protocols/api/world';
+import { getSlotStatus, isProposingInSlot } from '#protocols/registry/serverQueries';
+import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
+import { formatValue } from '#protocols/shared/ruleText';
+import { type Address, formatAddress } from '#simulator/address';
+
+/** The same limit as in scenario files. */
+export const MAX_INSTANCE_NUMBER = 1_000_000_000;
+const MAX_VALUE_LENGTH = 200;
+
+/** Returns null for invalid input. */
+export function parseInstanceNumber(text: string): number | null {
+  const seq = Number(text);
+  return /^\s*\d+\s*$/.test(text) && seq <= MAX_INSTANCE_NUMBER ? seq : null;
+}
+
+/** The newest instance while it is undecided, so that a second proposer races the first. */
+export function suggestInstance(snapshot: Snapshot, server: Address): number {
+  const highest = getHighestSlot(snapshot);
+  const isClosed = snapshot.world.nodes.some(
+    ({ address, state }) =>
+      state &&
+      (getSlotStatus(state, highest).fate !== 'pending' ||
+        (address === server && isProposingInSlot(state, highest))),
+  );
+  return highest < 0 || isClosed ? highest + 1 : highest;
+}
+
+const SAMPLE_VALUES = ['pear', 'plum', 'fig', 'lime', 'kiwi', 'date'];
+
+/** Successive proposals get different values. */
+export function suggestValue(actions: readonly ClusterEvent[]): string {
+  const calls = actions.filter((event) => event.type === 'call' && 'value' in event.request);
+  return SAMPLE_VALUES[calls.length % SAMPLE_VALUES.length] as string;
+}
+
+const SEQ_REASON = 'The instance must be a whole number, 0 or more.';
+
+/** Returns an error message, or null on success. */
+export function callStart(
+  session: Session,
+  server: Address,
+  seqText: string,
+  valueText: string,
+): string | null {
+  const seq = parseInstanceNumber(seqText);
+  const value = valueText.trim();
+  const error = seq === null ? SEQ_REASON : validateValue(value);
+  if (seq === null || error !== null) return error;
+  const call = { type: 'call', node: server, request: { type: 'start', seq, value } } as const;
+  return propose(
+    session,
+    call,
+    `Proposed ${value} for instance ${seq} at ${formatAddress(server)}.`,
+  );
+}
+
+/** Returns an error message, or null on success. */
+export function callDone(session: Session, server: Address, seqText: string): string | null {
+  const seq = parseInstanceNumber(seqText);
+  if (seq === null) return SEQ_REASON;
+  const call = { type: 'call', node: server, request: { type: 'done', seq } } as const;
+  return session.actions.perform(call, `Done(${seq}) at ${formatAddress(server)}.`)
+    ? null
+    : cannotCallMessage(server);
+}
+
+/** Returns an error message, or null on success. */
+export function callPropose(session: Session, server: Address, valueText: string): string | null {
+  const value = valueText.trim();
+  const error = validateValue(value);
+  if (error !== null) return error;
+  const call = { type: 'call', node: server, request: { type: 'propose', value } } as const;
+  return propose(session, call, `Proposed ${value} to ${formatAddress(server)}.`);
+}
+
+/** Proposes a reconfiguration command. Returns an error message, or null on success. */
+export function callReconfigure(
+  session: Session,
+  server: Address,
+  { acceptors, leaders }: Pick<MembershipConfiguration, 'acceptors' | 'leaders'>,
+): string | null {
+  if (acceptors.length === 0) return 'Choose at least one acceptor.';
+  if (leaders.length === 0) return 'Choose at least one leader.';
+  const value = encodeReconfiguration({ acceptors, leaders });
+  const call = { type: 'call', node: server, request: { type: 'propose', value } } as const;
+  return propose(session, call, `Proposed ${formatValue(value)} to ${formatAddress(server)}.`);
+}
+
+type ServerCall = Omit<Extract<ClusterEvent, { type: 'call' }>, 'at'>;
+
+/** A proposal that sends no message leaves the picture and the caption as they were, so its notice says why. */
+function propose(session: Session, call: ServerCall, description: string): string | null {
+  if (!session.actions.perform(call, description)) return cannotCallMessage(call.node);
+  const { eventIndex, narration, toast } = session.store.getState();
+  const hasSentNothing = session.record.recordAt(eventIndex)?.posted.length === 0;
+  if (hasSentNothing && narration && toast)
+    session.store.setState({ toast: { ...toast, text: narration.headline } });
+  return null;
+}
+
+function validateValue(value: string): string | null {
+  if (value === '') return 'A value is missing.';
+  return value.length > MAX_VALUE_LENGTH
+    ? `A value has at most ${MAX_VALUE_LENGTH} characters here.`
+    : null;
+}
+
+const cannotCallMessage = (server: Address) => `${formatAddress(server)} cannot be called now.`;

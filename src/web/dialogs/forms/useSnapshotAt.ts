@@ -1,0 +1,8 @@
+import type { Snapshot } from '#engine/scenario/run';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+/** The state that a form acts on: the one after this event, or by default the cursor's. */
+export function useSnapshotAt(eventIndex: number | undefined): Snapshot {
+  const record = useSessionPart('record');
+  const current = useSession(({ snapshot }) => snapshot);
+  return eventIndex === undefined ? current : (record.snapshotAt(eventIndex) ?? current);
+}

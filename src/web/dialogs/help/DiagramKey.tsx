@@ -1,0 +1,120 @@
+import { type ReactElement, type ReactNode, useMemo } from 'react';
+import { BREAKPOINTS } from '../../design-system/breakpoints';
+import { useMediaQuery } from '../../design-system/useMediaQuery';
+import { ClusterDiagram } from '../../diagrams/cluster/view/ClusterDiagram';
+import { measureLog } from '../../diagrams/log/sizes';
+import type { LogGridModel } from '../../diagrams/log/types';
+import { LogGrid } from '../../diagrams/log/view/LogGrid';
+import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
+import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
+import { Timeline } from '../../diagrams/timeline/view/Timeline';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
+import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import {
+  getKeyBallots,
+  getKeyCluster,
+  getKeyInstances,
+  getKeyLog,
+  getKeyVotes,
+  KEY_TIMELINE,
+} from './diagramKeyModels';
+import './diagramKey.css';
+
+const LABELS = {
+  Messages:
+    'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A band is a round, an election or a catch-up.',
+  Log: 'A row for each server. Done is the last instance that it has finished with. Min is the lowest Done that it has heard, plus one. It forgets everything before Min.',
+  Ballots:
+    'One instance, with a column for each phase and each server’s answer. Ballot 1.S1 is round 1 of S1.',
+  Instances:
+    'The whole run, with a column for each instance, or slot. A solid mark means that the server knows the decision.',
+  Cluster: 'Who is up, and which messages are in flight. A dashed server has crashed.',
+  Votes:
+    '“Why this value?” shows a row for each ballot. The outline marks a majority that voted in one ballot.',
+} as const;
+
+/** One moment of a run in the four pictures, the log and the votes, each with a label that says how to read it. */
+export function DiagramKey(): ReactElement {
+  const terms = useProtocolTerms();
+  const [cluster, log, votes, ballots, instances] = useMemo(
+    () =>
+      [
+        getKeyCluster(terms),
+        getKeyLog(terms),
+        getKeyVotes(terms),
+        getKeyBallots(terms),
+        getKeyInstances(terms),
+      ] as const,
+    [terms],
+  );
+  return (
+    <section className="diagram-key" aria-label="One moment in every picture">
+      <SandboxExample log={log} />
+      <Labelled names={['Ballots']}>
+        <Timeline model={ballots} density="compact" name="Example" />
+      </Labelled>
+      <Labelled names={['Instances']}>
+        <Timeline model={instances} density="compact" name="Example" />
+      </Labelled>
+      <Labelled names={['Cluster']}>
+        <ClusterDiagram model={cluster} density="compact" />
+      </Labelled>
+      <Labelled names={['Votes']}>
+        <VotesDiagram model={votes} />
+      </Labelled>
+    </section>
+  );
+}
+
+/** As in the sandbox, each lane runs into its row of the log if there is room. */
+function SandboxExample({ log }: { readonly log: LogGridModel }): ReactElement {
+  const isStacked = useMediaQuery(BREAKPOINTS.medium);
+  const renderTimeline = (rows?: SharedRows): ReactElement => (
+    <Timeline model={KEY_TIMELINE} density="compact" name="Example" rows={rows} />
+  );
+  const renderLog = (rows?: SharedRows): ReactElement => (
+    <LogGrid model={log} density="compact" rows={rows} />
+  );
+  if (isStacked)
+    return (
+      <>
+        <Labelled names={['Messages']}>{renderTimeline()}</Labelled>
+        <Labelled names={['Log']}>{renderLog()}</Labelled>
+      </>
+    );
+  return (
+    <Labelled names={['Messages', 'Log']}>
+      <TimelineWithLog
+        lanes={KEY_TIMELINE.lanes.map(({ id }) => id)}
+        serverCount={log.rows.length}
+        log={measureLog(log, log.columnCount, 'compact')}
+        room={SANDBOX_ROOM}
+        renderTimeline={renderTimeline}
+        renderLog={renderLog}
+      />
+    </Labelled>
+  );
+}
+
+interface LabelledProps {
+  readonly names: readonly (keyof typeof LABELS)[];
+  readonly children: ReactNode;
+}
+
+/** The example's servers and cells are hidden from screen readers, which have the real ones. */
+function Labelled({ names, children }: LabelledProps): ReactElement {
+  return (
+    <figure data-names={names.join(' ')}>
+      <figcaption>
+        {names.map((name) => (
+          <span key={name}>
+            <b>{name}.</b> {LABELS[name]}
+          </span>
+        ))}
+      </figcaption>
+      <div aria-hidden="true" inert>
+        {children}
+      </div>
+    </figure>
+  );
+}

@@ -1,0 +1,21 @@
+import { useEffect, useState } from 'react';
+import { useSessionPart } from '../../services/hooks/useSession';
+import type { CatalogueEntry } from '../../services/scenarios/loadScenario';
+
+interface FullCatalogue {
+  /** Without summaries until they have arrived, so that Search also works without a connection. */
+  readonly catalogue: readonly CatalogueEntry[];
+  readonly status: 'loading' | 'loaded' | 'failed';
+  retry(): void;
+}
+
+export function useFullCatalogue(): FullCatalogue {
+  const { catalogue: short, loadFullCatalogue } = useSessionPart('scenarios');
+  const [full, setFull] = useState<readonly CatalogueEntry[] | 'loading' | 'failed'>('loading');
+  useEffect(() => {
+    if (full === 'loading') loadFullCatalogue().then(setFull, () => setFull('failed'));
+  }, [full, loadFullCatalogue]);
+  const retry = (): void => setFull('loading');
+  if (typeof full === 'string') return { catalogue: short, status: full, retry };
+  return { catalogue: full, status: 'loaded', retry };
+}

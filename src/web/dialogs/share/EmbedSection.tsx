@@ -1,0 +1,77 @@
+import { Copy } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { copyText } from '../../design-system/copyText';
+import { usePageSession } from '../../services/hooks/useSession';
+import { parseSlideRange } from '../../services/url/embedOptions';
+import { getOwnUrl, getPageUrl, isLocalUrl } from '../../services/url/pageUrl';
+import { createEmbedSnippet, type EmbedChoice, getEmbedChoices } from './embedSnippet';
+
+/** The part of the Share dialog that writes an iframe snippet. */
+export function EmbedSection() {
+  const page = usePageSession();
+  const [choices, setChoices] = useState<readonly EmbedChoice[]>([]);
+  const [index, setIndex] = useState(0);
+  const [typedRange, setTypedRange] = useState<string | null>(null);
+  const [copied, setCopied] = useState<{ snippet: string; isDone: boolean } | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => void getEmbedChoices(page).then(setChoices), [page]);
+  const choice = choices[index];
+  if (!choice) return null;
+
+  const { slideCount, options, title } = choice;
+  const current = page.order.getState()?.at ?? Math.max(0, page.store.getState().lesson.slide);
+  const rangeText = typedRange ?? `${current + 1}-${slideCount}`;
+  const range = slideCount ? parseSlideRange(rangeText.replaceAll(' ', ''), slideCount) : null;
+  const error = typeof range === 'string' ? range : null;
+  const slides = range && typeof range !== 'string' ? `&slides=${range.join('-')}` : '';
+  const snippet = error ? '' : createEmbedSnippet(getPageUrl(`#embed&${options}${slides}`), title);
+  const copy = async () => setCopied({ snippet, isDone: await copyText(snippet, field.current) });
+
+  return (
+    <section className="share-part" aria-label="Embed">
+      <h3>Embed in a page or a slide deck</h3>
+      <div className="share-row">
+        <select
+          className="select share-format"
+          aria-label="What to embed"
+          value={index}
+          onChange={({ target }) => setIndex(Number(target.value))}
+        >
+          {[...choices.entries()].map(([i, { label }]) => (
+            <option key={i} value={i}>
+              {label}
+            </option>
+          ))}
+        </select>
+        {slideCount && (
+          <input
+            className="share-link"
+            aria-label="First and last slide"
+            aria-invalid={error !== null}
+            value={rangeText}
+            onChange={({ target }) => setTypedRange(target.value)}
+          />
+        )}
+      </div>
+      <div className="share-row">
+        <input
+          ref={field}
+          className="share-link mono"
+          aria-label="HTML to embed"
+          readOnly
+          value={snippet}
+          onFocus={({ target }) => target.select()}
+        />
+        <button type="button" className="button" disabled={!snippet} onClick={() => void copy()}>
+          <Copy size={16} aria-hidden="true" /> Copy HTML
+        </button>
+      </div>
+      <p className={error ? 'form-error' : 'share-status'} aria-live="polite">
+        {copied?.snippet === snippet && (copied.isDone ? 'Copied. ' : 'Copy the selected HTML. ')}
+        {error ??
+          (isLocalUrl(getOwnUrl()) &&
+            'This address works only on this computer. For a course site, embed a hosted copy.')}
+      </p>
+    </section>
+  );
+}

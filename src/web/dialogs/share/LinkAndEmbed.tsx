@@ -1,0 +1,37 @@
+import { QrCode } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { useCommand } from '../../services/hooks/useCommand';
+import { getPageUrl } from '../../services/url/pageUrl';
+import { EmbedSection } from './EmbedSection';
+import { LinkSection } from './LinkSection';
+import { useShareLink } from './useShareLink';
+import './share.css';
+
+/** A link that opens what is on the screen, and an iframe snippet. */
+export function LinkAndEmbed() {
+  const encoded = useShareLink();
+  if (encoded === null) return <p className="muted">Making the link…</p>;
+  return (
+    <>
+      {encoded.ok ? (
+        <LinkSection link={getPageUrl(encoded.hash)}>
+          <FillScreenButton />
+        </LinkSection>
+      ) : (
+        <p className="form-error" role="alert">
+          There is no link to this run: {encoded.reason}
+        </p>
+      )}
+      <EmbedSection />
+    </>
+  );
+}
+
+function FillScreenButton(): ReactElement {
+  const { title, perform } = useCommand('code');
+  return (
+    <button type="button" className="button share-fill" title={title} onClick={perform}>
+      <QrCode size={16} aria-hidden="true" /> Fill the screen
+    </button>
+  );
+}

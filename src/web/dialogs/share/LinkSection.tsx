@@ -1,0 +1,81 @@
+import { Check, Copy } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef, useState } from 'react';
+import { copyText } from '../../design-system/copyText';
+import { FileLinkNote } from '../../services/components/FileLinkNote';
+import { useDownload, useDownloaded } from '../../services/hooks/useDownload';
+import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../services/url/pageUrl';
+import { loadQrCodes } from './loadQrCodes';
+import './share.css';
+
+interface LinkSectionProps {
+  readonly link: string;
+  /** What the link opens. Without it, the link is to the current event. */
+  readonly about?: string;
+  /** Shown below the QR code. */
+  readonly children?: ReactNode;
+}
+
+/** A link, as text and as a QR code. */
+export function LinkSection({ link, about, children }: LinkSectionProps) {
+  const field = useRef<HTMLInputElement>(null);
+  // Sharing must not need the network, so the code waits for its prefetch unless the user asks for it.
+  const [wantsQrCode, setWantsQrCode] = useState(false);
+  useDownload(wantsQrCode ? loadQrCodes : null, () => setWantsQrCode(false));
+  const qrCode = useDownloaded(loadQrCodes);
+  const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
+
+  async function copy() {
+    const done = await copyText(link, field.current);
+    setCopied(done ? 'yes' : 'no');
+  }
+
+  return (
+    <section className="share-part" aria-label="Link">
+      <p className="muted">
+        {about ?? 'Opens what is on the screen, with your actions and your selection.'}
+        {!isOpenedFromFile() &&
+          isLocalUrl(getPageUrl()) &&
+          ' This address works only on this computer.'}
+      </p>
+      <FileLinkNote />
+      <div className="share-row">
+        <input
+          ref={field}
+          className="share-link mono"
+          aria-label={about ? 'Link to this page' : 'Link to this moment'}
+          readOnly
+          value={link}
+          onFocus={(event) => event.target.select()}
+        />
+        <button
+          type="button"
+          className="button button-primary"
+          data-focus
+          onClick={() => void copy()}
+        >
+          {copied === 'yes' ? (
+            <Check size={16} aria-hidden="true" />
+          ) : (
+            <Copy size={16} aria-hidden="true" />
+          )}{' '}
+          Copy link
+        </button>
+      </div>
+      <p className="share-status" role="status">
+        {copied === 'yes' && 'Copied.'}
+        {copied === 'no' &&
+          'This browser does not let the page copy: the link is selected, copy it by hand.'}
+      </p>
+      {qrCode ? (
+        <qrCode.LinkQrCode link={link}>{children}</qrCode.LinkQrCode>
+      ) : (
+        <div className="share-code" data-is-missing>
+          <button type="button" className="button" onClick={() => setWantsQrCode(true)}>
+            Show the QR code
+          </button>
+        </div>
+      )}
+    </section>
+  );
+}

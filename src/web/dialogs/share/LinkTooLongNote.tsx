@@ -1,0 +1,13 @@
+import { formatThousands } from '#protocols/shared/ruleText';
+import { MAX_QR_CHARACTERS } from './encodeQrCode';
+
+/** Explains why there is no QR code and how to get a shorter link. */
+export function LinkTooLongNote({ link }: { readonly link: string }) {
+  return (
+    <p className="muted">
+      This link has {formatThousands(link.length)} characters. Links of up to{' '}
+      {formatThousands(MAX_QR_CHARACTERS)} get a QR code. A link is short when it leads to a
+      scenario that comes with this page, with little done or written by hand.
+    </p>
+  );
+}

@@ -1,0 +1,66 @@
+import { useState } from 'react';
+import { Dialog } from '../../design-system/Dialog';
+import { useWindowKeys } from '../../design-system/useWindowKeys';
+import { normalizeKeyPress, withoutShift } from '../../services/commands/command';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import {
+  FILE_LINK_NOTE,
+  getPageUrl,
+  isLocalUrl,
+  isOpenedFromFile,
+} from '../../services/url/pageUrl';
+import { createHash } from '../../services/url/urlOptions';
+import { encodeQrCode } from './encodeQrCode';
+import { LinkTooLongNote } from './LinkTooLongNote';
+import { QrCode } from './QrCode';
+import { useShareLink } from './useShareLink';
+import './share.css';
+
+/** A longer link gives a code that is too dense for the back rows. */
+const MAX_COARSE_CHARACTERS = 321;
+
+/** A full-screen QR code of the link to the current event, for a lecture hall to scan. */
+export function QrCodeDialog() {
+  const openForm = useSessionPart('openForm');
+  const { view } = useSessionPart('layout').getState();
+  const encoded = useShareLink(MAX_COARSE_CHARACTERS - getPageUrl().length);
+  const id = useSession((state) => state.scenarioId);
+  const title = useSession((state) => state.scenario.title);
+  const [fromStart, setFromStart] = useState(false);
+
+  const run = encoded?.ok ? getPageUrl(encoded.hash) : null;
+  const start =
+    id && getPageUrl(createHash(view === 'write' ? 'sandbox' : view, [`scenario=${id}`]));
+  const link = fromStart ? start : run;
+  const code = link ? encodeQrCode(link) : null;
+
+  // The shortcut that opens the dialog also closes it.
+  useWindowKeys((event) => {
+    if (withoutShift(normalizeKeyPress(event) ?? '') === 'q') openForm(null);
+  });
+
+  return (
+    <Dialog title={title} className="code-dialog" onClose={() => openForm(null)}>
+      <div className="code-place">
+        {encoded?.ok === false && (
+          <p className="muted">There is no link to this run: {encoded.reason}</p>
+        )}
+        {code && <QrCode code={code} />}
+        {link && !code && <LinkTooLongNote link={link} />}
+        {start && !fromStart && encoded && !code && (
+          <button type="button" className="button" onClick={() => setFromStart(true)}>
+            A code of the scenario as it comes with this page
+          </button>
+        )}
+        {code && <p>{getScanHint(code.isCoarse)}</p>}
+      </div>
+    </Dialog>
+  );
+}
+
+function getScanHint(isCoarse: boolean): string {
+  if (isOpenedFromFile()) return FILE_LINK_NOTE;
+  if (isLocalUrl(getPageUrl()))
+    return 'This page is served on this machine alone: phones cannot open its address.';
+  return isCoarse ? '' : 'From the back rows: zoom in with your camera.';
+}

@@ -1,0 +1,41 @@
+import { Download } from 'lucide-react';
+import { type FormEvent, useState } from 'react';
+import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { downloadRecording } from '../../services/saving/saveRecording';
+
+/** Saves the run, including the user's actions, as a scenario file that replays it. */
+export function RecordingSection() {
+  const session = usePageSession();
+  const title = useSession((state) => state.scenario.title);
+  const isExercise = useSession(({ scenario }) => scenario.challenge !== undefined);
+  const [status, setStatus] = useState<string | null>(null);
+
+  function onSave(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault();
+    const wanted = String(new FormData(event.currentTarget).get('title') ?? '').trim();
+    setStatus(downloadRecording(session, wanted));
+  }
+
+  return (
+    <section className="share-part" aria-label="Record">
+      <h3>Save as a scenario</h3>
+      <form className="share-row" onSubmit={onSave}>
+        <input
+          className="share-link"
+          name="title"
+          aria-label="Title of the scenario"
+          maxLength={150}
+          placeholder={`${title} (recorded)`}
+          autoComplete="off"
+        />
+        <button type="submit" className="button">
+          <Download size={16} aria-hidden="true" /> Save file
+        </button>
+      </form>
+      <p className="share-status" role="status">
+        {status ?? 'A file that replays the script and your actions, event by event.'}
+        {isExercise && ' It leaves out the exercise’s goal, hints and solution.'}
+      </p>
+    </section>
+  );
+}

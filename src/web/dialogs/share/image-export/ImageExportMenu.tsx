@@ -1,0 +1,171 @@
+import { Image } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { flushSync } from 'react-dom';
+import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
+import type { SessionState } from '#engine/session/state/state';
+import { getCaption, isScriptCaption } from '#engine/session/views/caption';
+import { getProtocol } from '#engine/snapshot/protocolLabels';
+import { formatMs } from '../../../design-system/formatMs';
+import { parseRichText } from '../../../services/components/RichText';
+import { useDownload } from '../../../services/hooks/useDownload';
+import { useHasDetails, useSessionPart } from '../../../services/hooks/useSession';
+import { loadCode } from '../../../services/loadCode';
+import type { ExportablePanel } from './captureImage';
+import type { ImageFormat } from './downloadImage';
+import type { ImageCaptions } from './imageLayout';
+import type { OffscreenSlideProps } from './OffscreenSlide';
+import './imageExport.css';
+
+/**
+ * These are rendered with the presentation's diagrams. The others are copied from the page as they
+ * appear.
+ */
+const SLIDE_EXPORTS: readonly (readonly ['Presentation' | 'Cluster', ImageFormat])[] = [
+  ['Presentation', 'svg'],
+  ['Presentation', 'png'],
+  ['Cluster', 'svg'],
+  ['Cluster', 'png'],
+];
+
+const PANEL_EXPORTS: readonly (readonly [ExportablePanel, ImageFormat])[] = [
+  ['Timeline', 'svg'],
+  ['Timeline', 'png'],
+  ['Log', 'svg'],
+  ['Log', 'png'],
+];
+
+/** Exports SVG or PNG images in the current theme. */
+export function ImageExportMenu() {
+  const store = useSessionPart('store');
+  const record = useSessionPart('record');
+  const hasDetails = useHasDetails();
+  const { catchUp } = useSessionPart('renderScheduler');
+  const [status, setStatus] = useState<string | null>(null);
+
+  const [hasCaption, setHasCaption] = useState(true);
+  const [slide, setSlide] = useState<(typeof SLIDE_EXPORTS)[number] | null>(null);
+
+  async function onDrawn(sheet: HTMLElement): Promise<void> {
+    if (!slide) return;
+    const [what, format] = slide;
+    await attempt(({ downloadElementImage }) =>
+      downloadElementImage(
+        sheet,
+        what,
+        format,
+        getImageCaptions(store.getState(), record, hasDetails),
+      ),
+    );
+    setSlide(null);
+  }
+
+  async function exportPanel(panel: ExportablePanel, format: ImageFormat) {
+    flushSync(catchUp);
+    let isVisible = true;
+    await attempt(async ({ downloadPanelImage }) => {
+      isVisible = await downloadPanelImage(
+        panel,
+        format,
+        getImageCaptions(store.getState(), record, hasDetails),
+      );
+    });
+    if (!isVisible) setStatus(`The ${panel} is hidden. Show it, then try again.`);
+  }
+
+  async function attempt(
+    draw: (code: typeof import('./downloadImage')) => Promise<void>,
+  ): Promise<void> {
+    setStatus('Drawing…');
+    try {
+      await draw(await loadCode(() => import('./downloadImage')));
+      setStatus('Saved.');
+    } catch (error) {
+      setStatus(`It cannot be drawn: ${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+
+  return (
+    <fieldset className="image-export-menu" aria-label="Pictures">
+      <div className="image-export-head">
+        <h3>Pictures</h3>
+        <label>
+          <input
+            type="checkbox"
+            checked={hasCaption}
+            onChange={({ target }) => setHasCaption(target.checked)}
+          />{' '}
+          Presentation and cluster with the caption
+        </label>
+      </div>
+      <div className="image-export-choices">
+        {SLIDE_EXPORTS.map((choice) => (
+          <ExportButton key={choice.join()} choice={choice} onChoose={() => setSlide(choice)} />
+        ))}
+        {PANEL_EXPORTS.map((choice) => (
+          <ExportButton
+            key={choice.join()}
+            choice={choice}
+            onChoose={() => void exportPanel(...choice)}
+          />
+        ))}
+      </div>
+      <p className="share-status" role="status">
+        {status ??
+          'The presentation and cluster are exported at slide size. The timeline and log include only what is in view.'}
+      </p>
+      {slide && (
+        <DownloadedSlide
+          what={slide[0]}
+          hasCaption={hasCaption}
+          onReady={(sheet) => void onDrawn(sheet)}
+          onFailure={() => {
+            setSlide(null);
+            setStatus('It cannot be drawn without a connection.');
+          }}
+        />
+      )}
+    </fieldset>
+  );
+}
+
+const loadSlide = () => import('./OffscreenSlide');
+
+/** The sandbox has no other use for the presentation's diagrams, so they are downloaded here. */
+function DownloadedSlide({
+  onFailure,
+  ...props
+}: OffscreenSlideProps & { onFailure(): void }): ReactNode {
+  const code = useDownload(loadSlide, onFailure);
+  return code && <code.OffscreenSlide {...props} />;
+}
+
+function ExportButton({
+  choice: [what, format],
+  onChoose,
+}: {
+  readonly choice: readonly [string, ImageFormat];
+  onChoose(): void;
+}) {
+  return (
+    <button type="button" className="button" onClick={onChoose}>
+      <Image size={16} aria-hidden="true" /> {what} as {format.toUpperCase()}
+    </button>
+  );
+}
+
+function getImageCaptions(
+  state: SessionState,
+  record: CurrentBranchReader,
+  hasDetails: boolean,
+): ImageCaptions {
+  const { scenario, snapshot, eventIndex } = state;
+  const caption = getCaption(state, record, hasDetails);
+  const spans = isScriptCaption(state, record) ? parseRichText(caption) : [{ content: caption }];
+  const { label } = getProtocol(scenario.cluster.protocol);
+  const time = `t = ${formatMs(snapshot.world.now)}`;
+  return {
+    title: scenario.title,
+    subtitle: [label, time, `event ${eventIndex}`].join(' · '),
+    narration: spans.map(({ content }) => content).join(''),
+  };
+}

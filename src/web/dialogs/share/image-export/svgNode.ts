@@ -1,0 +1,56 @@
+import { formatSvgNumber } from '../../../design-system/roundedBox';
+
+/**
+ * An element of an exported image. Serialized by this module instead of the browser, so that
+ * nothing unintended gets into the file.
+ */
+export interface SvgNode {
+  readonly tag: string;
+  readonly attributes: SvgAttributes;
+  readonly children: readonly (SvgNode | string)[];
+}
+
+export type SvgAttributes = Readonly<Record<string, string | number>>;
+
+export function createSvgNode(
+  tag: string,
+  attributes: SvgAttributes,
+  inside: readonly (SvgNode | string | null)[] = [],
+): SvgNode {
+  return { tag, attributes, children: inside.filter((one) => one !== null) };
+}
+
+/** Escapes all text and attribute values. */
+export function serializeSvg({ tag, attributes, children }: SvgNode): string {
+  const listed = Object.entries(attributes).map(
+    ([name, value]) =>
+      ` ${name}="${escapeAttribute(typeof value === 'number' ? formatSvgNumber(value) : value)}"`,
+  );
+  const opening = `<${tag}${listed.join('')}`;
+  if (children.length === 0) return `${opening}/>`;
+  const content = children.map((one) =>
+    typeof one === 'string' ? escapeXml(one) : serializeSvg(one),
+  );
+  return `${opening}>${content.join('')}</${tag}>`;
+}
+
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+};
+
+function escapeXml(text: string): string {
+  return [...text]
+    .map((char) => ENTITIES[char] ?? (isValidXmlChar(char) ? char : '\ufffd'))
+    .join('');
+}
+
+const escapeAttribute = (text: string): string => escapeXml(text).replaceAll('"', '&quot;');
+
+/** XML cannot represent most control characters or lone surrogates. */
+function isValidXmlChar(char: string): boolean {
+  const code = char.codePointAt(0) as number;
+  if (code < 0x20) return code === 0x09 || code === 0x0a || code === 0x0d;
+  return !(code >= 0xd800 && code <= 0xdfff) && code !== 0xfffe && code !== 0xffff;
+}

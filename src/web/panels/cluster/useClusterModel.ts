@@ -1,0 +1,87 @@
+import { interpolateNumber } from 'd3-interpolate';
+import { useMemo, useRef } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Snapshot } from '#engine/scenario/run';
+import { getCurrentPhase, getPhaseProgress } from '#engine/session/lesson/slideTransition';
+import type { Micros } from '#simulator/time';
+import { findEnvelope } from '#simulator/world';
+import { buildSandboxCluster, getClusterSource } from '../../diagrams/cluster/model/sandboxCluster';
+import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types';
+import { useRenderClock, useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useTransitionFrame } from '../../services/hooks/useTransition';
+import { createProgressAtTime } from './messageProgress';
+
+/**
+ * During a transition, it holds back what has not happened yet, so that a card changes as a message lands.
+ * @param isBrief whether messages that no longer matter recede, as in the sandbox without Details
+ */
+export function useClusterModel(isBrief: boolean): { model: ClusterModel; slot: number } {
+  const records = useSessionPart('record');
+  const source = useSession(useShallow((state) => getClusterSource(state, records, isBrief)));
+  const { phase, snapshot } = useTransitionFrame();
+  const eventIndex = phase?.kind === 'arriving' ? phase.from : (phase?.to ?? source.eventIndex);
+  const model = useMemo(
+    () => buildSandboxCluster({ ...source, snapshot, eventIndex }),
+    [source, snapshot, eventIndex],
+  );
+  return { model, slot: source.slot };
+}
+
+/** A dot starts far enough out to show which way it goes. */
+const START = 0.16;
+/** A run stops just as messages are sent, so there a dot waits this far before its label's middle. */
+const STOP_OFFSET = 0.06;
+
+/** A dot on each arrow follows the transition if there is one, or else the playback clock. */
+export function useMessageMotion(): MessageMotion {
+  const { eventAt, snapshotAt } = useSessionPart('record');
+  const { transition } = useSessionPart('lessonPlayer');
+  const clock = useRenderClock();
+  const { phase, snapshot } = useTransitionFrame();
+  const eventIndex = useSession((state) => state.eventIndex);
+  const messages = useSession((state) => state.trace.messages);
+  const isPlaying = useSession((state) => state.playing);
+  // When the run plays on, the dots that have waited leave from where they are.
+  const lastStop = useRef(eventIndex);
+  if (!isPlaying || eventIndex < lastStop.current) lastStop.current = eventIndex;
+  return useMemo((): MessageMotion => {
+    function findPosition(
+      id: number,
+      rest: number,
+      { world }: Snapshot,
+      at: number,
+      now: Micros = world.now,
+    ): number | null {
+      const envelope = findEnvelope(world, id);
+      if (!envelope) return null;
+      const hasWaited = (messages[id - 1]?.sentEventIndex ?? 0) <= lastStop.current;
+      const toPosition = interpolateNumber(hasWaited ? rest - STOP_OFFSET : START, 1);
+      return toPosition(createProgressAtTime(envelope, world, at, eventAt)(now));
+    }
+    if (!phase)
+      return {
+        moves: 'dot',
+        isStill: !isPlaying,
+        getProgress: (id, rest) =>
+          findPosition(id, rest, snapshot, eventIndex, clock.now()) ?? rest,
+        subscribe: (onFrame) => clock.subscribe(onFrame),
+      };
+
+    const before = snapshotAt(phase.from) ?? snapshot;
+    const after = snapshotAt(phase.to) ?? snapshot;
+    return {
+      moves: 'dot',
+      getProgress(id, rest) {
+        const now = transition.getState();
+        // Until the next render, the dots stay where this phase left them.
+        const t = getCurrentPhase(now) === phase ? getPhaseProgress(now) : 1;
+        const start = findPosition(id, rest, before, phase.from);
+        const arrives = messages[id - 1]?.fate === 'received';
+        const end = findPosition(id, rest, after, phase.to) ?? (arrives ? 1 : rest);
+        const hasMoved = phase.kind === 'leaving' && start !== null;
+        return hasMoved ? end : interpolateNumber(start ?? 0, end)(t);
+      },
+      subscribe: transition.subscribe,
+    };
+  }, [phase, isPlaying, snapshot, eventIndex, messages, eventAt, snapshotAt, clock, transition]);
+}

@@ -1,0 +1,31 @@
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { EventIcon } from './EventIcon';
+import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame';
+import { formatMsWithoutUnit } from './formatMsWithoutUnit';
+
+interface FoldedHeartbeatsRowProps extends EventRowBaseProps {
+  /** The index of its last event. */
+  readonly last: number;
+}
+
+/** Collapses consecutive heartbeat events that changed nothing. Selecting the row expands them. */
+export function FoldedHeartbeatsRow({ last, ...frame }: FoldedHeartbeatsRowProps) {
+  const { eventIndex } = frame;
+  const { eventAt } = useSessionPart('record');
+  const hidden = useSession(({ preferences }) => preferences.heartbeats === 'hidden');
+  const count = last - eventIndex + 1;
+  const [from, to] = [eventAt(eventIndex)?.at ?? 0, eventAt(last)?.at ?? 0];
+  const label = `${count} heartbeat ${count === 1 ? 'event' : 'events'}${hidden ? ' hidden' : ', nothing new'}`;
+  return (
+    <EventRowFrame selected={false} routine {...frame}>
+      <div
+        className="event-line"
+        title={`Heartbeats, their replies and checks from ${formatMsWithoutUnit(from)} to ${formatMsWithoutUnit(to)} ms. Click to expand.`}
+      >
+        <span className="event-time">{formatMsWithoutUnit(from)}</span>
+        <EventIcon sign={{ sign: 'heartbeat', action: 'deliver' }} />
+        <span className="event-headline">{label}</span>
+      </div>
+    </EventRowFrame>
+  );
+}

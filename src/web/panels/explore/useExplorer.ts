@@ -1,0 +1,5 @@
+import { usePageSession } from '../../services/hooks/useSession';
+import type { ExploreController } from './exploreController';
+import { getExploreController } from './getExploreController';
+
+export const useExplorer = (): ExploreController => getExploreController(usePageSession());

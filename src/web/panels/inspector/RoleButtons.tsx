@@ -1,0 +1,52 @@
+import type { ReactElement } from 'react';
+import { findRoleServer, getRoleCode, listActingRoles } from '#engine/session/views/roleStep';
+import { getSubject, type Subject } from '#engine/session/views/subject';
+import { usePickServer } from '../../services/hooks/usePickServer';
+import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { formatRole } from './roles/statechartLabels';
+
+/** PMMC's roles share one row only with this. */
+const SHORT_LABELS: Readonly<Record<string, string>> = { service: 'Store' };
+
+/** A button for each role, which shows its last step in the subject's slot without moving the run. */
+export function RoleButtons({ subject }: { readonly subject: Subject }): ReactElement {
+  const { record, store, select, pickRole } = usePageSession();
+  const pickServer = usePickServer();
+  const { position } = useProtocolTerms();
+  const cluster = useSession(({ scenario }) => scenario.cluster);
+  const acting = listActingRoles(subject, record, cluster);
+  const { seq } = subject;
+
+  function show(role: string): void {
+    const server = findRoleServer(subject, role, record, cluster);
+    if (server !== subject.server) {
+      pickServer(server);
+      // A pinned server follows the run's current slot, which need not be the caption's.
+      const hasLeftSlot = getSubject(store.getState(), record).seq !== seq;
+      if (hasLeftSlot) select({ kind: 'cell', server, seq });
+    }
+    pickRole(role);
+  }
+
+  return (
+    <div className="role-buttons">
+      {getRoleCode(cluster).map(({ role }) => (
+        <button
+          key={role}
+          type="button"
+          aria-pressed={role === subject.role}
+          data-acting={acting.includes(role)}
+          title={
+            acting.includes(role)
+              ? 'It ran in this step'
+              : `Show its last step in ${position} ${seq}`
+          }
+          onClick={() => show(role)}
+        >
+          {SHORT_LABELS[role] ?? formatRole(role)}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+import { type ReactElement, useMemo, useState } from 'react';
+import { getSlotVotes } from '#engine/narration/facts/slotVotes';
+import { getValueBadge } from '#engine/narration/facts/valueBadges';
+import { formatBallot } from '#protocols/shared/ballot';
+import { ValueChip } from '../../design-system/ValueChip';
+import { buildSlotVotesModel } from '../../diagrams/votes/model/slotVotesModel';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { describeBallot } from './describeBallot';
+import './slotVotesView.css';
+
+const FIRST_BALLOTS_SHOWN = 5;
+
+/** A slot's votes diagram, with a sentence for each ballot in it. */
+export function SlotVotesView({ slot }: { readonly slot: number }): ReactElement {
+  const snapshot = useSession((state) => state.snapshot);
+  const trace = useSession((state) => state.trace);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const scenario = useSession((state) => state.scenario);
+  const { words, observer } = useSession((state) => state.preferences);
+  const { snapshotAt } = useSessionPart('record');
+  const [maxRows, setMaxRows] = useState(FIRST_BALLOTS_SHOWN);
+  const votes = useMemo(
+    () => getSlotVotes({ snapshot, trace, eventIndex, snapshotAt }, slot),
+    [snapshot, trace, eventIndex, snapshotAt, slot],
+  );
+  if (votes.ballots.length === 0) return <p className="muted">No ballot has begun here.</p>;
+  const model = buildSlotVotesModel(votes, { scenario, words, showsChosen: observer, maxRows });
+  const shown = votes.ballots.filter((_, i) => model.rows.some(({ ballot }) => ballot === i));
+  return (
+    <div className="slot-votes">
+      <VotesDiagram model={model} />
+      <ul aria-label="Ballots">
+        {shown.map((one) => (
+          <li key={formatBallot(one.ballot)}>
+            <b>{formatBallot(one.ballot)}:</b>{' '}
+            {describeBallot(one, votes.majority).map((part, i) =>
+              typeof part === 'string' ? (
+                part
+              ) : (
+                // biome-ignore lint/suspicious/noArrayIndexKey: the parts are identified by position
+                <ValueChip key={i} {...getValueBadge(scenario, part.value)} />
+              ),
+            )}
+          </li>
+        ))}
+      </ul>
+      {shown.length < votes.ballots.length && (
+        <button type="button" className="button" onClick={() => setMaxRows(maxRows * 4)}>
+          Show more ballots
+        </button>
+      )}
+    </div>
+  );
+}

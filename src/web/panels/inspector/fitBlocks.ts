@@ -1,0 +1,43 @@
+import { cumsum, sum } from 'd3-array';
+import type { Size } from '#lib/geometry';
+import type { DetailBlock } from '#protocols/shared/detailBlocks';
+import { getTextWidth } from '../../diagrams/textWidth';
+
+/** All lengths are in em of the Inspector's text, and follow inspectorPanel.css. */
+const ROW_HEIGHT = 1.5;
+const BLOCK_GAP = 0.3;
+const FACT_GAP = 1.5;
+/** What the service has applied and waits for, above its keys. */
+const KEY_VALUE_ROWS = 2;
+const PARAGRAPH_ROWS = 2;
+const SLOT_ENTRIES_PER_ROW = 2;
+
+/** How many of the first blocks fit whole into the room below the code. */
+export function countFittingBlocks(
+  blocks: readonly DetailBlock[],
+  room: Size,
+  keyCount: number,
+): number {
+  function countRows(block: DetailBlock): number {
+    switch (block.kind) {
+      case 'facts':
+        return Math.ceil(
+          sum(block.facts, (fact) => getTextWidth(fact.join(' ')) + FACT_GAP) / room.width,
+        );
+      case 'keyValue':
+        return KEY_VALUE_ROWS + keyCount;
+      case 'slotLists':
+        return (
+          1 +
+          sum(block.lists, ({ entries }) => 1 + Math.floor(entries.length / SLOT_ENTRIES_PER_ROW))
+        );
+      case 'table':
+        // A second table above the servers' would crowd the panel, however high it is.
+        return Number.POSITIVE_INFINITY;
+      default:
+        return PARAGRAPH_ROWS;
+    }
+  }
+  const bottoms = cumsum(blocks, (block) => countRows(block) * ROW_HEIGHT + BLOCK_GAP);
+  return bottoms.filter((bottom) => bottom <= room.height).length;
+}

@@ -1,0 +1,51 @@
+import { sort, sum } from 'd3-array';
+import type { StepLine } from '#engine/session/views/roleStep';
+
+export interface ShownLine extends StepLine {
+  /** It stands for a whole handler, of which it is the first line. */
+  readonly isFolded?: boolean;
+}
+
+/**
+ * The handlers that ran, as whole as `room` allows. Details give way first, and then the lines
+ * furthest from those that ran. A line that ran always stays, and so do those that enclose it.
+ * If room is left, each other handler gets one line.
+ * @param extraGap what each line gets before room counts as left
+ */
+export function foldLines(
+  lines: readonly StepLine[],
+  room: number,
+  getHeight: (line: ShownLine) => number,
+  extraGap = 0,
+): readonly ShownLine[] {
+  const needed = lines.filter(({ hasRun, value }) => hasRun || value);
+  if (needed.length === 0) return lines;
+
+  function withAncestors(line: StepLine): readonly StepLine[] {
+    const parent = lines.findLast(
+      ({ index, indent }) => index < line.index && indent < line.indent,
+    );
+    return parent ? [...withAncestors(parent), line] : [line];
+  }
+  const kept = new Set<ShownLine>(needed.flatMap(withAncestors));
+  const getDistance = ({ index }: StepLine): number =>
+    Math.min(...needed.map((one) => Math.abs(one.index - index)));
+  const isDetail = ({ topic }: StepLine): boolean => topic === 'detail';
+  const hasBody = ({ index }: StepLine): boolean => lines[index + 1]?.indent === 1;
+  const inOpenHandlers = lines.filter((line) => withAncestors(line).some((one) => kept.has(one)));
+  const otherHandlers = lines.filter(
+    (line) => line.indent === 0 && !kept.has(line) && !isDetail(line),
+  );
+
+  const candidates = [
+    ...sort(inOpenHandlers, isDetail, getDistance),
+    ...sort(otherHandlers, getDistance).map((line) => ({ ...line, isFolded: hasBody(line) })),
+  ];
+  for (const line of candidates) {
+    const added = withAncestors(line).filter((one) => !kept.has(one));
+    const gap = inOpenHandlers.includes(line) ? 0 : extraGap;
+    if (sum([...kept, ...added], (one) => getHeight(one) + gap) > room) break;
+    for (const one of added) kept.add(one);
+  }
+  return sort(kept, ({ index }) => index);
+}

@@ -1,0 +1,16 @@
+import type { ServerSlot } from '#engine/session/views/inspector';
+import { describeRoleVariables } from '#engine/session/views/roleVariables';
+import { getServerView } from '#engine/snapshot/serverView';
+import { useSessionPart } from '../../../services/hooks/useSession';
+import { useProtocolTerms } from '../../../services/hooks/useVocabulary';
+
+/** Returns a function that states the values of a role's variables just after the event. */
+export function useRoleVariables(
+  { server, seq }: ServerSlot,
+  eventIndex: number,
+): (role: string) => string | null {
+  const terms = useProtocolTerms();
+  const snapshot = useSessionPart('record').snapshotAt(eventIndex);
+  return (role) =>
+    snapshot ? describeRoleVariables(role, getServerView(snapshot, server, seq), terms) : null;
+}

@@ -1,0 +1,65 @@
+import type { ReactElement } from 'react';
+import { flushSync } from 'react-dom';
+import { getPresenter } from '#protocols/registry/presenters';
+import { restoreFocus } from '../../design-system/focusTracking';
+import { MenuItem } from '../../design-system/Menu';
+import type { LogFieldId } from '../../diagrams/log/model/logSource';
+import { SELECT_COMMAND } from '../../services/commands/clusterCommands';
+import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { hasDetails, showsOnePicture } from '../../services/layout';
+import type { PageSession } from '../../services/pageSession';
+import { useLogFields } from './useLogFields';
+
+export function ExplainValueButton(): ReactElement {
+  const session = usePageSession();
+  return (
+    <button
+      type="button"
+      className="button button-link log-why"
+      onClick={() => explainSlot(session, session.store.getState().getCurrentSlot())}
+    >
+      Why this value?
+    </button>
+  );
+}
+
+/** The menu items that add fields to the log. */
+export function LogFieldToggles(): ReactElement {
+  const { fields, toggle } = useLogFields();
+  const { leader, log } = getPresenter(useSession(({ snapshot }) => snapshot.protocol));
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const labels = useProtocolTerms();
+  const max = log.getMarkers(labels).find(({ of }) => of === 'lastHeard');
+  const renderToggle = (id: LogFieldId, label: string) => (
+    <MenuItem label={label} checked={fields.includes(id)} onSelect={() => toggle(id)} />
+  );
+  return (
+    <>
+      {renderToggle('heard', 'What each server has heard')}
+      {hasClients && renderToggle('duplicates', 'Each client’s last reply (duplicate table)')}
+      {max && renderToggle('max', `Each server’s highest ${labels.position} (${max.label})`)}
+      {leader &&
+        renderToggle('promise', `The ballot ${labels.promised} for all ${labels.position}s`)}
+      {log.getQueuedValues && renderToggle('window', 'Each replica’s window')}
+    </>
+  );
+}
+
+/**
+ * Opens "Why this value?". Without Details there is no inspector, so it is a dialog. If the
+ * inspector takes the log's place, it takes the focus too.
+ */
+export function explainSlot(session: PageSession, slot: number): void {
+  const layout = session.layout.getState();
+  if (showsOnePicture(layout) && !hasDetails(layout)) {
+    session.openForm({ kind: 'votes', slot });
+    return;
+  }
+  const heading = document.activeElement as HTMLElement | null;
+  flushSync(() => SELECT_COMMAND.perform(session, { kind: 'instance', seq: slot }));
+  if (heading?.isConnected) return;
+  restoreFocus(document.querySelector('[data-region="Inspector"] .panel-size'), heading);
+  // A low window shows only the top of a panel.
+  document.querySelector('[data-region="Inspector"]')?.scrollIntoView({ block: 'nearest' });
+}

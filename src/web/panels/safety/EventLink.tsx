@@ -1,0 +1,35 @@
+import type { ReactNode } from 'react';
+import { formatMs } from '../../design-system/formatMs';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+
+interface EventLinkProps {
+  /** An event index on the current branch. */
+  readonly at: number;
+  /** The text before the event, such as "last at" or "broken at". */
+  readonly children: ReactNode;
+}
+
+/**
+ * For example, "last at event 41, 230 ms". Highlights the event on hover and seeks to it on click.
+ */
+export function EventLink({ at, children }: EventLinkProps) {
+  const { seek } = useSessionPart('playback');
+  const hover = useSessionPart('hover');
+  const { eventAt } = useSessionPart('record');
+  // Read through the store, because the same index is a different event on another branch.
+  const time = useSession(() => eventAt(at)?.at ?? 0);
+  const event = { kind: 'event', depth: at } as const;
+  return (
+    <button
+      type="button"
+      className="link safety-event"
+      onClick={() => seek(at)}
+      onPointerEnter={() => hover(event)}
+      onPointerLeave={() => hover(null)}
+      onFocus={() => hover(event)}
+      onBlur={() => hover(null)}
+    >
+      {children} event {at}, {formatMs(time)}
+    </button>
+  );
+}

@@ -1,0 +1,95 @@
+import { BookOpen, ChevronDown, ShieldX, Snail } from 'lucide-react';
+import { Switch } from 'radix-ui';
+import { memo, useId, useState } from 'react';
+import { findPropertyById } from '#engine/safety/properties/lookup';
+import { usePageSession } from '../../../services/hooks/useSession';
+import type { BugListing } from './bugListings';
+import { openBugLesson } from './openBugLesson';
+import { setBugEnabled } from './toggleBugs';
+
+/**
+ * A bug's switch and name. When expanded or enabled, it also shows what the bug does and breaks, and
+ * how to reproduce that.
+ */
+export const BugCard = memo(function BugCard({
+  card,
+  wrong,
+}: {
+  card: BugListing;
+  wrong: boolean;
+}) {
+  const session = usePageSession();
+  const id = useId();
+  const [expanded, setExpanded] = useState(false);
+  const open = expanded || wrong;
+  return (
+    <li className="bug-list-card" data-wrong={wrong || undefined} data-open={open}>
+      <div className="bug-list-head">
+        <Switch.Root
+          id={`${id}-switch`}
+          className="switch"
+          checked={wrong}
+          onCheckedChange={(on) => setBugEnabled(session, card.id, on)}
+          aria-describedby={`${id}-wrong`}
+        >
+          <Switch.Thumb className="switch-thumb" />
+        </Switch.Root>
+        <label htmlFor={`${id}-switch`} className="bug-list-title" title={card.summary}>
+          {card.title}
+        </label>
+        <button
+          type="button"
+          className="bug-list-more"
+          aria-expanded={open}
+          aria-controls={`${id}-more`}
+          aria-label={`More about “${card.title}”`}
+          disabled={wrong}
+          onClick={() => setExpanded(!expanded)}
+        >
+          <ChevronDown size={16} aria-hidden="true" />
+        </button>
+      </div>
+      <div id={`${id}-more`} className="bug-list-details" hidden={!open}>
+        <p className="bug-list-summary">
+          <span id={`${id}-wrong`}>{card.summary}</span>{' '}
+          <span className="bug-list-number" title={`Its id in a scenario file: ${card.id}`}>
+            {card.number}
+          </span>
+        </p>
+        <BrokenProperty card={card} />
+        <p>
+          <b>To trigger it:</b> {card.hint}
+        </p>
+        {card.lesson && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => void openBugLesson(session, card.lesson ?? '')}
+          >
+            <BookOpen size={14} aria-hidden="true" /> Play the lesson
+          </button>
+        )}
+      </div>
+    </li>
+  );
+});
+
+function BrokenProperty({ card: { breaks, violatedDescription } }: { card: BugListing }) {
+  if (breaks === null)
+    return (
+      <p className="bug-list-breaks">
+        <Snail size={14} aria-hidden="true" />
+        <span>Breaks no safety rule: the cluster gets slow or stuck.</span>
+      </p>
+    );
+  const kind = findPropertyById(breaks)?.kind;
+  return (
+    <p className="bug-list-breaks" data-kind={kind}>
+      <ShieldX size={14} aria-hidden="true" />
+      <span>
+        <b>{kind === 'outcome' ? 'Violates safety:' : 'Breaks a rule:'}</b> {violatedDescription}{' '}
+        <small>({breaks})</small>
+      </span>
+    </p>
+  );
+}

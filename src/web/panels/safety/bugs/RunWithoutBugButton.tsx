@@ -1,0 +1,27 @@
+import type { ReactNode } from 'react';
+import { isExperiment } from '#engine/history/slides';
+import { playExperiment } from '#engine/session/experiments/experiments';
+import { createRunWithoutBug, findFeaturedLesson } from '#engine/session/experiments/withoutBug';
+import { usePageSession, useSession } from '../../../services/hooks/useSession';
+
+/** Leads from a featured bug's run to the same run with correct servers. */
+export function RunWithoutBugButton(): ReactNode {
+  const session = usePageSession();
+  const lessonId = useSession(({ scenario }) =>
+    isExperiment(scenario) ? findFeaturedLesson(scenario) : null,
+  );
+  if (lessonId === null) return null;
+
+  // The open run may come from a link with another script, so the lesson is loaded afresh.
+  async function play(id: string): Promise<void> {
+    const loaded = await session.scenarios.load(id);
+    if ('problem' in loaded) session.notices.report(loaded.problem);
+    else playExperiment(session, createRunWithoutBug(loaded.scenario));
+  }
+
+  return (
+    <button type="button" className="active-bugs-all" onClick={() => void play(lessonId)}>
+      Run without the bug
+    </button>
+  );
+}

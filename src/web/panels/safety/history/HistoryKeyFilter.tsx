@@ -1,0 +1,38 @@
+import type { KeyHistory } from '#engine/narration/facts/keyHistories';
+
+interface HistoryKeyFilterProps {
+  readonly histories: readonly KeyHistory[];
+  readonly open: string | null;
+  onOpen(key: string | null): void;
+}
+
+/** Selects one key or all. Linearizability is checked per key. */
+export function HistoryKeyFilter({ histories, open, onOpen }: HistoryKeyFilterProps) {
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a group of buttons, not a form fieldset
+    <div className="call-history-keys" role="group" aria-label="Keys">
+      <button
+        type="button"
+        className="button"
+        aria-pressed={open === null}
+        onClick={() => onOpen(null)}
+      >
+        All keys
+      </button>
+      {histories.map(({ key, verdict }) => (
+        <button
+          key={key}
+          type="button"
+          className="button mono"
+          data-verdict={verdict}
+          aria-pressed={open === key}
+          title={`Key ${key}: ${verdict}`}
+          onClick={() => onOpen(key)}
+        >
+          {verdict === 'not linearizable' && '⚠ '}
+          {key}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+import { ChevronDown } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { getPickedServer, type StripSubject } from '#engine/session/views/subject';
+import { type Address, formatAddress } from '#simulator/address';
+import { Menu, MenuItem } from '../../design-system/Menu';
+import { memoByValue } from '../../design-system/memoByValue';
+import { usePickServer } from '../../services/hooks/usePickServer';
+import { useSession } from '../../services/hooks/useSession';
+import { StripSlot } from './StripRoles';
+
+/** Says whose transitions the sandbox shows, with a menu to pick another server. */
+export function MachinesTitle({ subject }: { readonly subject: StripSubject }): ReactElement {
+  const isPicked = useSession(getPickedServer) !== null;
+  return (
+    <>
+      <span className="machine-strip-name">State machines</span> <StripSlot subject={subject} />{' '}
+      <ServerMenu server={subject.server} isPicked={isPicked} />
+    </>
+  );
+}
+
+interface ServerMenuProps {
+  readonly server: Address;
+  readonly isPicked: boolean;
+}
+
+const ServerMenu = memoByValue(function ServerMenu({ server, isPicked }: ServerMenuProps) {
+  const pick = usePickServer();
+  const servers = useSession(
+    useShallow(({ snapshot }) => snapshot.world.nodes.map(({ address }) => address)),
+  );
+  const name = formatAddress(server);
+  return (
+    <Menu
+      side="top"
+      trigger={
+        <button
+          type="button"
+          className="machine-strip-button"
+          aria-label={`Machines of ${name}`}
+          title="Choose whose transitions are shown"
+        >
+          {name} <ChevronDown size={14} aria-hidden="true" />
+        </button>
+      }
+    >
+      <MenuItem label="Whichever server acts" checked={!isPicked} onSelect={() => pick(null)} />
+      {servers.map((one) => (
+        <MenuItem
+          key={one}
+          label={formatAddress(one)}
+          checked={isPicked && one === server}
+          onSelect={() => pick(one)}
+        />
+      ))}
+    </Menu>
+  );
+});

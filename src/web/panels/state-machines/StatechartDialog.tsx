@@ -1,0 +1,49 @@
+import type { ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import type { StripSubject } from '#engine/session/views/subject';
+import { formatAddress } from '#simulator/address';
+import { BREAKPOINTS } from '../../design-system/breakpoints';
+import { Dialog } from '../../design-system/Dialog';
+import { useMediaQuery } from '../../design-system/useMediaQuery';
+import { useProtocolTerms, useProtocolTraits } from '../../services/hooks/useVocabulary';
+import { RoleChart } from '../inspector/roles/RoleChart';
+import { useRoleVariables } from '../inspector/roles/useRoleVariables';
+import { useStripRoles } from './useStripRoles';
+import './statechartDialog.css';
+
+interface StatechartDialogProps {
+  readonly subject: StripSubject;
+  readonly role: string;
+  readonly isSingle: boolean;
+  onClose(): void;
+}
+
+/** The full statechart of one role in the strip. */
+export function StatechartDialog({
+  subject,
+  role,
+  isSingle,
+  onClose,
+}: StatechartDialogProps): ReactNode {
+  const view = useStripRoles(subject).find(({ machine }) => machine.chart.role === role);
+  const { position } = useProtocolTerms();
+  const { hasLeader } = useProtocolTraits();
+  const variables = useRoleVariables(subject, subject.lastEvent)(role);
+  const isNarrow = useMediaQuery(BREAKPOINTS.narrow);
+  if (!view) return null;
+  const name = `${formatAddress(subject.server)}’s ${role}`;
+  const title = hasLeader ? name : `${name} in ${position} ${subject.seq}`;
+  // The portal keeps the styles of the strip and the slide away from the dialog.
+  return createPortal(
+    <Dialog title={title} className="pseudocode-dialog statechart-dialog" onClose={onClose}>
+      <RoleChart
+        view={view}
+        direction={isNarrow ? 'down' : 'across'}
+        variables={variables}
+        subject={subject}
+        isSingle={isSingle}
+      />
+    </Dialog>,
+    document.body,
+  );
+}

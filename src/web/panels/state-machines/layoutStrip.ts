@@ -1,0 +1,165 @@
+import { sum } from 'd3-array';
+import type { StripRole } from '#engine/session/views/stripRoles';
+import { getTextWidth } from '../../diagrams/textWidth';
+import type { MachineLayout } from '../inspector/roles/machineLayout';
+import { formatRole } from '../inspector/roles/statechartLabels';
+import { layoutLine } from './layoutLine';
+import { getMinRowWidth, layoutRow, type OccupiedRole, type RowOptions } from './layoutRow';
+import { getRowStates } from './rowStates';
+
+/**
+ * - `row`: the whole machines, side by side.
+ * - `wrapped`: a slide's whole machines, in two rows.
+ * - `list`: a line for each role, with its occupied states and its reason.
+ * - `stacked`: the same, with the states under the reason.
+ * - `line`: all roles' occupied states on one line.
+ * - `split-line`: the same, with the roles' names above their states.
+ */
+type Arrangement = 'row' | 'wrapped' | 'list' | 'stacked' | 'line' | 'split-line';
+
+/** All lengths are in em. The arrangement depends only on the width and the protocol, so the height is fixed for a run. */
+interface StripLayout {
+  readonly arrangement: Arrangement;
+  readonly gap: number;
+  readonly machines: readonly MachineLayout[];
+  /** For each role, whether its reason stands under its name, for lack of room beside it. */
+  readonly hasWordsBelow?: readonly boolean[];
+  /** The title has room for the strip's name as well as for the slot. */
+  readonly hasLongTitle: boolean;
+}
+
+interface StripColumn extends OccupiedRole {
+  /** All roles that may take this place, and so need room in it. */
+  readonly candidates: readonly StripRole[];
+}
+
+interface StripOptions extends RowOptions {
+  readonly isBrief: boolean;
+}
+
+const GAP = { line: 1, tight: 1.5, roomy: 3.6 };
+/** Each gap gets this share of the width that the row has to spare. */
+const GAP_SHARE = 0.2;
+const TITLE_WIDTH = { short: 9.6, withMenu: 11, long: 17.5 };
+const NAME_GAP = 0.6;
+/** For example, "S2 promises 1.S3: ", or without a verb "S2: ". */
+const ACTION_WIDTH = { withVerb: 8.5, withoutVerb: 2 };
+/** Reasons are set in regular type, which is narrower than the estimate. */
+const REGULAR_TYPE = 0.97;
+const MIN_WIDTH = { wrapped: 40, list: 50, line: 68, lineWithLongTitle: 88 };
+const LISTED_STATES_WIDTH = { all: 22, single: 8.3 };
+
+const getNameWidth = ({ machine }: StripRole): number =>
+  getTextWidth(formatRole(machine.chart.role)) + NAME_GAP;
+
+function getWordsWidth({ summary }: StripRole, isSingle: boolean): number {
+  const reasons = Object.values({ ...summary.reasons, ...summary.routineReasons });
+  const action = summary.verbs ? ACTION_WIDTH.withVerb : ACTION_WIDTH.withoutVerb;
+  return (
+    REGULAR_TYPE * Math.max(...reasons.map((one) => getTextWidth(one))) + (isSingle ? 0 : action)
+  );
+}
+
+/** Chooses how the roles share the strip's width, and lays out their machines. */
+export function layoutStrip(
+  columns: readonly StripColumn[],
+  width: number,
+  options: StripOptions,
+): StripLayout {
+  const { isSingle, isBrief } = options;
+  if (isBrief) return layoutBrief(columns, width, options);
+  const whole = layoutWhole(columns, width, options);
+  if (whole) return whole;
+
+  const isList = isSingle || width >= MIN_WIDTH.list;
+  const listedWidth = isSingle ? LISTED_STATES_WIDTH.single : LISTED_STATES_WIDTH.all;
+  const room = isList ? listedWidth : width;
+  const machines = columns.flatMap((column) => layoutLine([column], room, options));
+  return {
+    arrangement: isList ? 'list' : 'stacked',
+    gap: 0,
+    machines: machines.map((machine) => ({ ...machine, width: room })),
+    hasLongTitle: true,
+  };
+}
+
+function layoutBrief(
+  columns: readonly StripColumn[],
+  width: number,
+  options: RowOptions,
+): StripLayout {
+  const isOneLine = width >= MIN_WIDTH.line;
+  const hasLongTitle = width >= MIN_WIDTH.lineWithLongTitle;
+  const title = hasLongTitle ? TITLE_WIDTH.long : TITLE_WIDTH.short;
+  const names = isOneLine ? sum(columns, ({ view }) => getNameWidth(view)) : 0;
+  const room = width - title - names - columns.length * GAP.line;
+  return {
+    arrangement: isOneLine ? 'line' : 'split-line',
+    gap: GAP.line,
+    machines: layoutLine(columns, room, options),
+    hasLongTitle,
+  };
+}
+
+interface ColumnNeeds {
+  readonly column: StripColumn;
+  readonly min: number;
+  /** The width from which the reason fits beside the name. */
+  readonly head: number;
+}
+
+/** @param hasTitle the strip's title ends this column's first line */
+function measureColumn(column: StripColumn, hasTitle: boolean, isSingle: boolean): ColumnNeeds {
+  const shortTitle = isSingle ? TITLE_WIDTH.short : TITLE_WIDTH.withMenu;
+  const getHeadWidth = (view: StripRole): number =>
+    getNameWidth(view) + getWordsWidth(view, isSingle) + (hasTitle ? TITLE_WIDTH.long : 0);
+  const needs = column.candidates.flatMap((view) => {
+    const hasRoomBelowName = getRowStates(view).others.length === 0;
+    return [
+      getMinRowWidth(view, isSingle),
+      hasRoomBelowName ? getWordsWidth(view, isSingle) : getHeadWidth(view),
+      hasTitle ? getNameWidth(view) + shortTitle : 0,
+    ];
+  });
+  return {
+    column,
+    min: Math.max(...needs),
+    head: Math.max(...column.candidates.map(getHeadWidth)),
+  };
+}
+
+/** Returns null if the whole machines do not fit. */
+function layoutWhole(
+  columns: readonly StripColumn[],
+  width: number,
+  options: RowOptions,
+): StripLayout | null {
+  const { isSingle } = options;
+  const last = columns.at(-1);
+  const tight = columns.map((column) => measureColumn(column, column === last, isSingle));
+  const gapCount = columns.length - 1;
+  const room = width - gapCount * GAP.tight;
+  // Spare width first goes to the reasons. The last role's shares its line with the title, and would need too much.
+  const generous = tight.map((one) =>
+    one.column === last ? one : { ...one, min: Math.max(one.min, one.head) },
+  );
+  const needs = sum(generous, ({ min }) => min) <= room ? generous : tight;
+  const minWidth = sum(needs, ({ min }) => min);
+  const spare = room - minWidth;
+  const isOneRow = spare >= 0;
+  const canWrap = isSingle && width >= MIN_WIDTH.wrapped;
+  if (!isOneRow && !canWrap) return null;
+
+  const gap = Math.min(GAP.roomy, GAP.tight + GAP_SHARE * Math.max(0, spare));
+  const stretch = Math.max(1, (width - gapCount * gap) / minWidth);
+  return {
+    arrangement: isOneRow ? 'row' : 'wrapped',
+    gap,
+    machines: needs.map(({ column, min }) => layoutRow(column, min * stretch, options)),
+    hasWordsBelow: needs.map(({ min, head }) => min * stretch < head),
+    hasLongTitle: needs.some(
+      ({ column, min }) =>
+        column === last && min * stretch >= getNameWidth(column.view) + TITLE_WIDTH.long,
+    ),
+  };
+}

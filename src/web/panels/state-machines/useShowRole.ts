@@ -1,0 +1,20 @@
+import type { Address } from '#simulator/address';
+import { usePickServer } from '../../services/hooks/usePickServer';
+import { usePageSession } from '../../services/hooks/useSession';
+import { showDetailsTab, updateDetails } from '../../services/layout';
+export interface ServerRoleChoice {
+  readonly server: Address;
+  readonly role: string;
+}
+
+/** Returns a function that pins a server's role, and shows it in the Inspector. */
+export function useShowRole(): (choice: ServerRoleChoice, as: 'code' | 'chart') => void {
+  const { layout, pickRole } = usePageSession();
+  const pickServer = usePickServer();
+  return function showRole({ server, role }, as) {
+    pickServer(server);
+    pickRole(role);
+    showDetailsTab(layout, 'inspector');
+    updateDetails(layout, { showsChart: as === 'chart' });
+  };
+}

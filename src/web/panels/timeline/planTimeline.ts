@@ -1,0 +1,73 @@
+import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
+import { type Forecast, getForecast } from '#engine/session/views/forecast';
+import { isRoutineMessage } from '#protocols/registry/presenters';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import { buildCaptionedColumns } from '../../diagrams/timeline/model/columns/captionedColumns';
+import {
+  buildFocusedTimeline,
+  type FocusedTimelineOptions,
+} from '../../diagrams/timeline/model/focusedTimeline';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import type { TimelineOptions } from './timelineOptions';
+import { findPlan } from './timelinePlan';
+
+/** One of the timeline's three pictures, and what it will grow into. */
+export interface PlannedTimeline {
+  readonly source: TimelineSource;
+  readonly options: TimelineOptions;
+  readonly model: TimelineModel;
+  readonly plan: TimelineModel | null;
+}
+
+export function planTimeline(
+  present: TimelineSource,
+  options: TimelineOptions,
+  record: CurrentBranchReader,
+): PlannedTimeline {
+  const forecast = findForecast(present, options, record);
+  const source = forecast ? { ...present, futureTrace: forecast.trace } : present;
+  const { picture } = options;
+  const model =
+    picture === 'ballots' || picture === 'instances'
+      ? buildCaptionedColumns(source, picture, options.columns)
+      : buildFocusedTimeline(source, options.messages);
+  const plan = forecast && findPlan(source, model, options, forecast);
+  return { source, options, model, plan };
+}
+
+/** The model to draw, which takes its positions from the plan. */
+export function attachPlan({ source, options, model, plan }: PlannedTimeline): TimelineModel {
+  const planned = plan
+    ? { ...addPlannedArrows(source, model, plan, options.messages), plan }
+    : model;
+  return options.isNewRun ? { ...planned, keepsRoomBelowClients: true } : planned;
+}
+
+function findForecast(
+  present: TimelineSource,
+  { forecastUse }: TimelineOptions,
+  record: CurrentBranchReader,
+): Forecast | null {
+  if (forecastUse === 'never') return null;
+  // A panel that renders out of turn may still show a branch that the session has left.
+  const isOnCurrentBranch = present.snapshot === record.snapshotAt(present.eventIndex);
+  return isOnCurrentBranch ? getForecast(record, present, forecastUse === 'always') : null;
+}
+
+/** A routine message is drawn only if something comes of it. The plan tells that in time for it to travel. */
+function addPlannedArrows(
+  source: TimelineSource,
+  model: TimelineModel,
+  plan: TimelineModel,
+  options: FocusedTimelineOptions,
+): TimelineModel {
+  const { wires } = source.snapshot.world;
+  const isDrawnIn = ({ arrows }: TimelineModel, id: number): boolean =>
+    arrows.some((arrow) => arrow.id === id);
+  const missing = wires
+    .filter(({ id, message }) => isRoutineMessage(message) && isDrawnIn(plan, id))
+    .filter(({ id }) => !isDrawnIn(model, id));
+  if (missing.length === 0) return model;
+  const pinned = [...(options.pinned ?? []), ...missing.map(({ id }) => id)];
+  return buildFocusedTimeline(source, { ...options, pinned });
+}

@@ -1,0 +1,153 @@
+import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
+import { findReply } from '#engine/narration/facts/contest';
+import type { Session } from '#engine/session/session';
+import { getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';
+import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
+import { clamp } from '#lib/geometry';
+import { getProtocol } from '#protocols/registry/protocols';
+import { renderPhrase } from '#protocols/shared/phrase';
+import { capitalize } from '#protocols/shared/protocolLabels';
+import type { Address } from '#simulator/address';
+import { CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
+import type { ClickAction } from '../../services/clicks/clickActions';
+import { SANDBOX_CLICKS } from '../../services/clicks/clickActions';
+import { getWhatIfCommands } from '../../services/clicks/whatIfCommands';
+import {
+  MESSAGE_COMMANDS,
+  SELECT_COMMAND,
+  SERVER_COMMANDS,
+} from '../../services/commands/clusterCommands';
+import type { Command } from '../../services/commands/command';
+import { getCommand } from '../../services/commands/command';
+
+/** Besides an arrow or a moment on a lane: a note or marker, or a server's name. */
+export type TimelineMenuSubject =
+  | Extract<TimelineTarget, { readonly kind: 'arrow' | 'lane' }>
+  | { readonly kind: 'event'; readonly step: number }
+  | { readonly kind: 'server'; readonly server: Address };
+
+interface Menu {
+  readonly title: string;
+  readonly actions: readonly Command<number>[];
+  readonly target: number;
+}
+
+const WHAT_IF_HINT = 'The run goes on from there, on a new branch.';
+
+const createCommand = (
+  label: string,
+  hint: string,
+  perform: (session: Session) => void,
+): Command<number> => ({
+  id: label,
+  label,
+  hint,
+  isEnabled: () => true,
+  perform,
+});
+
+const inspect = (target: SelectionTarget): Command<number> =>
+  createCommand(SELECT_COMMAND.label, SELECT_COMMAND.hint, (session) =>
+    SELECT_COMMAND.perform(session, target),
+  );
+
+const goTo = (eventIndex: number, hint: string): Command<number> =>
+  createCommand('Go to this moment', hint, ({ playback }) => playback.seek(eventIndex));
+
+function offerProposal(
+  { record }: Session,
+  server: Address,
+  eventIndex: number,
+): readonly Command<number>[] {
+  const snapshot = record.snapshotAt(eventIndex);
+  if (!snapshot || server >= CLERK_ADDRESS_BASE) return [];
+  const kind = getProtocol(snapshot.protocol).commandRole === 'proposer' ? 'start' : 'propose';
+  if (!getCommand(SERVER_COMMANDS, kind).isEnabled(snapshot, server)) return [];
+  return [
+    createCommand(
+      'Propose here…',
+      'Proposes a value at this moment, on a new branch.',
+      ({ playback, openForm }) => {
+        playback.awaitAction();
+        openForm({ kind, server, eventIndex });
+      },
+    ),
+  ];
+}
+
+/** A mark in *Ballots* stands for a request and its reply, so the request's menu reaches both. */
+function offerAfterArrival(
+  { store, record }: Session,
+  request: TracedMessage,
+): readonly Command<number>[] {
+  const state = store.getState();
+  const reply = findReply({ ...state, records: record }, request);
+  if (!reply) return [];
+  const onReply =
+    getMessageFateAt(reply, state.eventIndex) === 'underWay'
+      ? SANDBOX_CLICKS.atMessage(state.snapshot, reply.id)
+      : SANDBOX_CLICKS.atPastMessage(record, reply);
+  const isReplyDropped = getMessageFateAt(reply, state.eventIndex) === 'dropped';
+  const crash = SANDBOX_CLICKS.atMoment(record, request.to, reply.sentEventIndex);
+  const choices: readonly (readonly [label: string, action: ClickAction | null])[] = [
+    [isReplyDropped ? 'Let its reply arrive' : 'Drop its reply', onReply],
+    [`Crash ${formatAddress(request.to)} just after it`, crash],
+  ];
+  return choices.flatMap(([label, action]) =>
+    action ? createCommand(label, WHAT_IF_HINT, action.perform) : [],
+  );
+}
+
+/** What a click there does, its alternatives, and the ways to look at it instead. */
+export function getTimelineMenu(session: Session, subject: TimelineMenuSubject | null): Menu {
+  const { record, store } = session;
+  const { trace, preferences, eventIndex } = store.getState();
+  const offer = (action: ClickAction | null): readonly Command<number>[] =>
+    action ? [createCommand(capitalize(action.label), WHAT_IF_HINT, action.perform)] : [];
+  if (subject?.kind === 'server') {
+    const { server } = subject;
+    return {
+      title: formatAddress(server),
+      actions: [...SERVER_COMMANDS, inspect(subject)],
+      target: server,
+    };
+  }
+  if (subject && subject.kind !== 'arrow') {
+    const step = clamp(Math.floor(subject.step), 0, eventIndex);
+    const whatIfs =
+      subject.kind === 'event'
+        ? getWhatIfCommands(session, 'event', step)
+        : offer(
+            subject.lane < CLERK_ADDRESS_BASE
+              ? SANDBOX_CLICKS.atMoment(record, subject.lane, step)
+              : null,
+          );
+    return {
+      title: `Event ${step}: ${record.narrationAt(step)?.headline ?? 'the beginning'}`,
+      actions: [
+        ...whatIfs,
+        ...(subject.kind === 'lane' ? offerProposal(session, subject.lane, step) : []),
+        goTo(step, 'Shows the run just after this event.'),
+        ...(step > 0 ? [inspect({ kind: 'event', depth: step })] : []),
+      ],
+      target: step,
+    };
+  }
+  const message = subject && trace.messages[subject.id - 1];
+  if (!message) return { title: 'Message', actions: [], target: 0 };
+  const { id, sentEventIndex } = message;
+  const isDropped = getMessageFateAt(message, eventIndex) === 'dropped';
+  return {
+    title: renderPhrase(getMessageTitleWithRoute(message), preferences.words),
+    actions: [
+      ...MESSAGE_COMMANDS,
+      ...offer(isDropped ? SANDBOX_CLICKS.atPastMessage(record, message) : null),
+      ...getWhatIfCommands(session, 'message', id),
+      ...offerAfterArrival(session, message),
+      goTo(sentEventIndex, 'Shows the run just after the message was sent.'),
+      inspect({ kind: 'message', id }),
+    ],
+    target: id,
+  };
+}

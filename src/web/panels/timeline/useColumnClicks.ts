@@ -1,0 +1,40 @@
+import type { PictureName } from '#engine/narration/facts/pictures';
+import { canVisitSlot } from '#engine/session/state/visit';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
+import type { TimelineAction } from '../../diagrams/timeline/view/useTimelinePointer';
+import { useHasDetails, usePageSession } from '../../services/hooks/useSession';
+import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import type { TimelineView } from './useTimelineView';
+
+/** What a click on a band's title, a column or a fold does. It changes the view, and never the run. */
+export function useColumnClicks(
+  view: TimelineView,
+  picture: PictureName,
+): (target: TimelineTarget) => TimelineAction | null {
+  const { position } = useProtocolTerms();
+  const { store, visits, select } = usePageSession();
+  const hasDetails = useHasDetails();
+  return (target) => {
+    if (target.kind === 'band')
+      return { label: 'go there', perform: () => visits.goToEvent(target.step) };
+    if (target.kind === 'column') {
+      const { slot, step, isDecision } = target;
+      if (hasDetails && isDecision)
+        return { label: 'inspect it', perform: () => select({ kind: 'instance', seq: slot }) };
+      const verb = canVisitSlot(store.getState(), slot) ? 'go to' : 'show the messages of';
+      return {
+        label: `${verb} ${position} ${slot}`,
+        perform: () => visits.goToSlot(slot, isDecision ? undefined : step),
+      };
+    }
+    if (target.kind !== 'fold') return null;
+    // Beside the arrows there is no room to pan.
+    if (picture === 'messages')
+      return {
+        label: `show all ${position}s`,
+        perform: () => view.showPicture('instances'),
+      };
+    const label = target.direction < 0 ? 'go back' : 'go forward';
+    return { label, perform: () => view.lookAt({ pannedBy: target.pannedBy }) };
+  };
+}

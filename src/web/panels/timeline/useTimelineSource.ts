@@ -1,0 +1,17 @@
+import { useMemo } from 'react';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+
+/** The session's current branch, up to the cursor. */
+export function useTimelineSource(): TimelineSource {
+  const records = useSessionPart('record');
+  const scenario = useSession((state) => state.scenario);
+  const trace = useSession((state) => state.trace);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const snapshot = useSession((state) => state.snapshot);
+  const vocabulary = useSession((state) => state.preferences.words);
+  return useMemo(
+    () => ({ records, scenario, trace, eventIndex, snapshot, vocabulary }),
+    [records, scenario, trace, eventIndex, snapshot, vocabulary],
+  );
+}

@@ -1,0 +1,11 @@
+import type { ReactNode } from 'react';
+import { useDownload } from '../../services/hooks/useDownload';
+import { usePageSession } from '../../services/hooks/useSession';
+
+const loadEditor = () => import('./EditorLayout');
+
+/** Downloads the editor when it is first opened. If that fails, the previous view returns. */
+export function LessonEditor({ menu }: { readonly menu: ReactNode }): ReactNode {
+  const code = useDownload(loadEditor, usePageSession().undoViewChange);
+  return code && <code.EditorLayout menu={menu} />;
+}

@@ -1,0 +1,36 @@
+import type { ReactNode } from 'react';
+import type { PeerName } from '#engine/scenario/format/index';
+import { type DraftStop, isDraftQuestion } from '#engine/session/drafts/lessonDraft';
+import { MenuHeading, MenuItem } from '../../design-system/Menu';
+import type { DraftDisplay } from '../../slides/useDraftDisplay';
+
+interface MachineItemsProps {
+  readonly preview: DraftDisplay;
+  onChange(stops: readonly DraftStop[]): void;
+}
+
+/** A slide's key `machines`, as menu items. A question has none, because it follows its slide. */
+export function MachineItems({
+  preview: { stop, snapshot },
+  onChange,
+}: MachineItemsProps): ReactNode {
+  if (isDraftQuestion(stop)) return null;
+  const { machines, ...withoutMachines } = stop;
+  const servers = snapshot.world.nodes.map(({ address }): PeerName => `S${address}`);
+  return (
+    <>
+      <MenuHeading>State machines</MenuHeading>
+      {servers.map((server) => {
+        const isShown = server === machines;
+        return (
+          <MenuItem
+            key={server}
+            label={`${server}’s machines`}
+            checked={isShown}
+            onSelect={() => onChange([isShown ? withoutMachines : { ...stop, machines: server }])}
+          />
+        );
+      })}
+    </>
+  );
+}

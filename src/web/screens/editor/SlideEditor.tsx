@@ -1,0 +1,200 @@
+import { ArrowDown, ArrowUp, Plus, Trash2 } from 'lucide-react';
+import { type KeyboardEvent, useState } from 'react';
+import type { DraftPosition } from '#engine/history/captionedBranch';
+import { MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
+import { getStopKeys, withStopKeys } from '#engine/session/drafts/draftDrawing';
+import { isSameSlidePosition } from '#engine/session/drafts/lessonDraft';
+import { hasQuorumHighlight, toggleQuorumHighlight } from '#engine/session/views/editHighlights';
+import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
+import { KeyValuePanel } from '../../panels/key-value/KeyValuePanel';
+import { getCaptionSizeClass } from '../../services/captionSizing';
+import type { useLessonDraft } from '../../services/hooks/useLessonDraft';
+import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
+import { DrawingMenus } from './DrawingMenus';
+import { EventLine } from './EventLine';
+import { SlideExtrasEditor } from './SlideExtrasEditor';
+import { DiagramSelect, SlidePreview } from './SlidePreview';
+import { useCaptionFocus } from './useCaptionFocus';
+import '../../slides/presentation.css';
+
+interface SlideEditorProps {
+  readonly draft: ReturnType<typeof useLessonDraft>;
+  /** Whether clicks act on the cluster, instead of highlighting. */
+  readonly isActing: boolean;
+  setActing(isActing: boolean): void;
+}
+
+/**
+ * Edits the slide at the cursor in place: its text is typed where it will appear, and clicking an
+ * item highlights it.
+ */
+export function SlideEditor({ draft, isActing, setActing }: SlideEditorProps) {
+  const { slide, write, writeQuestion } = draft;
+  const [previewed, setPreviewed] = useState<DraftPosition | null>(null);
+  const question = draft.questions.find((one) => previewed && isSameSlidePosition(one, previewed));
+  if (previewed && !question) setPreviewed(null);
+  const preview = useDraftDisplay(draft, question);
+  const text = question?.question ?? slide.text;
+  const { playback, store } = usePageSession();
+  const hasClients = useSession(({ scenario }) => scenario.cluster.clerks > 0);
+  const caption = useCaptionFocus();
+
+  /** PageDown and PageUp step through events without leaving the text field. */
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key === 'PageDown') playback.stepToChange();
+    else if (event.key === 'PageUp') playback.stepBackToChange();
+    else return;
+    event.preventDefault();
+  }
+
+  return (
+    <div className="editor-slide presentation">
+      <EventLine />
+      <textarea
+        ref={caption}
+        className="presentation-caption editor-caption"
+        data-large-text
+        aria-label={question ? 'Text of the question' : 'Caption'}
+        placeholder={question ? 'Type the question' : 'Type a caption for this event'}
+        rows={2}
+        maxLength={MAX_TEXT_LENGTH}
+        data-length={getCaptionSizeClass([text])}
+        value={text}
+        onChange={({ target: { value } }) =>
+          question
+            ? writeQuestion({ ...question, question: value })
+            : write({ ...slide, text: value })
+        }
+        onFocus={() => store.getState().playing && playback.pause()}
+        onKeyDown={onKeyDown}
+        title="**Double asterisks** make text bold. PageDown goes to the next event."
+      />
+      <div className="editor-tools">
+        {/* biome-ignore lint/a11y/useSemanticElements: a group of buttons, not a form fieldset */}
+        <div role="group" aria-label="Click mode">
+          <button
+            type="button"
+            className="button"
+            aria-pressed={!isActing}
+            onClick={() => setActing(false)}
+          >
+            Highlight
+          </button>
+          <button
+            type="button"
+            className="button"
+            aria-pressed={isActing}
+            onClick={() => {
+              setActing(true);
+              setPreviewed(null);
+            }}
+          >
+            Act on cluster
+          </button>
+        </div>
+        <div className="editor-drawing">
+          <DiagramSelect draft={draft} preview={preview} onChange={() => setActing(false)} />
+          <DrawingMenus
+            preview={preview}
+            onChange={(stops) => {
+              for (const stop of stops) draft.writeStop(stop);
+              setActing(false);
+            }}
+          />
+        </div>
+        <SlideTools draft={draft} />
+      </div>
+      {isActing ? (
+        <div className="editor-panels">
+          <ClusterPanel />
+          {hasClients && <KeyValuePanel />}
+        </div>
+      ) : (
+        <SlidePreview draft={draft} preview={preview} />
+      )}
+      <SlideExtrasEditor
+        draft={draft}
+        previewed={question}
+        onPreview={(wanted) => {
+          setPreviewed(wanted);
+          setActing(false);
+        }}
+      >
+        <QuorumButton draft={draft} preview={preview} />
+      </SlideExtrasEditor>
+    </div>
+  );
+}
+
+/** Outlines the highlighted servers as a group, which makes a majority easy to see. */
+function QuorumButton({
+  draft: { stops, writeStop },
+  preview: { stop },
+}: {
+  readonly draft: ReturnType<typeof useLessonDraft>;
+  readonly preview: DraftDisplay;
+}) {
+  const { point } = getStopKeys(stops, stop);
+  const isOutlined = hasQuorumHighlight(point);
+  if (!isOutlined && point.filter((one) => 'server' in one).length < 2) return null;
+  return (
+    <button
+      type="button"
+      className="button"
+      aria-pressed={isOutlined}
+      onClick={() => writeStop(withStopKeys(stops, stop, { point: toggleQuorumHighlight(point) }))}
+    >
+      Outline quorum
+    </button>
+  );
+}
+
+function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
+  const { slide, lesson, add, erase, move } = draft;
+  const isSaved = lesson.includes(slide);
+  return (
+    <div>
+      <button
+        type="button"
+        className="button"
+        aria-label="Earlier"
+        title="Move this slide earlier"
+        disabled={!isSaved}
+        onClick={() => move(slide, -1)}
+      >
+        <ArrowUp size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="button"
+        aria-label="Later"
+        title="Move this slide later"
+        disabled={!isSaved}
+        onClick={() => move(slide, 1)}
+      >
+        <ArrowDown size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="button"
+        aria-label="Add slide"
+        title="Add another slide at this event"
+        disabled={!isSaved}
+        onClick={add}
+      >
+        <Plus size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="button"
+        aria-label="Delete slide"
+        title="Delete this slide"
+        disabled={!isSaved}
+        onClick={() => erase(slide)}
+      >
+        <Trash2 size={16} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+import { Plus } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import type { DraftQuestion } from '#engine/history/captionedBranch';
+import { MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
+import type { useLessonDraft } from '../../services/hooks/useLessonDraft';
+import { QuestionDialog } from './QuestionDialog';
+
+interface SlideExtrasEditorProps {
+  readonly draft: ReturnType<typeof useLessonDraft>;
+  /** The question whose picture is shown in place of the slide's. */
+  readonly previewed: DraftQuestion | undefined;
+  onPreview(question: DraftQuestion | null): void;
+  /** More controls for the same row. */
+  readonly children: ReactNode;
+}
+
+/** The slide's speaker notes, and the questions that follow it. */
+export function SlideExtrasEditor({
+  draft,
+  previewed,
+  onPreview,
+  children,
+}: SlideExtrasEditorProps) {
+  const { slide, write, questions, addQuestion, writeQuestion, eraseQuestion } = draft;
+  const [openIndex, setOpenIndex] = useState<number | null>(null);
+  const open = openIndex === null ? undefined : questions[openIndex];
+  const { notes = '', ...withoutNotes } = slide;
+  return (
+    <div className="editor-extras">
+      <textarea
+        dir="auto"
+        aria-label="Speaker notes"
+        placeholder="Speaker notes"
+        rows={2}
+        maxLength={MAX_TEXT_LENGTH}
+        disabled={slide.text === '' && notes === ''}
+        value={notes}
+        onChange={({ target: { value } }) =>
+          write({ ...withoutNotes, ...(value && { notes: value }) })
+        }
+      />
+      {children}
+      {questions.length > 0 && (
+        <label className="editor-diagrams">
+          Picture for
+          <select
+            className="select"
+            value={previewed ? questions.indexOf(previewed) : -1}
+            onChange={({ target }) => onPreview(questions[Number(target.value)] ?? null)}
+          >
+            <option value={-1}>Slide</option>
+            {questions.map(({ eventIndex, order }, i) => (
+              <option key={`${eventIndex} ${order}`} value={i}>
+                {questions.length > 1 ? `Question ${i + 1}` : 'Question'}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {questions.map(({ eventIndex, order, question }, i) => (
+        <button
+          key={`${eventIndex} ${order}`}
+          type="button"
+          className="button"
+          title={question}
+          onClick={() => setOpenIndex(i)}
+        >
+          Edit question{questions.length > 1 && ` ${i + 1}`}
+        </button>
+      ))}
+      <button
+        type="button"
+        className="button"
+        title="Ask a question after this slide"
+        disabled={slide.text === ''}
+        onClick={() => {
+          addQuestion();
+          setOpenIndex(questions.length);
+        }}
+      >
+        <Plus size={16} aria-hidden="true" /> Add question
+      </button>
+      {open && (
+        <QuestionDialog
+          question={open}
+          onChange={writeQuestion}
+          onDelete={() => {
+            eraseQuestion(open);
+            setOpenIndex(null);
+          }}
+          onClose={() => {
+            if ([open.question, open.because, ...open.options].join('') === '') eraseQuestion(open);
+            setOpenIndex(null);
+          }}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,106 @@
+import { type ReactElement, useMemo } from 'react';
+import { createStore } from 'zustand/vanilla';
+import { comparePositions, isDraftQuestion } from '#engine/session/drafts/lessonDraft';
+import type { SlideDiagram } from '#engine/session/lesson/slideOptions';
+import { BREAKPOINTS } from '../../design-system/breakpoints';
+import { useMediaQuery } from '../../design-system/useMediaQuery';
+import { ClickActionsContext } from '../../services/clicks/clickActions';
+import type { useLessonDraft } from '../../services/hooks/useLessonDraft';
+import { SessionProvider, usePageSession, useSession } from '../../services/hooks/useSession';
+import type { PageSession } from '../../services/pageSession';
+import { SlideFigure } from '../../slides/SlideFigure';
+import type { DraftDisplay } from '../../slides/useDraftDisplay';
+import { useHighlightToggles } from './useHighlightToggles';
+
+type Draft = ReturnType<typeof useLessonDraft>;
+
+interface PreviewProps {
+  readonly draft: Draft;
+  readonly preview: DraftDisplay;
+}
+
+/** The diagrams of a slide or question as they will be presented. A click highlights an item. */
+export function SlidePreview({ draft, preview }: PreviewProps): ReactElement {
+  const { display, stop } = preview;
+  const isTall = useMediaQuery(BREAKPOINTS.narrow);
+  const [page, atStop] = [usePageSession(), useSessionAtStop(draft, preview)];
+  const needsPreviousSlide =
+    display.options.diagrams.includes('timeline') || display.options.machines !== null;
+  const isLive = !needsPreviousSlide && !isDraftQuestion(stop);
+  return (
+    <ClickActionsContext value={useHighlightToggles(preview, draft.writeStop)}>
+      <SessionProvider value={isLive ? page : atStop}>
+        <div className="slide-body">
+          <SlideFigure {...display} isTall={isTall} />
+        </div>
+      </SessionProvider>
+    </ClickActionsContext>
+  );
+}
+
+/** A timeline begins at the previous slide, which the page's session knows only from the script. */
+function useSessionAtStop(
+  { lesson: slides, slide }: Draft,
+  { stop: { eventIndex }, snapshot }: DraftDisplay,
+): PageSession {
+  const session = usePageSession();
+  const state = useSession((all) => all);
+  const index = slides.filter((one) => comparePositions(one, slide) < 0).length;
+  return useMemo(() => {
+    const isAtSlideStart = eventIndex === slide.eventIndex;
+    const position = { slide: index, isAtSlideStart, leftAtEvent: null, leftAtSlide: null };
+    const lesson = { ...state.lesson, ...position };
+    return {
+      ...session,
+      store: createStore(() => ({ ...state, eventIndex, snapshot, lesson })),
+      record: { ...session.record, getSlideEventIndex: (at: number) => slides[at]?.eventIndex },
+    };
+  }, [session, state, slides, index, slide.eventIndex, eventIndex, snapshot]);
+}
+
+const LAYOUTS: readonly { readonly label: string; readonly show: readonly SlideDiagram[] }[] = [
+  { label: 'Cluster', show: ['cluster'] },
+  { label: 'Cluster and log', show: ['cluster', 'log'] },
+  { label: 'Timeline', show: ['timeline'] },
+  { label: 'Timeline and log', show: ['timeline', 'log'] },
+  { label: 'Log', show: ['log'] },
+  { label: 'Cluster and timeline', show: ['cluster', 'timeline'] },
+  { label: 'All three', show: ['cluster', 'timeline', 'log'] },
+  { label: 'Votes', show: ['votes'] },
+  { label: 'Cluster and votes', show: ['cluster', 'votes'] },
+  { label: 'Timeline and votes', show: ['timeline', 'votes'] },
+];
+
+interface DiagramSelectProps extends PreviewProps {
+  onChange(): void;
+}
+
+export function DiagramSelect({ draft, preview, onChange }: DiagramSelectProps): ReactElement {
+  const shown = preview.display.options.diagrams;
+
+  function choose(show: readonly SlideDiagram[] = shown): void {
+    if (['cluster', 'cluster,log'].includes(show.join())) draft.showLog(show.includes('log'));
+    draft.write({ ...draft.slide, show });
+    onChange();
+  }
+
+  return (
+    <label
+      className="editor-diagrams"
+      title="The log is beside the cluster on all slides or on none, so that the servers hold still."
+    >
+      Show
+      <select
+        className="select"
+        value={shown.join()}
+        onChange={({ target }) => choose(LAYOUTS[target.selectedIndex]?.show)}
+      >
+        {LAYOUTS.map(({ label, show }) => (
+          <option key={label} value={show.join()}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,37 @@
+import { useMemo } from 'react';
+import { getStopKeys, withStopKeys } from '#engine/session/drafts/draftDrawing';
+import type { DraftStop } from '#engine/session/drafts/lessonDraft';
+import {
+  type HighlightableTarget,
+  isTargetHighlighted,
+  toggleHighlightTarget,
+} from '#engine/session/views/editHighlights';
+import type { ClickAction, ClickActions } from '../../services/clicks/clickActions';
+import { useSession } from '../../services/hooks/useSession';
+import type { DraftDisplay } from '../../slides/useDraftDisplay';
+
+/** Click actions that add an item to the highlights of a slide or question, or remove it. */
+export function useHighlightToggles(
+  { edited: { stops }, stop, snapshot }: DraftDisplay,
+  write: (stop: DraftStop) => void,
+): ClickActions {
+  const traced = useSession(({ trace }) => trace.messages);
+  return useMemo(() => {
+    const before = getStopKeys(stops, stop).point;
+    const getToggleAction = (target: HighlightableTarget): ClickAction => ({
+      label: isTargetHighlighted(snapshot, before, target, traced)
+        ? 'remove highlight'
+        : 'highlight it',
+      perform() {
+        const point = toggleHighlightTarget(snapshot, before, target, traced) ?? [];
+        write(withStopKeys(stops, stop, { point }));
+      },
+    });
+    return {
+      atServer: (_, server) => getToggleAction({ kind: 'server', server }),
+      atMessage: (_, id) => getToggleAction({ kind: 'message', id }),
+      atPastMessage: (_, { id }) => getToggleAction({ kind: 'message', id }),
+      atCell: (server, seq) => getToggleAction({ kind: 'cell', server, seq }),
+    };
+  }, [snapshot, traced, stops, stop, write]);
+}

@@ -1,0 +1,41 @@
+import { type RefObject, useEffect, useRef } from 'react';
+import { useSessionPart } from '../../services/hooks/useSession';
+
+interface HomeScroll {
+  readonly page: RefObject<HTMLElement | null>;
+  readonly course: RefObject<HTMLElement | null>;
+  onScroll(): void;
+}
+
+/** Keeps Home's scroll position and the part that the address and the header name in step. */
+export function useHomeScroll(): HomeScroll {
+  const layout = useSessionPart('layout');
+  const page = useRef<HTMLElement>(null);
+  const course = useRef<HTMLElement>(null);
+
+  useEffect(() => {
+    function scrollToPart(): void {
+      if (layout.getState().home.part === 'top') page.current?.scrollTo({ top: 0 });
+      else {
+        course.current?.scrollIntoView();
+        course.current?.focus({ preventScroll: true });
+      }
+    }
+    scrollToPart();
+    return layout.subscribe(({ home }, before) => {
+      if (home !== before.home && !home.isScrolledByUser) scrollToPart();
+    });
+  }, [layout]);
+
+  function onScroll(): void {
+    if (!page.current || !course.current) return;
+    const { scrollTop, scrollHeight, clientHeight } = page.current;
+    // In a tall window the map never reaches the top.
+    const mapScrollTop = Math.min(course.current.offsetTop, scrollHeight - clientHeight);
+    const part = scrollTop > mapScrollTop / 2 ? 'course' : 'top';
+    if (part !== layout.getState().home.part)
+      layout.setState({ home: { part, isScrolledByUser: true } });
+  }
+
+  return { page, course, onScroll };
+}

@@ -1,0 +1,31 @@
+import { type ReactElement, useMemo } from 'react';
+import { readTable } from '#coursework/practice/reading/readTable';
+import { ReadingNotes, TableForm } from './TableForm';
+import { TableProblem } from './TableProblem';
+
+interface OwnTableProps {
+  /** From the link. */
+  readonly text: string;
+  onOpen(text: string): void;
+  onEdit(): void;
+}
+
+/** The user's table as a problem, or the form to enter or correct it. */
+export function OwnTable({ text, onOpen, onEdit }: OwnTableProps): ReactElement {
+  const reading = useMemo(() => readTable(text), [text]);
+  if ('error' in reading) return <TableForm refusedText={text} onOpen={onOpen} />;
+  return (
+    <TableProblem
+      table={reading.table}
+      formatBallot={reading.formatBallot}
+      footnote={
+        <div className="practice-footnote">
+          <ReadingNotes notes={reading.notes} />
+          <button type="button" className="button button-small" onClick={onEdit}>
+            Edit table
+          </button>
+        </div>
+      }
+    />
+  );
+}

@@ -1,0 +1,102 @@
+import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { COURSE_LESSONS } from '#engine/scenario/course/course';
+import { ChoiceCard, getChoiceMark } from '../../design-system/ChoiceCard';
+import { VerdictBox, type VerdictKind } from '../../design-system/VerdictBox';
+import { LessonLink } from '../../services/course/LessonLink';
+
+interface ProblemLayoutProps {
+  readonly question: string;
+  readonly figure: ReactNode;
+  /** Shown under the figure. */
+  readonly footnote?: ReactNode;
+  /** The number of the lesson that teaches this. */
+  readonly lesson: number;
+  /** A bug whose lesson is also linked. */
+  readonly bugId?: string | undefined;
+  /** The choices and their verdict. */
+  readonly reply?: ReactNode;
+  /** What is read together with the figure, such as the rules or a history's steps. */
+  readonly children?: ReactNode;
+}
+
+/** A question, its picture and then the choices, as in a lesson. */
+export function ProblemLayout(props: ProblemLayoutProps): ReactElement {
+  const { question, figure, footnote, bugId, reply, children } = props;
+  const lesson = COURSE_LESSONS[props.lesson - 1];
+  return (
+    <>
+      <h1 tabIndex={-1}>{question}</h1>
+      <section className="practice-card practice-figure" aria-label="Problem">
+        {figure}
+        {footnote}
+      </section>
+      <section className="practice-card practice-answer" aria-label="Answer">
+        {reply && <div className="practice-reply">{reply}</div>}
+        {children && <div className="practice-card practice-side">{children}</div>}
+        <p className="practice-lessons">
+          {bugId && <LessonLink id={`bugs/${bugId}`}>Watch this bug in a cluster</LessonLink>}
+          {lesson && (
+            <LessonLink id={lesson.id}>{`Lesson ${lesson.number}: ${lesson.title}`}</LessonLink>
+          )}
+        </p>
+      </section>
+    </>
+  );
+}
+
+interface VerdictProps {
+  readonly kind: VerdictKind;
+  readonly title: string;
+  /** The reason. */
+  readonly children?: ReactNode;
+}
+
+/** Takes the focus when it appears, so that it is read out and scrolled into view. */
+export function Verdict({ kind, title, children }: VerdictProps): ReactElement {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    heading.current?.focus({ preventScroll: true });
+    heading.current?.closest('.verdict-box')?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <VerdictBox kind={kind}>
+      <h2 ref={heading} tabIndex={-1}>
+        {title}
+      </h2>
+      {children}
+    </VerdictBox>
+  );
+}
+
+const SIGNS = { right: '✓', wrong: '✗' };
+
+interface ChoicesProps {
+  readonly label: string;
+  readonly options: readonly string[];
+  readonly picked: string | null;
+  /** Given once the answer is marked, which ends the choice. */
+  readonly right: string | null;
+  onPick(option: string): void;
+}
+
+export function Choices({ label, options, picked, right, onPick }: ChoicesProps): ReactElement {
+  return (
+    <fieldset className="practice-choices choice-cards" aria-label={label}>
+      {options.map((option) => {
+        const mark = getChoiceMark(option, picked, right);
+        return (
+          <ChoiceCard
+            key={option}
+            badge={mark && SIGNS[mark]}
+            isChosen={option === picked}
+            mark={mark}
+            isDisabled={right !== null}
+            onChoose={() => onPick(option)}
+          >
+            {option}
+          </ChoiceCard>
+        );
+      })}
+    </fieldset>
+  );
+}

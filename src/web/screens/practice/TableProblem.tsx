@@ -1,0 +1,197 @@
+import {
+  type ReactElement,
+  type ReactNode,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { answerTable } from '#coursework/practice/answer';
+import { playHistory } from '#coursework/practice/machines';
+import { formatVote } from '#coursework/practice/narration';
+import type { Attempt } from '#coursework/practice/reasons';
+import { describeReason } from '#coursework/practice/reasonText';
+import type { Round } from '#coursework/practice/solver';
+import type { BallotFormat, TableVote, VoteTable } from '#coursework/practice/table';
+import type { VerdictKind } from '../../design-system/VerdictBox';
+import { HistoryBuilder } from './HistoryBuilder';
+import { usePlayback } from './HistoryPlayer';
+import { Choices, ProblemLayout, Verdict } from './ProblemLayout';
+import { WhyImpossible, WhyPossible } from './TableExplanation';
+import { Votes } from './Votes';
+
+const QUESTION = 'These are the acceptors’ latest votes. Can Paxos get here?';
+const LESSON = 3;
+const [YES, NO] = ['Yes, I’ll show it', 'No'];
+
+interface TableProblemProps {
+  readonly table: VoteTable;
+  readonly formatBallot?: BallotFormat;
+  /** Shown under the table. */
+  readonly footnote?: ReactNode;
+  /** Missing for the user's own table, which is not scored and can be answered for them. */
+  readonly onAnswer?: (isRight: boolean) => void;
+}
+
+/** How the student backed up their answer. Empty if they did not. */
+interface Proof {
+  readonly history?: readonly Round[] | null;
+  readonly vote?: TableVote | null | undefined;
+}
+
+/** "Could this happen?": yes or no, then a history or the impossible vote, then the explanation. */
+export function TableProblem(props: TableProblemProps): ReactElement {
+  const { table, formatBallot = String, footnote, onAnswer } = props;
+  const answer = useMemo(() => answerTable(table), [table]);
+  const [picked, setPicked] = useState<string | null>(null);
+  const [proof, setProof] = useState<Proof | null>(null);
+  const [selectedAttempt, selectAttempt] = useState<Attempt>();
+  const { reason, history } = answer;
+  const attempt = selectedAttempt ?? (reason?.kind === 'conflict' ? reason.attempts[0] : undefined);
+  const right = reason ? NO : YES;
+  const own = proof?.history;
+  const isOwnShortest = own?.length === history.length;
+  const playback = usePlayback(
+    own && isOwnShortest ? playHistory(table.length, own) : answer.frames,
+    formatBallot,
+  );
+
+  // The score would give the answer away, so it waits for the proof, or until the student leaves.
+  const onLeave = useRef<(() => void) | null>(null);
+  useLayoutEffect(() => () => onLeave.current?.(), []);
+
+  function finish(given: Proof, isRight: boolean): void {
+    onLeave.current = null;
+    onAnswer?.(isRight);
+    setProof(given);
+  }
+
+  function pick(option: string): void {
+    setPicked(option);
+    onLeave.current = () => onAnswer?.(option === right);
+    // A wrong no has no vote to point at, and a table without votes has no history to build.
+    if (!reason && (option === NO || history.length === 0)) finish({}, option === right);
+  }
+
+  function pointAt(acceptor: number): void {
+    const vote = table[acceptor];
+    finish({ vote }, vote?.ballot === reason?.ballot);
+  }
+
+  if (picked === YES && !proof)
+    return (
+      <HistoryBuilder
+        table={table}
+        formatBallot={formatBallot}
+        question={QUESTION}
+        lesson={LESSON}
+        footnote={footnote}
+        onDone={(built) => finish({ history: built }, built !== null)}
+      />
+    );
+
+  const isPointing = picked === NO && !proof;
+  const missed = proof?.vote && proof.vote.ballot !== reason?.ballot ? proof.vote : null;
+  const wasShown = picked === right && !own && !proof?.vote && table.some(Boolean);
+  function judge(): { kind: VerdictKind; opening: string } {
+    if (picked === null || wasShown) return { kind: 'shown', opening: reason ? 'No' : 'Yes' };
+    if (picked !== right) return { kind: 'wrong', opening: 'Not quite' };
+    return missed
+      ? { kind: 'wrong', opening: 'Not that vote' }
+      : { kind: 'right', opening: 'Right' };
+  }
+  const { kind, opening } = judge();
+  const possibility = own ? 'your history reaches this table' : 'Paxos can get here';
+  const finding = reason ? describeReason(reason, formatBallot) : possibility;
+  const reply = (
+    <>
+      <Choices
+        label="Can Paxos get here?"
+        options={[YES, NO]}
+        picked={picked}
+        right={picked || proof ? right : null}
+        onPick={pick}
+      />
+      {isPointing && (
+        <Verdict kind="right" title="Right. Which vote is impossible?">
+          <p>
+            Select it in the table. If there are several, select the one with the lowest ballot.
+          </p>
+        </Verdict>
+      )}
+      {proof && (
+        <Verdict kind={kind} title={`${opening}: ${finding}.`}>
+          {wasShown && onAnswer && (
+            <p className="muted">You were right, but being shown why earns no point.</p>
+          )}
+          {missed && reason && (
+            <p>
+              {missed.ballot < reason.ballot
+                ? `The votes up to ${formatVote(missed, formatBallot)} can all happen.`
+                : `The table fails before it gets to ${formatVote(missed, formatBallot)}.`}
+            </p>
+          )}
+        </Verdict>
+      )}
+    </>
+  );
+  const showsHistory = proof && !reason;
+  return (
+    <ProblemLayout
+      question={QUESTION}
+      lesson={LESSON}
+      footnote={footnote}
+      figure={
+        <Votes
+          size={table.length}
+          table={table}
+          formatBallot={formatBallot}
+          frames={showsHistory ? playback.shown : undefined}
+          ballots={showsHistory ? playback.chapters.flatMap(({ ballot }) => ballot ?? []) : []}
+          activeBallot={playback.current?.ballot}
+          reason={proof && reason}
+          attempt={attempt}
+          onPick={isPointing ? pointAt : undefined}
+        />
+      }
+      reply={reply}
+    >
+      {!proof && (
+        <ul className="practice-rules">
+          <li>Each acceptor shows only its latest vote. An empty column has never voted.</li>
+          <li>Any ballot may have been used, even if the table does not show it.</li>
+          <li>Proposers are separate from acceptors, and any message may be lost or late.</li>
+        </ul>
+      )}
+      {!proof && (isPointing || !onAnswer) && (
+        <div className="practice-actions">
+          <button type="button" className="button" onClick={() => finish({}, false)}>
+            {isPointing ? 'Show me' : 'Show the answer'}
+          </button>
+        </div>
+      )}
+      {proof &&
+        (reason ? (
+          <WhyImpossible
+            table={table}
+            reason={reason}
+            formatBallot={formatBallot}
+            attempt={attempt}
+            onSelect={selectAttempt}
+          />
+        ) : (
+          <WhyPossible
+            answer={answer}
+            playback={playback}
+            title={
+              !own
+                ? 'A history with the fewest ballots'
+                : isOwnShortest
+                  ? 'No history has fewer ballots'
+                  : 'This one needs fewer ballots'
+            }
+          />
+        ))}
+    </ProblemLayout>
+  );
+}

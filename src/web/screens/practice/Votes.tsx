@@ -1,0 +1,15 @@
+import type { ReactElement } from 'react';
+import { ValueChip } from '../../design-system/ValueChip';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
+import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { buildVotesModel, toVoteValue, type VotesOptions } from './votesModel';
+
+/** A table or a history on the votes diagram. */
+export function Votes(options: VotesOptions): ReactElement {
+  const model = buildVotesModel(options, usePhraseFormatter());
+  return <VotesDiagram model={model} onPick={options.onPick} />;
+}
+
+export function TableValue({ value }: { readonly value: string }): ReactElement {
+  return <ValueChip {...toVoteValue(value)} />;
+}

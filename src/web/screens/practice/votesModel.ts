@@ -1,0 +1,180 @@
+import { range } from 'd3-array';
+import type { Frame } from '#coursework/practice/machines';
+import { formatAcceptor } from '#coursework/practice/narration';
+import type { Attempt, Reason } from '#coursework/practice/reasons';
+import { VALUE_NAMES } from '#coursework/practice/series';
+import {
+  type BallotFormat,
+  getBallots,
+  getValues,
+  type VoteTable,
+} from '#coursework/practice/table';
+import { type Phrase, phrase } from '#protocols/shared/phrase';
+import { majoritySize } from '#protocols/shared/quorum';
+import type { VoteCell, VotesModel, VoteValue } from '../../diagrams/votes/types';
+
+/** Beyond this, a ballot that nothing happens in gets no row. */
+const MAX_CONSECUTIVE_ROWS = 7;
+const MIN_ROWS = 3;
+
+export interface VotesOptions {
+  readonly size: number;
+  /** The votes that the problem shows; none for a run that has no table to reach. */
+  readonly table?: VoteTable;
+  /** What has happened so far. Without it, the table is drawn as given. */
+  readonly frames?: readonly Frame[] | undefined;
+  /** Further ballots that need a row. */
+  readonly ballots?: readonly number[];
+  readonly activeBallot?: number | undefined;
+  /** Draws why the table cannot occur. */
+  readonly reason?: Reason | null;
+  /** Which of a conflict's attempts is drawn. */
+  readonly attempt?: Attempt | undefined;
+  /** Makes buttons of the active ballot's cells, or without one, of the table's votes. */
+  readonly onPick?: ((acceptor: number, ballot: number) => void) | undefined;
+  /** The selected cells of the active ballot, and what they are about to do. */
+  readonly selection?: {
+    readonly acceptors: readonly number[];
+    readonly verb: string;
+    readonly value: string | undefined;
+  };
+  readonly formatBallot?: BallotFormat;
+}
+
+/** Ann, Bob and Cat keep their colours from one problem to the next. */
+export function toVoteValue(text: string, table: VoteTable = []): VoteValue {
+  const others = getValues(table);
+  const isUsual = others.every((other) => VALUE_NAMES.some((name) => name === other));
+  const values: readonly string[] = isUsual ? VALUE_NAMES : others;
+  return { text, styleIndex: values.indexOf(text) };
+}
+
+interface Content {
+  readonly state: VoteCell['state'];
+  readonly label: Phrase | string;
+  readonly value?: string;
+  /** Whether the vote counts towards a majority. */
+  readonly isCast?: boolean;
+  readonly hasPromised?: boolean;
+  readonly isLit?: boolean;
+}
+
+const EMPTY: Content = { state: 'empty', label: '' };
+const ACCEPTED: Content = { state: 'accepted', label: phrase`accepted` };
+const PROMISED = phrase`promised`;
+
+function getHistoryContent(options: VotesOptions, ballot: number, acceptor: number): Content {
+  const { table, frames } = options;
+  const answered = (kind: string): Frame | undefined =>
+    frames?.find(({ replies }) =>
+      replies.some((it) => it.kind === kind && it.ballot === ballot && it.from === acceptor),
+    );
+  const cast = answered('accepted')?.proposal;
+  const hasPromised = answered('promise') !== undefined;
+  const latest = table ? table[acceptor] : frames?.at(-1)?.acceptors[acceptor]?.vote;
+  const isLatest = latest?.ballot === ballot;
+  if (cast) {
+    const hidden = { state: 'hidden', label: table ? 'hidden' : 'replaced' } as const;
+    return { ...(isLatest ? ACCEPTED : hidden), value: cast, isCast: true, hasPromised };
+  }
+  if (!isLatest) return hasPromised ? { state: 'promised', label: PROMISED, hasPromised } : EMPTY;
+  const { value } = latest;
+  return frames
+    ? { state: 'pending', label: 'to come', value, hasPromised }
+    : { ...ACCEPTED, value };
+}
+
+function getReasonContent(
+  { table = [], attempt }: VotesOptions,
+  reason: Reason,
+  ballot: number,
+  acceptor: number,
+): Content {
+  const obstacle = 'obstacle' in reason ? reason.obstacle : attempt?.obstacle;
+  const isHere = (it: { ballot: number; acceptor: number }): boolean =>
+    it.ballot === ballot && it.acceptor === acceptor;
+  const vote = table[acceptor];
+  const isLit = !attempt?.isContested && (obstacle?.higher.some(isHere) ?? false);
+  if (vote?.ballot === ballot) {
+    const { value } = vote;
+    if (ballot === reason.ballot) return { state: 'impossible', label: 'impossible', value };
+    if (ballot > reason.ballot) return { state: 'pending', label: 'later', value };
+    if (ballot === obstacle?.ballot) return { state: 'impossible', label: 'blocked', value };
+    return { ...ACCEPTED, value, isCast: true, isLit };
+  }
+  if (attempt && isHere(attempt.hidden))
+    return { state: 'hidden', label: 'hidden', value: attempt.hidden.value, isLit: true };
+  // The obstructed vote's column shows how late its value could have been hidden.
+  if (!obstacle || acceptor !== table.findIndex((it) => it?.ballot === obstacle.ballot))
+    return EMPTY;
+  const { value, latest } = obstacle;
+  if (attempt)
+    return attempt.isContested && ballot === attempt.hidden.ballot
+      ? { state: 'pending', label: 'needed', value, isLit: true }
+      : EMPTY;
+  if (ballot === latest && !getBallots(table).includes(ballot))
+    return { state: 'hidden', label: 'at best', value };
+  return ballot > latest && ballot < obstacle.ballot
+    ? { state: 'excluded', label: `not ${value}` }
+    : EMPTY;
+}
+
+function getRowBallots(options: VotesOptions): number[] {
+  const { table = [], frames = [], ballots = [], reason } = options;
+  const used = [
+    ...getBallots(table),
+    ...ballots,
+    ...frames.flatMap(({ step }) => step.ballot ?? []),
+    ...(reason?.kind === 'outranked' ? [reason.obstacle.latest] : []),
+    ...(reason?.kind === 'conflict' ? reason.attempts.map(({ hidden }) => hidden.ballot) : []),
+  ];
+  const highest = Math.max(MIN_ROWS, ...used);
+  return range(highest)
+    .map((i) => i + 1)
+    .filter((ballot) => highest <= MAX_CONSECUTIVE_ROWS || used.includes(ballot));
+}
+
+export function buildVotesModel(
+  options: VotesOptions,
+  format: (text: Phrase) => string,
+): VotesModel {
+  const { size, table, reason, activeBallot, onPick, selection, formatBallot = String } = options;
+  const chosen: string[] = [];
+  const rows = getRowBallots(options).map((ballot) => {
+    const contents = range(size).map((acceptor) =>
+      reason
+        ? getReasonContent(options, reason, ballot, acceptor)
+        : getHistoryContent(options, ballot, acceptor),
+    );
+    const cast = contents.filter(({ isCast }) => isCast);
+    const winner = cast.length >= majoritySize(size) ? cast[0]?.value : undefined;
+    if (winner) chosen.push(format(phrase`${winner} is chosen in ballot ${formatBallot(ballot)}`));
+    const isActive = ballot === activeBallot;
+    const cells = contents.map((content, acceptor): VoteCell => {
+      const { state, value, isCast = false, hasPromised = false, isLit = false } = content;
+      const isSelected = isActive ? selection?.acceptors.includes(acceptor) : undefined;
+      const chip = isSelected ? selection?.value : value;
+      const label =
+        isActive && selection ? `${selection.verb}${isSelected ? 's' : '?'}` : content.label;
+      const name = `${formatAcceptor(acceptor)}, ballot ${formatBallot(ballot)}${value ? `, ${value}` : ''}`;
+      return {
+        state,
+        value: chip ? toVoteValue(chip, table) : null,
+        label: typeof label === 'string' ? label : format(label),
+        hasPromised,
+        isChosen: winner !== undefined && isCast,
+        isLit,
+        pick: onPick && (activeBallot ? isActive : value) ? { name, isSelected } : null,
+      };
+    });
+    return { ballot, label: formatBallot(ballot), isActive, cells };
+  });
+  const hasHiddenVote = rows.some(({ cells }) => cells.some(({ state }) => state === 'hidden'));
+  return {
+    acceptors: range(size).map(formatAcceptor),
+    rows,
+    chosen,
+    note: table && hasHiddenVote ? 'A later vote hides an earlier one.' : '',
+    promisedLabel: format(PROMISED),
+  };
+}

@@ -1,0 +1,102 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { findLesson, type NumberedLesson } from '#engine/scenario/course/course';
+import { hasFollowingSlide } from '#engine/session/lesson/playlistPlayer';
+import type { TextSlide } from '#engine/session/lesson/playlistSlides';
+import { BREAKPOINTS } from '../../design-system/breakpoints';
+import { LessonPicture } from '../../design-system/LessonPicture';
+import { useMediaQuery } from '../../design-system/useMediaQuery';
+import { estimateLessonMinutes } from '../../services/course/courseLength';
+import { getRelatedLinkText } from '../../services/course/relatedLinks';
+import { useEmbeddedIn } from '../../services/hooks/useEmbeddedIn';
+import { useSessionPart } from '../../services/hooks/useSession';
+import { findLessonPractice } from '../../services/url/practiceLink';
+import { TextSlideBody } from './lecture/TextSlideBody';
+import { MissedQuestions } from './reading/MissedQuestions';
+import { NextLessons } from './reading/NextLessons';
+import { useReaderNote } from './reading/useReaderNote';
+import { useSlideMode } from './slideMode';
+import './presentationTextSlide.css';
+
+/** A title or text slide in place of the caption and the diagrams. */
+export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) {
+  const lesson = findLesson(slide.lesson);
+  const isEmbedded = useEmbeddedIn() !== null;
+  const isTitle = slide.kind === 'title';
+  const { layout, hasReader } = useSlideMode();
+  const isReading = layout === 'reading';
+  const isReadInSmallWindow = hasReader && !isReading;
+  // On a phone the note and the links to lessons would not fit. Why? opens the one, and Next leads on.
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
+  const hasRoomForAsides = isReadInSmallWindow && !isPhone;
+  const note = useReaderNote();
+  const deck = useStore(useSessionPart('order'));
+  const endsLesson = deck?.lesson !== undefined && !hasFollowingSlide(deck) && !isEmbedded;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
+    <main className="presentation-text" data-recap={endsLesson} tabIndex={0}>
+      {/* Following a link within an embed would replace the embedded slides. */}
+      <TextSlideBody slide={slide} target={isEmbedded ? '_blank' : undefined}>
+        {hasRoomForAsides && note && <p className="presentation-aside slide-note">{note}</p>}
+        {isReadInSmallWindow && endsLesson && <MissedQuestions deck={deck} />}
+        {lesson &&
+          !isEmbedded &&
+          (isTitle ? <HowToContinue lesson={lesson} /> : <RelatedScenarios lesson={lesson} />)}
+        {hasRoomForAsides && endsLesson && <NextLessons deckId={deck.lesson} />}
+      </TextSlideBody>
+      {isTitle && lesson && <LessonPicture number={lesson.number} />}
+      {endsLesson && isReading && (
+        <div className="recap-side">
+          <LessonPicture number={lesson?.number} />
+          <MissedQuestions deck={deck} />
+          <NextLessons deckId={deck.lesson} />
+        </div>
+      )}
+    </main>
+  );
+}
+
+function HowToContinue({ lesson }: { readonly lesson: NumberedLesson }): ReactNode {
+  const { catalogue } = useSessionPart('scenarios');
+  const isReading = useSlideMode().layout === 'reading';
+  return (
+    <p className="presentation-aside">
+      Press <b>Next</b> to begin.{' '}
+      {isReading ? (
+        `This lesson takes about ${estimateLessonMinutes(lesson, catalogue)} minutes.`
+      ) : (
+        <>
+          <b>Course</b>, at the top, lists all lessons.
+        </>
+      )}
+    </p>
+  );
+}
+
+function RelatedScenarios({ lesson }: { readonly lesson: NumberedLesson }) {
+  const { catalogue, openInView } = useSessionPart('scenarios');
+  const related = lesson.related.flatMap((id) => catalogue.find((entry) => entry.id === id) ?? []);
+  const { showPractice } = useSessionPart('screens');
+  const practice = findLessonPractice(lesson.number);
+  if (related.length === 0 && !practice) return null;
+  return (
+    <nav className="presentation-aside presentation-related" aria-label="Related scenarios">
+      <h3>Go further</h3>
+      {practice && (
+        <button type="button" className="button" onClick={() => showPractice(practice.link)}>
+          Practice: {practice.title}
+        </button>
+      )}
+      {related.map((entry) => (
+        <button
+          key={entry.id}
+          type="button"
+          className="button"
+          onClick={() => void openInView(entry.id, entry.beats ? 'stage' : 'sandbox')}
+        >
+          {getRelatedLinkText(entry)}
+        </button>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,138 @@
+import { type ReactElement, useEffect, useId, useRef, useState } from 'react';
+import { getRoleInstance } from '#engine/history/branchRecords';
+import { capitalize } from '#protocols/shared/protocolLabels';
+import { type Address, formatAddress } from '#simulator/address';
+import { Dialog } from '../../design-system/Dialog';
+import { getTabPanelProps, TabBar } from '../../design-system/TabBar';
+import { useWindowKeys } from '../../design-system/useWindowKeys';
+import { CodeListing } from '../../panels/inspector/CodeListing';
+import { useChartText } from '../../panels/inspector/roles/useChartText';
+import { RichText } from '../../services/components/RichText';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSlideDisplay } from '../../slides/useSlideDisplay';
+import {
+  type CodePage,
+  type CodeStep,
+  findLatestStep,
+  getSlideCode,
+  isRoutineStep,
+  markLines,
+} from './slideCode';
+import './slideCodeDialog.css';
+
+/** The lesson's pseudo-code, with the latest step of the server that the slide is about. */
+export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement {
+  const record = useSessionPart('record');
+  const { next, back } = useSessionPart('lessonPlayer');
+  const scenario = useSession((state) => state.scenario);
+  const snapshot = useSession((state) => state.snapshot);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const lesson = useSession((state) => state.lesson);
+  const prefix = useId();
+  const { options, spotlight, seq } = useSlideDisplay();
+  // A choice of server or page lasts for one slide.
+  const [choice, setChoice] = useState<{ at: typeof lesson; server?: Address; page?: string }>();
+  const picked = choice?.at === lesson ? choice : undefined;
+  // A modal dialog gets all keys, so it passes on the clicker's.
+  useWindowKeys((event) => {
+    if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
+    event.preventDefault();
+    (event.key === 'PageDown' ? next : back)();
+  });
+
+  const caption = lesson.leftAtSlide === null ? (lesson.question?.question ?? lesson.text) : null;
+  const { pages, hidesBug } = getSlideCode(scenario, snapshot);
+  const all = snapshot.world.nodes.map(({ address }) => address);
+  const search = {
+    seq: getRoleInstance(snapshot.protocol, seq),
+    includesHeartbeats: options.showsHeartbeats || isRoutineStep(lesson, eventIndex, record),
+  };
+  const find = (servers: readonly Address[]) =>
+    findLatestStep(pages, { ...search, servers }, eventIndex, record);
+  const step = picked?.server
+    ? find([picked.server])
+    : (find([...(spotlight?.servers ?? [])]) ?? find(all));
+  const server = picked?.server ?? step?.server;
+  const page = pages.find(({ title }) => title === (picked?.page ?? step?.page)) ?? pages[0];
+  return (
+    <Dialog title="Pseudo-code" className="slide-code" onClose={onClose}>
+      <p className="slide-code-caption">
+        <RichText text={caption ?? ''} />
+      </p>
+      <div className="slide-code-bar">
+        {page && pages.length > 1 && (
+          <TabBar
+            name="Parts of the code"
+            prefix={prefix}
+            tabs={pages.map(({ title }) => ({ id: title, label: title }))}
+            open={page.title}
+            onOpen={(title) => setChoice({ ...picked, at: lesson, page: title })}
+          />
+        )}
+        {hidesBug ? (
+          <p>This is the correct protocol. This run departs from it, so no step is marked.</p>
+        ) : (
+          <div className="slide-code-servers">
+            <p role="status">{step ? 'Latest step of' : 'No step yet'}</p>
+            {all.map((one) => (
+              <button
+                key={one}
+                type="button"
+                className="button"
+                aria-pressed={one === server}
+                onClick={() => setChoice({ at: lesson, server: one })}
+              >
+                {formatAddress(one)}
+              </button>
+            ))}
+          </div>
+        )}
+      </div>
+      {page && (
+        <div
+          className="slide-code-page"
+          {...(pages.length > 1 && getTabPanelProps(prefix, page.title))}
+        >
+          <PageContent page={page} step={hidesBug ? null : step} seq={seq} />
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+interface PageContentProps {
+  readonly page: CodePage;
+  readonly step: CodeStep | null;
+  readonly seq: number;
+}
+
+function PageContent({ page: { title, roles }, step, seq }: PageContentProps): ReactElement {
+  const record = useSessionPart('record');
+  const scenario = useSession((state) => state.scenario);
+  const text = useChartText();
+  const legend = roles.find((role) => role.legend)?.legend;
+  const columns = useRef<HTMLDivElement>(null);
+  const marked = `${title} ${step?.rules}`;
+  // On a phone the roles are stacked, and may not all fit.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever other lines are marked
+  useEffect(() => {
+    columns.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'center' });
+  }, [marked]);
+  return (
+    <>
+      <div ref={columns} className="slide-code-columns">
+        {roles.map((group) => (
+          <section key={group.role}>
+            {roles.length > 1 && <h3>{capitalize(group.role)}</h3>}
+            <CodeListing
+              role={group.role}
+              lines={markLines(group, step, seq, record, scenario)}
+              changeLabel="idea"
+            />
+          </section>
+        ))}
+      </div>
+      {legend && <p className="slide-code-legend">{text(legend)}</p>}
+    </>
+  );
+}

@@ -1,0 +1,14 @@
+import type { Problem } from '#engine/session/state/state';
+import { getFullPageHash } from '../../../services/url/embedOptions';
+import { EmbedLink } from './EmbedLink';
+
+/** Takes the place of an embed whose address is wrong. */
+export function EmbedProblem({ problem: { title, reason } }: { readonly problem: Problem }) {
+  return (
+    <main className="not-started">
+      <h1>{title}</h1>
+      <p role="alert">{reason}</p>
+      <EmbedLink href={getFullPageHash(location.hash)} />
+    </main>
+  );
+}

@@ -1,0 +1,41 @@
+import { type ReactElement, useState } from 'react';
+import { onPlainClick } from '../../../design-system/onPlainClick';
+import { usePageSession } from '../../../services/hooks/useSession';
+import { getFullPageHash } from '../../../services/url/embedOptions';
+import { getOwnUrl } from '../../../services/url/pageUrl';
+import { encodePlaceLink } from '../../../services/url/placeLink';
+import { getDisplayUrlOptions } from '../../../services/url/urlOptions';
+import { EmbedLink } from './EmbedLink';
+
+/** Continues the embedded lesson or sandbox in a tab of its own. */
+export function FullPageLink(): ReactElement {
+  const page = usePageSession();
+  const [hash, setHash] = useState(() => getFullPageHash(location.hash));
+
+  /** Also runs on hover and focus, for the browser's own ways to open or copy a link. */
+  async function update(): Promise<string | null> {
+    const link = await encodePlaceLink(page);
+    if (!link.ok) return null;
+    const { theme } = page.store.getState().preferences;
+    const display = getDisplayUrlOptions(location.hash, page.layout.getState(), theme);
+    const current = [link.hash, ...display].join('&');
+    setHash(current);
+    return current;
+  }
+
+  async function open(): Promise<void> {
+    const current = await update();
+    if (!current)
+      page.notices.showToast('This run is too large for a link, so the tab starts over.');
+    window.open(getOwnUrl(current ?? getFullPageHash(location.hash)), '_blank', 'noopener');
+  }
+
+  return (
+    <EmbedLink
+      href={hash}
+      onPointerEnter={() => void update()}
+      onFocus={() => void update()}
+      onClick={onPlainClick(() => void open())}
+    />
+  );
+}

@@ -1,0 +1,26 @@
+import type { PageSession } from '../../../services/pageSession';
+
+/** The messages between an embed and a slide deck, as listed in docs/hosting.md. */
+export const DECK_COMMANDS = ['first', 'last', 'next', 'previous'] as const;
+export type DeckCommand = (typeof DECK_COMMANDS)[number];
+export type DeckReply = 'ready' | 'before-first' | 'after-last';
+
+/** Lets a surrounding slide deck step through the embed. The sandbox counts as one slide. */
+export function createDeckNavigation(
+  { lessonPlayer, order, layout, exercise }: PageSession,
+  send: (reply: DeckReply) => void,
+): { run(command: DeckCommand): void } {
+  const hasSlides = () => layout.getState().view === 'stage' && order.getState() !== null;
+  return {
+    run(command) {
+      if (layout.getState().embeddedIn !== 'deck') layout.setState({ embeddedIn: 'deck' });
+      lessonPlayer.joinHostDeck({ hasSlides, handOver: send });
+      if (command === 'next') lessonPlayer.next();
+      else if (command === 'previous') lessonPlayer.back();
+      else if (hasSlides()) {
+        exercise.ui.setState({ mode: 'attempt' });
+        lessonPlayer.goToSlide(command === 'first' ? 0 : Number.POSITIVE_INFINITY);
+      }
+    },
+  };
+}

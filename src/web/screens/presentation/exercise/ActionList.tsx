@@ -1,0 +1,61 @@
+import type { ActionVerb } from '#engine/scenario/format/index';
+import { formatList } from '#protocols/shared/ruleText';
+import { useSessionPart } from '../../../services/hooks/useSession';
+import { type ActionGroup, type ActionRow, getSandboxOnlyVerbs } from './availableActions';
+import { ExerciseButton } from './ExerciseButton';
+
+interface ActionListProps {
+  readonly groups: readonly ActionGroup[];
+  readonly allow: readonly ActionVerb[];
+  /** Delivery is automatic, so the run can continue by itself. */
+  readonly canAdvance: boolean;
+}
+
+/** A button for every available action, so that nothing depends on hitting an arrow. */
+export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
+  const { advance } = useSessionPart('exercise');
+  const sandboxOnly = getSandboxOnlyVerbs(allow);
+  return (
+    <>
+      {canAdvance && <ExerciseButton onClick={advance}>Next event</ExerciseButton>}
+      {groups.map(({ title, rows }) => (
+        <div key={title}>
+          {rows.some(({ actions }) => actions[0]?.verb === 'deliver') && <h3>{title}</h3>}
+          <ul className="exercise-rows" aria-label={title}>
+            {rows.map((row) => (
+              <Row key={row.key} row={row} />
+            ))}
+          </ul>
+        </div>
+      ))}
+      {sandboxOnly.length > 0 && (
+        <p>To use {formatList(sandboxOnly)}, choose Open in sandbox, then come back here.</p>
+      )}
+    </>
+  );
+}
+
+/** A message or a server has its buttons beside its name. A timer's name is its button. */
+function Row({ row }: { readonly row: ActionRow }) {
+  const { name, spokenName = name, detail, actions } = row;
+  const { act } = useSessionPart('exercise');
+  const description = (
+    <span>
+      <b>{name}</b> <small>{detail}</small>
+    </span>
+  );
+  return (
+    <li>
+      {actions.some(({ label }) => label) && description}
+      {actions.map(({ verb, label, event }) => (
+        <ExerciseButton
+          key={verb}
+          label={`${label} ${spokenName}${detail && `, ${detail}`}`.trim()}
+          onClick={() => act(event)}
+        >
+          {label || description}
+        </ExerciseButton>
+      ))}
+    </li>
+  );
+}

@@ -1,0 +1,76 @@
+import { useEffect, useMemo } from 'react';
+import type { Attempt } from '#engine/session/lesson/exercisePlayer';
+import { BREAKPOINTS } from '../../../design-system/breakpoints';
+import { useMediaQuery } from '../../../design-system/useMediaQuery';
+import type { ClickActions } from '../../../services/clicks/clickActions';
+import { ClickActionsContext } from '../../../services/clicks/clickActions';
+import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams';
+import { SlideFigure } from '../../../slides/SlideFigure';
+import { useDiagramSwitch } from '../../../slides/useDiagramSwitch';
+import { useSlideOptions } from '../../../slides/useSlideDisplay';
+import {
+  type ActionGroup,
+  getActionGroups,
+  getMessageRowKey,
+  getServerRowKey,
+} from './availableActions';
+import { ExercisePanel } from './ExercisePanel';
+import './exercise.css';
+
+interface ExerciseSlideProps extends SlideDiagramsProps {
+  readonly attempt: Attempt;
+}
+
+/** The diagrams, in which only the allowed actions work, and the exercise's controls. */
+export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlideProps) {
+  const { diagrams } = options;
+  const snapshot = useSession((state) => state.snapshot);
+  const { hasReachedGoal, exercise } = attempt;
+  const { showsPiggyback } = useSlideOptions();
+  const groups = useMemo(
+    () => (hasReachedGoal ? [] : getActionGroups(snapshot, exercise.challenge, showsPiggyback)),
+    [snapshot, exercise, hasReachedGoal, showsPiggyback],
+  );
+  const { saveNow } = useSessionPart('sharing');
+  // Waiting for the autosave would lose the latest actions in a quick reload.
+  useEffect(() => {
+    if (attempt.hasBegun) void saveNow();
+  }, [attempt, saveNow]);
+  const clickActions = useMemo(() => toClickActions(groups), [groups]);
+  // A phone or a small frame has room for one diagram next to the controls.
+  const isNarrow = useMediaQuery(BREAKPOINTS.medium);
+  const takesTurns = (display.isTall === true || isNarrow) && diagrams.length > 1;
+  // The buttons list the messages, so the lanes come last.
+  const preferred = diagrams.find((one) => one !== 'timeline') ?? 'timeline';
+  const { current, button } = useDiagramSwitch(diagrams, preferred);
+  return (
+    <main className="exercise">
+      <div className="exercise-diagrams">
+        <ClickActionsContext.Provider value={clickActions}>
+          <SlideFigure
+            {...display}
+            options={takesTurns ? { ...options, diagrams: [current] } : options}
+          />
+        </ClickActionsContext.Provider>
+      </div>
+      <ExercisePanel attempt={attempt} groups={groups} diagramSwitch={takesTurns && button} />
+    </main>
+  );
+}
+
+/** A click does what the first button of the item's row does. */
+function toClickActions(groups: readonly ActionGroup[]): ClickActions {
+  const rows = new Map(groups.flatMap((group) => group.rows).map((row) => [row.key, row]));
+  function find(key: string, nth: number): ReturnType<ClickActions['atServer']> {
+    const action = rows.get(key)?.actions[nth];
+    if (!action) return null;
+    const label = `${action.label.toLowerCase()} it`;
+    return { label, perform: ({ exercise }) => exercise.act(action.event) };
+  }
+  return {
+    atServer: (_, server) => find(getServerRowKey(server), 0),
+    atMessage: (_, id) => find(getMessageRowKey(id), 0),
+    secondAtMessage: (_, id) => find(getMessageRowKey(id), 1),
+  };
+}

@@ -1,0 +1,97 @@
+import { formatActionCount } from '#engine/scenario/exercise/attempt';
+import type { DeadEnd } from '#engine/scenario/exercise/findDeadEnd';
+import type { Attempt } from '#engine/session/lesson/exercisePlayer';
+import { narrateForPresentation } from '#engine/session/views/presentationViews';
+import { RichText } from '../../../services/components/RichText';
+import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { ExerciseButton } from './ExerciseButton';
+
+interface ExerciseVerdictProps {
+  readonly attempt: Attempt;
+  readonly deadEnd: DeadEnd | null;
+  /** Its actions are not counted. */
+  readonly isWarmUp: boolean;
+  /** No server or client will run again. */
+  readonly isIdle: boolean;
+  readonly isSolution: boolean;
+  /** Null unless the exercise is homework. */
+  readonly onHandIn: (() => void) | null;
+}
+
+/** Renders nothing while the attempt is open and below par. */
+export function ExerciseVerdict(props: ExerciseVerdictProps) {
+  const { attempt, deadEnd, isWarmUp, isIdle, isSolution, onHandIn } = props;
+  const { summaryAt, snapshotAt } = useSessionPart('record');
+  const vocabulary = useSession(({ preferences }) => preferences.words);
+  const { startOver, undoTo } = useSessionPart('exercise');
+  const { actions, hasReachedGoal, forbidden, exercise } = attempt;
+  const { par, after, explore } = exercise.challenge;
+  if (hasReachedGoal && forbidden === null)
+    return (
+      <div className="exercise-verdict" data-solved="true">
+        <h3>{isSolution ? 'Goal reached' : 'Solved'}</h3>
+        {!isWarmUp && (
+          <p>
+            {formatActionCount(actions)}
+            {compareWithPar(actions, par)}.
+          </p>
+        )}
+        {onHandIn && (
+          <ExerciseButton isPrimary onClick={onHandIn}>
+            Hand in
+          </ExerciseButton>
+        )}
+        {after && (
+          <p>
+            <RichText text={after} />
+          </p>
+        )}
+      </div>
+    );
+  if (deadEnd) {
+    const { goodEvents, hasCause, isRetryWithheld, reason } = deadEnd;
+    const at = exercise.setup.length + goodEvents + 1;
+    const [known = 0, broken = 0] = [at - 1, at].map((i) => snapshotAt(i)?.violations.length);
+    // A broken rule takes the headline and the first details, but is often the task and not the mistake.
+    const summary = summaryAt(at);
+    const firstRule = summary?.details[broken - known];
+    const cause = broken > known ? firstRule && { headline: firstRule, instance: null } : summary;
+    return (
+      <div className="exercise-verdict" data-solved="false">
+        <h3>Dead end</h3>
+        <p>
+          {!hasCause && cause && `${narrateForPresentation(cause, exercise.start, vocabulary)} `}
+          <b>{reason}</b>
+          {isRetryWithheld &&
+            ' A real cluster would time out and retry; only the exercise forbids that.'}
+        </p>
+        <ExerciseButton onClick={() => undoTo(goodEvents)}>Undo to before that</ExerciseButton>
+      </div>
+    );
+  }
+  if (forbidden === null && (!isIdle || isSolution)) {
+    if (isSolution || par === undefined || actions < par) return null;
+    return (
+      <p className="exercise-prompt">
+        Not solved yet. It can be done in {formatActionCount(par)}, so consider starting over.
+      </p>
+    );
+  }
+  const stop =
+    exercise.start.world.delivery === 'manual'
+      ? 'This exercise offers no further action.'
+      : 'The run has come to a stop.';
+  return (
+    <div className="exercise-verdict" data-solved="false">
+      <h3>{explore ? 'Goal not reached' : 'Not solved'}</h3>
+      <p>{forbidden ? `In this exercise, ${forbidden}.` : stop}</p>
+      <ExerciseButton onClick={startOver}>Try again</ExerciseButton>
+    </div>
+  );
+}
+
+function compareWithPar(actions: number, par: number | undefined): string {
+  if (par === undefined) return '';
+  if (actions === par) return ', as few as the best known solution';
+  return actions < par ? ', fewer than the best known solution' : `. It can be done in ${par}`;
+}

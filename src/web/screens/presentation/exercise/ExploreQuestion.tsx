@@ -1,0 +1,14 @@
+import { useStore } from 'zustand';
+import type { Attempt } from '#engine/session/lesson/exercisePlayer';
+import { useSessionPart } from '../../../services/hooks/useSession';
+import { ExerciseButton } from './ExerciseButton';
+import { ExploreAnswer } from './ExploreAnswer';
+
+/** Offers the model checker's answer once the student has tried. */
+export function ExploreQuestion({ attempt }: { readonly attempt: Attempt }) {
+  const { ui, showSolution } = useSessionPart('exercise');
+  const mode = useStore(ui, (state) => state.mode);
+  if (mode === 'solution') return <ExploreAnswer exercise={attempt.exercise} />;
+  if (mode !== 'attempt' || !attempt.hasBegun) return null;
+  return <ExerciseButton onClick={showSolution}>Is it possible? Ask Explore</ExerciseButton>;
+}

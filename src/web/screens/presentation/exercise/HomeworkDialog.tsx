@@ -1,0 +1,103 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { isSolved } from '#engine/scenario/exercise/attempt';
+import {
+  encodeHomeworkLink,
+  recordAttempt,
+  truncatePath,
+} from '#engine/scenario/exercise/homework';
+import type { Scenario } from '#engine/scenario/format/index';
+import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
+import type { RunPath } from '#engine/scenario/sharing/replay';
+import type { Attempt } from '#engine/session/lesson/exercisePlayer';
+import { copyText } from '../../../design-system/copyText';
+import { Dialog } from '../../../design-system/Dialog';
+import { FileLinkNote } from '../../../services/components/FileLinkNote';
+import { usePageSession } from '../../../services/hooks/useSession';
+import { downloadScenario } from '../../../services/saving/saveRecording';
+import { getPageUrl } from '../../../services/url/pageUrl';
+import { createRunHash } from '../../../services/url/urlHash';
+import '../../../dialogs/share/share.css';
+
+interface HomeworkDialogProps {
+  readonly attempt: Attempt;
+  /** "Hand in" leaves out the instructor's part, whose link could be handed in by mistake. */
+  readonly title: 'Homework' | 'Hand in';
+  onClose(): void;
+}
+
+/** Hands in the attempt, or hands out the exercise. */
+export function HomeworkDialog({ attempt, title, onClose }: HomeworkDialogProps) {
+  const { record, store } = usePageSession();
+  const { run, setup } = attempt.exercise;
+  const [attemptPath, setupPath] = useMemo(() => {
+    const { path } = record.getCurrentRun();
+    return [truncatePath(path, store.getState().eventIndex), truncatePath(path, setup.length)];
+  }, [record, store, setup]);
+  const [saved, setSaved] = useState('');
+  const save = () => setSaved(downloadScenario(recordAttempt(run.scenario, attemptPath)));
+  return (
+    <Dialog title={title} className="homework" onClose={onClose}>
+      {title === 'Homework' && <h3>Hand in your attempt</h3>}
+      <p>
+        {isSolved(attempt) ? 'It solves the exercise.' : 'It does not solve the exercise yet.'} Send
+        your instructor the link or the file.
+      </p>
+      <CopyLink name="attempt" scenario={run.scenario} path={attemptPath} />
+      <div className="homework-row">
+        <button type="button" className="button" onClick={save}>
+          Save attempt as a file
+        </button>
+        <span role="status">{saved}</span>
+      </div>
+      {title === 'Homework' && (
+        <>
+          <h3>Set it as homework</h3>
+          <p>
+            For instructors: this link opens the exercise without its solution or speaker notes.
+            Check submissions with <code>paxoscope grade "LINK" FOLDER</code>.
+          </p>
+          <CopyLink name="homework" scenario={run.scenario} path={setupPath} />
+        </>
+      )}
+      <FileLinkNote />
+    </Dialog>
+  );
+}
+
+interface CopyLinkProps {
+  readonly name: 'attempt' | 'homework';
+  readonly scenario: Scenario;
+  readonly path: RunPath;
+}
+
+function CopyLink({ name, scenario, path }: CopyLinkProps) {
+  const field = useRef<HTMLInputElement>(null);
+  const [encoded, setEncoded] = useState<EncodedLink | null>(null);
+  const [status, setStatus] = useState('');
+  useEffect(() => void encodeHomeworkLink(scenario, path).then(setEncoded), [scenario, path]);
+  if (!encoded) return null;
+  if (!encoded.ok) return <p role="alert">There is no link: {encoded.reason}</p>;
+  const link = getPageUrl(createRunHash(encoded.text, 'stage'));
+  const copy = async () =>
+    setStatus((await copyText(link, field.current)) ? 'Copied.' : 'Copy the selected link.');
+  return (
+    <div className="homework-row">
+      <input
+        ref={field}
+        className="share-link mono"
+        aria-label={`Link to the ${name}`}
+        readOnly
+        value={link}
+        onFocus={(event) => event.target.select()}
+      />
+      <button
+        type="button"
+        className={name === 'attempt' ? 'button button-primary' : 'button'}
+        onClick={() => void copy()}
+      >
+        Copy {name} link
+      </button>
+      <span role="status">{status}</span>
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+import { useDeferredValue, useMemo } from 'react';
+import { type DeadEnd, findDeadEnd } from '#engine/scenario/exercise/findDeadEnd';
+import type { Snapshot } from '#engine/scenario/run';
+import type { Attempt } from '#engine/session/lesson/exercisePlayer';
+import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import { usePageSession } from '../../../services/hooks/useSession';
+
+/** Why the attempt can no longer be won. The click is drawn first, because a search can take a moment. */
+export function useDeadEnd(current: Attempt): DeadEnd | null {
+  const { store, record } = usePageSession();
+  const attempt = useDeferredValue(current);
+  return useMemo(() => {
+    const { exercise, hasBegun, hasReachedGoal, forbidden } = attempt;
+    const { scenario, eventIndex } = store.getState();
+    if (!hasBegun || hasReachedGoal || forbidden !== null) return null;
+    if (scenario !== exercise.run.scenario || eventIndex < exercise.setup.length) return null;
+    return findDeadEnd(
+      exercise,
+      eventIndex - exercise.setup.length,
+      (count) => record.snapshotAt(exercise.setup.length + count) as Snapshot,
+      getProtocolLabels(exercise.start.protocol).position,
+    );
+  }, [attempt, store, record]);
+}

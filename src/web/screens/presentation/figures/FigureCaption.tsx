@@ -1,0 +1,18 @@
+import type { ReactNode } from 'react';
+import type { TextSlide } from '#engine/session/lesson/playlistSlides';
+import { TextWithTerms } from '../../../dialogs/help/TextWithTerms';
+import { NoteIfRoom } from '../reading/NoteIfRoom';
+import './figureCaption.css';
+
+/** The caption above a fixed figure, laid out like that of a run. */
+export function FigureCaption({ slide }: { readonly slide: TextSlide }): ReactNode {
+  return (
+    <div className="slide-heading figure-heading">
+      <h2 className="visually-hidden">{slide.heading}</h2>
+      <p className="presentation-caption">
+        <TextWithTerms text={slide.text} isAboutRun={false} values={slide.values ?? []} />
+      </p>
+      <NoteIfRoom />
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react';
+import { useElementSize } from '../../../../design-system/useElementSize';
+import type { ClusterModel } from '../../../../diagrams/cluster/types';
+import { ClusterDiagram } from '../../../../diagrams/cluster/view/ClusterDiagram';
+import { measureLog } from '../../../../diagrams/log/sizes';
+import type { LogGridModel } from '../../../../diagrams/log/types';
+import { LogGrid } from '../../../../diagrams/log/view/LogGrid';
+import type { SharedRows } from '../../../../diagrams/rowScale';
+import { TimelineWithLog } from '../../../../diagrams/TimelineWithLog';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
+import { Timeline } from '../../../../diagrams/timeline/view/Timeline';
+import '../../../../slides/slideLayout.css';
+import './fixedDiagrams.css';
+
+interface FixedDiagramsProps {
+  readonly cluster?: ClusterModel;
+  readonly timeline?: TimelineModel;
+  /** With a timeline, its lanes run into this log. */
+  readonly log?: LogGridModel;
+  /** The log is so narrow that it stays beside the timeline on a phone. */
+  readonly isNarrowLog?: boolean;
+  /** Logs to compare, by their titles. */
+  readonly logs?: Readonly<Record<string, LogGridModel>>;
+}
+
+/** Models that come from no run, arranged like the diagrams of a slide. */
+export function FixedDiagrams({
+  cluster,
+  timeline,
+  log,
+  isNarrowLog = false,
+  logs = {},
+}: FixedDiagramsProps): ReactNode {
+  const [box, { width, height }] = useElementSize<HTMLDivElement>();
+  const isTall = height > width && !isNarrowLog;
+  const diagrams = Object.entries({ cluster, timeline, log }).flatMap(([name, model]) =>
+    model ? name : [],
+  );
+  return (
+    <div ref={box} className="slide-diagrams" data-diagrams={diagrams.join(' ')} data-tall={isTall}>
+      {cluster && (
+        <section className="slide-cluster" aria-label="Cluster">
+          <ClusterDiagram model={cluster} density="presentation" />
+        </section>
+      )}
+      {timeline && log && !isTall ? (
+        <TimelineWithLog
+          lanes={timeline.lanes.map(({ id }) => id)}
+          serverCount={log.rows.length}
+          log={measureLog(log, log.columnCount)}
+          renderTimeline={(rows) => renderTimeline(timeline, rows)}
+          renderLog={(rows) => renderLog(log, 'Log', rows)}
+        />
+      ) : (
+        <>
+          {timeline && renderTimeline(timeline)}
+          {log && renderLog(log, 'Log')}
+        </>
+      )}
+      {Object.entries(logs).map(([title, model]) => (
+        <div key={title} className="titled-log">
+          <h3>{title}</h3>
+          {renderLog(model, title)}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+const renderTimeline = (model: TimelineModel, rows?: SharedRows): ReactNode => (
+  <section className="slide-timeline" aria-label="Timeline">
+    <Timeline
+      model={model}
+      rows={rows}
+      density="presentation"
+      name={`Space-time diagram of ${model.lanes.length} servers`}
+    />
+  </section>
+);
+
+const renderLog = (model: LogGridModel, name: string, rows?: SharedRows): ReactNode => (
+  <section className="presentation-log" aria-label={name}>
+    <LogGrid
+      model={model}
+      density="presentation"
+      rows={rows}
+      maxColumns={model.columnCount}
+      focusColumn={0}
+    />
+  </section>
+);

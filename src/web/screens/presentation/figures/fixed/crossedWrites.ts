@@ -1,0 +1,98 @@
+import { CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
+import type { LogGridModel, LogValue } from '../../../../diagrams/log/types';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
+import {
+  applied,
+  buildCluster,
+  buildLog,
+  buildTimeline,
+  emphasize,
+  type FixedArrow,
+  type FixedCell,
+  type FixedRow,
+} from './buildModels';
+
+const X = { text: 'a=x', styleIndex: 0 };
+const Y = { text: 'a=y', styleIndex: 1 };
+const C1 = CLERK_ADDRESS_BASE + 1;
+const C2 = CLERK_ADDRESS_BASE + 2;
+const SERVERS = [1, 2, 3];
+
+const ARROWS: readonly FixedArrow[] = [
+  { from: C1, to: 1, steps: [0, 1], category: 'request', words: ['request', X] },
+  { from: C2, to: 3, steps: [0, 1], category: 'request', words: ['request', Y] },
+  { from: 1, to: 2, steps: [1, 3], category: 'decided', words: [X] },
+  { from: 1, to: 3, steps: [1, 2], category: 'decided', words: [X] },
+  { from: 3, to: 2, steps: [1, 4], category: 'decided', words: [Y] },
+  { from: 3, to: 1, steps: [1, 2], category: 'decided', words: [Y] },
+];
+
+/** A server applies each write when it arrives. */
+const APPLIED = ARROWS.map(({ to, steps, words }) => ({
+  lane: to,
+  step: steps[1],
+  words: ['applies', words.includes(X) ? X : Y],
+}));
+
+const UNCOLOURED = buildTimeline(ARROWS, APPLIED);
+
+const CROSSED: TimelineModel = {
+  ...UNCOLOURED,
+  // The writes cross as they are passed on, and their colours tell them apart.
+  arrows: UNCOLOURED.arrows.map((arrow) => ({ ...arrow, value: arrow.lines[0]?.at(-1) })),
+  keptStep: 0,
+  lanes: [C1, C2, ...SERVERS].map((id) => ({
+    id,
+    name: formatAddress(id),
+    isClient: !SERVERS.includes(id),
+  })),
+};
+
+/** Each request is already where it will be in the end. */
+const REQUESTS: TimelineModel = {
+  ...CROSSED,
+  arrows: CROSSED.arrows.filter(({ category }) => category === 'request'),
+  notes: [],
+  plan: CROSSED,
+};
+
+const STORE = { slotTerm: 'instance', stateHeading: 'store', storeKey: 'a' };
+
+/** There is no log yet, so each lane ends at its server's store. */
+const buildStores = (rows: readonly FixedRow[]): LogGridModel =>
+  buildLog({ ...STORE, isBesideTimeline: true, rows });
+
+const holds = (lastWrite: LogValue): FixedRow => ({
+  cells: [],
+  state: lastWrite.text.replace(`${STORE.storeKey}=`, ''),
+  lastWrite,
+});
+
+const EMPTY_STORES = buildStores(SERVERS.map(() => ({ cells: [], state: '' })));
+const DIVERGED_STORES = buildStores([
+  holds(Y),
+  holds(Y),
+  { ...holds(X), problem: 'S3’s store differs from those of S1 and S2.' },
+]);
+
+export const THREE_STORES = buildCluster(
+  SERVERS.map(() => ({ tag: 'server', rows: [{ name: 'store', words: ['empty'] }] })),
+  [],
+  [C1, C2].map((id) => ({ id, name: formatAddress(id) })),
+);
+export const TWO_WRITES = { timeline: REQUESTS, log: EMPTY_STORES };
+export const CROSSED_WRITES = { timeline: CROSSED, log: DIVERGED_STORES };
+
+const buildAgreedLog = (first: FixedCell, headings: readonly (string | number)[]): LogGridModel =>
+  buildLog({
+    ...STORE,
+    headings,
+    rows: SERVERS.map(() => ({ ...holds(Y), cells: [first, applied(Y)] })),
+  });
+
+export const ONE_LOG: LogGridModel = {
+  ...buildAgreedLog(applied(X), ['first', 'second']),
+  hasWordHeadings: true,
+};
+
+export const INSTANCES = buildAgreedLog(emphasize(applied(X)), [0, 1]);

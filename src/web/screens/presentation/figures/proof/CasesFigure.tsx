@@ -1,0 +1,27 @@
+import type { ReactNode } from 'react';
+import { renderPhrase } from '#protocols/shared/phrase';
+import { ValueChip } from '../../../../design-system/ValueChip';
+import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
+import { useSession } from '../../../../services/hooks/useSession';
+import { buildThreeCases } from './threeCases';
+import './proof.css';
+
+/** A later proposer's three cases, side by side. */
+export function CasesFigure(): ReactNode {
+  const words = useSession(({ preferences }) => preferences.words);
+  const cases = buildThreeCases((text) => renderPhrase(text, words));
+  return (
+    <div className="proof proof-cases">
+      {cases.map(({ title, votes, outcome, proposal, reason }, i) => (
+        <section key={title} className="slide-card" aria-label={title}>
+          <h3>{`${i + 1}. ${title}`}</h3>
+          <VotesDiagram model={votes} fitRows={2} />
+          <p className="proof-reason">
+            {outcome} <ValueChip {...proposal} />
+          </p>
+          <p>{reason}</p>
+        </section>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+import type { ComponentType } from 'react';
+import type { FigureName } from '#engine/scenario/course/types';
+import type { FigureProps } from './figureProps';
+import { FIXED_FIGURES } from './fixed/fixedFigures';
+import { ArgumentFigure } from './proof/ArgumentFigure';
+import { CasesFigure } from './proof/CasesFigure';
+import { ChosenFigure, InductionFigure, NotChosenFigure } from './proof/MajorityFigure';
+
+/** Each figure fills the box that it is given, on the screen and in thumbnails. */
+export const FIGURES: Readonly<Record<FigureName, ComponentType<FigureProps>>> = {
+  ...FIXED_FIGURES,
+  'proof-cases': CasesFigure,
+  'proof-chosen': ChosenFigure,
+  'proof-induction': InductionFigure,
+  'proof-not-chosen': NotChosenFigure,
+  'proof-argument': ArgumentFigure,
+};

@@ -1,0 +1,70 @@
+import { Check, Link, Save } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
+import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
+import { copyText } from '../../../design-system/copyText';
+import { downloadFile } from '../../../design-system/downloadFile';
+import { FileLinkNote } from '../../../services/components/FileLinkNote';
+import { serializePlaylist } from '../../../services/course/playlists';
+import { createExportFileName } from '../../../services/saving/sessionExport';
+import { getPageUrl } from '../../../services/url/pageUrl';
+import { createPlaylistHash } from '../../../services/url/urlHash';
+
+/** Saves the playlist as a file or copies a link to it. */
+export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist }) {
+  const field = useRef<HTMLInputElement>(null);
+  const [link, setLink] = useState('');
+  const [status, setStatus] = useState('');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the copied link is stale once the playlist changes
+  useEffect(() => setStatus(''), [playlist]);
+
+  async function copy(): Promise<void> {
+    const encoding = encodePlaylistLink(serializePlaylist(playlist));
+    const linking = encoding.then((it) => (it.ok ? getPageUrl(createPlaylistHash(it.text)) : null));
+    const [encoded, address, isCopied] = await Promise.all([
+      encoding,
+      linking,
+      copyText(linking, null),
+    ]);
+    flushSync(() => setLink(address ?? ''));
+    if (encoded.ok && !isCopied) field.current?.focus();
+    if (encoded.ok) setStatus(isCopied ? 'Copied.' : 'Copy it here:');
+    else setStatus(`Cannot create a link: ${encoded.reason}.`);
+  }
+
+  return (
+    <>
+      <button
+        type="button"
+        className="button button-primary"
+        onClick={() =>
+          downloadFile(
+            createExportFileName(playlist.title, '.json'),
+            'application/json',
+            serializePlaylist(playlist),
+          )
+        }
+      >
+        <Save aria-hidden="true" /> Save file
+      </button>
+      <button type="button" className="button" onClick={() => void copy()}>
+        {status === 'Copied.' ? <Check aria-hidden="true" /> : <Link aria-hidden="true" />} Copy
+        link
+      </button>
+      <span role="status" className={status === 'Copied.' ? 'visually-hidden' : undefined}>
+        {status}
+      </span>
+      <input
+        ref={field}
+        className={status === 'Copy it here:' ? 'mono' : 'visually-hidden'}
+        tabIndex={status === 'Copy it here:' ? 0 : -1}
+        aria-label="Link to the playlist"
+        readOnly
+        value={link}
+        onFocus={({ target }) => target.select()}
+      />
+      {status && <FileLinkNote />}
+    </>
+  );
+}

@@ -1,0 +1,39 @@
+import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '#engine/scenario/format/limits';
+import type { TextSlide } from '#engine/session/lesson/playlistSlides';
+
+interface TextSlideFieldsProps {
+  readonly slide: TextSlide;
+  /** From 1. */
+  readonly number: number;
+  onChange(slide: TextSlide): void;
+}
+
+/** Editing a lesson's title or recap makes it a slide of the playlist's own. */
+export function TextSlideFields({ slide, number, onChange }: TextSlideFieldsProps) {
+  const { lesson: _lesson, ...own } = slide;
+  const headingName = slide.kind === 'title' ? 'Title' : 'Heading';
+  return (
+    <>
+      <p className="playlist-editor-heading">
+        <b className="overview-number">{number}</b>
+        <input
+          dir="auto"
+          aria-label={`${headingName} of slide ${number}`}
+          placeholder={headingName}
+          maxLength={MAX_TITLE_LENGTH}
+          value={slide.heading}
+          onChange={({ target }) => onChange({ ...own, heading: target.value })}
+        />
+      </p>
+      <textarea
+        dir="auto"
+        aria-label={`Text of slide ${number}`}
+        placeholder="Text. Start a line with “- ” for a list."
+        rows={2}
+        maxLength={MAX_TEXT_LENGTH}
+        value={slide.text}
+        onChange={({ target }) => onChange({ ...own, text: target.value })}
+      />
+    </>
+  );
+}

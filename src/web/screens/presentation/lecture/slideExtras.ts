@@ -1,0 +1,40 @@
+import { getQuestions, getQuestionsBetween, type QuizQuestion } from '#engine/history/questions';
+import { getSlides } from '#engine/history/slides';
+import type { Challenge } from '#engine/scenario/format/types';
+import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
+import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
+
+/** The questions after a slide, provided that the playlist continues with the same lesson. */
+export function getQuestionsAfterSlide(
+  { slides }: LoadedPlaylist,
+  at: number,
+): readonly QuizQuestion[] {
+  const here = slides[at];
+  if (!isRunSlide(here)) return [];
+  const { scenario, index: slide } = here;
+  const [present, following] = getSlides(scenario).slice(slide);
+  const next = slides[at + 1];
+  const continues =
+    !following || (isRunSlide(next) && next.scenario === scenario && next.index === slide + 1);
+  if (!present || !continues) return [];
+  return getQuestionsBetween(
+    getQuestions(scenario),
+    present.step,
+    following?.step ?? Number.POSITIVE_INFINITY,
+  );
+}
+
+/** The exercise that starts on a slide, if any: a scenario's last slide states its task. */
+export function getExercisesAtSlide(slide: LoadedSlide): readonly Challenge[] {
+  const isLast = isRunSlide(slide) && slide.index === getSlides(slide.scenario).length - 1;
+  return isLast && slide.scenario.challenge ? [slide.scenario.challenge] : [];
+}
+
+/** Notes in the playlist override those in the lesson. */
+export function getSpeakerNotes({ slides }: LoadedPlaylist, at: number): string {
+  const here = slides[at];
+  if (!isRunSlide(here)) return here?.notes ?? '';
+  const step = getSlides(here.scenario)[here.index]?.step;
+  const sayStep = step === undefined ? undefined : here.scenario.script[step];
+  return here.notes ?? (sayStep?.verb === 'say' ? (sayStep.arg.notes ?? '') : '');
+}

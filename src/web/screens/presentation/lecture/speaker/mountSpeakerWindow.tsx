@@ -1,0 +1,18 @@
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import type { Preferences } from '#engine/session/state/preferences';
+import { SpeakerWindow } from './SpeakerWindow';
+
+/** Renders the speaker window instead of the app. */
+export function mountSpeakerWindow(
+  element: HTMLElement,
+  pair: string,
+  preferences: Preferences,
+): void {
+  document.title = 'Speaker · Paxoscope';
+  createRoot(element).render(
+    <StrictMode>
+      <SpeakerWindow pairId={pair} preferences={preferences} />
+    </StrictMode>,
+  );
+}

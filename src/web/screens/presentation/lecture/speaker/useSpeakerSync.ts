@@ -1,0 +1,146 @@
+import { useEffect } from 'react';
+import { isOwnRun } from '#engine/history/slides';
+import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
+import { getCaption } from '#engine/session/views/caption';
+import {
+  type PresentationContext,
+  runSpeakerCommand,
+} from '../../../../services/commands/presentationCommands';
+import { getCurrentPlaylist } from '../../../../services/course/playlists';
+import { usePageSession } from '../../../../services/hooks/useSession';
+import type { PageSession } from '../../../../services/pageSession';
+import { CONNECTION_TIMEOUT_MS } from './speakerConnection';
+import type {
+  MessageFromPresentation,
+  MessageFromSpeaker,
+  PresentationStatus,
+} from './speakerMessages';
+import { createRandomId, openWindowChannel, type WindowChannel } from './windowChannel';
+
+export interface SpeakerWindowHandle {
+  /** The id that both windows share. */
+  readonly pairId: string;
+  /** Null unless the window was opened from this page. */
+  getWindow(): Window | null;
+  setConnected(isConnected: boolean): void;
+  /**
+   * Called if the window belongs to another presentation, because this tab is a duplicate of that
+   * one.
+   */
+  onTaken(): void;
+}
+
+/** Sends the presentation's state to the speaker window and executes its commands. */
+export function useSpeakerSync(
+  presentation: PresentationContext,
+  speaker: SpeakerWindowHandle | null,
+): void {
+  const session = usePageSession();
+  useEffect(
+    () => (speaker ? connectToSpeaker(session, presentation, speaker) : undefined),
+    [session, presentation, speaker],
+  );
+}
+
+function connectToSpeaker(
+  session: PageSession,
+  presentation: PresentationContext,
+  speaker: SpeakerWindowHandle,
+): () => void {
+  const ownId = createRandomId();
+  const channel: WindowChannel<MessageFromPresentation> = openWindowChannel<
+    MessageFromPresentation,
+    MessageFromSpeaker | MessageFromPresentation
+  >(speaker.pairId, speaker.getWindow, onMessage);
+  let lastSent = '';
+  let isConnected = false;
+  let latestRequest = 0;
+  let hasHeardSpeaker = false;
+  // A hidden window's pings are slowed, so silence alone does not end the lecture.
+  const presenceTimer = window.setInterval(() => {
+    if (!hasHeardSpeaker && !channel.isPartnerOpen()) speaker.setConnected(false);
+    hasHeardSpeaker = false;
+  }, CONNECTION_TIMEOUT_MS);
+
+  function onMessage(message: MessageFromSpeaker | MessageFromPresentation): void {
+    if ('stage' in message) {
+      if (!isConnected && !('leaves' in message)) speaker.onTaken();
+    } else if (message.to === null || message.to === ownId) handleRequest(message);
+  }
+
+  function handleRequest({ to, asks, does }: MessageFromSpeaker): void {
+    hasHeardSpeaker = true;
+    speaker.setConnected(true);
+    isConnected ||= to === ownId;
+    if (does && typeof does === 'object') {
+      presentation.ui.setState({ isBlank: false });
+      session.lessonPlayer.goToSlide(does.goTo);
+    } else if (does) runSpeakerCommand(session, presentation, does);
+    if (asks) void sendPlaylist();
+    else channel.send({ stage: ownId, standing: getStatus(session, presentation) });
+  }
+
+  async function sendPlaylist(): Promise<void> {
+    const request = ++latestRequest;
+    const playlist = await getCurrentPlaylist(session);
+    // A newer request has superseded this one.
+    if (request !== latestRequest) return;
+    channel.send({ stage: ownId, standing: getStatus(session, presentation), programme: playlist });
+  }
+
+  function sendStatusIfChanged(): void {
+    const standing = getStatus(session, presentation);
+    const { whatIf, ...place } = standing;
+    const statusKey = JSON.stringify([place, whatIf && session.store.getState().eventIndex]);
+    if (statusKey === lastSent) return;
+    lastSent = statusKey;
+    channel.send({ stage: ownId, standing });
+  }
+
+  /** A hidden window gets no animation frames, so a slide transition would never finish. */
+  function finishTransitionIfHidden(): void {
+    if (document.hidden && session.lessonPlayer.transition.getState()) session.lessonPlayer.next();
+  }
+
+  const leave = () => channel.send({ stage: ownId, leaves: true });
+  window.addEventListener('pagehide', leave);
+  document.addEventListener('visibilitychange', finishTransitionIfHidden);
+  const unsubscribers = [
+    session.store.subscribe((now, before) => {
+      if (now.scenario === before.scenario || session.order.getState()) sendStatusIfChanged();
+      else void sendPlaylist();
+    }),
+    session.order.subscribe((now, before) => {
+      if (now?.slides === before?.slides) sendStatusIfChanged();
+      else void sendPlaylist();
+    }),
+    presentation.ui.subscribe(sendStatusIfChanged),
+  ];
+  void sendPlaylist();
+  return () => {
+    window.clearInterval(presenceTimer);
+    for (const unsubscribe of unsubscribers) unsubscribe();
+    window.removeEventListener('pagehide', leave);
+    document.removeEventListener('visibilitychange', finishTransitionIfHidden);
+    channel.send({ stage: ownId, leaves: true, isAway: true });
+    channel.close();
+  };
+}
+
+function getStatus(
+  { order, store, lessonPlayer, record }: PageSession,
+  { ui }: PresentationContext,
+): PresentationStatus {
+  const { lesson, snapshot, scenario } = store.getState();
+  const own = isOwnRun(scenario) && { caption: getCaption(store.getState(), record) };
+  return {
+    at: order.getState()?.at ?? Math.max(0, lesson.slide),
+    figureStep: getFigureStep(order.getState()),
+    asked: lesson.question?.step ?? null,
+    isBlank: ui.getState().isBlank,
+    whatIf:
+      lesson.leftAtSlide === null
+        ? null
+        : { snapshot, done: lessonPlayer.describeActions(), ...own },
+  };
+}

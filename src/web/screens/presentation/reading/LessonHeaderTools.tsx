@@ -1,0 +1,36 @@
+import { Maximize2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { BREAKPOINTS } from '../../../design-system/breakpoints';
+import { useMediaQuery } from '../../../design-system/useMediaQuery';
+import type { PresentationContext } from '../../../services/commands/presentationCommands';
+import { HeaderTools } from '../../../services/components/HeaderTools';
+import { PresentationTools } from '../PresentationTools';
+import { useSlideMode } from '../slideMode';
+
+interface LessonHeaderToolsProps {
+  readonly presentation: PresentationContext;
+}
+
+/** Large slides comes last, so that it stays under the pointer when the other tools move to the slide's bar. */
+export function LessonHeaderTools({ presentation }: LessonHeaderToolsProps): ReactNode {
+  const { layout, hasReader, toggleLargeSlides } = useSlideMode();
+  // In a smaller window it would enlarge nothing, so only the Present menu has it.
+  const hasRoom = useMediaQuery(BREAKPOINTS.reading);
+  if (!hasRoom || !toggleLargeSlides) return null;
+  return (
+    <HeaderTools>
+      <div className="lesson-header-tools">
+        {layout === 'reading' && <PresentationTools presentation={presentation} />}
+        <button
+          type="button"
+          className="button button-plain"
+          title="For a lecture: no outline, no notes, and answers only after Next"
+          aria-pressed={!hasReader}
+          onClick={toggleLargeSlides}
+        >
+          <Maximize2 size={16} aria-hidden="true" /> Large slides
+        </button>
+      </div>
+    </HeaderTools>
+  );
+}

@@ -1,0 +1,88 @@
+import { Check } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import {
+  COURSE_LESSONS,
+  findLesson,
+  findNextLesson,
+  formatLessonTitle,
+} from '#engine/scenario/course/course';
+import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
+import type { SlideOptions } from '#engine/session/lesson/slideOptions';
+import { onPlainClick } from '../../../design-system/onPlainClick';
+import { LessonLink } from '../../../services/course/LessonLink';
+import { listTickedSections } from '../../../services/course/sectionTicks';
+import { useCourseProgress } from '../../../services/course/useCourseProgress';
+import { useSessionPart } from '../../../services/hooks/useSession';
+import { BackToPuzzleButton } from '../../../services/puzzles/BackToPuzzleButton';
+import { createHash, getHomeUrlOptions } from '../../../services/url/urlOptions';
+import { useWhatIfHint } from '../useWhatIfHint';
+import './lessonSidebar.css';
+
+/** The lesson's title and outline, and the ways on from it. */
+export function LessonSidebar({ options }: { readonly options: SlideOptions }): ReactNode {
+  const deck = useStore(useSessionPart('order'));
+  const { showHome } = useSessionPart('screens');
+  const hint = useWhatIfHint(options);
+  if (!deck) return null;
+  const lesson = findLesson(deck.lesson);
+  const next = findNextLesson(deck.lesson);
+  return (
+    <aside className="sidebar frame lesson-sidebar" aria-label="Lesson">
+      <BackToPuzzleButton />
+      <div>
+        <p className="sidebar-title">
+          {lesson ? `Lesson ${lesson.number} of ${COURSE_LESSONS.length}` : 'Start here'}
+        </p>
+        <h1>{lesson?.title ?? deck.title}</h1>
+      </div>
+      <Sections deck={deck} />
+      {hint && (
+        <div>
+          <p className="sidebar-title">What if?</p>
+          <p className="presentation-hint">{hint}</p>
+        </div>
+      )}
+      {next && (
+        <div>
+          <p className="sidebar-title">Up next</p>
+          <LessonLink id={next.id} className="lesson-up-next">
+            {formatLessonTitle(next)}
+          </LessonLink>
+        </div>
+      )}
+      <a
+        className="button"
+        href={createHash('home', getHomeUrlOptions('course'))}
+        onClick={onPlainClick(() => showHome('course'))}
+      >
+        All lessons
+      </a>
+    </aside>
+  );
+}
+
+function Sections({ deck }: { readonly deck: ActivePlaylist }): ReactNode {
+  const { goToSlide } = useSessionPart('lessonPlayer');
+  const sections = listTickedSections(deck, useCourseProgress());
+  const current = sections.findLastIndex(({ slide }) => slide <= deck.at + 1);
+  return (
+    <ol className="lesson-sections" aria-label="Sections">
+      {sections.map(({ title, slide, isTicked }, i) => (
+        <li key={slide}>
+          <a
+            href={createHash('stage', [`scenario=${deck.lesson}`, `slide=${slide}`])}
+            aria-current={i === current ? 'step' : undefined}
+            aria-description={isTicked ? 'Completed' : undefined}
+            onClick={onPlainClick(() => goToSlide(slide - 1))}
+          >
+            <b aria-hidden="true" data-passed={isTicked}>
+              {isTicked ? <Check size="1em" strokeWidth={3} /> : i + 1}
+            </b>
+            {title}
+          </a>
+        </li>
+      ))}
+    </ol>
+  );
+}

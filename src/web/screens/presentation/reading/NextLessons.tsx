@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react';
+import { COURSE_LESSONS, findNextLesson, formatLessonTitle } from '#engine/scenario/course/course';
+import { PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
+import { isTourScenario } from '#engine/scenario/course/tour';
+import { SHORT_PATH } from '../../../services/course/courseLength';
+import { LessonLink } from '../../../services/course/LessonLink';
+import { PuzzleLink } from '../../../services/puzzles/PuzzleLink';
+
+/** On a recap: the lesson that follows and, where the short path skips it, that path's next one. The tour also offers the puzzles. */
+export function NextLessons({ deckId }: { readonly deckId: string }): ReactNode {
+  const next = findNextLesson(deckId);
+  if (!next) return null;
+  const onShortPath = COURSE_LESSONS.find(
+    ({ number }) => number >= next.number && SHORT_PATH.includes(number),
+  );
+  return (
+    <div className="presentation-aside next-lessons">
+      <LessonLink id={next.id}>
+        <small>Up next</small> <b>{formatLessonTitle(next)}</b>
+      </LessonLink>
+      {onShortPath && onShortPath !== next && (
+        <LessonLink id={onShortPath.id}>
+          <small>Or, on the short path</small> <b>{formatLessonTitle(onShortPath)}</b>
+        </LessonLink>
+      )}
+      {isTourScenario(deckId) && (
+        <PuzzleLink>
+          <small>Or solve some puzzles</small> <b>{PUZZLES_TITLE}</b>
+        </PuzzleLink>
+      )}
+    </div>
+  );
+}

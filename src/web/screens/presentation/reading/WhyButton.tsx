@@ -1,0 +1,40 @@
+import { type ReactNode, useState } from 'react';
+import { Dialog } from '../../../design-system/Dialog';
+import { RichText } from '../../../services/components/RichText';
+import { useSlideProgress } from '../useSlideProgress';
+import { useSlideQuestions } from '../useSlideQuestions';
+import { useReaderNote } from './useReaderNote';
+
+/** Opens the slide's note where the screen has no room for it, after the reason for a skipped answer. */
+export function WhyButton({ className }: { readonly className: string }): ReactNode {
+  const note = useReaderNote();
+  const { skipped } = useSlideQuestions();
+  const { slide } = useSlideProgress();
+  const [openedAt, setOpenedAt] = useState<number | null>(null);
+  const hasExplanation = note !== null || skipped !== null;
+  const hasMovedOn = openedAt !== null && (openedAt !== slide || !hasExplanation);
+  if (hasMovedOn) setOpenedAt(null);
+  return (
+    <>
+      <button
+        type="button"
+        className={className}
+        aria-haspopup="dialog"
+        aria-disabled={!hasExplanation}
+        onClick={() => hasExplanation && setOpenedAt(slide)}
+      >
+        Why?
+      </button>
+      {openedAt !== null && (
+        <Dialog title="Why?" className="why-dialog" onClose={() => setOpenedAt(null)}>
+          {skipped && (
+            <p>
+              <RichText text={skipped.because} />
+            </p>
+          )}
+          {note && <p>{note}</p>}
+        </Dialog>
+      )}
+    </>
+  );
+}

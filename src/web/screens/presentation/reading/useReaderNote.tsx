@@ -1,0 +1,26 @@
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import { RichText } from '../../../services/components/RichText';
+import { useAttempt } from '../../../services/hooks/useAttempt';
+import { useDeckSlide } from '../../../services/hooks/useDeckSlide';
+import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { getSpeakerNotes } from '../lecture/slideExtras';
+
+/**
+ * The first paragraph of the slide's notes; the rest is for the lecturer. Null while it could give
+ * away an answer, or a what-if has made it untrue.
+ */
+export function useReaderNote(): ReactElement | null {
+  const deck = useStore(useSessionPart('order'));
+  const { textSlide, isPending } = useDeckSlide();
+  const isExercise = useAttempt() !== null;
+  const hasLeftSlide = useSession(
+    ({ lesson }) => lesson.question !== null || lesson.leftAtSlide !== null,
+  );
+  const isWithheld = !textSlide && (isPending || isExercise || hasLeftSlide);
+  if (!deck || isWithheld) return null;
+  const [note] = getSpeakerNotes(deck, deck.at).split('\n\n');
+  if (!note) return null;
+  const values = textSlide ? (textSlide.values ?? []) : undefined;
+  return <RichText key={note} text={note} isAboutRun={!textSlide} values={values} />;
+}

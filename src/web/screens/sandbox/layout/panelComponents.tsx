@@ -1,0 +1,30 @@
+import type { ComponentType, ReactElement } from 'react';
+import type { RenderPace } from '#engine/session/playback/renderScheduler';
+import { ClusterPanel } from '../../../panels/cluster/ClusterPanel';
+import { KeyValuePanel } from '../../../panels/key-value/KeyValuePanel';
+import { LogPanel } from '../../../panels/log/LogPanel';
+import { TimelinePanel } from '../../../panels/timeline/TimelinePanel';
+import { ThrottledRender } from '../../../services/components/ThrottledRender';
+import { useEmbeddedIn } from '../../../services/hooks/useEmbeddedIn';
+import type { PanelName } from '../../../services/layout';
+
+export const throttled = (pace: RenderPace, View: ComponentType) => () => (
+  <ThrottledRender pace={pace}>
+    <View />
+  </ThrottledRender>
+);
+
+/** The header has the Network menu, except in an embed, which has no header. */
+function SandboxCluster({ isBesideLog = false }: { readonly isBesideLog?: boolean }): ReactElement {
+  return <ClusterPanel hasNetworkMenu={useEmbeddedIn() !== null} isMainPicture={isBesideLog} />;
+}
+
+export const ClusterBesideLog = throttled('close', () => <SandboxCluster isBesideLog />);
+
+/** The panels that the picture and a printout need, with their update rates during fast playback. */
+export const PANEL_COMPONENTS = {
+  Cluster: throttled('close', SandboxCluster),
+  Timeline: throttled('close', TimelinePanel),
+  Log: throttled('log', LogPanel),
+  'Key/value': throttled('legible', KeyValuePanel),
+} satisfies Partial<Record<PanelName, ComponentType>>;

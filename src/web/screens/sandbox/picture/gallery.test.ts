@@ -1,0 +1,89 @@
+/*
+ * Keeps what the sandbox draws at 1280×720 as text, in the folder `gallery`. After changing a
+ * picture on purpose, run `npm run test:unit -- gallery -u` and read the difference.
+ */
+
+import { describe, expect, test } from 'vitest';
+import {
+  createExperimentScenario,
+  getExperiments,
+  playExperiment,
+} from '#engine/session/experiments/experiments';
+import { getShownPicture } from '#engine/session/state/lookBack';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { layOutCluster } from '#testing/web/diagrams/clusterFaults.testkit';
+import {
+  describeCluster,
+  describeLog,
+  describeTimeline,
+  indent,
+} from '#testing/web/diagrams/describePicture.testkit';
+import {
+  layOutSandboxLog,
+  layOutSandboxTimeline,
+  PICTURE_BOXES,
+} from '#testing/web/diagrams/sandboxPicture.testkit';
+import {
+  buildSandboxCluster,
+  getClusterSource,
+} from '../../../diagrams/cluster/model/sandboxCluster';
+
+const BOX = PICTURE_BOXES['1280×720'];
+/** The cluster has two thirds of the picture. In em. */
+const CLUSTER_SIZE = { width: (2 / 3) * (BOX.width / BOX.em), height: BOX.height / BOX.em };
+
+function describeStop(title, { session, state, caption }) {
+  const section = (name, lines) => [name, ...indent(lines)];
+  const opening = [`caption: ${caption()}`, `opens on: ${getShownPicture(state(), false)}`];
+  const log = section('log', describeLog(layOutSandboxLog(session, BOX)));
+  const timelines = ['messages', 'ballots', 'instances'].flatMap((picture) => {
+    session.choosePicture(picture);
+    return section(picture, describeTimeline(layOutSandboxTimeline(session, BOX)));
+  });
+  const model = buildSandboxCluster(getClusterSource(state(), session.record, true));
+  const cluster = section('cluster', describeCluster(layOutCluster(model, CLUSTER_SIZE, false)));
+  return [`# ${title}`, ...opening, ...timelines, ...cluster, ...log, ''].join('\n');
+}
+
+function describeFirstPut(cluster) {
+  const run = openRun(cluster);
+  run.call();
+  run.goByPhase();
+  return describeStop('A first Put', run);
+}
+
+/** No experiment has enough slots to make the log fold any. */
+function describeLongLog(cluster) {
+  const run = openRun(cluster);
+  for (let value = 1; value <= 9; value++) {
+    if (value === 3) run.act({ type: 'crash', node: cluster.peers });
+    run.call(0, 'put', String(value));
+    run.session.playback.finish();
+  }
+  return describeStop('Nine Puts, and a crash after the second', run);
+}
+
+function describeExperiment(experiment, cluster) {
+  const run = openRun(cluster);
+  playExperiment(run.session, createExperimentScenario(experiment, run.state().scenario.cluster));
+  run.session.playback.pause();
+  run.goByPhase();
+  return describeStop(experiment.title, run);
+}
+
+async function checkGallery(cluster) {
+  const experiments = getExperiments(cluster.protocol).map((one) =>
+    describeExperiment(one, cluster),
+  );
+  const text = [describeFirstPut(cluster), ...experiments, describeLongLog(cluster)].join('\n');
+  await expect(text).toMatchFileSnapshot(`gallery/${cluster.protocol}-${cluster.peers}.txt`);
+}
+
+describe.each(PROTOCOL_NAMES)('the pictures of %s', (protocol) => {
+  test('with three servers are those in the gallery', () => checkGallery({ protocol, peers: 3 }));
+
+  test('with five servers are those in the gallery', { tags: ['slow'] }, () =>
+    checkGallery({ protocol, peers: 5 }),
+  );
+});

@@ -1,0 +1,15 @@
+import type { SessionState } from '#engine/session/state/state';
+import type { Size } from '#lib/geometry';
+import { useSession } from '../../../services/hooks/useSession';
+import { useTextScale } from '../layout/useTextScale';
+import { fitPicture, type PictureFit } from './fitPicture';
+
+/** The lanes that need height of their own: all but the first client's. */
+export const countRows = ({ snapshot: { world } }: SessionState): number =>
+  world.nodes.length + Math.max(0, world.clerks.length - 1);
+
+export function usePictureFit({ width, height }: Size, hasPanel: boolean): PictureFit {
+  const scale = useTextScale();
+  const rowCount = useSession(countRows);
+  return fitPicture({ width: width / scale, height: height / scale }, rowCount, hasPanel);
+}

@@ -1,0 +1,41 @@
+import type { ReactElement, ReactNode } from 'react';
+import type { PageCommandId } from '../../../services/commands/pageCommands';
+import { DockButton } from '../../../services/components/DockButton';
+import { useCommand } from '../../../services/hooks/useCommand';
+
+interface PlaybackButtonProps {
+  readonly command: PageCommandId;
+  readonly shape?: 'words' | 'icon' | 'round';
+  readonly isPrimary?: boolean;
+  /** For toggle buttons. */
+  readonly isPressed?: boolean;
+  /** Disables the button, and replaces its tooltip. */
+  readonly obstacle?: string | undefined;
+  readonly children: ReactNode;
+}
+
+/** A button of the dock for one of the page's commands. */
+export function PlaybackButton({
+  command,
+  shape = 'icon',
+  isPrimary = false,
+  isPressed,
+  obstacle,
+  children,
+}: PlaybackButtonProps): ReactElement {
+  const { label, title, isPossible, perform } = useCommand(command);
+  return (
+    <DockButton
+      shape={shape}
+      isPrimary={isPrimary}
+      data-command={command}
+      aria-label={label}
+      aria-disabled={!isPossible || obstacle !== undefined}
+      aria-pressed={isPressed}
+      title={obstacle ?? title}
+      onPress={() => isPossible && perform()}
+    >
+      {children}
+    </DockButton>
+  );
+}

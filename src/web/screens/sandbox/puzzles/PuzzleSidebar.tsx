@@ -1,0 +1,40 @@
+import { Check } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
+import { useSessionPart } from '../../../services/hooks/useSession';
+import { PuzzleLink } from '../../../services/puzzles/PuzzleLink';
+import { usePuzzleList } from '../../../services/puzzles/usePuzzleList';
+import './puzzleSidebar.css';
+
+/** The list of puzzles, in the controls' place. */
+export function PuzzleSidebar({ openId }: { readonly openId: string }): ReactElement {
+  const { showSandbox } = useSessionPart('screens');
+  const puzzles = usePuzzleList();
+  return (
+    <aside className="sidebar frame unscaled puzzle-sidebar" aria-label={PUZZLES_TITLE}>
+      <h2>{PUZZLES_TITLE}</h2>
+      <ol aria-label="Puzzles">
+        {puzzles.map((puzzle, index) => (
+          <li key={puzzle.id}>
+            {puzzle.group !== puzzles[index - 1]?.group && (
+              <p className="sidebar-title">{puzzle.group}</p>
+            )}
+            <PuzzleLink
+              puzzle={puzzle}
+              aria-current={puzzle.id === openId ? 'step' : undefined}
+              aria-description={puzzle.isSolved ? 'Solved' : undefined}
+            >
+              <b aria-hidden="true" data-solved={puzzle.isSolved}>
+                {puzzle.isSolved ? <Check size="1em" strokeWidth={3} /> : puzzle.number}
+              </b>
+              {puzzle.title}
+            </PuzzleLink>
+          </li>
+        ))}
+      </ol>
+      <button type="button" className="button" onClick={() => void showSandbox()}>
+        Back to the sandbox
+      </button>
+    </aside>
+  );
+}

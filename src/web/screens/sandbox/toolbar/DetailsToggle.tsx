@@ -1,0 +1,34 @@
+import { PanelRight } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { useCommand } from '../../../services/hooks/useCommand';
+import { useHasDetails, useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { showDetailsTab, showPlainSandbox } from '../../../services/layout';
+
+/** Opens the side panel at its last tab, or closes it. After a violation, it opens on Safety. */
+export function DetailsToggle({ hasIcon = false }: { readonly hasIcon?: boolean }): ReactElement {
+  const layout = useSessionPart('layout');
+  const close = useCommand('close-details');
+  const isOpen = useHasDetails();
+  const isViolated = useSession(({ snapshot }) => snapshot.violations.length > 0);
+
+  function toggle(): void {
+    if (isOpen) close.perform();
+    else {
+      showPlainSandbox(layout);
+      showDetailsTab(layout, isViolated ? 'safety' : layout.getState().details.tab);
+    }
+  }
+
+  return (
+    <button
+      type="button"
+      className="button button-plain details-toggle"
+      aria-expanded={isOpen}
+      title="Inspector, events, safety checks, bugs, Explore and the list of scenarios"
+      onClick={toggle}
+    >
+      {hasIcon && <PanelRight size={16} aria-hidden="true" />}
+      Details
+    </button>
+  );
+}

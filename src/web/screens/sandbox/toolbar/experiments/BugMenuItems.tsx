@@ -1,0 +1,31 @@
+import type { ReactElement } from 'react';
+import { getBugLessonId } from '#engine/scenario/bugLesson';
+import { playExperiment } from '#engine/session/experiments/experiments';
+import { getFeaturedBugs } from '#engine/session/experiments/featuredBugs';
+import { toPhrase } from '#protocols/shared/phrase';
+import { MenuItem } from '../../../../design-system/Menu';
+import { usePageSession, useSession } from '../../../../services/hooks/useSession';
+import { usePhraseFormatter } from '../../../../services/hooks/useVocabulary';
+import { showDetailsTab, showPanel } from '../../../../services/layout';
+
+/** A few bugs, each of which plays a run in which it does harm, and the way to all the others. */
+export function BugMenuItems(): ReactElement {
+  const session = usePageSession();
+  const protocol = useSession((state) => state.scenario.cluster.protocol);
+  const text = usePhraseFormatter();
+
+  async function playBug(id: string): Promise<void> {
+    const loaded = await session.scenarios.load(getBugLessonId(protocol, id));
+    if ('problem' in loaded) session.notices.report(loaded.problem);
+    else playExperiment(session, loaded.scenario, () => showPanel(session.layout, 'Cluster'));
+  }
+
+  return (
+    <>
+      {getFeaturedBugs(protocol).map(({ id, title }) => (
+        <MenuItem key={id} label={text(toPhrase(title))} onSelect={() => void playBug(id)} />
+      ))}
+      <MenuItem label="All bugs…" onSelect={() => showDetailsTab(session.layout, 'bugs')} />
+    </>
+  );
+}

@@ -1,0 +1,7 @@
+import { useStore } from 'zustand';
+import { useSessionPart } from '../../services/hooks/useSession';
+import { showsOnePicture } from '../../services/layout';
+
+export function useShowsOnePicture(): boolean {
+  return useStore(useSessionPart('layout'), showsOnePicture);
+}

@@ -1,0 +1,23 @@
+import { useStore } from 'zustand';
+import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
+import { useSessionPart } from '../../services/hooks/useSession';
+import { createHash } from '../../services/url/urlOptions';
+import { CheckStartPage } from './CheckStartPage';
+import { ImportedView } from './ImportedView';
+
+/** "Check your lab": the imported files, or the start page if there are none. */
+export function CheckScreen() {
+  const shown = useStore(useSessionPart('imported'));
+  return (
+    <>
+      <div className="app-page">{shown ? <ImportedView shown={shown} /> : <CheckStartPage />}</div>
+      <ScreenDialogs
+        hash={createHash('check', [])}
+        shares="Opens Check your lab. Your logs are not in the link."
+      >
+        Drop the log of your own Paxos implementation on this page. Paxoscope checks it in the
+        browser and explains the first line that is wrong. Nothing is uploaded.
+      </ScreenDialogs>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+import type { RunVerdict } from '#coursework/lab-checker/verdict/verdict';
+import { summarizeVerdicts } from '#coursework/lab-checker/verdict/verdictText';
+import { formatThousands } from '#protocols/shared/ruleText';
+import { getVerdictLabel } from './VerdictBadge';
+
+/** Beyond this distance from the shown run, only violations and failed tests are listed. */
+const RUN_RADIUS = 100;
+
+interface Props {
+  readonly runs: readonly RunVerdict[];
+  readonly shownIndex: number;
+  onSelect(index: number): void;
+}
+
+export function RunSelect({ runs, shownIndex, onSelect }: Props) {
+  const bad = runs.filter((run) => run.verdict === 'violation' || run.testResult === 'failed');
+  const nearby = runs.slice(Math.max(0, shownIndex - RUN_RADIUS), shownIndex + RUN_RADIUS);
+  const listed = [...new Set([...nearby, ...bad.slice(0, RUN_RADIUS)])];
+  return (
+    <nav className="trace-runs" aria-label="Runs">
+      <select
+        className="select"
+        aria-label="Run"
+        value={shownIndex}
+        onChange={({ target }) => onSelect(Number(target.value))}
+      >
+        {listed
+          .sort((a, b) => a.run - b.run)
+          .map(({ run, title, verdict, violations, testResult, notes }) => (
+            <option key={run} value={run - 1}>
+              {`Run ${run} of ${formatThousands(runs.length)}${title ? `, ${title}` : ''}: `}
+              {getVerdictLabel(verdict, violations)}
+              {verdict === 'ok' && notes.length > 0 && ' with a note'}
+              {testResult && `, test ${testResult}`}
+            </option>
+          ))}
+      </select>
+      <span>{summarizeVerdicts(runs)}</span>
+    </nav>
+  );
+}

@@ -1,0 +1,60 @@
+import { useMemo } from 'react';
+import { formatLineReference } from '#coursework/lab-checker/trace';
+import { getSourceLine, type OpenedTrace } from '../../services/trace/traceState';
+import { Sentence } from './Sentence';
+import type { ShortNames } from './shortNames';
+import { findCauses, type StepIndex } from './stepFilters';
+import { describeTraceStep } from './traceViewModel';
+
+interface Props {
+  readonly imported: OpenedTrace;
+  readonly index: StepIndex;
+  readonly selectedStep: number;
+  readonly names: ShortNames;
+  /** Given while the selection keeps the view from following a watched log. */
+  readonly onFollow: (() => void) | undefined;
+  onSelect(step: number): void;
+}
+
+/** The selected line: its original text and its causes. */
+export function TraceLineInspector({
+  imported,
+  index,
+  names,
+  selectedStep,
+  onSelect,
+  onFollow,
+}: Props) {
+  const { trace } = index;
+  const causes = useMemo(() => findCauses(index, selectedStep).direct, [index, selectedStep]);
+  const line = trace.steps[selectedStep]?.line ?? 0;
+  const source = useMemo(
+    () => (trace.unit === 'line' ? getSourceLine(imported, line) : ''),
+    [imported, trace, line],
+  );
+  return (
+    <section className="panel trace-inspector" aria-label="Inspector">
+      <header className="panel-head">
+        <h3>{formatLineReference(trace, line)}</h3>
+        {onFollow && (
+          <button type="button" className="button button-link panel-menu" onClick={onFollow}>
+            Follow the log
+          </button>
+        )}
+      </header>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <div tabIndex={0}>
+        {source && <pre className="mono">{source}</pre>}
+        {causes.map((step) => (
+          <p key={step}>
+            Follows from{' '}
+            <button type="button" className="trace-link" onClick={() => onSelect(step)}>
+              {formatLineReference(trace, trace.steps[step]?.line ?? 0)}
+            </button>{' '}
+            <Sentence text={describeTraceStep(trace, step)} names={names} />
+          </p>
+        ))}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,38 @@
+import { useSessionPart } from '../../services/hooks/useSession';
+import {
+  getShownRunIndex,
+  type ImportedContent,
+  type OpenedTrace,
+} from '../../services/trace/traceState';
+import { RunSelect } from './RunSelect';
+import { RunViewer } from './RunViewer';
+import { TraceViewerHeader } from './TraceViewerHeader';
+
+/** A checked trace: its runs with their verdicts, and one run in detail. */
+export function TraceViewer({ imported }: { imported: ImportedContent & OpenedTrace }) {
+  const store = useSessionPart('imported');
+  const { files, log, watch } = imported;
+  const runIndex = getShownRunIndex(imported, watch !== undefined);
+  const names = files.map(({ name }) => name).join(', ') || 'Pasted text';
+  return (
+    <>
+      <TraceViewerHeader
+        tools={
+          log.runs.length > 1 && (
+            <RunSelect
+              runs={log.verdict.runs}
+              shownIndex={runIndex}
+              onSelect={(chosenRun) => store.setState({ ...imported, chosenRun }, true)}
+            />
+          )
+        }
+      >
+        {watch && (watch.version === null ? 'Disconnected from paxoscope watch: ' : 'Watching ')}
+        {names}
+      </TraceViewerHeader>
+      <main className="app-main trace-main">
+        <RunViewer key={runIndex} imported={imported} runIndex={runIndex} />
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { OpenFileButton } from '../../services/components/OpenFileButton';
+import { useSessionPart } from '../../services/hooks/useSession';
+import './traceViewer.css';
+
+/** Names the imported content, with buttons to replace or close it. */
+export function TraceViewerHeader({ tools, children }: { tools?: ReactNode; children: ReactNode }) {
+  const imported = useSessionPart('imported');
+  const isClusterBehind = useStore(useSessionPart('layout'), ({ view }) => view !== 'check');
+  return (
+    <section className="trace-header" aria-label="Open files">
+      <p className="trace-title">{children}</p>
+      {tools}
+      <OpenFileButton className="button">Open files…</OpenFileButton>
+      <button type="button" className="button" onClick={() => imported.setState(null, true)}>
+        <X size={16} aria-hidden="true" />{' '}
+        {isClusterBehind ? 'Back to the cluster' : 'Close the log'}
+      </button>
+    </section>
+  );
+}

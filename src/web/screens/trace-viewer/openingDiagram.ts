@@ -1,0 +1,28 @@
+import type { ImportedStep, ImportedTrace } from '#coursework/lab-checker/trace';
+import { type Finding, isAboutClients } from '#coursework/lab-checker/verdict/finding';
+import { isDecision, isInVotesDiagram } from './traceVotesModel';
+
+export type DiagramName = 'Votes' | 'Timeline' | 'Log' | 'Client calls';
+
+/** These are about the order of promises and about who sent a request. */
+const NOT_ABOUT_VOTES = ['SD-promise-monotone', 'SD-number-unique'];
+
+/** The diagram that shows a finding. */
+export function getOpeningDiagram(
+  { steps }: ImportedTrace,
+  finding: Finding | undefined,
+  proof: readonly ImportedStep[],
+): DiagramName {
+  if (!finding) return 'Timeline';
+  const { violation, harm, slot } = finding;
+  if (isAboutClients(violation)) return 'Client calls';
+  if (slot === null || (!harm && NOT_ABOUT_VOTES.includes(violation.property))) return 'Timeline';
+  const cited = proof.filter(({ line }) => [violation.line, ...violation.because].includes(line));
+  const isDrawn = (step: ImportedStep) =>
+    (step.position ?? slot) === slot && (isInVotesDiagram(step) || isDecision(step));
+  if (!cited.every(isDrawn)) return 'Timeline';
+  const hasVotes = steps.some(
+    (step, i) => i <= (harm ?? violation).step && step.position === slot && step.act === 'accepted',
+  );
+  return hasVotes || cited.some(isInVotesDiagram) ? 'Votes' : 'Log';
+}

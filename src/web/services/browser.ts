@@ -1,0 +1,124 @@
+import type { FrameScheduler } from '#engine/session/playback/clock';
+import type { MemoryCheck } from '#engine/session/playback/runLimits';
+import {
+  isValidPreferenceEntry,
+  type PreferenceStorage,
+  RETIRED_PREFERENCES,
+} from '#engine/session/state/preferences';
+import { type LayoutStorage, PAGE_VIEWS, parseSavedLayout } from './layout';
+import type { StartTimer } from './workerExplorer';
+
+/** Adapters for browser APIs, which the state modules do not use directly. */
+
+/** A hidden window gets no animation frames, so a timer keeps ongoing work going. */
+export const browserFrameScheduler: FrameScheduler = {
+  request(callback) {
+    if (document.hidden) setTimeout(() => callback(performance.now()), 50);
+    else requestAnimationFrame(callback);
+  },
+  requestWork(callback) {
+    let hasRun = false;
+    requestAnimationFrame(callOnce);
+    setTimeout(callOnce, 50);
+    function callOnce(): void {
+      if (hasRun) return;
+      hasRun = true;
+      callback();
+    }
+  },
+  now: () => performance.now(),
+};
+
+export const startBrowserTimer: StartTimer = (ms, callback) => {
+  const timer = setTimeout(callback, ms);
+  return { cancel: () => clearTimeout(timer) };
+};
+
+/** Lets the browser render and handle input during long work. */
+export const yieldToBrowser = (ms = 0): Promise<void> =>
+  new Promise((wake) => setTimeout(wake, ms));
+
+/** An id that is unique in this browser. */
+export const randomId = (): string =>
+  [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
+
+/** Only Chromium reports heap usage. */
+export const isBrowserMemoryTight: MemoryCheck = () => {
+  const { memory } = performance as {
+    memory?: { usedJSHeapSize: number; jsHeapSizeLimit: number };
+  };
+  return memory && memory.usedJSHeapSize > 0.7 * memory.jsHeapSizeLimit;
+};
+
+const PREFERENCES_KEY = 'paxoscope.preferences';
+
+/** Storage may be missing, full or blocked. Then preferences are simply not saved. */
+export const browserPreferenceStorage: PreferenceStorage = {
+  load: () => Object.fromEntries(readSavedPreferences().filter(isValidPreferenceEntry)),
+  getInvalidNames: () =>
+    readSavedPreferences()
+      .filter((saved) => !isValidPreferenceEntry(saved) && !RETIRED_PREFERENCES.includes(saved[0]))
+      .map(([name]) => name),
+  save(preferences) {
+    try {
+      localStorage.setItem(PREFERENCES_KEY, JSON.stringify(preferences));
+    } catch {
+      // Storage is unavailable; continue without saving.
+    }
+  },
+};
+
+function readSavedPreferences(): readonly [string, unknown][] {
+  try {
+    const saved: unknown = JSON.parse(localStorage.getItem(PREFERENCES_KEY) ?? '{}');
+    return typeof saved === 'object' && saved !== null ? Object.entries(saved) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** A localStorage wrapper that ignores storage errors. */
+export const layoutLocalStorage = {
+  getItem(key: string): string | null {
+    try {
+      return localStorage.getItem(`paxoscope.${key}`);
+    } catch {
+      return null;
+    }
+  },
+  setItem(key: string, value: string): void {
+    try {
+      localStorage.setItem(`paxoscope.${key}`, value);
+    } catch {
+      // Storage is unavailable; continue without saving.
+    }
+  },
+};
+
+/** Saves the view, and whether the statecharts are folded. */
+export const browserLayoutStorage: LayoutStorage = {
+  load: () => parseSavedLayout(layoutLocalStorage.getItem('regions')),
+  save: (layout) => layoutLocalStorage.setItem('regions', JSON.stringify(layout)),
+  loadView: () => PAGE_VIEWS.find((view) => view === tabViewStorage.read()) ?? null,
+  saveView: (view) => tabViewStorage.write(view),
+};
+
+const VIEW_KEY = 'paxoscope.view';
+
+/** Per tab, so that one tab can show the presentation and another the sandbox. */
+const tabViewStorage = {
+  read(): string | null {
+    try {
+      return sessionStorage.getItem(VIEW_KEY);
+    } catch {
+      return null;
+    }
+  },
+  write(view: string): void {
+    try {
+      sessionStorage.setItem(VIEW_KEY, view);
+    } catch {
+      // Storage is unavailable; continue without saving.
+    }
+  },
+};

@@ -1,0 +1,43 @@
+import { isVisibleChange, MAX_ROUTINE_EVENTS } from '#engine/history/visibleChanges';
+import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
+import { findActor } from '#engine/session/views/eventServer';
+import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
+import type { Address } from '#simulator/address';
+import { formatAddress } from '#simulator/address';
+import { SELECT_COMMAND } from '../commands/clusterCommands';
+import type { ClickAction, ClickActions } from './clickActions';
+import { SANDBOX_CLICKS } from './clickActions';
+/** With Details open, a click on the past selects it for the Inspector. */
+export const DETAILS_CLICKS: ClickActions = {
+  ...SANDBOX_CLICKS,
+  atPastMessage: (_, { id }) => inspect('inspect it', { kind: 'message', id }),
+  atMoment(records, server, eventIndex) {
+    const name = formatAddress(server);
+    const depth = findLatestStep(records, server, eventIndex);
+    return depth === null
+      ? inspect(`inspect ${name}`, { kind: 'server', server })
+      : inspect(`inspect ${name} at event ${depth}`, { kind: 'event', depth });
+  },
+};
+
+const inspect = (label: string, target: SelectionTarget): ClickAction => ({
+  label,
+  perform: (session) => SELECT_COMMAND.perform(session, target),
+});
+
+/** A lane does not show polls and heartbeats, so a click cannot mean one of them. */
+function findLatestStep(
+  records: CurrentBranchReader,
+  server: Address,
+  eventIndex: number,
+): number | null {
+  const snapshot = records.snapshotAt(eventIndex);
+  if (!snapshot) return null;
+  for (let at = eventIndex; at > Math.max(0, eventIndex - MAX_ROUTINE_EVENTS); at--) {
+    const event = records.eventAt(at);
+    const outcome = records.recordAt(at);
+    const isDrawn = event && outcome && isVisibleChange(event, outcome, snapshot.world);
+    if (isDrawn && findActor(at, records) === server) return at;
+  }
+  return null;
+}

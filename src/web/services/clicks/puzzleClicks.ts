@@ -1,0 +1,68 @@
+import type { Challenge } from '#engine/scenario/format/index';
+import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
+import { getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';
+import { renderPhrase } from '#protocols/shared/phrase';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { type Address, formatAddress } from '#simulator/address';
+import { type ClickAction, type ClickActions, SANDBOX_CLICKS } from './clickActions';
+
+const DROP_CLICKS: ClickActions = {
+  atServer: () => null,
+  atMessage: SANDBOX_CLICKS.atMessage,
+  atPastMessage: SANDBOX_CLICKS.atPastMessage,
+};
+
+/** A restart would be a second fault, so a click on a server that is down takes its crash back. */
+const DROP_AND_CRASH_CLICKS: ClickActions = {
+  ...DROP_CLICKS,
+  atServer(snapshot, server) {
+    const isDown = snapshot.world.nodes[server - 1]?.status === 'crashed';
+    return isDown ? takeBackCrash(server) : SANDBOX_CLICKS.atServer(snapshot, server);
+  },
+  atMoment(record, server, eventIndex) {
+    // The left half of a crash's mark lies before the crash.
+    const isAtOrAfterCrash = eventIndex >= (findEventBeforeCrash(record, server) ?? Infinity);
+    return isAtOrAfterCrash
+      ? takeBackCrash(server)
+      : SANDBOX_CLICKS.atMoment(record, server, eventIndex);
+  },
+};
+
+/** The sandbox's clicks, as far as a puzzle allows them. A second click takes a fault back. */
+export const getPuzzleClicks = ({ allow }: Challenge): ClickActions =>
+  allow.includes('kill') ? DROP_AND_CRASH_CLICKS : DROP_CLICKS;
+
+function findEventBeforeCrash(record: CurrentBranchReader, server: Address): number | undefined {
+  const { deviations } = record.getCurrentRun().path;
+  return deviations.find(({ happening }) => happening.type === 'crash' && happening.node === server)
+    ?.eventIndex;
+}
+
+/** For each fault of the run, oldest first, what takes it back. Its label names the fault. */
+export function listTakeBacks(
+  record: CurrentBranchReader,
+  vocabulary: VocabularyName,
+): readonly ClickAction[] {
+  const { messages } = record.getTrace();
+  return record.getCurrentRun().path.deviations.flatMap(({ happening }): ClickAction | [] => {
+    if (happening.type === 'crash')
+      return {
+        ...takeBackCrash(happening.node),
+        label: `Crash of ${formatAddress(happening.node)}`,
+      };
+    const message = happening.type === 'drop' ? messages[happening.wire - 1] : undefined;
+    const action = message && SANDBOX_CLICKS.atPastMessage(record, message);
+    return message && action
+      ? { ...action, label: renderPhrase(getMessageTitleWithRoute(message), vocabulary) }
+      : [];
+  });
+}
+
+function takeBackCrash(server: Address): ClickAction {
+  const name = formatAddress(server);
+  return {
+    label: `keep ${name} running`,
+    perform: ({ actions, record }) =>
+      actions.perform(null, `${name} no longer crashes.`, findEventBeforeCrash(record, server)),
+  };
+}

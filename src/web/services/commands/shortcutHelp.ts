@@ -1,0 +1,86 @@
+import type { SteppingMode } from '#engine/history/slides';
+import type { Preferences } from '#engine/session/state/preferences';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
+import type { Command } from './command';
+import { formatKey, getActiveKeys, type LabelledCommand } from './keyLabels';
+import { NETWORK_COMMANDS } from './networkCommands';
+import { PAGE_COMMANDS } from './pageCommands';
+import { PRESENTATION_COMMANDS } from './presentationCommands';
+
+export interface ShortcutRow {
+  readonly keys: readonly string[];
+  /** May have several lines. */
+  readonly description: string;
+}
+
+export interface ShortcutGroup {
+  readonly title: string;
+  readonly rows: readonly ShortcutRow[];
+}
+
+/**
+ * Groups shortcuts by where they apply. The lesson group lists only keys that behave differently
+ * during a lesson.
+ */
+export function getAllShortcutGroups(preferences: Preferences): readonly ShortcutGroup[] {
+  const page = [...PAGE_COMMANDS.map(withHintAsLabel), ...NETWORK_COMMANDS];
+  const rows = (commands: readonly LabelledCommand[], stepping: SteppingMode = 'events') =>
+    rowsOf(commands, (command) => getActiveKeys(command, stepping, preferences));
+  const events = rows(page);
+  const same = new Set(events.map(textOf));
+  return [
+    { title: 'Everywhere', rows: events },
+    {
+      title: 'During a lesson',
+      rows: rows(page, 'beats').filter((row) => !same.has(textOf(row))),
+    },
+    getPresentationShortcuts(preferences),
+    { title: 'On any focused item', rows: rows([SELECT_COMMAND]) },
+    { title: 'On a focused message', rows: rows(MESSAGE_COMMANDS) },
+    { title: 'On a focused server', rows: rows(SERVER_COMMANDS) },
+  ].filter((group) => group.rows.length > 0);
+}
+
+export function getPresentationShortcuts(preferences: Preferences): ShortcutGroup {
+  const commands = PRESENTATION_COMMANDS.map(withHintAsLabel);
+  return {
+    title: 'In the presentation',
+    rows: rowsOf(commands, (command) => getActiveKeys(command, 'events', preferences)),
+  };
+}
+
+/** For these commands the hint is more informative than the button label. */
+const withHintAsLabel = (command: Pick<Command<never>, 'hint' | 'keys'>): LabelledCommand => ({
+  ...command,
+  label: command.hint,
+});
+
+const textOf = ({ keys, description }: ShortcutRow) => `${keys.join(' ')} ${description}`;
+
+/**
+ * A key bound to several mutually exclusive commands lists them all. Keys with the same commands
+ * share a row.
+ */
+function rowsOf(
+  commands: readonly LabelledCommand[],
+  keysFor: (command: LabelledCommand) => readonly string[],
+): readonly ShortcutRow[] {
+  const rows = new Map<string, string[]>();
+  for (const key of new Set(commands.flatMap(keysFor))) {
+    const labels = commands.filter((one) => keysFor(one).includes(key)).map(({ label }) => label);
+    const description = describeAlternatives([...new Set(labels)]);
+    rows.set(description, [...(rows.get(description) ?? []), formatKey(key)]);
+  }
+  return [...rows].map(([description, keys]) => ({ keys, description }));
+}
+
+/** Within one line, "or" would seem to continue a label's own list or clause. */
+function describeAlternatives(labels: readonly string[]): string {
+  const isPlainPair = labels.length <= 2 && !labels.some((label) => LIST_OR_CLAUSE.test(label));
+  return labels
+    .map((label, i) => (i === 0 ? label : lowercaseFirst(label)))
+    .join(isPlainPair ? ' or ' : ',\nor ');
+}
+
+const LIST_OR_CLAUSE = /[,:;]| (and|or) /;
+const lowercaseFirst = (text: string) => text[0]?.toLowerCase() + text.slice(1);

@@ -1,0 +1,33 @@
+import type { ReactElement } from 'react';
+import { applyRemedy } from '#engine/session/playback/userActions';
+import { openNewRun } from '#engine/session/sandbox/newRun';
+import { getHoldUp } from '#engine/session/views/holdUp';
+import { usePageSession, useSession } from '../hooks/useSession';
+import './holdUpLine.css';
+
+/** Why a request is held up, or that messages are held, and a button for the remedy. Empty while a script's captions explain the run. */
+export function HoldUpLine(): ReactElement {
+  const session = usePageSession();
+  const { record, actions } = session;
+  const holdUp = useSession((state) => getHoldUp(state, record));
+  const { remedy, otherPolicy } = holdUp ?? {};
+  return (
+    <span className={holdUp?.isReminder ? 'held-reminder' : 'hold-up'} aria-live="polite">
+      {holdUp && <span>{holdUp.text} </span>}
+      {remedy && (
+        <button type="button" className="button" onClick={() => applyRemedy(actions, remedy)}>
+          {remedy.label}
+        </button>
+      )}
+      {otherPolicy && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => openNewRun(session, { preemption: otherPolicy })}
+        >
+          New run with backoff
+        </button>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,122 @@
+import { getDefaultSteppingMode } from '#engine/history/slides';
+import { findNamedVersion } from '#engine/scenario/course/course';
+import { decodePlaylist } from '#engine/scenario/format/playlist';
+import { digestScenario } from '#engine/scenario/sharing/digests';
+import { decodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
+import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
+import { getRunSlideAt, isRunSlide } from '#engine/session/lesson/playlistSlides';
+import type { SavedPlaylist } from '#engine/session/lesson/savedPlaylist';
+import type { Problem } from '#engine/session/state/state';
+import { isPlaylistDraft } from '../drafts/draftStorage';
+import type { PageOptions } from '../pageSession';
+import type { Enter } from '../url/openPlace';
+import type { LinkPlace, PageStores, StoredPlace, WantedDeck } from '../url/place';
+import { encodeDeckFile } from './lessonDecks';
+import { loadPlaylist, serializePlaylist, toPlaylistProblem } from './playlists';
+
+export type DeckSources = Pick<PageOptions, 'loadScenario' | 'fetchPlaylist'>;
+
+type DeckFile = WantedDeck & SavedPlaylist;
+
+type Failure = { readonly problem: Problem };
+
+/** The deck that a place names, before its slides are loaded. A lesson draft has none. */
+export async function findDeckOfPlace(
+  { drafts }: PageStores,
+  { fetchPlaylist }: DeckSources,
+  place: LinkPlace | StoredPlace,
+): Promise<DeckFile | Failure | null> {
+  const { order, playlist, scenario, slide } = place;
+  const deck = place.kind === 'stored' ? place.deck : null;
+  const position = {
+    at: deck?.at ?? (slide ?? 1) - 1,
+    figureStep: deck?.figureStep ?? place.step ?? 0,
+  };
+  const draft = place.draft === null ? undefined : drafts.find(place.draft);
+  if (draft && !isPlaylistDraft(draft)) return null;
+  if (draft && draft.text !== deck?.file)
+    return { ...position, file: draft.text, draftId: draft.id };
+  if (deck?.file !== undefined) return { ...deck, file: deck.file };
+  if (order) {
+    const decoded = await decodePlaylistLink(order);
+    if (!decoded.ok) return toPlaylistProblem(decoded.pointer, decoded.reason);
+    return { ...position, file: decoded.file, isForeign: true };
+  }
+  if (playlist)
+    return fetchPlaylist(playlist).then(
+      (file) => ({ ...position, file, name: playlist, isForeign: true }),
+      ({ message }: Error) => toPlaylistProblem('', message),
+    );
+  const isAsShipped = (place.seed ?? place.protocol ?? place.preemption) === null;
+  const version = findNamedVersion(scenario ?? '');
+  if (slide === null || !isAsShipped || !version) return null;
+  return { ...position, file: encodeDeckFile(version) };
+}
+
+/**
+ * Shows a deck at its slide.
+ * @param hasRun the open run belongs to the place, so its event and actions stay if it is at that slide
+ */
+export async function openDeck(
+  page: PageStores,
+  sources: DeckSources,
+  wanted: DeckFile | ActivePlaylist,
+  hasRun: boolean,
+  enter: Enter,
+): Promise<void> {
+  const { session, order, layout } = page;
+  const { run } = session.record.getCurrentRun();
+  const deck = 'slides' in wanted ? wanted : await loadDeck(page, sources, wanted, hasRun);
+  // The place's run is on the screen already, so the user may have gone elsewhere from it.
+  if (hasRun && session.record.getCurrentRun().run !== run) return;
+  if ('problem' in deck) return session.notices.report(deck.problem);
+  const at = Math.max(0, Math.min(deck.at, deck.slides.length - 1));
+  const here = getRunSlideAt(deck.slides, at);
+  enter(() => {
+    const { scenario, lesson } = session.store.getState();
+    order.setState({ ...deck, at }, true);
+    const isThere =
+      lesson.leftAtSlide !== null ||
+      lesson.slide === here?.index ||
+      layout.getState().view !== 'stage';
+    if (hasRun && here?.scenario === scenario && isThere) return;
+    session.lessonPlayer.goToSlide(at);
+    if (deck.figureStep) session.lessonPlayer.showFigureStep(deck.figureStep);
+  });
+}
+
+/** With `hasRun`, its slides of the open scenario refer to that very run. */
+async function loadDeck(
+  { session, order }: PageStores,
+  { loadScenario }: DeckSources,
+  { isForeign, ...saved }: DeckFile,
+  hasRun: boolean,
+): Promise<ActivePlaylist | Failure> {
+  const open = order.getState();
+  if (hasRun && open?.lesson && open.file === saved.file && !isForeign)
+    return { ...open, ...saved };
+  const read = await loadPlaylist(saved.file, loadScenario);
+  if ('problem' in read) return read;
+  const { programme: playlist } = read;
+  if (isForeign) saved.file = serializePlaylist(playlist);
+  const { scenario } = session.store.getState();
+  const digest =
+    hasRun && getDefaultSteppingMode(scenario) === 'beats' ? digestScenario(scenario) : null;
+  const scenarios = new Set(playlist.slides.filter(isRunSlide).map((slide) => slide.scenario));
+  const same = [...scenarios].find((one) => digest !== null && digestScenario(one) === digest);
+  const slides = playlist.slides.map((slide) =>
+    isRunSlide(slide) && slide.scenario === same ? { ...slide, scenario } : slide,
+  );
+  const lesson = findDeckId(saved.file);
+  return { ...playlist, ...saved, slides, ...(lesson && { lesson }) };
+}
+
+/**
+ * A lesson's own deck is saved as one entry, and any other playlist slide by slide. It remains that
+ * lesson's deck even if an update has renamed or rewritten the lesson.
+ */
+export function findDeckId(file: string): string | null {
+  const decoded = decodePlaylist(file);
+  const [entry, other] = decoded.ok ? decoded.order.beats : [];
+  return entry && !other && 'lesson' in entry && !entry.only ? entry.lesson : null;
+}

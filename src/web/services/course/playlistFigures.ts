@@ -1,0 +1,34 @@
+import { COURSE_LESSONS, listTexts } from '#engine/scenario/course/course';
+import { TOUR } from '#engine/scenario/course/tour';
+import type { FigureName } from '#engine/scenario/course/types';
+import type { TextEntry } from '#engine/scenario/format/playlist';
+import type { TextSlide } from '#engine/session/lesson/playlistSlides';
+import { digestToHex, EMPTY_DIGEST, updateDigest } from '#lib/digest';
+
+/** Older playlists have no `figure` key. These are the digests of their headings and texts. */
+const FIGURES_BY_WORDING: ReadonlyMap<string, FigureName> = new Map([
+  ['5e36c72ab6b82c78', 'replicas'],
+  ['cebfe27d1c10cf39', 'last-seat'],
+  ['1e8952949e3c6c3b', 'proof-chosen'],
+  ['74dd4549c3df343f', 'proof-induction'],
+  ['b378fc1bb0d91155', 'proof-not-chosen'],
+  ['cc4cfb36c2f92d15', 'proof-argument'],
+  ['73d4c5adf3fab3e9', 'veto'],
+  ['2f1ed47a82987b1e', 'yes-votes'],
+  ['f667f805a825269b', 'blocked'],
+  ['8596770a2370f9e3', 'raft-log'],
+  ['80eb3c0716f32450', 'raft-election'],
+  ['ec0cbb328a02ead6', 'snapshot'],
+  ['d8d141a17c1d6aef', 'state-transfer'],
+]);
+
+/** A slide with a figure takes its colours and steps from the built-in slide with that figure. */
+export function toTextSlide({ heading = '', text, figure: named }: TextEntry): TextSlide {
+  const wording = digestToHex(updateDigest(EMPTY_DIGEST, `${heading}\n${text}`));
+  const figure = named ?? FIGURES_BY_WORDING.get(wording);
+  const slide: TextSlide = { kind: 'text', heading, text };
+  if (!figure) return slide;
+  const texts = [TOUR, ...COURSE_LESSONS.flatMap(({ versions }) => versions)].flatMap(listTexts);
+  const { values, steps } = texts.findLast((one) => one.figure === figure) ?? {};
+  return { ...slide, figure, ...(values && { values }), ...(steps && { steps }) };
+}

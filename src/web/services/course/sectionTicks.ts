@@ -1,0 +1,51 @@
+import type { LessonSection } from '#engine/scenario/course/types';
+import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
+import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
+import { type CourseProgress, findEntry } from './courseProgress';
+import { listSections } from './lessonSections';
+
+export interface TickedSection extends LessonSection {
+  /** A topic is ticked by reading it, an exercise by solving it, and the recap by finishing on it. */
+  readonly kind: 'topic' | 'exercise' | 'recap';
+  /** Numbered from 1, like `slide`. */
+  readonly lastSlide: number;
+  readonly isTicked: boolean;
+}
+
+/** The outline of a lesson or of the tour, with what the reader has done of it. */
+export function listTickedSections(deck: ActivePlaylist, saved: CourseProgress): TickedSection[] {
+  const sections = listSections(deck);
+  return sections.map((section, i) => {
+    const following = sections[i + 1];
+    const lastSlide = following ? following.slide - 1 : deck.slides.length;
+    const exercises = listExercises(deck.slides.slice(section.slide - 1, lastSlide));
+    if (exercises.length > 0) {
+      const isSolved = exercises.every((id) => saved.includes(`solved:${id}`));
+      return { ...section, lastSlide, kind: 'exercise', isTicked: isSolved };
+    }
+    const isTicked = wasRead(deck, section.slide, lastSlide, saved);
+    return { ...section, lastSlide, kind: following ? 'topic' : 'recap', isTicked };
+  });
+}
+
+/**
+ * The scenarios that must be solved to tick a section with these slides. A warm-up among other runs
+ * need not be, and neither must an exercise whose point is that it has no solution.
+ */
+function listExercises(slides: readonly LoadedSlide[]): readonly (string | null)[] {
+  const runs = slides.filter(isRunSlide);
+  if (runs.some(({ scenario }) => !scenario.challenge)) return [];
+  return runs.filter(({ scenario }) => scenario.challenge?.solution).map(({ id }) => id);
+}
+
+function wasRead(
+  { lesson: id = '' }: ActivePlaylist,
+  firstSlide: number,
+  lastSlide: number,
+  saved: CourseProgress,
+): boolean {
+  const read = findEntry(saved, 'read', id);
+  if (read !== undefined) return read.split(',').includes(String(firstSlide));
+  // Earlier releases stored only a place, which counts from 0, and took all before it as read.
+  return saved.includes(`finished:${id}`) || lastSlide <= Number(findEntry(saved, 'at', id));
+}

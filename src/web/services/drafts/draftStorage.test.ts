@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { fakeStorage } from '#testing/web/services/browser.testkit';
+import { createDraftStorage } from './draftStorage';
+
+const DRAFT = { title: 'Mine', slides: 1, events: 0, editedAt: 1, text: '{}' };
+
+function refused(): Storage {
+  throw new DOMException('Access is denied.', 'SecurityError');
+}
+
+test('a deleted draft that local storage had refused is gone, also after a reload', () => {
+  const tab = fakeStorage();
+  const load = () => createDraftStorage(refused, () => tab);
+  const drafts = load();
+  drafts.put('kept', DRAFT);
+  drafts.put('deleted', DRAFT);
+  drafts.remove('deleted');
+  const remaining = [{ ...DRAFT, id: 'kept', isSaved: false }];
+  expect(drafts.list()).toEqual(remaining);
+  expect(load().list()).toEqual(remaining);
+});

@@ -1,0 +1,241 @@
+// @vitest-environment happy-dom
+import { beforeEach, describe, expect, test } from 'vitest';
+import { createEmptySlide, setDraftSlide } from '#engine/session/drafts/editDraft';
+import { getDraftForBranch, getDraftSlides } from '#engine/session/drafts/lessonDraft';
+import { fakeDrafts, fakeStorage } from '#testing/web/services/browser.testkit';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { browserSessionStorage } from '../../startup/browserSessionStorage';
+
+/** A tab on this local storage. */
+async function tabAt(address: string, local = fakeStorage(), outside = {}, tab = fakeStorage()) {
+  const drafts = fakeDrafts(local, tab);
+  const page = await openTestPage(address, { drafts, ...outside });
+  const { session, state } = page;
+  const edit = (change) =>
+    session.draft.setState((draft) => change(draft, session.record.getCaptionedBranch()), true);
+  return {
+    ...page,
+    ...drafts,
+    local,
+    tab,
+    /** Rewords the slide at the cursor, or adds one. */
+    type: (text: string) =>
+      edit((draft, captioned) => {
+        const lesson = getDraftSlides(draft, captioned);
+        const { eventIndex } = state();
+        const slide =
+          lesson.find((one) => one.eventIndex === eventIndex) ??
+          createEmptySlide(lesson, eventIndex);
+        return setDraftSlide(draft, captioned, { ...slide, text });
+      }),
+    head: (change: object) =>
+      edit((draft, captioned) => ({ ...getDraftForBranch(draft, captioned), ...change })),
+    list: () => session.drafts.store.getState().all,
+    openId: () => session.drafts.store.getState().openId,
+    slides: () =>
+      getDraftSlides(session.draft.getState(), session.record.getCaptionedBranch()).map(
+        ({ text }) => text,
+      ),
+  };
+}
+
+async function introductionWith(text: string, local = fakeStorage()) {
+  const tab = await tabAt('view=write&scenario=introduction', local);
+  tab.session.playback.goToEnd();
+  tab.session.lesson.goToSlide(0);
+  tab.type(text);
+  return tab;
+}
+
+const keeping = (text: string) => ({
+  lastSession: { load: () => text, save() {}, onIdle() {} },
+});
+
+describe('a draft', () => {
+  test('survives opening another lesson at once, and the original stays as it was', {
+    tags: ['slow'],
+  }, async () => {
+    const tab = await introductionWith('My words');
+    const slides = tab.slides();
+    await tab.session.scenarios.openById('multi/hole-takeover');
+    expect(tab.list()).toMatchObject([{ slides: 8, isSaved: true }]);
+    await tab.session.scenarios.openById('introduction');
+    expect(tab.state().lesson.text).not.toBe('My words');
+    await tab.session.drafts.open(tab.list()[0].id);
+    expect(tab.slides()).toEqual(slides);
+    expect(tab.session.layout.getState().view).toBe('write');
+  });
+
+  test('survives closing the tab at once', async () => {
+    const tab = await introductionWith('My words');
+    expect(tab.hideAfterDelay()).toBe(false);
+    const next = await tabAt(`draft=${tab.openId()}`, tab.local);
+    expect(next.state().lesson.text).toBe('My words');
+    expect(next.session.layout.getState().view).toBe('write');
+  });
+
+  test('is not made by reading or experimenting', async () => {
+    const tab = await tabAt('view=write&scenario=introduction');
+    tab.session.playback.goToEnd();
+    tab.session.actions.perform({ type: 'crash', node: 2 }, '');
+    tab.hideAfterDelay();
+    expect(tab.list()).toEqual([]);
+  });
+
+  test('stays one draft when it is presented, reopened and edited again', async () => {
+    const tab = await introductionWith('First');
+    const id = tab.openId();
+    tab.session.layout.setState({ view: 'stage' });
+    await expect.poll(() => tab.state().scenarioId).toBeNull();
+    tab.type('Second');
+    await tab.session.scenarios.openById('opening');
+    await tab.session.drafts.open(id);
+    expect(tab.slides()[0]).toBe('Second');
+    tab.head({ title: 'Mine', summary: '' });
+    tab.wait();
+    expect(tab.state().problem).toBeNull();
+    expect(tab.list()).toMatchObject([{ id, title: 'Mine', slides: 8 }]);
+  });
+
+  test.each(['opening', 'multi/hole-takeover', 'pmmc/lease', 'life-of-an-append'])(
+    'based on %s is recognized when it is opened again',
+    { tags: ['slow'] },
+    async (id) => {
+      const tab = await tabAt(`view=write&scenario=${id}`);
+      tab.session.playback.goToEnd();
+      tab.type('Mine');
+      const draftId = tab.openId();
+      await tab.session.drafts.open(draftId);
+      expect(tab.state().scenarioId).toBeNull();
+      expect(tab.openId()).toBe(draftId);
+    },
+  );
+
+  test.each([
+    ['just written', false],
+    ['reopened', true],
+  ])('%s keeps its slides when another branch is written on', async (_, isReopened) => {
+    const tab = await introductionWith('Start');
+    tab.session.playback.goToEnd();
+    tab.type('On the first branch');
+    if (isReopened) await tab.session.drafts.open(tab.openId());
+    tab.session.playback.seek(1);
+    tab.session.actions.perform({ type: 'crash', node: 2 }, '');
+    tab.type('On the second branch');
+    tab.wait();
+    expect(tab.list().map(({ text }) => text.match(/On the \w+ branch/g))).toEqual(
+      expect.arrayContaining([['On the first branch'], ['On the second branch']]),
+    );
+    expect(tab.list()).toHaveLength(2);
+  });
+
+  test('wins over an older saved session on reload', async () => {
+    const tab = await introductionWith('Older');
+    const { text } = await tab.session.sharing.share();
+    tab.type('Newer');
+    tab.hideAfterDelay();
+    const reloaded = await tabAt(`draft=${tab.openId()}`, tab.local, keeping(text));
+    expect(reloaded.slides()[0]).toBe('Newer');
+  });
+
+  test('that cannot be recorded reports an error and keeps its last version', async () => {
+    const tab = await introductionWith('Good');
+    tab.wait();
+    tab.type('x'.repeat(10_001));
+    tab.wait();
+    expect(tab.state().problem?.title).toContain('are not saved');
+    expect(tab.list()[0].text).toContain('Good');
+  });
+
+  test('stays deleted while the run goes on, and leaves the others alone', async () => {
+    const other = await introductionWith('Other');
+    other.wait();
+    const tab = await introductionWith('Doomed', other.local);
+    const id = tab.openId();
+    tab.session.drafts.remove(id);
+    tab.session.playback.goToEnd();
+    tab.session.actions.perform({ type: 'crash', node: 2 }, '');
+    tab.hideAfterDelay();
+    expect(tab.list().map(({ id }) => id)).toEqual([other.openId()]);
+    const later = await tabAt(`draft=${id}`, tab.local);
+    expect(later.state().problem?.title).toBe('This draft is not in this browser');
+  });
+
+  test('that is damaged in the storage does not hide the others', async () => {
+    const tab = await introductionWith('Mine');
+    tab.local.setItem('paxoscope.draft.bad', '{"title":');
+    tab.wait();
+    expect(tab.list()).toHaveLength(1);
+  });
+});
+
+test('two tabs that edit one draft keep both versions', async () => {
+  const first = await introductionWith('Shared');
+  first.wait();
+  const second = await tabAt(`draft=${first.openId()}`, first.local);
+  second.type('Second tab');
+  second.wait();
+  first.type('First tab');
+  first.wait();
+  expect(first.state().toast?.text).toContain('another tab');
+  expect(first.list().map(({ text }) => /\w+ tab/.exec(text)?.[0])).toEqual([
+    'First tab',
+    'Second tab',
+  ]);
+});
+
+describe('when storage is full', () => {
+  test('both versions are kept, closing asks for confirmation, and freeing storage saves it', async () => {
+    const tab = await introductionWith('Fits');
+    tab.wait();
+    tab.local.isFull = true;
+    for (const text of ['Does not', 'Does not fit']) {
+      tab.type(text);
+      tab.wait();
+    }
+    expect(tab.list().map(({ isSaved }) => isSaved)).toEqual([false, true]);
+    expect(tab.hideAfterDelay()).toBe(true);
+
+    const reloaded = await tabAt(`draft=${tab.openId()}`, tab.local, {}, tab.tab);
+    expect(reloaded.slides()[0]).toBe('Does not fit');
+    tab.local.isFull = false;
+    reloaded.session.drafts.remove(reloaded.list()[1].id);
+    expect(reloaded.list()).toMatchObject([{ id: tab.openId(), isSaved: true }]);
+    expect(reloaded.hideAfterDelay()).toBe(false);
+  });
+
+  test('or unavailable, the draft can still be reopened in this tab', async () => {
+    const tab = await tabAt('view=write&scenario=introduction', null, {}, null);
+    tab.type('In memory');
+    await tab.session.scenarios.openById('opening');
+    expect(tab.list()).toMatchObject([{ isSaved: false }]);
+    await tab.session.drafts.open(tab.list()[0].id);
+    expect(tab.slides()[0]).toBe('In memory');
+  });
+});
+
+describe('the saved session', () => {
+  const outside = { lastSession: { ...browserSessionStorage, onIdle() {}, onPageHide() {} } };
+  const sessionWith = async (text: string) =>
+    (await (await introductionWith(text)).session.sharing.share()).text;
+
+  beforeEach(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
+
+  test('of an earlier release gives up its lesson as a draft, once', async () => {
+    localStorage.setItem('paxoscope.session', await sessionWith('From before'));
+    const tab = await tabAt('scenario=multi/hole-takeover', fakeStorage(), outside);
+    await tab.session.drafts.open(tab.list()[0].id);
+    expect(tab.slides()).toHaveLength(8);
+    expect(tab.slides()[0]).toBe('From before');
+    tab.session.drafts.remove(tab.openId());
+    expect((await tabAt('scenario=opening', tab.local, outside)).list()).toEqual([]);
+  });
+
+  test('of this release does not bring a deleted draft back', async () => {
+    browserSessionStorage.save(await sessionWith('Deleted'));
+    expect((await tabAt('scenario=opening', fakeStorage(), outside)).list()).toEqual([]);
+  });
+});

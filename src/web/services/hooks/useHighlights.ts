@@ -1,0 +1,24 @@
+import { useMemo } from 'react';
+import { getHighlight, type Highlight } from '#engine/narration/facts/highlight';
+import { useSession, useSessionPart } from './useSession';
+
+/** The items that all views highlight for the current hover and selection. */
+export function useHighlights(followsHover = true): {
+  readonly hover: Highlight;
+  readonly selection: Highlight;
+} {
+  const { eventAt } = useSessionPart('record');
+  const hovered = useSession((state) => (followsHover ? state.hover : null));
+  const selected = useSession((state) => state.selection);
+  const trace = useSession((state) => state.trace);
+  const violations = useSession((state) => state.snapshot.violations);
+  const hover = useMemo(
+    () => getHighlight(hovered, trace, eventAt, violations),
+    [hovered, trace, eventAt, violations],
+  );
+  const selection = useMemo(
+    () => getHighlight(selected, trace, eventAt, violations),
+    [selected, trace, eventAt, violations],
+  );
+  return { hover, selection };
+}

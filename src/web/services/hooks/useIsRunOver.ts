@@ -1,0 +1,20 @@
+import { useMemo } from 'react';
+import { findNextStop } from '#engine/narration/stops/stops';
+import { usePageSession, useSession } from './useSession';
+
+/** Whether the run is at its last stop, so that there is no next phase. */
+export function useIsRunOver(): boolean {
+  const { record, store } = usePageSession();
+  // Only the end of a run can be its last stop. Looking ahead is too slow for every single step.
+  const end = useSession(({ playing, eventIndex, length, captionTopic, lesson, snapshot }) => {
+    const isStep = captionTopic === 'event' && eventIndex > 0;
+    const isAtEnd = !playing && eventIndex === length && lesson.stepping === 'events';
+    return isAtEnd && !isStep ? snapshot : null;
+  });
+  const keepsSending = useSession((state) => state.keepsSending);
+  return useMemo(
+    () =>
+      !keepsSending && end !== null && findNextStop({ ...record, ...store.getState() }) === null,
+    [keepsSending, end, record, store],
+  );
+}

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { offerExperiments } from './commands/offeredExperiments';
+
+test('Undo and Redo name their action', async () => {
+  const { session, state } = await openTestPage('view=sandbox');
+  const { actions, playback } = session;
+  playback.setKeepSending(true);
+  actions.perform({ type: 'crash', node: 2 }, 'Crashed S2.');
+  actions.perform({ type: 'restart', node: 2 }, 'Restarted S2.');
+  const notices = [actions.undo, actions.undo, actions.redo, actions.undo, actions.undo].map(
+    (press) => {
+      press();
+      return state().toast.text;
+    },
+  );
+  expect(notices).toEqual([
+    'Undone: Restarted S2.',
+    'Undone: Crashed S2.',
+    'Redone: Crashed S2.',
+    'Undone: Crashed S2.',
+    'Undone: Switched on Keep sending.',
+  ]);
+});
+
+test.each(PROTOCOL_NAMES)(
+  'in %s, an experiment says that it has replaced a run only if the user has acted in it',
+  { tags: ['slow'] },
+  async (protocol) => {
+    const { session, state, frames } = await openTestPage(`view=sandbox&protocol=${protocol}`);
+    const [first, second] = offerExperiments(session, state().scenario.cluster);
+    for (const experiment of [first, second]) {
+      experiment.play();
+      frames(2);
+      expect(state().toast).toBeNull();
+    }
+
+    session.actions.perform({ type: 'crash', node: 2 }, 'Crashed S2.');
+    const { world } = state().snapshot;
+    first.play();
+    expect(state().toast).toMatchObject({
+      text: 'The experiment has replaced your run.',
+      undo: true,
+    });
+    session.actions.undo();
+    expect(state().snapshot.world).toBe(world);
+  },
+);

@@ -1,0 +1,24 @@
+import type { ComponentProps, ReactElement } from 'react';
+import type { Puzzle } from '#engine/scenario/course/puzzles';
+import { onPlainClick } from '../../design-system/onPlainClick';
+import { useSessionPart } from '../hooks/useSession';
+import { createHash } from '../url/urlOptions';
+import { findFirstUnsolvedPuzzle, useSolvedPuzzles } from './solvedPuzzles';
+
+interface PuzzleLinkProps extends ComponentProps<'a'> {
+  /** By default, the first unsolved one. */
+  readonly puzzle?: Puzzle;
+}
+
+export function PuzzleLink({ puzzle, ...link }: PuzzleLinkProps): ReactElement {
+  const { openInView } = useSessionPart('scenarios');
+  const solved = useSolvedPuzzles();
+  const { id } = puzzle ?? findFirstUnsolvedPuzzle(solved);
+  return (
+    <a
+      {...link}
+      href={createHash('sandbox', [`scenario=${id}`])}
+      onClick={onPlainClick(() => void openInView(id, 'sandbox'))}
+    />
+  );
+}

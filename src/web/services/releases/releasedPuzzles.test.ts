@@ -1,0 +1,31 @@
+// @vitest-environment happy-dom
+
+import { expect, test } from 'vitest';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { reopenTab } from '#testing/web/startup/tab.testkit';
+import storedPuzzle from '../../../../fixtures/releases/bece63d1/open-puzzle.json';
+import puzzleLinks from '../../../../fixtures/releases/bece63d1/puzzles.json';
+import { getOpenPuzzle } from '../puzzles/openPuzzle';
+import { findFirstUnsolvedPuzzle } from '../puzzles/solvedPuzzles';
+
+const getPuzzle = ({ session }) => getOpenPuzzle(session, session.layout.getState());
+
+test.each(puzzleLinks)('a link keeps its faults and its verdict in $id', async (link) => {
+  const page = await openTestPage(link.hash.slice(1));
+  expect(page.state()).toMatchObject({ eventIndex: link.event, problem: null, toast: null });
+  expect(getPuzzle(page)).toMatchObject({
+    id: link.id,
+    faultCount: link.faults,
+    isSolved: link.isSolved,
+  });
+});
+
+test('a tab keeps its open puzzle, and the browser its solved ones', async () => {
+  const { session } = await reopenTab({ ...storedPuzzle, hash: storedPuzzle.historyHash });
+  expect(session.store.getState().eventIndex).toBe(storedPuzzle.event);
+  expect(getPuzzle({ session })).toMatchObject({
+    id: storedPuzzle.puzzle,
+    faultCount: storedPuzzle.faults,
+  });
+  expect(storedPuzzle.firstUnsolved).toContain(findFirstUnsolvedPuzzle().id);
+});

@@ -1,0 +1,70 @@
+import type { ExportResult } from '#engine/export/boundedBuffer';
+import type { RecordedRun, RecordedStep } from '#engine/export/recordedRun';
+import type { Writer } from '#engine/export/writers';
+import { narrateEvent } from '#engine/narration/sentences/narrator';
+import {
+  type Recording,
+  type RecordingOptions,
+  recordAsScenario,
+} from '#engine/scenario/sharing/record/recordAsScenario';
+import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
+import { getDraftNarration, type LessonDraft } from '#engine/session/drafts/lessonDraft';
+import type { Session } from '#engine/session/session';
+
+type RecordingMetadata = Omit<RecordingOptions, 'narration' | 'replacesNarration'>;
+
+/** Records the current branch event by event, with its captions and questions. */
+export function startSessionRecording(
+  { record: { getCurrentRun, getCaptionedBranch } }: Pick<Session, 'record'>,
+  draft: LessonDraft | null,
+  more: RecordingMetadata = {},
+  path = getCurrentRun().path,
+): ReturnType<typeof recordAsScenario> {
+  const narration = getDraftNarration(draft, getCaptionedBranch());
+  return recordAsScenario(getCurrentRun().run, path, {
+    ...more,
+    narration,
+    replacesNarration: true,
+  });
+}
+
+/** Saves the current branch, including user actions, as a standalone scenario. */
+export const recordSession = (...of: Parameters<typeof startSessionRecording>): Recording =>
+  runGeneratorToEnd(startSessionRecording(...of));
+
+/** "paxoscope-two-proposers-race.json". Keeps the letters and digits of every script, with their accents. */
+export function createExportFileName(title: string, extension: string): string {
+  const visible = title.replace(/\p{Default_Ignorable_Code_Point}/gu, '');
+  const slug = visible
+    .toLowerCase()
+    .normalize('NFC')
+    .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu);
+  // 60 UTF-16 units are at most 180 bytes; file systems allow 255. The cut may split a surrogate pair.
+  const name = slug
+    ?.join('-')
+    .slice(0, 60)
+    .replace(/\p{Cs}$/u, '');
+  return `paxoscope-${name ?? 'run'}${extension}`;
+}
+
+/** The current branch as input for the exports. */
+export function getRecordedRun(session: Session): RecordedRun {
+  const { scenario, length } = session.store.getState();
+  const steps: RecordedStep[] = [];
+  for (let eventIndex = 1; eventIndex <= length; eventIndex++) {
+    const [event, outcome, after] = [
+      session.record.eventAt(eventIndex),
+      session.record.recordAt(eventIndex),
+      session.record.snapshotAt(eventIndex),
+    ];
+    if (event && outcome && after) steps.push({ event, outcome, after });
+  }
+  return { scenario, initial: session.record.getCurrentRun().run.initial, steps };
+}
+
+/** Exports the current branch, using the narrator to describe each event. */
+export function exportSession(session: Session, write: Writer): ExportResult {
+  return write(getRecordedRun(session), ({ event, outcome, before, after }) => {
+    return narrateEvent(event, outcome, before, after).headline;
+  });
+}

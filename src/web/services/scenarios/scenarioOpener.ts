@@ -1,0 +1,97 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Scenario } from '#engine/scenario/format/index';
+import { looksLikePlaylist } from '#engine/session/lesson/playlistPlayer';
+import { createSandboxScenario } from '#engine/session/sandbox/newRun';
+import type { Session } from '#engine/session/session';
+import type { Problem } from '#engine/session/state/state';
+import type { ImportedContent, ScenarioActions } from '../pageSession';
+import type { UrlOptions } from '../url/urlHash';
+import { type CatalogueEntry, loadScenarioFromText, type ScenarioLoadResult } from './loadScenario';
+import {
+  applyProtocolVariant,
+  type ChosenScenario,
+  getVariantFromUrl,
+  notifyIfSubstituted,
+  type ProtocolVariant,
+} from './protocolVariant';
+import { readDocument } from './readDocument';
+import { withScenarioSuggestion } from './suggestScenario';
+
+interface ScenarioOpenerOptions {
+  readonly session: Session;
+  readonly catalogue: Promise<readonly CatalogueEntry[]>;
+  readonly imported: StoreApi<ImportedContent | null>;
+  loadScenario(id: string): Promise<ScenarioLoadResult>;
+  openPlaylist(text: string): Promise<void>;
+  /** Opens a trace or a client history, or reports the problem if the file is an invalid scenario. */
+  openImported(files: readonly File[], scenarioProblem: Problem): Promise<void>;
+}
+
+export interface ScenarioOpener
+  extends Pick<ScenarioActions, 'openText' | 'openFiles' | 'switchProtocol'> {
+  openById(id: string, seed?: number | null, urlOptions?: UrlOptions): Promise<void>;
+  openSandbox(urlOptions?: UrlOptions): Promise<void>;
+}
+
+/**
+ * Opens content in place of the current run. Invalid input is reported and leaves the current run
+ * intact.
+ */
+export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOpener {
+  const { session, catalogue, imported, loadScenario } = options;
+
+  async function openWithVariant(
+    chosen: ChosenScenario,
+    variant: ProtocolVariant | null,
+  ): Promise<void> {
+    const next = await applyProtocolVariant(chosen, variant, loadScenario);
+    session.open(next.scenario, next.id);
+    notifyIfSubstituted(session, next, chosen.scenario);
+  }
+
+  function getCurrent(): ChosenScenario {
+    const { scenario, scenarioId } = session.store.getState();
+    return { scenario, id: scenarioId };
+  }
+
+  async function openFiles(files: readonly File[]): Promise<void> {
+    const [first] = files;
+    if (!first) return;
+    const read = await readDocument(first);
+    const loaded = read.ok
+      ? loadScenarioFromText(read.text)
+      : { problem: { title: `${first.name || 'This'} cannot be opened`, reason: read.reason } };
+    if ('scenario' in loaded) {
+      imported.setState(null, true);
+      session.open(loaded.scenario, null);
+    } else if (read.ok && looksLikePlaylist(read.text)) await options.openPlaylist(read.text);
+    else await options.openImported(files, loaded.problem);
+  }
+
+  return {
+    openText: (text) => openFiles([new File([text], '')]),
+    openFiles,
+    async openById(id, seed = null, urlOptions) {
+      const loaded = withScenarioSuggestion(await loadScenario(id), id, await catalogue);
+      if ('problem' in loaded) return session.notices.report(loaded.problem);
+      const scenario = withSeed(loaded.scenario, seed);
+      await openWithVariant(
+        { scenario, id },
+        urlOptions ? getVariantFromUrl(urlOptions, scenario) : null,
+      );
+    },
+    async openSandbox(urlOptions) {
+      const scenario = withSeed(createSandboxScenario(), urlOptions?.seed ?? null);
+      const variant = urlOptions ? getVariantFromUrl(urlOptions, scenario) : null;
+      session.playback.pause();
+      await openWithVariant({ scenario, id: null }, variant);
+      if (variant) session.playback.electFirstLeader();
+    },
+    switchProtocol: (protocol, preemption = 'wait') =>
+      openWithVariant(getCurrent(), { protocol, preemption }),
+  };
+}
+
+function withSeed(scenario: Scenario, seed: number | null): Scenario {
+  return seed === null ? scenario : { ...scenario, cluster: { ...scenario.cluster, seed } };
+}

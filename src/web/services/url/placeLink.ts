@@ -1,0 +1,66 @@
+import type { LinkError } from '#engine/scenario/sharing/link/codec';
+import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
+import { type ActivePlaylist, getFigureStep } from '#engine/session/lesson/playlistPlayer';
+import { isRunSlide } from '#engine/session/lesson/playlistSlides';
+import { getDrawing } from '#engine/session/state/lookBack';
+import { serializePlaylist } from '../course/playlists';
+import type { PageSession } from '../pageSession';
+import { formatResume } from './resumeOption';
+import { MAX_HASH_LENGTH } from './urlHash';
+import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions';
+
+export type PlaceLink = { readonly ok: true; readonly hash: string } | LinkError;
+
+/**
+ * A link that opens what is on the screen in any copy of the page.
+ * @param maxLength a slide of the user's playlist is shared alone if the playlist exceeds this
+ */
+export async function encodePlaceLink(
+  page: PageSession,
+  maxLength = MAX_HASH_LENGTH,
+): Promise<PlaceLink> {
+  const { view, details } = page.layout.getState();
+  const { lesson, selection, eventIndex } = page.store.getState();
+  const shown = view === 'stage' ? page.order.getState() : null;
+  const { deck, offset } = shown?.excerptOf ?? { deck: shown, offset: 0 };
+  const isAtSlide = lesson.isAtSlideStart && lesson.leftAtSlide === null;
+  const showsRun = !shown || isRunSlide(shown.slides[shown.at]);
+  const options: string[] = [];
+  if (showsRun && !(deck && isAtSlide && !selection)) {
+    const run = await page.sharing.share();
+    if (!run.ok) return run;
+    options.push(`run=${run.text}`);
+  }
+  if (!shown || !deck) {
+    const sharesEvent = page.record.getSlideEventIndex(lesson.slide - 1) === eventIndex;
+    if (isAtSlide && sharesEvent) options.push(`slide=${lesson.slide + 1}`);
+    const resume = formatResume(page.store.getState());
+    if (resume) options.push(`resume=${resume}`);
+    options.push(...getDrawingUrlOptions(getDrawing(page.store.getState())));
+    options.push(...getDetailsUrlOptions(view, details));
+    const linkView = view === 'stage' || view === 'bench' ? view : 'sandbox';
+    return { ok: true, hash: createHash(linkView, options) };
+  }
+  const step = getFigureStep(shown);
+  if (step > 0) options.push(`step=${step}`);
+  const at = shown.at + offset;
+  const whole = await linkToSlide(deck, at, options);
+  if (deck.lesson || deck.name || (whole.ok && whole.hash.length <= maxLength)) return whole;
+  return linkToSlide({ ...deck, slides: deck.slides.slice(at, at + 1) }, 0, options);
+}
+
+/** The speaker notes of the user's playlist are left out. */
+async function linkToSlide(
+  { lesson, name, title, slides }: ActivePlaylist,
+  at: number,
+  options: readonly string[],
+): Promise<PlaceLink> {
+  let deck = lesson ? `scenario=${lesson}` : `playlist=${name}`;
+  if (!lesson && !name) {
+    const withoutNotes = slides.map(({ notes: _notes, ...slide }) => slide);
+    const link = await encodePlaylistLink(serializePlaylist({ title, slides: withoutNotes }));
+    if (!link.ok) return link;
+    deck = `order=${link.text}`;
+  }
+  return { ok: true, hash: createHash('stage', [deck, `slide=${at + 1}`, ...options]) };
+}

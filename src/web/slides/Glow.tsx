@@ -1,0 +1,13 @@
+import { easeQuadIn } from 'd3-ease';
+import type { ReactElement } from 'react';
+import { getPhaseProgress, type SlideTransition } from '#engine/session/lesson/slideTransition';
+import { useTransitionStyle } from '../services/hooks/useTransition';
+
+function fadeOut(element: HTMLElement, now: SlideTransition | null): void {
+  element.style.opacity = now ? (1 - easeQuadIn(getPhaseProgress(now))).toFixed(2) : '';
+}
+
+/** Lights up a server or cell that has just changed, until the transition's phase ends. */
+export function Glow(): ReactElement {
+  return <i ref={useTransitionStyle(fadeOut)} className="slide-glow" />;
+}

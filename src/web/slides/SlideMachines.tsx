@@ -1,0 +1,39 @@
+import type { ReactNode } from 'react';
+import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
+import type { SessionState } from '#engine/session/state/state';
+import { type Address, parseAddress } from '#simulator/address';
+import { MachineStrip } from '../panels/state-machines/MachineStrip';
+import { useSession, useSessionPart } from '../services/hooks/useSession';
+import type { SlideDisplay } from './useSlideDisplay';
+
+/**
+ * The machines of the server that the slide names, with what they did since the slide before. The
+ * run's other slides hide the strip but keep its room, so that their diagrams do not move.
+ */
+export function SlideMachines({ options, seq }: SlideDisplay): ReactNode {
+  const records = useSessionPart('record');
+  const firstEvent = useSession((state) => findFirstEvent(state, records));
+  const lastEvent = useSession((state) => state.eventIndex);
+  const server = parseAddress(options.machines ?? 'S1') as Address;
+  return (
+    <div className="slide-machines" data-hidden={options.machines === null}>
+      <MachineStrip
+        subject={{ server, seq, firstEvent, lastEvent, describedEvent: lastEvent }}
+        isSingle
+      />
+    </div>
+  );
+}
+
+/** Several slides may discuss one moment of the run. They all show the transitions that led to it. */
+function findFirstEvent(
+  { lesson, eventIndex }: SessionState,
+  records: CurrentBranchReader,
+): number {
+  if (lesson.leftAtEvent !== null) return lesson.leftAtEvent;
+  for (let slide = lesson.slide; slide >= 0; slide--) {
+    const slideEvent = records.getSlideEventIndex(slide) ?? eventIndex;
+    if (slideEvent < eventIndex) return slideEvent + 1;
+  }
+  return 1;
+}

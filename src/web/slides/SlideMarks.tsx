@@ -1,0 +1,45 @@
+import { Lightbulb, RotateCcw } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { findBug } from '#engine/scenario/bugCatalogue';
+import { getBugQuestion } from '#engine/scenario/course/bugQuestions';
+import type { SlideOptions } from '#engine/session/lesson/slideOptions';
+import { toPhrase } from '#protocols/shared/phrase';
+import { useSession } from '../services/hooks/useSession';
+import { usePhraseFormatter } from '../services/hooks/useVocabulary';
+import './slideMarks.css';
+
+/** Says that a slide starts another run. */
+export function NewRunMark({ showsBug }: Pick<SlideOptions, 'showsBug'>): ReactNode {
+  const { title, cluster } = useSession((state) => state.scenario);
+  // The title may name the bug, which the other mark does better.
+  const label = showsBug && cluster.broken.length > 0 ? 'New run' : `New run: ${title}`;
+  return (
+    <span className="slide-mark" title={title}>
+      <RotateCcw aria-hidden="true" />
+      <span>{label}</span>
+    </span>
+  );
+}
+
+/** Says which wrong idea is being tried. A bug that is enabled during the run is always named. */
+export function IdeaMark({ showsBug }: Pick<SlideOptions, 'showsBug'>): ReactNode {
+  const initial = useSession(({ scenario }) => scenario.cluster.broken);
+  const protocol = useSession(({ snapshot }) => snapshot.protocol);
+  const broken = useSession(({ snapshot }) => snapshot.world.broken);
+  const text = usePhraseFormatter();
+  const ideas = (broken ?? [])
+    .filter((id) => showsBug || !initial.includes(id))
+    .map((id) => text(toPhrase(getBugQuestion(id, findBug(protocol, id)?.title ?? id))))
+    .join(' ');
+  return (
+    ideas && (
+      <span className="slide-mark" data-idea title={ideas}>
+        <Lightbulb aria-hidden="true" />
+        <span>
+          <span className="slide-mark-kind">Trying an idea: </span>
+          {ideas}
+        </span>
+      </span>
+    )
+  );
+}

@@ -1,0 +1,32 @@
+import { type ReactNode, useState } from 'react';
+import type { SlideDiagram, SlideOptions } from '#engine/session/lesson/slideOptions';
+
+interface DiagramSwitch {
+  /** The one diagram to show. */
+  readonly current: SlideDiagram;
+  /** Shows the next one. */
+  readonly button: ReactNode;
+}
+
+/**
+ * For diagrams that do not fit together and so take turns.
+ * @param preferred is shown until the viewer chooses another
+ */
+export function useDiagramSwitch(
+  diagrams: SlideOptions['diagrams'],
+  preferred: SlideDiagram,
+): DiagramSwitch {
+  const [chosen, setChosen] = useState<SlideDiagram | null>(null);
+  const current = chosen && diagrams.includes(chosen) ? chosen : preferred;
+  const next = diagrams[(diagrams.indexOf(current) + 1) % diagrams.length] ?? current;
+  const button = (
+    <button
+      type="button"
+      className="presentation-link diagram-switch"
+      onClick={() => setChosen(next)}
+    >
+      Show {next}
+    </button>
+  );
+  return { current, button };
+}

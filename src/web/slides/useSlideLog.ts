@@ -1,0 +1,63 @@
+import { useMemo } from 'react';
+import type { Snapshot } from '#engine/scenario/run';
+import { BREAKPOINTS } from '../design-system/breakpoints';
+import { useMediaQuery } from '../design-system/useMediaQuery';
+import { buildLessonLog, type LessonLog } from '../diagrams/log/model/buildLessonLog';
+import { withSlideFocus } from '../diagrams/log/model/slideFocus';
+import type { LogGridModel } from '../diagrams/log/types';
+import { useSession, useSessionPart } from '../services/hooks/useSession';
+import { useTransitionFrame } from '../services/hooks/useTransition';
+import { useProtocolTerms } from '../services/hooks/useVocabulary';
+import { withAnsweredCells } from './answerWords';
+import type { SlideDisplay } from './useSlideDisplay';
+
+export interface SlideLog extends LessonLog {
+  /** During a transition, what differs from this model has just changed. */
+  readonly earlier: LogGridModel | null;
+}
+
+/** The log at this point of a transition. It already has the shape of the slide that it leads to. */
+export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog {
+  const destination = useSession((state) => state.snapshot);
+  const { snapshot, before } = useTransitionFrame();
+  const scenario = useSession((state) => state.scenario);
+  const isAsking = useSession(({ lesson }) => Boolean(lesson.question));
+  const labels = useProtocolTerms();
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
+  const record = useSessionPart('record');
+  // A what-if or an exercise has no slide whose events could be its subject.
+  const previousSlideAt = useSession(({ lesson }) =>
+    lesson.leftAtEvent === null ? (record.getSlideEventIndex(lesson.slide - 1) ?? 0) : null,
+  );
+  return useMemo(() => {
+    const targets = spotlight?.targets ?? [];
+    const slide = { scenario, labels, options, slot: seq, targets };
+    const build = (at: Snapshot, shape?: LogGridModel): LessonLog => {
+      const log = buildLessonLog({ ...slide, isAsking, isPhone, snapshot: at, destination: shape });
+      return options.hasAnswers ? { ...log, model: withAnsweredCells(log.model) } : log;
+    };
+    const final = build(destination);
+    const end = final.model;
+    const model = snapshot === destination ? end : build(snapshot, end).model;
+    const origin = previousSlideAt === null ? undefined : record.snapshotAt(previousSlideAt);
+    const start = origin && build(origin, end).model;
+    return {
+      ...final,
+      model: start ? withSlideFocus(model, { targets, start, end }) : model,
+      earlier: before && build(before).model,
+    };
+  }, [
+    destination,
+    snapshot,
+    before,
+    scenario,
+    labels,
+    options,
+    seq,
+    spotlight,
+    isAsking,
+    isPhone,
+    record,
+    previousSlideAt,
+  ]);
+}

@@ -1,0 +1,99 @@
+// Runs at build time, in a simulated DOM.
+
+import { COURSE_LESSONS } from '#engine/scenario/course/course';
+import type { Size } from '#lib/geometry';
+import { fixedHistory } from '../../screens/presentation/embed/isolation';
+import { startBrowserTimer } from '../../services/browser';
+import { browserDrafts } from '../../services/drafts/browserDrafts';
+import {
+  type FetchText,
+  loadBundledScenario,
+  loadCatalogue,
+} from '../../services/scenarios/loadScenario';
+import { createWorkerChecker } from '../../services/trace/workerChecker';
+import { parseUrlOptions } from '../../services/url/urlHash';
+import { createWorkerExplorer } from '../../services/workerExplorer';
+import { createPageSession } from '../createPageSession';
+import { mountApp, preloadView, whenViewPreloaded } from '../mount';
+import { getLessonLink, HOME_LINK } from './choosePicture';
+import type { FirstPicture } from './types';
+
+declare const happyDOM: { setViewport(size: Size): void };
+
+const SMALL_WINDOW: Size = { width: 1024, height: 768 };
+const READING_WINDOW: Size = { width: 1280, height: 720 };
+
+type PicturesByLink = Record<string, FirstPicture>;
+
+/** Home, and the title slide of every version of every lesson. */
+export async function renderPictures(
+  fetchText: FetchText,
+): Promise<Record<'home' | 'presentation', PicturesByLink>> {
+  async function renderAll(links: readonly string[]): Promise<PicturesByLink> {
+    const pictures: PicturesByLink = {};
+    for (const link of new Set(links)) {
+      const picture = await renderPicture(link, fetchText);
+      if (picture) pictures[link] = picture;
+    }
+    return pictures;
+  }
+  const firstScenarios = COURSE_LESSONS.flatMap(({ versions }) =>
+    versions.flatMap(({ scenarios }) => scenarios.slice(0, 1)),
+  );
+  return {
+    home: await renderAll([HOME_LINK]),
+    presentation: await renderAll(firstScenarios.map(getLessonLink)),
+  };
+}
+
+/** Null if the link opens a later slide, whose diagrams need a browser's layout. */
+async function renderPicture(link: string, fetchText: FetchText): Promise<FirstPicture | null> {
+  const files = new Set<string>();
+  const read: FetchText = (path) => {
+    files.add(path);
+    return fetchText(path);
+  };
+  localStorage.clear();
+  const session = await createPageSession({
+    link: parseUrlOptions(link),
+    prepare: preloadView,
+    loadScenario: (id) => loadBundledScenario(read, id),
+    loadCatalogue: (size) => loadCatalogue(read, size),
+    lastSession: { load: () => null, save() {}, onIdle() {} },
+    storage: { load: () => ({}), save() {} },
+    frames: { request() {}, now: () => 0 },
+    drafts: browserDrafts(),
+    history: fixedHistory,
+    fetchPlaylist: unavailable,
+    explorer: createWorkerExplorer(unavailable, startBrowserTimer),
+    checker: createWorkerChecker(unavailable),
+  });
+  if (link !== HOME_LINK && session.order.getState()?.at !== 0) return null;
+  await whenViewPreloaded();
+  function render(size: Size): string {
+    happyDOM.setViewport(size);
+    const element = document.createElement('div');
+    const root = mountApp(element, session);
+    const markup = getStillMarkup(element);
+    root.unmount();
+    return markup;
+  }
+  const picture = { html: render(SMALL_WINDOW), title: document.title, files: [...files] };
+  return link === HOME_LINK ? picture : { ...picture, readingHtml: render(READING_WINDOW) };
+}
+
+/** Links work without the page's script, but buttons do not. */
+function getStillMarkup(element: HTMLElement): string {
+  const copy = element.cloneNode(true) as HTMLElement;
+  for (const button of copy.querySelectorAll('button')) button.disabled = true;
+  // The Content-Security-Policy forbids style attributes in markup, but not in the DOM.
+  for (const styled of copy.querySelectorAll('[style]')) {
+    styled.setAttribute('data-style', styled.getAttribute('style') ?? '');
+    styled.removeAttribute('style');
+  }
+  return copy.innerHTML;
+}
+
+function unavailable(): never {
+  throw new Error('A first picture cannot use workers or playlists');
+}

@@ -1,0 +1,41 @@
+import type { PageView } from '../services/layout';
+import type { PageOptions } from '../services/pageSession';
+import { getInitialView, isBareUrl } from '../services/url/initialView';
+import { getEntryPlace } from '../services/url/navigation';
+import { createPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
+import { asksForRun } from '../services/url/urlOptions';
+
+export interface FirstPlace {
+  readonly place: LinkPlace | StoredPlace;
+  /** The screen to download first. */
+  readonly view: PageView;
+  /** The place, if it is a saved session. */
+  readonly restored: StoredPlace | null;
+}
+
+/** Where the page starts: at its saved session, unless the URL asks for something else. */
+export function findFirstPlace(options: PageOptions): FirstPlace {
+  const { link, lastSession, playlistStorage, layoutStorage, history } = options;
+  const run = lastSession.load(asksForRun(link));
+  const lastView = layoutStorage?.loadView() ?? null;
+  const view = getInitialView({ link, hasSavedSession: run !== null, lastView });
+  if (run === null) {
+    const entry = history.entry();
+    const place = (entry?.deck && getEntryPlace(link, entry)) || { ...link, kind: 'link' };
+    return { place, view, restored: null };
+  }
+  const { drawing, ...details } = lastSession.loadDetails?.(run) ?? {};
+  const place = createPlace({
+    ...link,
+    ...(isBareUrl(link) && drawing),
+    view,
+    slide: null,
+    step: null,
+    run,
+    deck: playlistStorage?.load() ?? null,
+    ...details,
+    // Someone who left off in the course returns to it, also in a new tab.
+    presentsDeck: !link.view && !lastView,
+  });
+  return { place, view, restored: place };
+}

@@ -1,0 +1,116 @@
+import { X } from 'lucide-react';
+import type { Problem as Trouble } from '#engine/session/state/state';
+import { findViolation } from '#engine/snapshot/violations';
+import { SaveRunButton } from '../../services/components/SaveRunButton';
+import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { showViolationProof } from '../../services/safetyPanelStore';
+import { isPageReachable } from '../../services/scenarios/bundledFiles';
+import './notices.css';
+
+/**
+ * Reports an error, a broken rule or a safety violation and offers next steps. The current run is left as it is.
+ */
+export function ProblemAlert() {
+  const { report } = useSessionPart('notices');
+  const problem = useSession((state) => state.problem);
+  if (!problem) return null;
+  return (
+    <div className="problem" role="alert" data-broken={problem.broken?.kind}>
+      <div>
+        <strong>{problem.title}</strong>
+        {problem.broken ? (
+          <>
+            <p className="problem-message">{problem.reason}</p>
+            <ViolationActions broken={problem.broken} />
+          </>
+        ) : (
+          <>
+            <p className={problem.recovery === 'reloading' ? 'problem-message' : 'mono'}>
+              {problem.reason}
+            </p>
+            <p>{problem.recovery ? 'The run is kept.' : 'What is on the screen was kept.'}</p>
+            {problem.suggestion && <OpenSuggestedScenario meant={problem.suggestion} />}
+            {problem.recovery && <RecoveryActions by={problem.recovery} />}
+          </>
+        )}
+      </div>
+      <button type="button" className="button" aria-label="Dismiss" onClick={() => report(null)}>
+        <X size={16} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
+
+/** Buttons that go to a violation's proof or to the event before it. */
+function ViolationActions({
+  broken: { property, at },
+}: {
+  broken: NonNullable<Trouble['broken']>;
+}) {
+  const notices = useSessionPart('notices');
+  const playback = useSessionPart('playback');
+  const safety = useSessionPart('safety');
+  const isAtViolation = useSession(
+    ({ snapshot }) => findViolation(snapshot, property)?.step === at,
+  );
+
+  function showProof() {
+    notices.report(null);
+    if (!isAtViolation) playback.seek(at);
+    showViolationProof(safety, property);
+  }
+
+  function goBack() {
+    notices.report(null);
+    playback.seek(at - 1);
+  }
+
+  return (
+    <div className="problem-actions">
+      <button type="button" className="button button-primary" onClick={showProof}>
+        Show the proof
+      </button>
+      <button type="button" className="button" onClick={goBack}>
+        Go back before it
+      </button>
+    </div>
+  );
+}
+
+function OpenSuggestedScenario({
+  meant: { id, title },
+}: {
+  meant: NonNullable<Trouble['suggestion']>;
+}) {
+  const { openById } = useSessionPart('scenarios');
+  return (
+    <div className="problem-actions">
+      <button type="button" className="button button-primary" onClick={() => void openById(id)}>
+        Open “{title}”
+      </button>
+    </div>
+  );
+}
+
+/** Shown after a failure of the app itself. */
+function RecoveryActions({ by }: { by: NonNullable<Trouble['recovery']> }) {
+  const { saveNow } = useSessionPart('sharing');
+  const { showToast } = useSessionPart('notices');
+
+  /** Without a connection, reloading would replace the page with the browser's error. */
+  async function reload(): Promise<void> {
+    if (await isPageReachable()) await saveNow().finally(() => location.reload());
+    else showToast('There is still no connection.');
+  }
+
+  return (
+    <div className="problem-actions">
+      {by === 'reloading' && (
+        <button type="button" className="button button-primary" onClick={() => void reload()}>
+          Reload and continue
+        </button>
+      )}
+      <SaveRunButton />
+    </div>
+  );
+}

@@ -1,0 +1,152 @@
+// Serves the page offline. Each build has its own cache, which is kept while a tab still runs it.
+import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
+import { registerRoute } from 'workbox-routing';
+import { OFFLINE_MARKER } from '../../../bin/offlineMarker.mjs';
+import { isLocalUrl } from '../services/url/pageUrl';
+
+/** Defined by scripts/build/serviceWorker.mjs. */
+declare const BUILD: {
+  readonly id: string;
+  readonly files: readonly string[];
+  /** Those of `files` that hold the texts of many small files, by URL. */
+  readonly archives: readonly string[];
+  /** The folders that are archived whole. */
+  readonly archivedFolders: readonly string[];
+};
+
+/** The project is compiled with the DOM's types, which exclude those of workers. */
+declare const self: {
+  readonly registration: ServiceWorkerRegistration;
+  readonly clients: { claim(): Promise<void> };
+  skipWaiting(): Promise<void>;
+  addEventListener(
+    type: 'install' | 'activate' | 'message',
+    listener: (event: MessageEvent & { waitUntil(work: Promise<unknown>): void }) => void,
+  ): void;
+};
+
+const { scope } = self.registration;
+/** One origin may host several copies under different paths. */
+const CACHE_PREFIX = `paxoscope ${scope} `;
+const CACHE_NAME = CACHE_PREFIX + BUILD.id;
+
+/** The name of an asset contains a hash of its content, so any earlier copy of it will do. */
+const isAsset = (file: string): boolean => file.startsWith('assets/');
+
+const precache = new PrecacheController({ cacheName: CACHE_NAME });
+precache.addToCacheList(
+  BUILD.files.map((url) => ({ url, revision: isAsset(url) ? null : BUILD.id })),
+);
+
+self.addEventListener('install', (event) =>
+  event.waitUntil(
+    reuseAssets()
+      .then(() => precache.install(event))
+      .then(finishInstall),
+  ),
+);
+self.addEventListener('activate', (event) =>
+  event.waitUntil(Promise.all([self.clients.claim(), deleteUnusedCaches()])),
+);
+self.addEventListener('message', ({ data }) => {
+  if (data?.type === 'SKIP_WAITING') void self.skipWaiting();
+});
+
+const serveCachedPage = precache.createHandlerBoundToURL('index.html');
+
+registerRoute(
+  ({ url }) => [scope, `${scope}index.html`].includes(url.origin + url.pathname),
+  async (options) => (await yieldToLocalServer()) ?? serveCachedPage(options),
+);
+registerRoute(new PrecacheRoute(precache, { ignoreURLParametersMatching: [] }));
+// A tab asks for the data of its own build, which may be older than this worker.
+registerRoute(
+  ({ url }) => url.href.startsWith(scope) && (url.searchParams.has('build') || isArchived(url)),
+  async ({ request, url }) => {
+    const cacheName = CACHE_PREFIX + (url.searchParams.get('build') ?? BUILD.id);
+    const options = { cacheName, ignoreSearch: true, ignoreVary: true };
+    const cached = await caches.match(request, options);
+    if (cached) return cached;
+    // A link to a reworded scenario has no released file, and must not wait for a poor network.
+    const isAbsent = url.href.startsWith(`${scope}released/`) && (await caches.has(cacheName));
+    return isAbsent ? new Response(null, { status: 404 }) : fetch(request);
+  },
+);
+// The archived assets, and the code of an older build.
+registerRoute(
+  ({ url }) => url.href.startsWith(`${scope}assets/`),
+  async ({ request }) => (await caches.match(request, { ignoreVary: true })) ?? fetch(request),
+);
+
+async function readBuildId(page: Response | undefined): Promise<string | undefined> {
+  return OFFLINE_MARKER.exec((await page?.text()) ?? '')?.[1];
+}
+
+const isArchived = ({ href }: URL): boolean =>
+  BUILD.archivedFolders.some((folder) => href.startsWith(`${scope}${folder}/`));
+
+/** Copies unchanged assets from the caches of earlier builds. Workbox downloads only the rest. */
+async function reuseAssets(): Promise<void> {
+  const cache = await caches.open(CACHE_NAME);
+  for (const url of BUILD.files.filter(isAsset)) {
+    const stored = await caches.match(url, { ignoreVary: true });
+    // Some hosts answer with the page itself for a missing file.
+    if (stored && !stored.headers.get('Content-Type')?.startsWith('text/html'))
+      await cache.put(url, stored);
+  }
+}
+
+/** During a deployment, a host may serve files of two builds. The next visit installs again. */
+async function finishInstall(): Promise<void> {
+  try {
+    if ((await readBuildId(await precache.matchPrecache('index.html'))) !== BUILD.id)
+      throw new Error('index.html belongs to another build.');
+    for (const url of BUILD.archives) await unpackArchive(url);
+  } catch (error) {
+    await caches.delete(CACHE_NAME);
+    throw error;
+  }
+}
+
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  json: 'application/json',
+  js: 'text/javascript; charset=utf-8',
+  css: 'text/css; charset=utf-8',
+};
+
+async function unpackArchive(archiveUrl: string): Promise<void> {
+  const cache = await caches.open(CACHE_NAME);
+  const archive = await precache.matchPrecache(archiveUrl);
+  const texts: Record<string, string> = await archive?.json();
+  await Promise.all(
+    Object.entries(texts).map(([url, text]) => {
+      const type = CONTENT_TYPES[url.split('.').at(-1) ?? ''] ?? 'text/plain; charset=utf-8';
+      return cache.put(url, new Response(text, { headers: { 'Content-Type': type } }));
+    }),
+  );
+}
+
+/** Each tab holds a lock named after its build. Caches created after this one may be installing. */
+async function deleteUnusedCaches(): Promise<void> {
+  const { held = [] } = await navigator.locks.query();
+  const inUse = held.map(({ name }) => CACHE_PREFIX + name);
+  const names = await listCaches();
+  for (const name of names.slice(0, names.indexOf(CACHE_NAME)))
+    if (!inUse.includes(name)) await caches.delete(name);
+}
+
+const listCaches = async () =>
+  (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX));
+
+/**
+ * A local port may since have been taken by another server, such as `npm start`. If so, removes
+ * this worker and returns that server's page.
+ */
+async function yieldToLocalServer(): Promise<Response | null> {
+  if (!isLocalUrl(scope)) return null;
+  const page = await fetch(scope, { cache: 'no-store' }).catch(() => null);
+  if (!page?.ok || page.redirected || (await readBuildId(page.clone()))) return null;
+  await self.registration.unregister();
+  for (const name of await listCaches()) await caches.delete(name);
+  return page;
+}

@@ -1,0 +1,19 @@
+// The single-file build inlines these imports.
+
+import CheckerWorker from '../../coursework/lab-checker/worker/worker?worker';
+import ExplorerWorker from '../../engine/scenario/explore/worker?worker';
+import { DownloadError } from '../services/loadCode';
+import type { WorkerLike } from '../services/workerExplorer';
+
+export const createExplorerWorker = () => reportFailedDownload(new ExplorerWorker()) as WorkerLike;
+
+export const createCheckerWorker = () => reportFailedDownload(new CheckerWorker());
+
+/** A script that cannot be fetched causes a plain event, and one that throws an ErrorEvent. */
+function reportFailedDownload(worker: Worker): Worker {
+  worker.addEventListener('error', (event: Event) => {
+    if (!(event instanceof ErrorEvent))
+      dispatchEvent(new ErrorEvent('error', { error: new DownloadError() }));
+  });
+  return worker;
+}
