@@ -6,6 +6,7 @@ import {
   RETIRED_PREFERENCES,
 } from '#engine/session/state/preferences';
 import { type LayoutStorage, PAGE_VIEWS, parseSavedLayout } from './layout';
+import { deviceStorage, tabStorage } from './storage';
 import type { StartTimer } from './workerExplorer';
 
 /** Adapters for browser APIs, which the state modules do not use directly. */
@@ -50,7 +51,7 @@ export const isBrowserMemoryTight: MemoryCheck = () => {
   return memory && memory.usedJSHeapSize > 0.7 * memory.jsHeapSizeLimit;
 };
 
-const PREFERENCES_KEY = 'paxoscope.preferences';
+const PREFERENCES_KEY = 'preferences';
 
 /** Storage may be missing, full or blocked. Then preferences are simply not saved. */
 export const browserPreferenceStorage: PreferenceStorage = {
@@ -59,66 +60,23 @@ export const browserPreferenceStorage: PreferenceStorage = {
     readSavedPreferences()
       .filter((saved) => !isValidPreferenceEntry(saved) && !RETIRED_PREFERENCES.includes(saved[0]))
       .map(([name]) => name),
-  save(preferences) {
-    try {
-      localStorage.setItem(PREFERENCES_KEY, JSON.stringify(preferences));
-    } catch {
-      // Storage is unavailable; continue without saving.
-    }
-  },
+  save: (preferences) => void deviceStorage.write(PREFERENCES_KEY, JSON.stringify(preferences)),
 };
 
 function readSavedPreferences(): readonly [string, unknown][] {
   try {
-    const saved: unknown = JSON.parse(localStorage.getItem(PREFERENCES_KEY) ?? '{}');
+    const saved: unknown = JSON.parse(deviceStorage.read(PREFERENCES_KEY) ?? '{}');
     return typeof saved === 'object' && saved !== null ? Object.entries(saved) : [];
   } catch {
     return [];
   }
 }
 
-/** A localStorage wrapper that ignores storage errors. */
-export const layoutLocalStorage = {
-  getItem(key: string): string | null {
-    try {
-      return localStorage.getItem(`paxoscope.${key}`);
-    } catch {
-      return null;
-    }
-  },
-  setItem(key: string, value: string): void {
-    try {
-      localStorage.setItem(`paxoscope.${key}`, value);
-    } catch {
-      // Storage is unavailable; continue without saving.
-    }
-  },
-};
-
 /** Saves the view, and whether the statecharts are folded. */
 export const browserLayoutStorage: LayoutStorage = {
-  load: () => parseSavedLayout(layoutLocalStorage.getItem('regions')),
-  save: (layout) => layoutLocalStorage.setItem('regions', JSON.stringify(layout)),
-  loadView: () => PAGE_VIEWS.find((view) => view === tabViewStorage.read()) ?? null,
-  saveView: (view) => tabViewStorage.write(view),
-};
-
-const VIEW_KEY = 'paxoscope.view';
-
-/** Per tab, so that one tab can show the presentation and another the sandbox. */
-const tabViewStorage = {
-  read(): string | null {
-    try {
-      return sessionStorage.getItem(VIEW_KEY);
-    } catch {
-      return null;
-    }
-  },
-  write(view: string): void {
-    try {
-      sessionStorage.setItem(VIEW_KEY, view);
-    } catch {
-      // Storage is unavailable; continue without saving.
-    }
-  },
+  load: () => parseSavedLayout(deviceStorage.read('regions')),
+  save: (layout) => deviceStorage.write('regions', JSON.stringify(layout)),
+  // Per tab, so that one tab can show the presentation and another the sandbox.
+  loadView: () => PAGE_VIEWS.find((view) => view === tabStorage.read('view')) ?? null,
+  saveView: (view) => tabStorage.write('view', view),
 };

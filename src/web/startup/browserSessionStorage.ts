@@ -13,6 +13,7 @@ import type {
   SessionLifetime,
 } from '../services/pageSession';
 import { UNKNOWN_RUN_ID } from '../services/saving/runIds';
+import { deviceStorage, type SafeStorage, tabStorage } from '../services/storage';
 import type { BrowserHistory, HistoryEntry } from '../services/url/navigation';
 import { getOwnUrl } from '../services/url/pageUrl';
 import type { RunPosition, SavedRunDetails } from '../services/url/place';
@@ -21,12 +22,12 @@ import type { RunPosition, SavedRunDetails } from '../services/url/place';
  * Local storage holds the latest session of any tab, and session storage this tab's. Sessions saved
  * by earlier releases still open.
  */
-const SESSION = 'paxoscope.session';
-const SANDBOX = 'paxoscope.session.sandbox';
+const SESSION = 'session';
+const SANDBOX = 'session.sandbox';
 /** The URL at which this tab showed its session. */
-const TAB_HASH_KEY = 'paxoscope.session.address';
+const TAB_HASH_KEY = 'session.address';
 /** The end of the session text, if a release with drafts wrote or migrated it. A link ends in its checksum. */
-const MIGRATED = 'paxoscope.session.migrated';
+const MIGRATED = 'session.migrated';
 /** Appended to a run's key. The value is the end of the run's text, its slide and its caption. */
 const POSITION = '.position';
 /** Likewise, with the undo history after the end of the text. */
@@ -35,9 +36,7 @@ const EARLIER_RUNS = '.earlier';
 const RUN_ID = '.id';
 /** Likewise, with its picture and the opened round. */
 const DRAWING = '.picture';
-const getDeviceStorage = (): Storage => localStorage;
-const getTabStorage = (): Storage => sessionStorage;
-const STORAGES = [getDeviceStorage, getTabStorage];
+const STORAGES = [deviceStorage, tabStorage];
 const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
 
 const DEBOUNCE_MS = 700;
@@ -60,21 +59,21 @@ function callWhenQuiet(): void {
 }
 
 /** The storages that lack the latest session or sandbox run. Null before the first save. */
-let lacking: Set<() => Storage> | null = null;
+let lacking: Set<SafeStorage> | null = null;
 
 function getLifetime(): SessionLifetime | null {
   if (!lacking) return null;
   // A reload reads this tab's storage, whatever the device's holds.
-  if (lacking.has(getTabStorage)) return 'page';
-  return lacking.has(getDeviceStorage) ? 'tab' : 'device';
+  if (lacking.has(tabStorage)) return 'page';
+  return lacking.has(deviceStorage) ? 'tab' : 'device';
 }
 
 /** The first picture's script imports only this, and so leaves out the code that saves. */
 export function loadSession(isAsked: boolean): string | null {
-  const tabSession = read(() => sessionStorage, SESSION);
-  const isSame = read(() => sessionStorage, TAB_HASH_KEY) === location.hash;
+  const tabSession = tabStorage.read(SESSION);
+  const isSame = tabStorage.read(TAB_HASH_KEY) === location.hash;
   if (tabSession !== null && isSame && isReload()) return tabSession;
-  return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
+  return isAsked ? null : (tabSession ?? deviceStorage.read(SESSION));
 }
 
 /** Saves sessions as link text. If storage is missing, full or blocked, nothing is saved. */
@@ -83,10 +82,10 @@ export const browserSessionStorage: SavedSessionStorage = {
   save(text, details) {
     lacking = new Set(text === null ? STORAGES : []);
     for (const storage of STORAGES)
-      if (writeRun(storage, SESSION, text, details)) write(storage, MIGRATED, endOf(text));
-    write(() => sessionStorage, TAB_HASH_KEY, location.hash);
+      if (writeRun(storage, SESSION, text, details)) storage.write(MIGRATED, endOf(text));
+    tabStorage.write(TAB_HASH_KEY, location.hash);
   },
-  loadSandbox: () => read(() => sessionStorage, SANDBOX) ?? read(() => localStorage, SANDBOX),
+  loadSandbox: () => tabStorage.read(SANDBOX) ?? deviceStorage.read(SANDBOX),
   saveSandbox(text, details) {
     for (const storage of STORAGES) writeRun(storage, SANDBOX, text, details);
   },
@@ -101,11 +100,11 @@ export const browserSessionStorage: SavedSessionStorage = {
   }),
   fromEarlierRelease: () =>
     STORAGES.flatMap((storage) => {
-      const text = read(storage, SESSION);
-      return text !== null && endOf(text) !== read(storage, MIGRATED) ? [text] : [];
+      const text = storage.read(SESSION);
+      return text !== null && endOf(text) !== storage.read(MIGRATED) ? [text] : [];
     }),
   markMigrated() {
-    for (const storage of STORAGES) write(storage, MIGRATED, endOf(read(storage, SESSION)));
+    for (const storage of STORAGES) storage.write(MIGRATED, endOf(storage.read(SESSION)));
   },
   onIdle(callback) {
     const now = performance.now();
@@ -122,19 +121,19 @@ export const browserSessionStorage: SavedSessionStorage = {
 };
 
 function writeRun(
-  storage: () => Storage,
+  storage: SafeStorage,
   key: string,
   text: string | null,
   details?: SavedRunDetails,
 ): boolean {
   const writeDetail = (suffix: string, value?: string | null): boolean =>
-    write(storage, key + suffix, value ? `${endOf(text)} ${value}` : null);
+    storage.write(key + suffix, value ? `${endOf(text)} ${value}` : null);
   // If the storage is nearly full, the run itself matters most, so the undo history makes room for it.
-  const savedHistory = read(storage, key + EARLIER_RUNS);
+  const savedHistory = storage.read(key + EARLIER_RUNS);
   writeDetail(EARLIER_RUNS, null);
-  if (!write(storage, key, text)) {
+  if (!storage.write(key, text)) {
     // The earlier run is still stored, and must keep its history.
-    write(storage, key + EARLIER_RUNS, savedHistory);
+    storage.write(key + EARLIER_RUNS, savedHistory);
     lacking?.add(storage);
     return false;
   }
@@ -150,7 +149,7 @@ function writeRun(
 function readDetail(text: string, suffix: string): string | null {
   const prefix = `${endOf(text)} `;
   const stored = STORAGES.toReversed().flatMap((storage) =>
-    [SESSION, SANDBOX].map((key) => read(storage, key + suffix)),
+    [SESSION, SANDBOX].map((key) => storage.read(key + suffix)),
   );
   return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
 }
@@ -181,10 +180,10 @@ export const browserHistory: BrowserHistory = {
   push: (hash, entry) => setAddress('pushState', hash, entry),
   replace(hash, entry) {
     if (hash === location.hash && isJsonEqual(entry, history.state)) return;
-    const isOfSession = read(() => sessionStorage, TAB_HASH_KEY) === location.hash;
+    const isOfSession = tabStorage.read(TAB_HASH_KEY) === location.hash;
     setAddress('replaceState', hash, entry);
     // It is still the same run, so a reload still restores it.
-    if (isOfSession) write(() => sessionStorage, TAB_HASH_KEY, location.hash);
+    if (isOfSession) tabStorage.write(TAB_HASH_KEY, location.hash);
   },
   onNavigate: (callback) => addEventListener('popstate', callback),
 };
@@ -197,42 +196,21 @@ function setAddress(method: 'pushState' | 'replaceState', hash: string, entry: H
   }
 }
 
-const PLAYLIST_KEY = 'paxoscope.order';
+const PLAYLIST_KEY = 'order';
 
 /** Per tab, so that two tabs can present different lectures. */
 export const browserPlaylistStorage: PlaylistStorage = {
-  load: () => parseSavedPlaylist(read(() => sessionStorage, PLAYLIST_KEY)),
+  load: () => parseSavedPlaylist(tabStorage.read(PLAYLIST_KEY)),
   save: (playlist) =>
-    void write(
-      () => sessionStorage,
+    void tabStorage.write(
       PLAYLIST_KEY,
       playlist && JSON.stringify({ ...playlist, isMigrated: true }),
     ),
-  isFromEarlierRelease: () =>
-    !read(() => sessionStorage, PLAYLIST_KEY)?.endsWith('"isMigrated":true}'),
+  isFromEarlierRelease: () => !tabStorage.read(PLAYLIST_KEY)?.endsWith('"isMigrated":true}'),
 };
 
 /** Also true when the browser restores a closed or discarded tab. */
 function isReload(): boolean {
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return visit !== undefined && visit.type !== 'navigate';
-}
-
-/** Even accessing the storage object can throw. */
-function read(storage: () => Storage, key: string): string | null {
-  try {
-    return storage().getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-function write(storage: () => Storage, key: string, text: string | null): boolean {
-  try {
-    if (text === null) storage().removeItem(key);
-    else storage().setItem(key, text);
-    return true;
-  } catch {
-    return false;
-  }
 }

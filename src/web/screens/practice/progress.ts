@@ -6,7 +6,7 @@ import {
   type Problem,
   type ProblemKind,
 } from '#coursework/practice/problems';
-import { layoutLocalStorage } from '../../services/browser';
+import { deviceStorage } from '../../services/storage';
 
 const KEY = 'practice';
 const MAX_REMEMBERED_ANSWERS = 200;
@@ -31,7 +31,7 @@ let latest: Progress = { kind: 'table', current: {}, scores: {}, answered: [], c
 /** Read afresh each time, because other tabs add to it. */
 export function loadProgress(): Progress {
   try {
-    return v.parse(progressSchema, JSON.parse(layoutLocalStorage.getItem(KEY) ?? ''));
+    return v.parse(progressSchema, JSON.parse(deviceStorage.read(KEY) ?? ''));
   } catch {
     return latest;
   }
@@ -40,7 +40,7 @@ export function loadProgress(): Progress {
 function update(change: (saved: Progress) => Partial<Progress>): Progress {
   const saved = loadProgress();
   latest = { ...saved, ...change(saved) };
-  layoutLocalStorage.setItem(KEY, JSON.stringify(latest));
+  deviceStorage.write(KEY, JSON.stringify(latest));
   return latest;
 }
 

@@ -1,20 +1,9 @@
 import { readTable } from '#coursework/practice/reading/readTable';
 import { formatTable } from '#coursework/practice/table';
-import { layoutLocalStorage } from '../../services/browser';
+import { createStoredText } from '../../services/storage';
 
-// The text in the form for one's own table, kept as it was typed.
-
-const KEY = 'practiceTable';
-
-/** Stands in for storage that is blocked. */
-let latest = '';
-
-export const loadDraft = (): string => layoutLocalStorage.getItem(KEY) ?? latest;
-
-export function saveDraft(text: string): void {
-  latest = text;
-  layoutLocalStorage.setItem(KEY, text);
-}
+/** The text in the form for one's own table, kept as it was typed. */
+export const { read: loadDraft, write: saveDraft } = createStoredText('practiceTable');
 
 /** The short form of a table, unless that would lose the notes on how it was read. */
 export function toLinkText(text: string): string {

@@ -1,34 +1,15 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { randomId } from '../../services/browser';
 import { useSessionPart } from '../../services/hooks/useSession';
+import { tabStorage } from '../../services/storage';
 import { getOwnUrl } from '../../services/url/pageUrl';
 import { createSpeakerHash } from '../../services/url/urlHash';
 import type { SpeakerWindowHandle } from './lecture/speaker/useSpeakerSync';
 
 /** Stores the id shared with the speaker window, so that it survives a reload. */
-const PAIR_ID_KEY = 'paxoscope.speaker';
+const PAIR_ID_KEY = 'speaker';
 /** Set while that window is open, so that a reload shows the audience no notes. */
-const CONNECTED_KEY = 'paxoscope.speaker.connected';
-
-function load(key: string): string | null {
-  try {
-    return sessionStorage.getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-function save(key: string, value: string | null): void {
-  try {
-    if (value === null) sessionStorage.removeItem(key);
-    else sessionStorage.setItem(key, value);
-  } catch {
-    // Without storage, the window is recognized by its opener after a reload.
-  }
-}
-
-/** Not a secret: it only distinguishes windows within one browser. */
-const createPairId = (): string =>
-  Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('');
+const CONNECTED_KEY = 'speaker.connected';
 
 interface SpeakerWindowControl {
   /** Null until a window has been opened. */
@@ -41,9 +22,9 @@ interface SpeakerWindowControl {
 export function useSpeakerWindow(): SpeakerWindowControl {
   const notices = useSessionPart('notices');
   const opened = useRef<Window | null>(null);
-  const [pairId, setPairId] = useState(() => load(PAIR_ID_KEY));
-  const [isConnected, setConnected] = useState(() => load(CONNECTED_KEY) !== null);
-  useEffect(() => save(CONNECTED_KEY, isConnected ? 'true' : null), [isConnected]);
+  const [pairId, setPairId] = useState(() => tabStorage.read(PAIR_ID_KEY));
+  const [isConnected, setConnected] = useState(() => tabStorage.read(CONNECTED_KEY) !== null);
+  useEffect(() => void tabStorage.write(CONNECTED_KEY, isConnected ? 'true' : null), [isConnected]);
   const speaker = useMemo(
     () =>
       pairId === null
@@ -53,7 +34,7 @@ export function useSpeakerWindow(): SpeakerWindowControl {
             getWindow: () => opened.current,
             setConnected,
             onTaken() {
-              save(PAIR_ID_KEY, null);
+              tabStorage.write(PAIR_ID_KEY, null);
               setConnected(false);
               setPairId(null);
             },
@@ -62,8 +43,8 @@ export function useSpeakerWindow(): SpeakerWindowControl {
   );
 
   const open = useCallback(() => {
-    const name = load(PAIR_ID_KEY) ?? pairId ?? createPairId();
-    save(PAIR_ID_KEY, name);
+    const name = tabStorage.read(PAIR_ID_KEY) ?? pairId ?? randomId();
+    tabStorage.write(PAIR_ID_KEY, name);
     setPairId(name);
     const url = getOwnUrl(createSpeakerHash(name));
     opened.current = window.open(url, `speaker-${name}`, 'popup,width=1180,height=780');

@@ -1,5 +1,5 @@
 import type { NumberedLesson } from '#engine/scenario/course/course';
-import { layoutLocalStorage } from '../browser';
+import { createStoredText } from '../storage';
 import { savePlaylistToContinue } from './playlistProgress';
 
 /** Lessons are started and finished; the scenario of an exercise is solved. */
@@ -14,28 +14,13 @@ type EntryKind = 'at' | 'read';
 /** Oldest first: milestones such as `finished:ID`, and the decks' entries. */
 export type CourseProgress = readonly string[];
 
-const KEY = 'progress';
-const listeners = new Set<() => void>();
-
-/** Read afresh each time, because other tabs add to it. */
-export const readProgressText = (): string => layoutLocalStorage.getItem(KEY) ?? '';
+const stored = createStoredText('progress');
+export const { read: readProgressText, subscribe: subscribeToProgress } = stored;
 
 export const parseProgress = (text = readProgressText()): CourseProgress =>
   text.split(' ').filter(Boolean);
 
-function save(progress: CourseProgress): void {
-  layoutLocalStorage.setItem(KEY, progress.join(' '));
-  for (const listener of listeners) listener();
-}
-
-export function subscribeToProgress(listener: () => void): () => void {
-  listeners.add(listener);
-  addEventListener('storage', listener);
-  return () => {
-    listeners.delete(listener);
-    removeEventListener('storage', listener);
-  };
-}
+const save = (progress: CourseProgress): void => stored.write(progress.join(' '));
 
 export function recordMilestone(milestone: Milestone, id: string): void {
   const [saved, word] = [parseProgress(), `${milestone}:${id}`];

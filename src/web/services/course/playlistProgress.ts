@@ -4,7 +4,7 @@ import {
   type SavedPlaylist,
   toSavedPlaylist,
 } from '#engine/session/lesson/savedPlaylist';
-import { layoutLocalStorage } from '../browser';
+import { deviceStorage } from '../storage';
 
 const KEY = 'progress.playlist';
 
@@ -15,16 +15,16 @@ export interface PlaylistToContinue extends SavedPlaylist {
 /** Null forgets it. */
 export function savePlaylistToContinue(playlist: ActivePlaylist | null): void {
   const saved = playlist && { ...toSavedPlaylist(playlist), title: playlist.title };
-  layoutLocalStorage.setItem(KEY, saved ? JSON.stringify(saved) : '');
+  deviceStorage.write(KEY, saved ? JSON.stringify(saved) : '');
 }
 
-export const hasPlaylistToContinue = (): boolean => Boolean(layoutLocalStorage.getItem(KEY));
+export const hasPlaylistToContinue = (): boolean => Boolean(deviceStorage.read(KEY));
 
 /** The unfinished playlist that was presented after any lesson, unless its draft has been deleted. */
 export function findPlaylistToContinue(
   drafts: readonly { readonly id: string }[],
 ): PlaylistToContinue | null {
-  const text = layoutLocalStorage.getItem(KEY);
+  const text = deviceStorage.read(KEY);
   const saved = parseSavedPlaylist(text);
   if (!text || !saved) return null;
   const isDeleted = saved.draftId && !drafts.some(({ id }) => id === saved.draftId);

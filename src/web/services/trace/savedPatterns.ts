@@ -1,4 +1,4 @@
-import { layoutLocalStorage } from '../browser';
+import { deviceStorage } from '../storage';
 
 const KEY = 'lines';
 
@@ -13,18 +13,18 @@ export function setLinkPatterns(patterns: string | null): void {
 
 /** The patterns last used for a file with this name. */
 export const loadFilePatterns = (name: string): string | null =>
-  layoutLocalStorage.getItem(`${KEY}:${name}`) || null;
+  deviceStorage.read(`${KEY}:${name}`) || null;
 
 export function saveFilePatterns(patterns: string, files: readonly { name: string }[]): void {
   // Pasted text has no name.
-  for (const { name } of files) if (name) layoutLocalStorage.setItem(`${KEY}:${name}`, patterns);
+  for (const { name } of files) if (name) deviceStorage.write(`${KEY}:${name}`, patterns);
 }
 
 /** The patterns that the user confirmed last, which are also tried on other files. */
-export const loadRecentPatterns = (): string | null => layoutLocalStorage.getItem(KEY) || null;
+export const loadRecentPatterns = (): string | null => deviceStorage.read(KEY) || null;
 
 export function saveRecentPatterns(patterns: string | null): void {
-  layoutLocalStorage.setItem(KEY, patterns ?? '');
+  deviceStorage.write(KEY, patterns ?? '');
 }
 
 /** A URL hash that shares the patterns without any log content. */

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
+import { tabStorage } from '../../../../services/storage';
 
-const START_TIME_KEY = 'paxoscope.speaker.began';
+const START_TIME_KEY = 'speaker.began';
 
 /** The time of day and the elapsed time. Clicking the elapsed time resets it. */
 export function LectureClock() {
@@ -10,13 +11,7 @@ export function LectureClock() {
     const timer = setInterval(() => setNow(Date.now()), 500);
     return () => clearInterval(timer);
   }, []);
-  useEffect(() => {
-    try {
-      sessionStorage.setItem(START_TIME_KEY, String(began));
-    } catch {
-      // Without storage, the timer restarts after a reload.
-    }
-  }, [began]);
+  useEffect(() => void tabStorage.write(START_TIME_KEY, String(began)), [began]);
   return (
     <div className="speaker-clock">
       <button type="button" title="Begin anew" onClick={() => setBegan(Date.now())}>
@@ -28,13 +23,7 @@ export function LectureClock() {
   );
 }
 
-function loadStartTime(): number {
-  try {
-    return Number(sessionStorage.getItem(START_TIME_KEY)) || Date.now();
-  } catch {
-    return Date.now();
-  }
-}
+const loadStartTime = (): number => Number(tabStorage.read(START_TIME_KEY)) || Date.now();
 
 /** For example, "12:05" or "1:02:05". */
 function formatElapsed(ms: number): string {

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { isOwnRun } from '#engine/history/slides';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { getCaption } from '#engine/session/views/caption';
+import { randomId } from '../../../../services/browser';
 import {
   type PresentationContext,
   runSpeakerCommand,
@@ -15,7 +16,7 @@ import type {
   MessageFromSpeaker,
   PresentationStatus,
 } from './speakerMessages';
-import { createRandomId, openWindowChannel, type WindowChannel } from './windowChannel';
+import { openWindowChannel, type WindowChannel } from './windowChannel';
 
 export interface SpeakerWindowHandle {
   /** The id that both windows share. */
@@ -47,7 +48,7 @@ function connectToSpeaker(
   presentation: PresentationContext,
   speaker: SpeakerWindowHandle,
 ): () => void {
-  const ownId = createRandomId();
+  const ownId = randomId();
   const channel: WindowChannel<MessageFromPresentation> = openWindowChannel<
     MessageFromPresentation,
     MessageFromSpeaker | MessageFromPresentation

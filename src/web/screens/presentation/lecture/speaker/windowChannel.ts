@@ -1,3 +1,5 @@
+import { randomId } from '../../../../services/browser';
+
 /** A message channel between two windows of one browser. */
 export interface WindowChannel<Message> {
   /** Does nothing once the line is closed: a message may still be in preparation at that point. */
@@ -15,10 +17,6 @@ interface ChannelPacket {
   readonly word: unknown;
 }
 
-/** Not a secret: it only distinguishes windows within one browser. */
-export const createRandomId = (): string =>
-  Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('');
-
 /**
  * Sends each message over both a BroadcastChannel, which reaches a window whoever opened it, and
  * `postMessage`, which works for pages without an origin. Duplicates are delivered once.
@@ -29,7 +27,7 @@ export function openWindowChannel<Outgoing, Incoming>(
   partner: () => Window | null,
   onReceive: (message: Incoming) => void,
 ): WindowChannel<Outgoing> {
-  const ownId = createRandomId();
+  const ownId = randomId();
   const lastSeqBySender = new Map<string, number>();
   let sentCount = 0;
   let isClosed = false;
