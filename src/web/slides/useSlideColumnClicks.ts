@@ -4,7 +4,7 @@ import type { SlideOptions } from '#engine/session/lesson/slideOptions';
 import type { TimelineSource } from '../diagrams/timeline/model/arrows/timelineSource';
 import type { TimelineTarget } from '../diagrams/timeline/types/targets';
 import type { TimelineModel } from '../diagrams/timeline/types/timelineModel';
-import type { TimelineAction } from '../diagrams/timeline/view/useTimelinePointer';
+import type { TimelineAction } from '../diagrams/timeline/view/pointerTypes';
 import { ClickActionsContext } from '../services/clicks/clickActions';
 import { useDownload } from '../services/hooks/useDownload';
 import { useProtocolTerms } from '../services/hooks/useVocabulary';

@@ -1,7 +1,7 @@
 import type { PictureName } from '#engine/narration/facts/pictures';
 import { canVisitSlot } from '#engine/session/state/visit';
 import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
-import type { TimelineAction } from '../../diagrams/timeline/view/useTimelinePointer';
+import type { TimelineAction } from '../../diagrams/timeline/view/pointerTypes';
 import { useHasDetails, usePageSession } from '../../services/hooks/useSession';
 import { useProtocolTerms } from '../../services/hooks/useVocabulary';
 import type { TimelineView } from './useTimelineView';
