@@ -40,7 +40,6 @@ describe('a new world', () => {
     ]);
     expect(world).toMatchObject({ now: 0, sent: 0, wires: [], timers: [] });
     expect(toyKernel.next(world)).toBeNull();
-    expect(toyKernel.enabled(world)).toEqual([]);
   });
 });
 
@@ -77,21 +76,7 @@ describe('delivery', () => {
     ]);
   });
 
-  test('enabled lists deliveries in order of arrival, then timers in order of firing', () => {
-    const world = applyActions(
-      createToyWorld(),
-      setTimerAction(2, 'a', [1, 1]),
-      addAction(1),
-      setTimerAction(1, 'b', [0, 0]),
-    );
-    const enabled = toyKernel.enabled(world);
-    expect(enabled.map(({ type }) => type)).toEqual(['deliver', 'deliver', 'fire', 'fire']);
-    expect(enabled.slice(2)).toMatchObject([{ timer: 'b' }, { timer: 'a' }]);
-    const times = enabled.map(({ at }) => at);
-    expect(times[0]).toBeLessThanOrEqual(times[1] as number);
-  });
-
-  test('next is the earliest enabled event; a delivery precedes a timer at the same time', () => {
+  test('next is the earliest event; a delivery precedes a timer at the same time', () => {
     const start = createToyWorld({ weather: { ...RELIABLE_NETWORK, delay: [7, 7] } });
     expect(
       toyKernel.next(applyActions(start, addAction(1), setTimerAction(3, 'same', [7, 7])))?.type,
@@ -242,7 +227,7 @@ describe('pause and resume', () => {
   });
 
   test('handles nothing while the other nodes continue', () => {
-    expect(toyKernel.enabled(paused).map(({ type }) => type)).toEqual(['deliver']);
+    expect(toyKernel.next(paused)).toMatchObject({ type: 'deliver' });
     const still = getIdleWorld(paused);
     expect(getCounts(still)).toEqual([1, 0, 1]);
     expect(still.wires.map(({ to }) => to)).toEqual([2]);
@@ -414,9 +399,9 @@ describe('manual delivery', () => {
     setTimerAction(1, 'a', [1, 1]),
   );
 
-  test('nothing happens by itself, and everything is enabled', () => {
+  test('nothing happens by itself, and everything waits', () => {
     expect(toyKernel.next(world)).toBeNull();
-    expect(toyKernel.enabled(world)).toHaveLength(3);
+    expect([...world.wires, ...world.timers]).toHaveLength(3);
   });
 
   test('a manual action happens now', () => {
@@ -433,7 +418,6 @@ describe('manual delivery', () => {
   test('time passes only by waiting', () => {
     const later = toyKernel.step(world, { type: 'wait', at: 50_000 }).world;
     expect(later).toEqual({ ...world, now: 50_000 });
-    expect(toyKernel.enabled(later).map(({ at }) => at)).toEqual([50_000, 50_000, 50_000]);
   });
 });
 
@@ -619,11 +603,21 @@ describe('for any sequence of events,', () => {
     );
   });
 
-  test('every enabled event is possible, and next is the earliest one', () => {
+  test('every waiting event is possible, and next is the earliest one', () => {
     fc.assert(
       fc.property(fc.nat(), networkConditions, turns, (seed, conditions, plan) => {
         const { world } = worldsOf(createToyWorld({ seed, weather: conditions }), plan);
-        const enabled = toyKernel.enabled(world);
+        const statusOf = (address) => world.nodes.find((node) => node.address === address).status;
+        const deliveries = world.wires
+          .filter(({ to }) => statusOf(to) !== 'paused')
+          .map(({ id, at }) => ({ type: 'deliver', wire: id, at }));
+        const timeouts = world.timers
+          .filter(({ node }) => statusOf(node) === 'up')
+          .map(({ node, name, at }) => ({ type: 'fire', node, timer: name, at }));
+        const enabled = [...deliveries, ...timeouts].map((event) => ({
+          ...event,
+          at: Math.max(event.at, world.now),
+        }));
         for (const event of enabled) expect(() => toyKernel.step(world, event)).not.toThrow();
         const next = toyKernel.next(world);
         if (next === null) expect(enabled).toEqual([]);

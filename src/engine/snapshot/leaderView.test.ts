@@ -106,7 +106,7 @@ describe('a slot', () => {
     expect(getSlotView(asked, 1, 1)).toMatchObject({
       status: 'accepted',
       decided: null,
-      proposal: { value: 'A', reported: null, votes: [1], majority: 2, sendCount: 1 },
+      proposal: { value: 'A', reported: null, votes: [1], majority: 2 },
     });
     expect(getSlotView(asked, 2, 1)).toMatchObject({ status: 'accepted', proposal: null });
     const counted = playToEnd([

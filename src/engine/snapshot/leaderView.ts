@@ -5,7 +5,7 @@ import type { Snapshot } from '../scenario/run';
 import { getServerContext } from './serverView';
 
 /** @throws TypeError if the protocol has no leader */
-export function getLeaderPresenter({ protocol }: Snapshot) {
+function getLeaderPresenter({ protocol }: Snapshot) {
   const { leader } = getPresenter(protocol);
   if (!leader) throw new TypeError(`The protocol ${protocol} has no leader.`);
   return leader;

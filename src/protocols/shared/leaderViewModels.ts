@@ -82,8 +82,6 @@ export interface ProposalView {
   /** Counted voters that never accepted it, which only a bug can cause. */
   readonly invalidVotes: readonly Address[];
   readonly majority: number;
-  /** How many times its P2A has been sent. */
-  readonly sendCount: number;
 }
 
 /** An acceptor's report on one slot in its promise. */

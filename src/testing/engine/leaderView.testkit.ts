@@ -1,9 +1,10 @@
 import type { Snapshot } from '#engine/scenario/run';
-import { getLeaderPresenter } from '#engine/snapshot/leaderView';
 import { getServerContext } from '#engine/snapshot/serverView';
+import { getSlotView as getMultiSlotView } from '#protocols/multi/presenter/leader';
 import type { SlotView } from '#protocols/shared/leaderViewModels';
 import type { Address } from '#simulator/address';
 
+/** What a server of Multi-Paxos holds for one slot. */
 export function getSlotView(snapshot: Snapshot, server: Address, slot: number): SlotView {
-  return getLeaderPresenter(snapshot).getSlotView(getServerContext(snapshot, server), slot);
+  return getMultiSlotView(getServerContext(snapshot, server), slot);
 }

@@ -99,9 +99,9 @@ function proposalOf(
   const { proposals, ballot } = leader.context;
   const proposal = getAt(proposals, slot);
   if (!proposal) return null;
-  const { value, reported, votes, attempts } = proposal;
+  const { value, reported, votes } = proposal;
   const voters = getVoters(slot, { ballot, value });
   const invalidVotes = votes.filter((voter) => !voters.includes(voter));
   const majority = majoritySize(servers.length);
-  return { value, reported, votes, invalidVotes, majority, sendCount: attempts };
+  return { value, reported, votes, invalidVotes, majority };
 }

@@ -98,7 +98,7 @@ function proposalOf(
 ): ProposalView | null {
   const commander = commanders.findLast(({ context }) => context.slot === slot)?.context;
   if (!commander) return null;
-  const { value, ballot, waitfor, attempts, configuration } = commander;
+  const { value, ballot, waitfor, configuration } = commander;
   const votes = configuration.acceptors.filter((acceptor) => !waitfor.includes(acceptor));
   const voters = getVoters(slot, { ballot, value });
   const wanted = leader && getAt(leader.context.proposals, slot);
@@ -108,6 +108,5 @@ function proposalOf(
     votes,
     invalidVotes: votes.filter((voter) => !voters.includes(voter)),
     majority: majoritySize(configuration.acceptors.length),
-    sendCount: attempts,
   };
 }

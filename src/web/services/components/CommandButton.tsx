@@ -1,20 +1,17 @@
 import type { ReactNode } from 'react';
 import type { PageCommandId } from '../commands/pageCommands';
 import { useCommand } from '../hooks/useCommand';
-import type { PanelName } from '../layout';
 
 interface CommandButtonProps {
   readonly command: PageCommandId;
   readonly className?: string;
-  /** The panel that the command applies to, if the button is in one. */
-  readonly panel?: PanelName;
   /** The icon, and a label if there is room. */
   readonly children: ReactNode;
 }
 
 /** A button for a page command. Its tooltip shows the keyboard shortcut. */
-export function CommandButton({ command, className = '', panel, children }: CommandButtonProps) {
-  const { label, title, isPossible, perform } = useCommand(command, panel);
+export function CommandButton({ command, className = '', children }: CommandButtonProps) {
+  const { label, title, isPossible, perform } = useCommand(command);
   return (
     <button
       type="button"

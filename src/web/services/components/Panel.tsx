@@ -15,8 +15,6 @@ interface PanelProps {
   readonly name: string;
   /** The heading, if it is not the name. */
   readonly title?: string;
-  /** What the panel shows at the moment, such as "S3, instance 2". */
-  readonly subtitle?: string;
   /** Shown to the right of the heading. */
   readonly tools?: ReactNode;
   /** The panel cannot be maximized. */
@@ -29,7 +27,6 @@ interface PanelProps {
 export function Panel({
   name,
   title = name,
-  subtitle,
   tools,
   fixed = false,
   isRegion = true,
@@ -47,7 +44,6 @@ export function Panel({
           </h2>
           {tabs}
           {tabs && panel && <MaximizeButton panel={panel} />}
-          {subtitle && <span className="panel-subtitle">{subtitle}</span>}
           {tools}
         </header>
       )}
