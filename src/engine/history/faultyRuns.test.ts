@@ -4,13 +4,13 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import { findEvidenceProblems } from '#testing/claims/evidence.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { PROTOCOLS, playFaultyRun } from '#testing/engine/faultyRuns.testkit';
-import { layOut, listBandNames } from '#testing/engine/narration/clicks.testkit';
+import { listBandNames } from '#testing/engine/narration/clicks.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { findBandProblems } from '#testing/web/diagrams/bandTruth.testkit';
 import {
-  buildFocusedTimeline,
-  ROUND_OPTIONS,
-} from '../../web/diagrams/timeline/model/focusedTimeline';
+  buildSandboxTimeline,
+  layOutSandboxTimeline,
+} from '#testing/web/diagrams/sandboxPicture.testkit';
 import { explainRun } from '../narration/facts/explainRun';
 import { getOutcomeScope } from '../narration/facts/outcomeScope';
 import { describeOutcome } from '../narration/sentences/outcome';
@@ -58,12 +58,18 @@ function checkOutcomes({ branch, sourceAt }, seed) {
 }
 
 /** At a dozen moments from the first fault on, the bands are true, complete and in order. */
-function checkBands({ branch: { length, trace }, sourceAt }, seed) {
+async function checkBands({ branch: { length, trace }, sourceAt, open }, seed) {
+  const session = await open();
   const laptop = { width: 1318, height: 380, em: 14 };
   const [first] = trace.actions;
   for (const at of [...range(first, length, Math.ceil((length - first + 1) / 12)), length]) {
     const source = sourceAt(at);
-    const layout = layOut(buildFocusedTimeline(source, ROUND_OPTIONS), source, laptop);
+    session.playback.seek(at);
+    const layout = layOutSandboxTimeline(
+      session,
+      laptop,
+      buildSandboxTimeline(session, 'messages'),
+    );
     const about = `seed ${seed}, event ${at}: ${listBandNames(layout).join(' | ')}`;
     expect(findBandProblems(source, layout), about).toEqual([]);
   }
@@ -73,11 +79,11 @@ describe.each(PROTOCOLS)('in %s', (protocol) => {
   testSeeds(
     'the lags, outcomes and bands of a faulty run are true',
     40,
-    (seed) => {
+    async (seed) => {
       const run = playFaultyRun(protocol, seed);
       checkLags(run, seed);
       checkOutcomes(run, seed);
-      checkBands(run, seed);
+      await checkBands(run, seed);
     },
     0,
   );

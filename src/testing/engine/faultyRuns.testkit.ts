@@ -24,9 +24,10 @@ export const OUTAGES = {
   'cut link': (node, [from]) => [{ type: 'cut', link: { from, to: node } }, { type: 'heal' }],
 };
 
-/** A new run of the sandbox without a session around it, which is many times faster. */
+/** A new run of the sandbox that is played without its session, which is many times faster. */
 export function openBareRun(options) {
-  const { scenario } = openTestSandbox(options).state();
+  const { session, state } = openTestSandbox(options);
+  const { scenario } = state();
   const branch = createBranch(createRun(scenario));
   const servers = branch.snapshot.world.nodes.map(({ address }) => address);
   const isWaiting = () => branch.snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null);
@@ -58,8 +59,13 @@ export function openBareRun(options) {
     snapshot: branch.snapshotAt(at),
     vocabulary: 'papers' as const,
   });
+  /** The session with the run so far, as a link would open it. */
+  async function open() {
+    await session.openRunPath(scenario, null, branch.runPath(), branch.eventIndex, null);
+    return session;
+  }
   for (const event of simulateFirstElection(branch.run)) branch.apply(event);
-  return { branch, servers, act, step, wait, call, put, sourceAt };
+  return { branch, servers, act, step, wait, call, put, sourceAt, open };
 }
 
 /** One or two faults at any moment of a request, some more requests, the repairs and a last request. */

@@ -1,16 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { FILTER, layOut, listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
-import { buildFocusedTimeline } from '../../../web/diagrams/timeline/model/focusedTimeline';
+import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { blendLayouts } from '../../../web/diagrams/timeline/view/useSlidingLayout';
 import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls';
-import { getForecast } from '../../session/views/forecast';
 import { getLeaders } from '../../snapshot/requestOutlook';
 import { findHoldUp, findWipedServers } from '../sentences/holdUp';
 import { summarizeViolation } from '../sentences/violationSummaries';
-import { findBandEnd } from './divideIntoBands';
 
 const getLabels = (run) => run.layout().labels.map(({ request }) => getText(request.rows));
 const getWires = (run, kind) =>
@@ -128,23 +125,6 @@ test('a server that crashed after its vote counts by that vote', () => {
 });
 
 describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
-  function layOutWithPlan(run) {
-    const source = run.source();
-    const forecast = getForecast(run.session.record, source, true);
-    expect(forecast).not.toBeNull();
-    const options = { filter: FILTER, drawsBands: true };
-    const model = buildFocusedTimeline(source, options);
-    const eventIndex = findBandEnd(
-      forecast,
-      model.openSlot,
-      source.eventIndex,
-      model.story.open.firstStep,
-    );
-    const snapshot = forecast.records.snapshotAt(eventIndex);
-    const plan = buildFocusedTimeline({ ...source, ...forecast, eventIndex, snapshot }, options);
-    return layOut({ ...model, plan }, source);
-  }
-
   test.each(['a Put', 'the recovery from a crash'])(
     'holds still during %s, and neither draws nor records what is to come',
     { tags: ['slow'] },
@@ -161,7 +141,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
       const places = new Map();
       let bandStart = null;
       function check() {
-        const { arrows, model } = layOutWithPlan(run);
+        const { arrows, model } = run.layout('messages');
         // The picture changes only when a band closes.
         if (model.story.open.firstStep !== bandStart) places.clear();
         bandStart = model.story.open.firstStep;
@@ -186,9 +166,9 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     const run = openRun({ protocol });
     run.call();
     run.step(6);
-    const before = layOutWithPlan(run);
+    const before = run.layout('messages');
     run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] ?? 1 });
-    const after = layOutWithPlan(run);
+    const after = run.layout('messages');
     const { id } = before.arrows.findLast(({ arrow }) => arrow.status === 'delivered').arrow;
     const getTip = ({ arrows }) => arrows.find(({ arrow }) => arrow.id === id).x2;
     expect(Math.abs(getTip(after) - getTip(before))).toBeGreaterThan(1);

@@ -4,7 +4,7 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { NO_OP } from '#protocols/shared/value';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
-import { buildPicture, openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { getCaptionSubject } from '../../session/views/subject';
@@ -315,10 +315,10 @@ test('holes that are filled one after the other are told together, and each roun
   expect(close(run)).toBe(
     'No-ops filled the holes in instances 1 and 2, so pear could be applied.',
   );
-  const [prepare] = buildPicture(run.source(), 'messages').phases;
+  const [prepare] = run.model('messages').phases;
   expect(prepare.heading.map(({ text }) => text)).toEqual(['prepare', '1.S1', 'wants', 'no-op']);
   expect(choosePicture(run.state()).picture).toBe('instances');
-  const { columns } = buildPicture(run.source(), 'instances').columns;
+  const { columns } = run.model('instances').columns;
   expect(columns.map(({ footer = [] }) => getText([footer]))).toEqual([
     '',
     'waits',
@@ -475,7 +475,7 @@ test('a catch-up is credited to the server whose promise had the value', { tags:
   const call = { op: 'get', key: 'a', value: '', servers: [5] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   expect(close(run)).toContain('S5 caught up on instance 0 from S3’s promise');
-  const names = buildPicture(run.source(), 'instances').columns.columns.map(({ name }) => name);
+  const names = run.model('instances').columns.columns.map(({ name }) => name);
   expect(names).toContain('S5 catches up on instance 0 from S3');
 });
 

@@ -1,16 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { layOut, listBandNames } from '#testing/engine/narration/clicks.testkit';
+import { listBandNames } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import {
-  buildFocusedTimeline,
-  ROUND_OPTIONS,
-} from '../../../web/diagrams/timeline/model/focusedTimeline';
+import { LOW_BOX, layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { findConnectedLeader } from '../../narration/facts/busyRunQueries';
 import { listCatchUps } from '../../narration/facts/catchUps';
-import { resolveCaption } from '../views/caption';
 
 const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
   ['proposer', 'follower'].flatMap((victim) =>
@@ -41,15 +37,8 @@ function beginOutage(sandbox, { fault, victim }) {
 }
 
 /** The bands and labels that have found room. */
-function readPicture({ state, session }) {
-  const { evidence } = resolveCaption(state(), session.record);
-  const layout = layOut(
-    buildFocusedTimeline(
-      { ...state(), records: session.record, vocabulary: 'papers' },
-      { ...ROUND_OPTIONS, isBusy: true, evidence },
-    ),
-    state(),
-  );
+function readPicture({ session }) {
+  const layout = layOutSandboxTimeline(session, LOW_BOX);
   return [
     ...listBandNames(layout),
     ...layout.labels.map(({ request }) => getText(request.rows)),

@@ -1,66 +1,16 @@
-import { choosePicture } from '#engine/narration/facts/choosePicture';
 import { findStopToPlay } from '#engine/narration/stops/rest';
-import { getHighestSlot } from '#engine/snapshot/logCells';
-import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { describeMessage } from '#protocols/registry/presenters';
-import { measureRunningLog } from '../../../web/diagrams/log/model/logEdge';
-import { RUNNING_LOG_OPTIONS } from '../../../web/diagrams/log/model/runningLog';
-import { layoutSharedRows, SANDBOX_ROOM } from '../../../web/diagrams/rowScale';
-import { measurePlot } from '../../../web/diagrams/timeline/layout/geometry/geometry';
-import { layoutTimeline } from '../../../web/diagrams/timeline/layout/layout';
-import {
-  buildBallotsTimeline,
-  buildInstancesTimeline,
-} from '../../../web/diagrams/timeline/model/columns/columnTimeline';
-import { buildFocusedTimeline } from '../../../web/diagrams/timeline/model/focusedTimeline';
 import { getBandName } from '../../../web/diagrams/timeline/types/bands';
+import {
+  buildSandboxTimeline,
+  LOW_BOX,
+  layOutSandboxTimeline,
+} from '../../web/diagrams/sandboxPicture.testkit';
 import { openTestSandbox } from '../session/sandbox.testkit';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
-/** The joined timeline and log on a low laptop beside the sidebar. */
-const PICTURE = { width: 1012, height: 263, em: 14 };
-
-export function layOut(model, source, picture = PICTURE, undrawnLanes = []) {
-  const { snapshot, scenario } = source;
-  const log = {
-    snapshot,
-    scenario,
-    labels: getProtocolLabels(snapshot.protocol),
-    ...RUNNING_LOG_OPTIONS,
-  };
-  const rows = layoutSharedRows(
-    picture,
-    picture.em,
-    [...undrawnLanes, ...model.lanes.map(({ id }) => id)],
-    snapshot.world.nodes.length,
-    measureRunningLog(log, source),
-    SANDBOX_ROOM,
-  );
-  const box = { ...picture, width: picture.width * (1 - rows.logShare) };
-  return layoutTimeline(model, {
-    width: measurePlot(box, model.lanes, 'compact', rows.fontSize).plotWidth,
-    height: picture.height / rows.fontSize,
-    laneScale: rows.scale,
-    nameWidth: measurePlot(box, model.lanes, 'compact', rows.fontSize).nameWidth,
-    zoom: 1,
-    maxStretch: 4,
-    spacing: 'even',
-  });
-}
 
 export const listBandNames = ({ bands }) => bands.map(({ band }) => getBandName(band));
-
-export function buildPicture(source, picture) {
-  if (picture === 'instances')
-    return buildInstancesTimeline(source, { showsMessages: true, explainsWaiting: true });
-  if (picture === 'ballots')
-    return buildBallotsTimeline(
-      source,
-      choosePicture(source).contestedSlot ?? getHighestSlot(source.snapshot),
-      { isWholeStory: true },
-    );
-  return buildFocusedTimeline(source, { filter: FILTER, drawsBands: true });
-}
 
 /** A new run in the sandbox that is stepped by hand, and plays quickly when it is left to rest. */
 export function openRun(options) {
@@ -105,9 +55,10 @@ export function openRun(options) {
       }
       return stops;
     },
-    /** Of the picture that the product chooses. */
-    layout: (picture = choosePicture(state()).picture) =>
-      layOut(buildPicture(source(), picture), state()),
+    /** By default, of the picture that the page shows. */
+    model: (picture?) => buildSandboxTimeline(session, picture),
+    layout: (picture?, box = LOW_BOX) =>
+      layOutSandboxTimeline(session, box, buildSandboxTimeline(session, picture)),
   };
 }
 

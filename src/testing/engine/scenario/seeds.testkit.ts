@@ -9,13 +9,13 @@ import { TEST_SCALE } from '../../lib/scale.testkit';
 export function testSeeds(
   title: string,
   count: number,
-  check: (offset: number) => void,
+  check: (offset: number) => void | Promise<void>,
   fast = Math.floor(count / 20),
 ): void {
   const register = (from: number, to: number, tags: string[]) => {
     if (from >= to) return;
-    test(`${title}, seeds ${from + 1} to ${to}`, { tags }, () => {
-      for (let offset = from; offset < to; offset++) check(offset);
+    test(`${title}, seeds ${from + 1} to ${to}`, { tags }, async () => {
+      for (let offset = from; offset < to; offset++) await check(offset);
     });
   };
   // Only the longest runs have so few seeds that a sample rounds them down to none.

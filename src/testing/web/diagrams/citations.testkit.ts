@@ -1,10 +1,5 @@
-import { resolveCaption } from '#engine/session/views/caption';
-import {
-  buildFocusedTimeline,
-  ROUND_OPTIONS,
-} from '../../../web/diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { layOut } from '../../engine/narration/clicks.testkit';
+import { buildSandboxTimeline, layOutSandboxTimeline } from './sandboxPicture.testkit';
 
 /** The timeline with its log, beside the sidebar at 1366×768 and in an embed of 720×450. */
 export const SCREENS = {
@@ -13,17 +8,8 @@ export const SCREENS = {
 };
 
 /** *Messages* as it stands under the run's caption. */
-export function layOutCaptioned({ state, session: { record } }, screen = SCREENS.laptop) {
-  const source = { ...state(), records: record, vocabulary: 'papers' as const };
-  const { evidence } = resolveCaption(source, record);
-  const { point, slide: index } = source.lesson;
-  const slide = point && { point, at: record.getSlideEventIndex(index) };
-  return layOut(
-    buildFocusedTimeline(source, { ...ROUND_OPTIONS, evidence, slide }),
-    source,
-    screen,
-  );
-}
+export const layOutCaptioned = ({ session }, screen = SCREENS.laptop) =>
+  layOutSandboxTimeline(session, screen, buildSandboxTimeline(session, 'messages'));
 
 export const listLabels = ({ labels }) => labels.map(({ request }) => getText(request.rows));
 

@@ -1,32 +1,16 @@
 import { getShownPicture } from '#engine/session/state/lookBack';
 import { resolveCaption } from '#engine/session/views/caption';
-import { getForecast } from '#engine/session/views/forecast';
-import { getSubject } from '#engine/session/views/subject';
 import { getMessageSlot } from '#engine/snapshot/messageTitles';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { formatAddress } from '#simulator/address';
-import { buildCaptionedColumns } from '../../../web/diagrams/timeline/model/columns/captionedColumns';
 import { listMessageIds } from '../../../web/diagrams/timeline/model/columns/columnParts';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { layOut } from '../../engine/narration/clicks.testkit';
 import { SCREENS } from './citations.testkit';
+import { layOutSandboxTimeline } from './sandboxPicture.testkit';
 
 /** The picture that the sandbox chooses, as it stands under the run's caption. Null if that is *Messages*. */
-export function layOutShownColumns({ state, source, session: { record } }) {
-  const picture = getShownPicture(state(), false);
-  if (picture !== 'ballots' && picture !== 'instances') return null;
-  const followsScript = state().lesson.slides > 0;
-  const futureTrace = followsScript ? getForecast(record, source(), true)?.trace : undefined;
-  const model = buildCaptionedColumns({ ...source(), futureTrace }, picture, {
-    evidence: resolveCaption(state(), record).evidence,
-    describedEvent: getSubject(state(), record).describedEvent ?? undefined,
-    followsScript,
-    showsRoles: true,
-  });
-  // The sandbox keeps the clients' room in every picture.
-  const clients = state().snapshot.world.clerks.map(({ address }) => address);
-  return layOut(model, state(), SCREENS.laptop, clients).columns;
-}
+export const layOutShownColumns = ({ session }) =>
+  layOutSandboxTimeline(session, SCREENS.laptop).columns;
 
 /** The citations that have neither a mark, nor a column for their whole round, nor a place in a footer or the clients' line. */
 export function findColumnProblems(run) {

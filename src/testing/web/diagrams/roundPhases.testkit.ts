@@ -7,7 +7,7 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
 import { getTokenBox, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { buildPicture, layOut } from '../../engine/narration/clicks.testkit';
+import { layOutSandboxTimeline } from './sandboxPicture.testkit';
 
 /** The picture in windows of 1366×650, beside the sidebar, and 1024×768. */
 export const PICTURES = [
@@ -91,8 +91,8 @@ function findStrayHeadings({ phases, arrows, lanes }) {
 /** Checks that the tallies at a stop are true, that labels are at their senders, and that no texts overlap. Returns the number of tallies. */
 export function checkPhases(run, about) {
   const state = run.state();
-  const messages = buildPicture(run.source(), 'messages');
-  const ballots = buildPicture(run.source(), 'ballots');
+  const messages = run.model('messages');
+  const ballots = run.model('ballots');
   // A phase that goes on in a later column is counted in full only there.
   const columnTallies = new Map(
     (ballots.columns?.columns ?? [])
@@ -105,7 +105,7 @@ export function checkPhases(run, about) {
     state.snapshot.facts.instances.size === 1;
   const checked = [...messages.phases, ...(isOnlySlot ? lastTallies : [])];
   const layouts = [messages, ballots].flatMap((model) =>
-    PICTURES.map((picture) => layOut(model, state, picture)),
+    PICTURES.map((picture) => layOutSandboxTimeline(run.session, picture, model)),
   );
   const found = [
     ...findFalseTallies(state, messages.openSlot, checked),

@@ -7,7 +7,7 @@ import {
 } from '../../../web/diagrams/timeline/layout/geometry/geometry';
 import { layoutTimeline } from '../../../web/diagrams/timeline/layout/layout';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { buildPicture, layOut } from '../../engine/narration/clicks.testkit';
+import { layOutSandboxTimeline } from './sandboxPicture.testkit';
 
 /** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */
 export const LAPTOP = { width: 1318, height: 330, em: 15 };
@@ -63,8 +63,11 @@ function countCrossingArrows({ arrows, labels }) {
  */
 export function checkRoundLabels(run, about) {
   const state = run.state();
-  const model = buildPicture(run.source(), 'messages');
-  const layouts = { laptop: layOut(model, state, LAPTOP), phone: layOutOnPhone(model) };
+  const model = run.model('messages');
+  const layouts = {
+    laptop: layOutSandboxTimeline(run.session, LAPTOP, model),
+    phone: layOutOnPhone(model),
+  };
   for (const [screen, layout] of Object.entries(layouts))
     expect(
       [...findMisplacedLabels(layout), ...findCrowdedCrosses(layout)],

@@ -17,7 +17,7 @@ import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { getProtocol } from '#protocols/registry/protocols';
 import { getNodeKvState } from '#protocols/registry/serverQueries';
 import { runCliJson } from '#testing/cli/runCli.testkit';
-import { buildPicture } from '#testing/engine/narration/clicks.testkit';
+import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { fakeDrafts } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { openTab, reopenTab } from '#testing/web/startup/tab.testkit';
@@ -311,11 +311,11 @@ test('a slide may ask for each of the timeline’s pictures', () => {
 });
 
 test('the slides that ask for those pictures draw the same facts', async () => {
-  const { session, state } = await openTestPage('view=stage');
+  const { session } = await openTestPage('view=stage');
   await session.scenarios.openText(JSON.stringify(pictureKeys));
   function draw(slide, picture) {
     session.lessonPlayer.goToSlide(slide);
-    return buildPicture({ ...state(), records: session.record, vocabulary: 'papers' }, picture);
+    return buildSandboxTimeline(session, picture);
   }
   const listNames = ({ columns }) => columns.columns.map(({ name }) => name).join('|');
   expect(draw(0, 'messages').arrows).not.toEqual([]);

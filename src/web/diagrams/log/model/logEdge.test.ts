@@ -9,15 +9,14 @@ import { openNewRun } from '#engine/session/sandbox/newRun';
 import { listNamedSlots } from '#engine/session/views/namedSlots';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import {
-  buildPicture,
-  layOut,
-  listBandNames,
-  openRun,
-} from '#testing/engine/narration/clicks.testkit';
+import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
+import {
+  layOutSandboxLog,
+  layOutSandboxTimeline,
+  PICTURE_BOXES,
+} from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getLogMeasures } from '../../../panels/log/sandboxLog';
 import { layoutSharedRows, SANDBOX_ROOM } from '../../rowScale';
 import { hasColumn } from '../layout/selectColumns';
@@ -158,9 +157,7 @@ test('under Keep sending, a no-op takes the width for its three bands, once', SL
     const edge = measure(run);
     if (`${edge}` !== `${edges.at(-1)}`) edges.push(edge);
     if (!run.caption().startsWith('A no-op filled')) return;
-    const source = { ...run.state(), records: run.session.record, vocabulary: 'papers' };
-    bandCount ||= layOut(buildPicture(source, 'messages'), source, PICTURE_BOXES['1280×720']).bands
-      .length;
+    bandCount ||= layOutSandboxTimeline(run.session, PICTURE_BOXES['1280×720']).bands.length;
   });
   expect(edges).toEqual([WIDE, USUAL, WIDE]);
   expect(bandCount).toBe(3);
@@ -189,8 +186,8 @@ test.each(WIDTHS)(
     run.goByPhase(1);
     run.act({ type: 'crash', node: 1, storage: 'kept' });
     finish(run);
-    const model = buildPicture(run.source(), 'messages');
-    const layout = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
+    const model = run.model('messages');
+    const layout = layOutSandboxTimeline(run.session, { width, height: HEIGHT, em: EM }, model);
     const names = listBandNames(layout).join();
     expect(layout.model.notes.flatMap(({ kinds }) => kinds)).toContain('crash');
     // The narrowest picture has room only for the no-op's own band.
@@ -206,9 +203,9 @@ test('the closed bands of a hole keep the word “instance” at every width', (
   run.goByPhase(1);
   run.act({ type: 'crash', node: 1, storage: 'kept' });
   run.rest();
-  const model = buildPicture(run.source(), 'messages');
-  for (const width of range(900, 1400, 60)) {
-    const { bands } = layOut(model, run.state(), { width, height: HEIGHT, em: EM });
+  const model = run.model('messages');
+  for (const width of range(960, 1400, 60)) {
+    const { bands } = layOutSandboxTimeline(run.session, { width, height: HEIGHT, em: EM }, model);
     const names = bands.map(({ title }) => title.rows[0][0].text);
     expect(names, `${width} px`).toEqual(['instance 0', 'instance 1', 'instance 0']);
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap } from '#lib/geometry';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { buildPicture, layOut, openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getText } from '../types/marks';
@@ -42,11 +42,11 @@ test('a result that is longer than the planned one still has room', () => {
   const run = openRun({ protocol: 'basic' });
   run.call();
   run.session.playback.finish();
-  const plan = buildPicture(run.source(), 'messages');
+  const plan = run.model('messages');
   const result = [{ text: '★ chosen, although nobody knows of it' }];
   const phases = plan.phases.with(1, { ...plan.phases[1], result });
   for (const width of [800, 976, 1200]) {
-    const layout = layOut({ ...plan, phases, plan }, run.state(), { ...BOX, width });
+    const layout = layOutSandboxTimeline(run.session, { ...BOX, width }, { ...plan, phases, plan });
     expect(layout.phases).toHaveLength(2);
     expect(findLongResults(layout)).toEqual([]);
   }

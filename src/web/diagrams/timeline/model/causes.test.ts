@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { observeRun } from '#testing/claims/outcome.testkit';
-import { buildPicture, openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { placeStubLabel } from '../layout/placeStubLabel';
 import { getText } from '../types/marks';
 
@@ -31,7 +31,7 @@ describe.each([
       findFalseMilestoneSentences(run.caption(), run.state().captionTopic, observeRun(run)),
     ).toEqual([]);
     run.rest();
-    const { columns } = buildPicture(run.source(), 'ballots').columns;
+    const { columns } = run.model('ballots').columns;
     const failed = columns.filter(({ name }) => name.includes('no majority'));
     expect(failed).not.toEqual([]);
     for (const { repliesTo } of failed) expect(groups[0]).toContain(repliesTo);

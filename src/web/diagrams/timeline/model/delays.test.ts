@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
-import {
-  buildPicture,
-  listClicks,
-  openClickedRun,
-  openRun,
-} from '#testing/engine/narration/clicks.testkit';
+import { listClicks, openClickedRun, openRun } from '#testing/engine/narration/clicks.testkit';
 import { start } from '#testing/engine/scenario/cluster.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { placeTokens } from '../layout/placeTokens';
@@ -63,7 +58,7 @@ test.each([
   run.call();
   run.goByPhase(2);
   const accepts = listInFlight(run, 'accept');
-  const listMarks = () => buildPicture(run.source(), 'instances').columns.columns[0].marks.slice(1);
+  const listMarks = () => run.model('instances').columns.columns[0].marks.slice(1);
   for (const { id } of accepts) run.act({ type: 'hold', wire: id });
   run.act(start(2, 1, 'Y'));
   run.rest();

@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { getMessageSlot } from '#engine/snapshot/messageTitles';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { layOut, listBandNames } from '#testing/engine/narration/clicks.testkit';
+import { listBandNames } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
+import {
+  buildSandboxTimeline,
+  LOW_BOX,
+  layOutSandboxTimeline,
+} from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getText } from '../types/marks';
-import { buildFocusedTimeline, ROUND_OPTIONS } from './focusedTimeline';
 
-const build = ({ state, session }) =>
-  buildFocusedTimeline(
-    { ...state(), records: session.record, vocabulary: 'papers' },
-    { ...ROUND_OPTIONS, isBusy: true },
-  );
+const build = ({ session }) => buildSandboxTimeline(session);
+const layOutLow = ({ session }) => layOutSandboxTimeline(session, LOW_BOX);
 
 describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) => {
   test('draws the accepts of every client’s slot, and calls no request ignored', {
@@ -42,7 +43,7 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
     act({ type: 'restart', node: followers[0] });
     const repairedAt = state().eventIndex;
     playUntil(() => state().captionTopic === 'outcome');
-    const { arrows, stubs } = layOut(build(sandbox), state()).model;
+    const { arrows, stubs } = layOutLow(sandbox).model;
     const attempts = [...arrows, ...stubs].filter(({ category }) =>
       /^(prepare|accept)$/.test(category),
     );
@@ -77,7 +78,7 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
         playUntil(
           () => state().captionTopic === 'outcome',
           () => {
-            const drawn = layOut(build(sandbox), state()).model.arrows;
+            const drawn = layOutLow(sandbox).model.arrows;
             if (drawn.every((one) => one.id !== id))
               vanished.add(`${message.kind} from ${from} to ${to}, after ${frameCount} frames`);
           },
@@ -97,9 +98,7 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
       playRequests(missed);
       act({ type: 'restart', node: 1 });
       playUntil(() => state().captionTopic === 'outcome');
-      expect(listBandNames(layOut(build(sandbox), state())).join()).toMatch(
-        /caught up|already chosen/,
-      );
+      expect(listBandNames(layOutLow(sandbox)).join()).toMatch(/caught up|already chosen/);
     },
   );
 });

@@ -1,7 +1,8 @@
 import { cross } from 'd3-array';
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { buildPicture, layOut, openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { checkRoundLabels, LAPTOP } from '#testing/web/diagrams/singleRound.testkit';
 import { getText } from '../types/marks';
 
@@ -11,13 +12,14 @@ test.each([3, 5])('among rivals on %i servers, each label of a phase keeps its b
   run.goByPhase(1);
   run.act({ type: 'call', node: peers, request: { type: 'start', seq: 0, value: 'Y' } });
   run.rest();
-  const model = buildPicture(run.source(), 'messages');
+  const model = run.model('messages');
   for (const width of [1000, 1318]) {
-    const texts = layOut(model, run.state(), { ...LAPTOP, width })
+    const texts = layOutSandboxTimeline(run.session, { ...LAPTOP, width }, model)
       .labels.map(({ request }) => getText(request.rows))
       .filter((text) => /^(prepare|promise|accept)/.test(text));
     expect(texts.length).toBeGreaterThan(2);
-    for (const text of texts) expect(text).toMatch(/^\w+ 1\.S\d/);
+    // The promise that the caption cites gives the vote that it reports instead.
+    for (const text of texts) expect(text).toMatch(/^\w+ 1\.S\d|^promise has X$/);
   }
 });
 

@@ -1,7 +1,7 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
-import { buildPicture, openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { getBandName } from '../../types/bands';
 import { getText } from '../../types/marks';
 
@@ -27,7 +27,7 @@ test.each(cross([3, 5], [2, 3]))(
     const names = [];
     const labels = [];
     visitStops(run, () => {
-      const { story, arrows } = buildPicture(run.source(), 'messages');
+      const { story, arrows } = run.model('messages');
       names.push(...story.closed.map(getBandName));
       labels.push(...arrows.map(({ lines }) => getText(lines)));
     });
@@ -63,7 +63,7 @@ test.each(cross(['basic', 'multi', 'pmmc'], [1, 4]))(
     run.goByPhase(8);
     run.act({ type: 'restart', node: first });
     run.goByPhase();
-    const { story } = buildPicture(run.source(), 'messages');
+    const { story } = run.model('messages');
     expect(getBandName(story.open)).toMatch(/^(instance|slot) \d again a=x: ★ chosen$/);
   },
 );

@@ -2,13 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { getServerView } from '#engine/snapshot/serverView';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import {
-  buildPicture,
-  layOut,
-  openRun,
-  visitStops,
-} from '#testing/engine/narration/clicks.testkit';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { checkPhases, findFalseTallies, PICTURES } from '#testing/web/diagrams/roundPhases.testkit';
+import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { placeStars } from '../../layout/phases/placeStars';
 import { placeTokens } from '../../layout/placeTokens';
 import { getText } from '../../types/marks';
@@ -36,7 +32,7 @@ describe.each(CLUSTERS)('a Put in $protocol with $peers servers', (cluster) => {
       run.call(0, 'put', value);
       run.rest();
       for (const picture of PICTURES) {
-        const layout = layOut(buildPicture(run.source(), 'messages'), run.state(), picture);
+        const layout = run.layout('messages', picture);
         const { phases, labels } = layout;
         const results = phases.map(({ phase }) => getText([phase.result]));
         expect(results).toEqual(
@@ -72,9 +68,9 @@ test.each(CLUSTERS.filter(({ protocol }) => protocol !== 'basic'))(
     run.act({ type: 'crash', node: leader.address });
     const results = new Set();
     for (let count = 0; count < 14 && run.goByPhase(1).length > 0; count++) {
-      const model = buildPicture(run.source(), 'messages');
+      const model = run.model('messages');
       expect(findFalseTallies(run.state(), 1, model.phases)).toEqual([]);
-      for (const { phase } of layOut(model, run.state(), PICTURES[0]).phases)
+      for (const { phase } of layOutSandboxTimeline(run.session, PICTURES[0], model).phases)
         results.add(phase.tally.isInProgress ? 'in progress' : getText([phase.result]));
     }
     expect([...results]).toEqual(
@@ -88,7 +84,7 @@ test('without room for headings, a broadcast keeps its label', () => {
   run.call();
   run.rest();
   const narrow = { width: 480, height: 330, em: 14 };
-  const { phases, labels } = layOut(buildPicture(run.source(), 'messages'), run.state(), narrow);
+  const { phases, labels } = run.layout('messages', narrow);
   expect(phases).toEqual([]);
   expect(labels.map(({ request }) => request.arrow?.category)).toContain('accept');
 });
@@ -97,7 +93,7 @@ test('a phase whose proposer has crashed needs no more', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });
   run.call();
   run.goByPhase(1);
-  const getPrepare = () => buildPicture(run.source(), 'messages').phases[0];
+  const getPrepare = () => run.model('messages').phases[0];
   expect(getPrepare().tally).toMatchObject({ isInProgress: true, size: 3, majority: 2 });
   run.act({ type: 'crash', node: 1 });
   expect(getPrepare().tally.isInProgress).toBe(false);
@@ -108,7 +104,7 @@ test('in both phases, the reply that follows the majority has a pale dot', () =>
   const run = openRun({ protocol: 'basic', peers: 3 });
   run.call();
   run.rest();
-  const { phases } = buildPicture(run.source(), 'messages');
+  const { phases } = run.model('messages');
   expect(phases.map(({ tally }) => tally.dots.map(({ isLate }) => isLate))).toEqual([
     [false, false, true],
     [false, false, true],
@@ -122,7 +118,7 @@ test('a token is its value’s chip only if the message carries that value', {
   run.call();
   const categories = new Set();
   while (run.state().snapshot.world.wires.length > 0) {
-    const layout = layOut(buildPicture(run.source(), 'messages'), run.state(), PICTURES[0]);
+    const layout = run.layout('messages', PICTURES[0]);
     for (const { chip, journey } of placeTokens(layout, null).tokens)
       if (chip) categories.add(journey.category);
     run.step();
@@ -134,7 +130,7 @@ test('dropping one copy of a broadcast leaves the other tokens where they rest',
   tags: ['slow'],
 }, () => {
   const run = openRun({ protocol: 'pmmc', peers: 5 });
-  const getLayout = () => layOut(buildPicture(run.source(), 'messages'), run.state(), PICTURES[0]);
+  const getLayout = () => run.layout('messages', PICTURES[0]);
   const listRests = (layout) =>
     placeTokens(layout, null)
       .tokens.filter(({ journey }) => journey.category === 'decided')
@@ -157,7 +153,7 @@ test('the vote with which a hole is decided is not pale', () => {
   while (getSlotFacts(run.state().snapshot.facts, 0).chosen.length === 0) run.step();
   run.act({ type: 'crash', node: 1 });
   run.rest();
-  const { arrows } = buildPicture(run.source(), 'messages');
+  const { arrows } = run.model('messages');
   const deciding = arrows.filter(
     ({ category, focus }) => category === 'accepted' && focus !== 'past',
   );

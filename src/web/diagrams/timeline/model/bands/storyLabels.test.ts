@@ -9,9 +9,13 @@ import { resolveCaption } from '#engine/session/views/caption';
 import { isRejection } from '#protocols/registry/messages';
 import { majoritySize } from '#protocols/shared/quorum';
 import { playFaultyRun } from '#testing/engine/faultyRuns.testkit';
-import { buildPicture, openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { listLabels } from '#testing/web/diagrams/citations.testkit';
-import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
+import {
+  buildSandboxTimeline,
+  layOutSandboxTimeline,
+  PICTURE_BOXES,
+} from '#testing/web/diagrams/sandboxPicture.testkit';
 import { STRONG_ARROW_COST } from '../../layout/labels/placement';
 import { getText } from '../../types/marks';
 
@@ -63,7 +67,7 @@ test.each([3, 5])(
 );
 
 test('the lanes say which servers have no replica, if any has none', () => {
-  const listRoles = (run) => buildPicture(run.source(), 'messages').lanes.map(({ roles }) => roles);
+  const listRoles = (run) => run.model('messages').lanes.map(({ roles }) => roles);
   const blocked = openExperiment('pmmc', 3, 'Block garbage collection');
   expect(listRoles(blocked)).toEqual([undefined, 'replica', 'replica', 'no replica']);
   expect(listRoles(openRun({ protocol: 'pmmc' })).filter(Boolean)).toEqual([]);
@@ -90,13 +94,18 @@ test.each(cross(['basic', 'multi', 'pmmc'], [3, 5]))(
 
 test('a wait has the same name in the open band and once that is closed', {
   tags: ['slow'],
-}, () => {
-  const { branch, sourceAt } = playFaultyRun('basic', 17);
+}, async () => {
+  const { branch, open } = playFaultyRun('basic', 17);
+  const session = await open();
+  function buildAt(eventIndex) {
+    session.playback.seek(eventIndex);
+    return buildSandboxTimeline(session, 'messages');
+  }
   const { attempts } = branch.trace;
   const names = attempts.flatMap(({ startedAt }) => {
     const later = attempts.find((one) => one.startedAt > startedAt + 8)?.startedAt ?? branch.length;
-    const { waits } = buildPicture(sourceAt(startedAt), 'messages');
-    const { story } = buildPicture(sourceAt(later), 'messages');
+    const { waits } = buildAt(startedAt);
+    const { story } = buildAt(later);
     const wait = waits.find(({ to }) => to.step === startedAt);
     const note = story.closed.flatMap(({ notes }) => notes).find(({ at }) => at.step === startedAt);
     return wait && note ? { open: wait.endLabel ?? wait.label, closed: getText(note.lines) } : [];

@@ -4,19 +4,28 @@ import { choosePicture } from '#engine/narration/facts/choosePicture';
 import { divideIntoBands } from '#engine/narration/facts/divideIntoBands';
 import { segmentCrossesBox } from '#lib/geometry';
 import { OUTAGES, openBareRun, PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
-import { layOut, listBandNames } from '#testing/engine/narration/clicks.testkit';
+import { listBandNames } from '#testing/engine/narration/clicks.testkit';
 import { findBandProblems } from '#testing/web/diagrams/bandTruth.testkit';
+import {
+  buildSandboxTimeline,
+  layOutSandboxTimeline,
+} from '#testing/web/diagrams/sandboxPicture.testkit';
 import { findTarget } from '../../layout/findTarget';
 import { layoutTimeline } from '../../layout/layout';
 import { getText } from '../../types/marks';
-import { buildFocusedTimeline, ROUND_OPTIONS } from '../focusedTimeline';
 
 const LAPTOP = { width: 1318, height: 380, em: 14 };
 const LEADERS = { multi: 2, pmmc: 3 };
 const FOLLOWERS = { basic: 3, multi: 3, pmmc: 1 };
 
-const draw = (source, options = {}) =>
-  layOut(buildFocusedTimeline(source, { ...ROUND_OPTIONS, ...options }), source, LAPTOP);
+async function draw(run, eventIndex = run.branch.eventIndex) {
+  const session = await run.open();
+  session.playback.seek(eventIndex);
+  return layOutMessages(session);
+}
+
+const layOutMessages = (session) =>
+  layOutSandboxTimeline(session, LAPTOP, buildSandboxTimeline(session, 'messages'));
 const listLabels = ({ labels }) => labels.map(({ request }) => getText(request.rows));
 
 function stepUntilSent(run, kind) {
@@ -36,7 +45,7 @@ function crashProposerAfter(kind) {
 }
 
 describe.each(PROTOCOLS)('%s', (protocol) => {
-  test('a long outage is one block, and its catch-up has thick arrows', () => {
+  test('a long outage is one block, and its catch-up has thick arrows', async () => {
     const run = openBareRun({ protocol });
     const node = FOLLOWERS[protocol];
     const slots = protocol === 'basic' ? '0–4' : '1–5';
@@ -44,7 +53,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     run.put(5);
     run.act({ type: 'restart', node });
     run.wait(2000, () => run.branch.trace.lags[0].closedAt === null);
-    const layout = draw(run.sourceAt());
+    const layout = await draw(run);
     expect(choosePicture(run.branch).picture).toBe('messages');
     expect(listBandNames(layout).join()).toContain(`s ${slots}: decided without S${node}`);
     expect(listBandNames(layout).at(-1)).toBe(`S${node} catches up: caught up on ${slots}`);
@@ -58,7 +67,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
   test.each(['crash', 'partition'])(
     'the story of a %s ends after its recovery',
     { tags: ['slow'] },
-    (kind) => {
+    async (kind) => {
       const run = openBareRun({ protocol });
       const node = FOLLOWERS[protocol];
       const [fault, repair] = OUTAGES[kind](
@@ -67,21 +76,19 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
       );
       run.act(fault);
       run.put(5);
-      expect(listLabels(draw(run.sourceAt())).join()).toContain(kind);
+      expect(listLabels(await draw(run)).join()).toContain(kind);
       run.act(repair);
       run.wait(2000);
       run.put(3);
-      expect(draw(run.sourceAt()).bands).toHaveLength(1);
+      expect((await draw(run)).bands).toHaveLength(1);
     },
   );
 
-  test('a routine request stands alone, even on a single server', () => {
+  test('a routine request stands alone, even on a single server', async () => {
     for (const peers of [1, 3]) {
       const run = openBareRun({ protocol, peers });
       run.put(4);
-      expect(listBandNames(draw(run.sourceAt()))).toEqual([
-        expect.stringMatching(/ a=v3: ★ chosen$/),
-      ]);
+      expect(listBandNames(await draw(run))).toEqual([expect.stringMatching(/ a=v3: ★ chosen$/)]);
     }
   });
 });
@@ -89,7 +96,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
 describe.each(['multi', 'pmmc'])('a takeover in %s', (protocol) => {
   test.each(['crash', 'partition'])(
     'after a %s stays on Messages, and has its election',
-    (kind) => {
+    async (kind) => {
       const run = openBareRun({ protocol });
       const leader = LEADERS[protocol];
       run.call();
@@ -101,7 +108,7 @@ describe.each(['multi', 'pmmc'])('a takeover in %s', (protocol) => {
         )[0],
       );
       run.put();
-      const layout = draw(run.sourceAt());
+      const layout = await draw(run);
       expect(choosePicture(run.branch).picture).toBe('messages');
       expect(listBandNames(layout).join(' | ')).toMatch(/^slot 1 a=v0: .*election \S+: S\d leads/);
       expect(listLabels(layout)).toContain('timed out');
@@ -109,8 +116,8 @@ describe.each(['multi', 'pmmc'])('a takeover in %s', (protocol) => {
   );
 });
 
-test('a hole is unfinished, is waited for, and is filled', () => {
-  const layout = draw(crashProposerAfter(/promise/).sourceAt());
+test('a hole is unfinished, is waited for, and is filled', async () => {
+  const layout = await draw(crashProposerAfter(/promise/));
   expect(listBandNames(layout)).toEqual([
     'instance 0 tried a=v0: unfinished',
     'instance 1 a=v0: ★ chosen, waits for 0',
@@ -119,20 +126,22 @@ test('a hole is unfinished, is waited for, and is filled', () => {
   expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'retry', 'decided']));
 });
 
-test('an adoption is in its title, and the promise that forced it is bold', () => {
-  const layout = draw(crashProposerAfter(/accepted/).sourceAt());
+test('an adoption is in its title, and the promise that forced it is bold', async () => {
+  const layout = await draw(crashProposerAfter(/accepted/));
   expect(listBandNames(layout)[0]).toBe('instance 0 a=v0: ★ chosen, nobody knows');
   expect(listBandNames(layout).at(-1)).toBe('instance 0 wants no-op adopts a=v0: ★ already chosen');
   const bold = layout.labels.filter(({ request }) => request.arrow?.focus === 'pointed');
-  expect(listLabels({ labels: bold })).toEqual(['promise accepted 1.S1 a=v0']);
+  expect(listLabels({ labels: bold })).toEqual(['promise accepted 1.S1 a=v0', 'decided a=v0']);
 });
 
-test('a band keeps its strong arrows when it closes, and they take clicks', () => {
+test('a band keeps its strong arrows when it closes, and they take clicks', async () => {
   const run = crashProposerAfter(/promise/);
-  const layout = draw(run.sourceAt());
+  const layout = await draw(run);
   const { band, title } = layout.bands[1];
-  const open = draw(run.sourceAt(band.lastStep)).arrows.filter(
-    ({ arrow }) => arrow.sent.step >= band.firstStep && arrow.focus !== 'past',
+  // The ack is strong only while it is the latest event.
+  const open = (await draw(run, band.lastStep)).arrows.filter(
+    ({ arrow }) =>
+      arrow.sent.step >= band.firstStep && arrow.focus !== 'past' && arrow.category !== 'ack',
   );
   expect(open.length).toBeGreaterThan(4);
   const click = (x, y) => findTarget(layout, { x, y, reach: 0.45 }, () => true);
@@ -143,8 +152,8 @@ test('a band keeps its strong arrows when it closes, and they take clicks', () =
   expect(click(title.box.x + 1, title.box.y + 0.5)).toEqual({ kind: 'band', step: band.lastStep });
 });
 
-test('the oldest bands give way, but their crash stays, and a phone shows the open band alone', () => {
-  const model = buildFocusedTimeline(crashProposerAfter(/promise/).sourceAt(), ROUND_OPTIONS);
+test('the oldest bands give way, but their crash stays, and a phone shows the open band alone', async () => {
+  const model = buildSandboxTimeline(await crashProposerAfter(/promise/).open(), 'messages');
   const layOutIn = (width) =>
     layoutTimeline(model, { width, height: 22, spacing: 'even', zoom: 1, maxStretch: 4 });
   expect(layOutIn(36).bands.map(({ band }) => band.kind)).toEqual(['earlier', 'round']);
@@ -152,57 +161,57 @@ test('the oldest bands give way, but their crash stays, and a phone shows the op
   expect(layOutIn(24).bands).toHaveLength(1);
 });
 
-test('tries without a majority count up in one band', () => {
+test('tries without a majority count up in one band', async () => {
   const run = openBareRun({ protocol: 'basic' });
   for (const node of [2, 3]) run.act({ type: 'crash', node });
   run.put();
   const count = run.branch.trace.attempts.length;
-  expect(listBandNames(draw(run.sourceAt()))).toEqual([
+  expect(listBandNames(await draw(run))).toEqual([
     `instance 0 tried a=v0: ${count} tries, no majority`,
   ]);
 });
 
-test('a restart alone leaves the round in the picture, and the lane dotted while it was down', () => {
+test('a restart alone leaves the round in the picture, and the lane dotted while it was down', async () => {
   const run = openBareRun({ protocol: 'basic' });
   run.put();
   for (const event of OUTAGES.crash(3)) run.act(event);
-  const layout = draw(run.sourceAt());
+  const layout = await draw(run);
   const { from, to } = layout.model.spans.find(({ kind }) => kind === 'crashed');
   expect(layout.phases).toHaveLength(2);
   expect(layout.xOf(to.step) - layout.xOf(from.step)).toBeGreaterThan(1.5);
 });
 
-test('a timeout is named where the timer fired', () => {
+test('a timeout is named where the timer fired', async () => {
   const run = openBareRun({ protocol: 'basic' });
   run.call();
   run.act({ type: 'drop', wire: stepUntilSent(run, /reply/).id });
   run.put();
-  const { labels, xOf } = draw(run.sourceAt());
+  const { labels, xOf } = await draw(run);
   const { box, request } = labels.find((label) => getText(label.request.rows) === 'timed out');
   expect(Math.abs(box.x + box.width / 2 - xOf(request.wait.to.step))).toBeLessThan(box.width);
 });
 
-test('a dropped decision names its Done, and its resend is drawn beside the next request', () => {
+test('a dropped decision names its Done, and its resend is drawn beside the next request', async () => {
   const run = openBareRun({ protocol: 'basic' });
   run.put();
   run.call();
   run.act({ type: 'drop', wire: stepUntilSent(run, /decided/).id });
-  expect(listLabels(draw(run.sourceAt()))).toContain('decided dropped, with Done 0');
   run.wait(100, () => run.branch.snapshot.facts.calls[1].returnedAt === null);
+  expect(listLabels(await draw(run))).toContain('decided dropped, with Done 0');
   run.put();
   const [{ causeId }] = run.branch.trace.lags[0].learned;
-  const { labels } = draw(run.sourceAt());
+  const { labels } = await draw(run);
   const resend = labels.filter(({ request }) => request.arrow?.id === causeId);
   expect(listLabels({ labels: resend })).toEqual([
     expect.stringMatching(/^decided .*in instance 1$/),
   ]);
 });
 
-test('a cut link keeps its mark while it lasts, since no lane shows it', () => {
+test('a cut link keeps its mark while it lasts, since no lane shows it', async () => {
   const run = openBareRun({ protocol: 'basic' });
   run.act({ type: 'cut', link: { from: 2, to: 3 } });
   run.put(3);
-  expect(listLabels(draw(run.sourceAt()))).toContain('S2 → S3 cut');
+  expect(listLabels(await draw(run))).toContain('S2 → S3 cut');
 });
 
 test('a stream of overlapping requests without a fault has no closed bands', () => {
@@ -216,7 +225,7 @@ test('a stream of overlapping requests without a fault has no closed bands', () 
   expect(divideIntoBands(run.branch).bands).toHaveLength(1);
 });
 
-test('a late accept is rejected for its ballot, although its sender is down', () => {
+test('a late accept is rejected for its ballot, although its sender is down', async () => {
   const run = openBareRun({ protocol: 'multi' });
   run.call();
   const { id } = stepUntilSent(run, /p2a/);
@@ -225,17 +234,18 @@ test('a late accept is rejected for its ballot, although its sender is down', ()
   run.put();
   run.act({ type: 'release', wire: id });
   run.wait(30);
-  const labels = listLabels(draw(run.sourceAt())).join();
-  expect(labels).toMatch(/reject[^,]*1\.S3/);
-  expect(labels).not.toContain('S2 is down');
+  const rejections = listLabels(await draw(run)).filter((text) => text.startsWith('reject'));
+  expect(rejections).toEqual(['reject 1.S2 promised 1.S3']);
   expect(choosePicture(run.branch).picture).toBe('ballots');
 });
 
-test('a picked slot is open even inside a block', () => {
+test('a picked slot is open even inside a block', async () => {
   const run = openBareRun({ protocol: 'basic' });
   run.act({ type: 'crash', node: 3 });
   run.put(5);
-  const layout = draw(run.sourceAt(), { openSlot: 3 });
+  const session = await run.open();
+  session.showDrawing({ picture: 'messages', round: { slot: 3, lastStep: run.branch.length } });
+  const layout = layOutMessages(session);
   expect(listBandNames(layout).slice(-2)).toEqual([
     'instance 3 a=v3: ★ chosen',
     'instance 4 a=v4: ★ chosen',
@@ -244,17 +254,17 @@ test('a picked slot is open even inside a block', () => {
   expect(findBandProblems(run.sourceAt(), layout)).toEqual([]);
 });
 
-test('a story of any length has a bounded number of bands', { tags: ['slow'] }, () => {
+test('a story of any length has a bounded number of bands', { tags: ['slow'] }, async () => {
   const run = openBareRun({ protocol: 'multi' });
   run.act({ type: 'crash', node: 3 });
   run.put(130);
   const { bands } = divideIntoBands(run.branch);
   run.put(20);
   expect(divideIntoBands(run.branch).bands).toHaveLength(bands.length);
-  expect(listBandNames(draw(run.sourceAt()))[0]).toBe('‹ earlier');
+  expect(listBandNames(await draw(run))[0]).toBe('‹ earlier');
 });
 
-test('a closed band says where a leader was preempted', () => {
+test('a closed band says where a leader was preempted', async () => {
   const run = openBareRun({ protocol: 'multi' });
   const [partition, heal] = OUTAGES.partition(2, [1, 3]);
   run.act(partition);
@@ -263,20 +273,20 @@ test('a closed band says where a leader was preempted', () => {
   run.wait(500);
   run.act({ type: 'crash', node: 1 });
   run.put();
-  const { labels, left } = draw(run.sourceAt());
+  const { labels, left } = await draw(run);
   const { request, box } = labels.find((one) => getText(one.request.rows) === 'preempted');
   expect(request.note.lane).toBe(2);
   expect(box.x).toBeLessThan(left);
 });
 
-test('in a closed election, the label of the promise lies on no arrow', () => {
+test('in a closed election, the label of the promise lies on no arrow', async () => {
   const run = openBareRun({ protocol: 'multi' });
   run.call();
   run.wait(100, () => run.branch.snapshot.facts.calls[0].returnedAt === null);
   run.act({ type: 'crash', node: 2 });
   run.call();
   stepUntilSent(run, /p2a/);
-  const { labels, arrows } = draw(run.sourceAt());
+  const { labels, arrows } = await draw(run);
   const { box } = labels.find(({ request }) => request.arrow?.category === 'promise');
   expect(arrows.filter((arrow) => segmentCrossesBox(arrow, box))).toEqual([]);
 });

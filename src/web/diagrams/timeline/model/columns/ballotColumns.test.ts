@@ -10,11 +10,12 @@ import { getServerDataAt } from '#protocols/registry/serverQueries';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { formatValue } from '#protocols/shared/ruleText';
 import { getStatedOrigin } from '#testing/claims/contest.testkit';
-import { buildPicture, openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { playContest } from '#testing/web/diagrams/contests.testkit';
+import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { foldColumns } from '../../layout/columns/foldColumns';
 import { layoutTimeline } from '../../layout/layout';
 import { placeTokens } from '../../layout/placeTokens';
@@ -169,7 +170,7 @@ describe.each([
         checkBallots(run.source(), slot);
         checkFooters(run, columns, slot);
         checkOrigins(run, columns, slot);
-        checkLayouts(model, run.state());
+        checkLayouts(model, run.session);
       });
       const proposers = state().trace.slotEvents.filter(
         ({ kind, isRedundant }) => kind === 'proposal' && (protocol === 'basic' || !isRedundant),
@@ -375,7 +376,7 @@ test('a crowded picture folds an old ballot’s prepare before its votes', () =>
     run.goByPhase(1);
     dropAll(run);
   }
-  const model = buildPicture(run.source(), 'ballots');
+  const model = run.model('ballots');
   const kept = model.columns.columns.map((column) => ({ ...column, importance: undefined }));
   const widths = kept.map(() => 5);
   const room = { widths, foldWidth: 2, width: 5 * kept.length - 1, isNarrow: false };
@@ -428,7 +429,7 @@ test.each(['basic', 'multi', 'pmmc'])(
 
 test('on a phone, panning reaches every column', () => {
   const run = playContest('basic', 4);
-  const { columns } = buildPicture(run.source(), 'ballots').columns;
+  const { columns } = run.model('ballots').columns;
   const seen = new Set();
   let pannedBy = 0;
   for (let clicks = 0; clicks <= columns.length && pannedBy !== undefined; clicks++) {
@@ -556,7 +557,7 @@ test('a retry competes only until a majority knows the decision', () => {
   expect(isThirdRival(true)).toBe(false);
 });
 
-const listBallotColumns = (run) => buildPicture(run.source(), 'ballots').columns.columns;
+const listBallotColumns = (run) => run.model('ballots').columns.columns;
 
 test('one rejection does not defeat a phase that goes on to get its majority', () => {
   const run = openRun({ peers: 3 });
@@ -609,7 +610,6 @@ test('a footer that names the voters stays within the plot', () => {
   session.playback.goToEnd();
   for (const at of range(state().eventIndex + 1)) {
     session.playback.seek(at);
-    const source = { ...state(), records: session.record, vocabulary: 'papers' };
-    checkLayouts(buildPicture(source, 'ballots'), state());
+    checkLayouts(buildSandboxTimeline(session, 'ballots'), session);
   }
 });

@@ -2,12 +2,13 @@ import { expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { describeMessage } from '#protocols/registry/presenters';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { buildPicture, listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
+import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { getText } from '../../types/marks';
 
 const listCatchUps = (run, picture) =>
-  buildPicture(run.source(), picture)
+  run
+    .model(picture)
     .columns.columns.filter(({ key }) => key.startsWith('catch-up'))
     .map(({ heading }) => getText(heading));
 
@@ -26,7 +27,7 @@ test('a value that a new leader proposes again is no catch-up', () => {
   run.act({ type: 'crash', node: 2 });
   run.rest();
   expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3']);
-  const { columns } = buildPicture(run.source(), 'instances').columns;
+  const { columns } = run.model('instances').columns;
   const { marks } = columns.find(({ key }) => key.startsWith('catch-up'));
   expect(
     marks.map(({ lane }) => lane),
@@ -100,7 +101,7 @@ test('a partition is red in every picture, and its repair in none', () => {
     .labels.flatMap(({ request }) => ({ text: getText(request.rows), tone: request.tone }));
   expect(getTones(labels)).toEqual(['fault', 'strong']);
   for (const picture of ['ballots', 'instances']) {
-    const { columns } = buildPicture(run.source(), picture).columns;
+    const { columns } = run.model(picture).columns;
     expect(getTones(columns.flatMap(({ heading }) => heading.flat()))).toEqual(['fault', 'strong']);
   }
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { layOut, openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { withCitedColumns } from './citedColumns';
 import { buildBallotsTimeline } from './columnTimeline';
 
@@ -9,9 +10,11 @@ test('no fold hides the column of a cited message', () => {
   run.rest();
   const model = buildBallotsTimeline(run.source(), 0);
   const listShown = (one) =>
-    layOut(one, run.state(), { width: 560, height: 300, em: 14 }).columns.columns.map(
-      ({ column }) => column.key,
-    );
+    layOutSandboxTimeline(
+      run.session,
+      { width: 560, height: 300, em: 14 },
+      one,
+    ).columns.columns.map(({ column }) => column.key);
   const folded = model.columns.columns.filter(({ key }) => !listShown(model).includes(key));
   const marks = folded.flatMap(({ key, marks }) =>
     marks.flatMap(({ message }) => (message ? { key, id: message.id } : [])),

@@ -6,7 +6,7 @@ import { boxesOverlap } from '#lib/geometry';
 import { findEvidenceProblems } from '#testing/claims/evidence.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
-import { layOut } from '#testing/engine/narration/clicks.testkit';
+import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getMarkTarget } from '../../layout/columns/findColumnTarget';
 import { findTarget } from '../../layout/findTarget';
 import { layoutTimeline } from '../../layout/layout';
@@ -29,9 +29,9 @@ export const PHONE_PLOT = {
 };
 
 /** Lays a model out in every size, and checks that no text or mark covers another, and that each mark takes its click. */
-export function checkLayouts(model, state) {
+export function checkLayouts(model, session) {
   const layouts = [
-    ...PICTURES.map((picture) => layOut(model, state, picture)),
+    ...PICTURES.map((picture) => layOutSandboxTimeline(session, picture, model)),
     layoutTimeline(model, PHONE_PLOT),
   ];
   for (const layout of layouts) {

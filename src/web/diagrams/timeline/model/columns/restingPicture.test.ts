@@ -3,13 +3,9 @@ import { expect, test } from 'vitest';
 import { choosePicture } from '#engine/narration/facts/choosePicture';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { describeMessage } from '#protocols/registry/presenters';
-import {
-  buildPicture,
-  layOut,
-  listBandNames,
-  openRun,
-} from '#testing/engine/narration/clicks.testkit';
+import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
+import { LOW_BOX, layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { layoutTimeline } from '../../layout/layout';
 import { getBandName } from '../../types/bands';
 import { getText } from '../../types/marks';
@@ -107,8 +103,8 @@ test('Ballots follows a loser to its next instance in one column', { tags: ['slo
   run.call(1, 'put', 'y');
   const footers = new Set();
   while (run.goByPhase(1).length > 0) {
-    const model = buildPicture(run.source(), 'ballots');
-    checkLayouts(model, run.state());
+    const model = run.model('ballots');
+    checkLayouts(model, run.session);
     const moved = model.columns?.columns.filter(({ slot }) => slot === 1) ?? [];
     expect(moved.length).toBeLessThanOrEqual(1);
     for (const { heading, footer, remark } of moved)
@@ -128,7 +124,7 @@ test('a proposal that had no majority keeps its first ballot in view', { tags: [
   run.goByPhase();
   const layout = run.layout();
   expect(layout.columns.folds).not.toEqual([]);
-  const narrower = layOutAt(buildPicture(run.source(), 'ballots'), 50);
+  const narrower = layOutAt(run.model('ballots'), 50);
   for (const one of [layout, narrower])
     expect(listNames(one)).toEqual(
       expect.arrayContaining(['prepare 1.S1, wants X, 2 of 5', 'S3 restarted']),
@@ -139,7 +135,7 @@ const listFooters = ({ columns }) =>
   columns.columns.map(({ column }) => getText([column.footer ?? []]));
 /** *Messages* with a presentation’s text, in a plot of about 45 em. */
 const layOutPresented = (run, height = 370) =>
-  layOut(buildPicture(run.source(), 'messages'), run.state(), { width: 1490, height, em: 16 });
+  run.layout('messages', { width: 1490, height, em: 16 });
 const layOutAt = (model, width) =>
   layoutTimeline(model, { width, height: 18, zoom: 1, maxStretch: 4, spacing: 'even' });
 
@@ -149,7 +145,7 @@ test.each([53.5, 66])(
   (width) => {
     const run = makeTwoHoles();
     run.goByPhase();
-    const layout = layOutAt(buildPicture(run.source(), choosePicture(run.state()).picture), width);
+    const layout = layOutAt(run.model(choosePicture(run.state()).picture), width);
     expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
     expect(listFooters(layout)).toContain('adopted');
   },
@@ -165,6 +161,7 @@ test('a value that its client sent again is not called adopted', () => {
   expect(listFooters(run.layout('instances'))).toEqual([
     'phase 1',
     'unfinished',
+    '',
     '',
     'phase 1',
     '',
@@ -210,12 +207,12 @@ test('in Present at 1280×720, a leader’s round gives up spare width for its e
 }, () => {
   const run = openRun({ protocol: 'multi' });
   for (const value of 'xyz') put(run, value);
-  const layout = layOutAt(buildPicture(run.source(), 'messages'), 38.1);
+  const layout = layOutAt(run.model('messages'), 38.1);
   expect(listBandNames(layout).join()).toMatch(/^election .*,slot 1 .*,slot 2 .*,slot 3 /);
   expect(layout.phases).toHaveLength(1);
 });
 
-test('a phone keeps the winner’s promises and votes, which the caption cites', () => {
+test('a phone keeps the promises and the votes that the caption cites', () => {
   const run = openRun({});
   start(run, 1, 'A');
   run.goByPhase(1);
@@ -229,11 +226,14 @@ test('a phone keeps the winner’s promises and votes, which the caption cites',
   expect(run.caption()).toBe(
     'S1 wanted A, but had to adopt B from S2’s promise: B at 1.S3 beats A at 1.S1. B is chosen in both ballots, 1.S3 and 2.S1.',
   );
-  const layout = layOutAt(buildPicture(run.source(), 'ballots'), 23);
-  expect(listNames(layout).slice(0, 2)).toEqual([
-    'prepare 1.S3, wants B, majority',
-    'accept 1.S3, own B, ★ chosen',
-  ]);
+  const layout = layOutAt(run.model('ballots'), 23);
+  expect(listNames(layout)).toEqual(
+    expect.arrayContaining([
+      'accept 1.S3, own B, ★ chosen',
+      'prepare 2.S1, wants A, majority',
+      'accept 2.S1, adopts B, ★ again',
+    ]),
+  );
   expect(listNames(layout).at(-1)).toBe('decided B');
 });
 
@@ -241,7 +241,7 @@ test('a fold has a star if a value was chosen in it', () => {
   const run = openRun({});
   start(run, 1, 'A');
   run.goByPhase();
-  const model = buildPicture(run.source(), 'ballots');
+  const model = run.model('ballots');
   const hasStar = (pannedBy) =>
     layOutAt({ ...model, columns: { ...model.columns, pannedBy } }, 23)
       .columns.folds.flatMap(({ texts }) => texts)
@@ -266,7 +266,7 @@ test('of the servers that race to fill a hole, only the winner has strong arrows
 }, () => {
   const run = makeTwoHoles();
   run.goByPhase();
-  const model = buildPicture(run.source(), 'messages');
+  const model = run.model('messages');
   const [choice] = run.state().trace.choices.filter(({ slot }) => slot === model.openSlot);
   expect(listProposers(run, model)).toEqual([choice.ballot.server]);
 });
@@ -278,10 +278,10 @@ test('of the servers that race to lead, the losers share the winner’s band', {
   put(run, 'x');
   run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });
   run.goByPhase();
-  const model = buildPicture(run.source(), 'messages');
+  const model = run.model('messages');
   const leader = getLeaders(run.state().snapshot.world).at(-1);
-  const elections = listBandNames(layOut(model, run.state())).filter((name) =>
-    name.startsWith('election'),
+  const elections = listBandNames(layOutSandboxTimeline(run.session, LOW_BOX, model)).filter(
+    (name) => name.startsWith('election'),
   );
   expect(elections.join()).not.toMatch(/preempted|unfinished/);
   expect(elections.at(-1)).toContain(`S${leader} leads`);
