@@ -1,6 +1,7 @@
 /*
- * Writes down what a diagram draws, one thing to a line and from left to right. Positions are left
- * out, so that a lost label is one line of a difference and a moved one is none.
+ * Writes down what a diagram draws, one thing to a line and from left to right. Only the log's
+ * edge, the bands, the columns and the tokens have positions, rounded to an em. So a lost label or a
+ * jump is one line of a difference, and a nudge is none.
  */
 
 import { rollups, sort } from 'd3-array';
@@ -9,6 +10,7 @@ import { toPlainText } from '../../../web/diagrams/cluster/types';
 import { fitCell } from '../../../web/diagrams/log/layout/fitCell';
 import { formatDone } from '../../../web/diagrams/log/layout/fitMinSum';
 import { placeStubLabel } from '../../../web/diagrams/timeline/layout/placeStubLabel';
+import { getPointOnRoute, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens';
 import { formatTimelineKey } from '../../../web/diagrams/timeline/layout/timelineKey';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { countMissing } from '../../../web/diagrams/timeline/types/tally';
@@ -22,8 +24,18 @@ const formatDots = ({ size, dots }) =>
     '',
   );
 
-export const describeTimeline = (layout) =>
-  layout.columns ? describeColumns(layout.columns) : describeMessages(layout);
+const at = (x) => `at ${Math.round(x)}`;
+
+export const describeTimeline = (layout) => [
+  ...(layout.columns ? describeColumns(layout.columns) : describeMessages(layout)),
+  ...placeTokens(layout, null).tokens.map(describeToken),
+];
+
+function describeToken(token) {
+  const { x, y } = getPointOnRoute(token, token.rest);
+  const name = token.chip ? `chip ${token.chip.text}` : 'dot';
+  return `${name} of ${token.journey.category} ${at(x)}, ${Math.round(y)}`;
+}
 
 function describeMessages(layout) {
   const { bands, brackets, phases, labels, arrows } = layout;
@@ -44,9 +56,9 @@ function describeMessages(layout) {
   ];
 }
 
-function describeBand({ isOpen, title, result }) {
+function describeBand({ isOpen, ground, title, result }) {
   const texts = [title, result].flatMap((text) => (text ? getText(text.rows) : []));
-  return `${isOpen ? 'open' : 'closed'} band: ${texts.filter(Boolean).join(' / ')}`;
+  return `${isOpen ? 'open' : 'closed'} band ${at(ground.x)}: ${texts.filter(Boolean).join(' / ')}`;
 }
 
 function describePhase({ phase, headingForm, hasBriefTally }) {
@@ -66,7 +78,10 @@ function describeLabel({ request: { kind, arrow, note, wait, rows } }) {
 function describeColumns({ bars, columns, folds, texts }) {
   const parts = [
     ...columns.map((placed) => ({ x: placed.x1, lines: describeColumn(placed) })),
-    ...folds.map((fold) => ({ x: fold.x1, lines: [`fold: ${readTexts(fold.texts)}`] })),
+    ...folds.map((fold) => ({
+      x: fold.x1,
+      lines: [`fold ${at(fold.x1)}: ${readTexts(fold.texts)}`],
+    })),
   ];
   return [
     ...bars.map((bar) => `bar: ${readTexts(bar.texts)}`),
@@ -75,12 +90,12 @@ function describeColumns({ bars, columns, folds, texts }) {
   ];
 }
 
-function describeColumn({ column, texts, marks, dots }) {
+function describeColumn({ column, x1, texts, marks, dots }) {
   const kind = column.line?.kind === 'divider' ? 'divider' : 'column';
   const describeMark = ({ mark, lines }) =>
     `${formatAddress(mark.lane)}: ${getText(lines) || `(${mark.kind})`}`;
   return [
-    `${kind}${column.isOutlined ? ', outlined' : ''}: ${readTexts(texts)}`.trimEnd(),
+    `${kind} ${at(x1)}${column.isOutlined ? ', outlined' : ''}: ${readTexts(texts)}`.trimEnd(),
     ...indent(marks.map(describeMark)),
     ...indent(dots && column.tally ? [`tally: ${formatDots(column.tally)}`] : []),
   ];

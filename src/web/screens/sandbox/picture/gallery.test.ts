@@ -11,7 +11,7 @@ import {
 } from '#engine/session/experiments/experiments';
 import { getShownPicture } from '#engine/session/state/lookBack';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { layOutCluster } from '#testing/web/diagrams/clusterFaults.testkit';
 import {
   describeCluster,
@@ -20,6 +20,7 @@ import {
   indent,
 } from '#testing/web/diagrams/describePicture.testkit';
 import {
+  findLogEdge,
   layOutSandboxLog,
   layOutSandboxTimeline,
   PICTURE_BOXES,
@@ -33,10 +34,29 @@ const BOX = PICTURE_BOXES['1280×720'];
 /** The cluster has two thirds of the picture. In em. */
 const CLUSTER_SIZE = { width: (2 / 3) * (BOX.width / BOX.em), height: BOX.height / BOX.em };
 
-function describeStop(title, { session, state, caption }) {
-  const section = (name, lines) => [name, ...indent(lines)];
+const section = (name, lines) => [name, ...indent(lines)];
+
+const describeLogPanel = (session) =>
+  section(
+    `log at ${Math.round(findLogEdge(session, BOX))}`,
+    describeLog(layOutSandboxLog(session, BOX)),
+  );
+
+function describeShownPicture(title, { session, state, caption }) {
+  const picture = getShownPicture(state(), false);
+  const timeline = section(picture, describeTimeline(layOutSandboxTimeline(session, BOX)));
+  return [
+    `# ${title}`,
+    `caption: ${caption()}`,
+    ...timeline,
+    ...describeLogPanel(session),
+    '',
+  ].join('\n');
+}
+
+function describeAllPictures(title, { session, state, caption }) {
   const opening = [`caption: ${caption()}`, `opens on: ${getShownPicture(state(), false)}`];
-  const log = section('log', describeLog(layOutSandboxLog(session, BOX)));
+  const log = describeLogPanel(session);
   const timelines = ['messages', 'ballots', 'instances'].flatMap((picture) => {
     session.choosePicture(picture);
     return section(picture, describeTimeline(layOutSandboxTimeline(session, BOX)));
@@ -50,7 +70,7 @@ function describeFirstPut(cluster) {
   const run = openRun(cluster);
   run.call();
   run.goByPhase();
-  return describeStop('A first Put', run);
+  return describeAllPictures('A first Put', run);
 }
 
 /** No experiment has enough slots to make the log fold any. */
@@ -61,15 +81,43 @@ function describeLongLog(cluster) {
     run.call(0, 'put', String(value));
     run.session.playback.finish();
   }
-  return describeStop('Nine Puts, and a crash after the second', run);
+  return describeAllPictures('Nine Puts, and a crash after the second', run);
 }
 
-function describeExperiment(experiment, cluster) {
+/** Seven lanes are so close together that tokens and labels have little room. */
+function describeCrowdedRun(cluster) {
+  const run = openRun({ ...cluster, peers: 7 });
+  return [4, 2].flatMap((node) => {
+    run.call(0, 'put', String(node));
+    run.goByPhase(1);
+    run.session.choosePicture('messages');
+    const inFlight = describeShownPicture('A Put among seven servers, in flight', run);
+    run.act({ type: 'crash', node });
+    run.session.playback.finish();
+    return [inFlight, describeShownPicture(`That Put after the crash of S${node}`, run)];
+  });
+}
+
+function openExperiment(experiment, cluster) {
   const run = openRun(cluster);
   playExperiment(run.session, createExperimentScenario(experiment, run.state().scenario.cluster));
   run.session.playback.pause();
+  return run;
+}
+
+function describeExperiment(experiment, cluster) {
+  const run = openExperiment(experiment, cluster);
   run.goByPhase();
-  return describeStop(experiment.title, run);
+  return describeAllPictures(experiment.title, run);
+}
+
+function describeEveryStop(experiment, cluster) {
+  const run = openExperiment(experiment, cluster);
+  const stops = [];
+  visitStops(run, (presses) => {
+    stops.push(describeShownPicture(`${experiment.title}, stop ${presses + 1}`, run));
+  });
+  return stops;
 }
 
 async function checkGallery(cluster) {
@@ -86,4 +134,15 @@ describe.each(PROTOCOL_NAMES)('the pictures of %s', (protocol) => {
   test('with five servers are those in the gallery', { tags: ['slow'] }, () =>
     checkGallery({ protocol, peers: 5 }),
   );
+});
+
+test('every stop of basic Paxos’s experiments is the one in the gallery', async () => {
+  const cluster = { protocol: 'basic', peers: 3 };
+  const stops = getExperiments('basic').flatMap((one) => describeEveryStop(one, cluster));
+  await expect(stops.join('\n')).toMatchFileSnapshot('gallery/basic-3-stops.txt');
+});
+
+test('messages in flight and crashes among seven servers are those in the gallery', async () => {
+  const text = describeCrowdedRun({ protocol: 'basic' }).join('\n');
+  await expect(text).toMatchFileSnapshot('gallery/basic-7.txt');
 });
