@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { boxesOverlap } from '#lib/geometry';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getText } from '../types/marks';
 import { DOT_SPACING } from '../types/tally';
@@ -52,10 +51,9 @@ test('a result that is longer than the planned one still has room', () => {
   }
 });
 
-test.each(sampleCases(PROTOCOL_NAMES))(
-  'in %s, no label covers a crash as its band closes and folds',
-  { tags: ['slow'] },
-  (protocol) => {
+for (const protocol of PROTOCOL_NAMES) {
+  const tags = protocol === 'basic' ? [] : ['slow'];
+  test(`in ${protocol}, no label covers a crash as its band closes and folds`, { tags }, () => {
     const run = openRun({ protocol, peers: 7 });
     const faults = [];
     for (const node of [4, 2, 3, 5]) {
@@ -68,5 +66,5 @@ test.each(sampleCases(PROTOCOL_NAMES))(
       faults.push(...findCoveredCrashes(layout), ...findUnlabelledCrashes(layout));
     }
     expect(faults).toEqual([]);
-  },
-);
+  });
+}

@@ -87,14 +87,13 @@ function describeLongLog(cluster) {
 /** Seven lanes are so close together that tokens and labels have little room. */
 function describeCrowdedRun(cluster) {
   const run = openRun({ ...cluster, peers: 7 });
-  return [4, 2].flatMap((node) => {
+  return [4, 2, 3].map((node) => {
+    run.session.playback.finish();
     run.call(0, 'put', String(node));
     run.goByPhase(1);
-    run.session.choosePicture('messages');
-    const inFlight = describeShownPicture('A Put among seven servers, in flight', run);
     run.act({ type: 'crash', node });
-    run.session.playback.finish();
-    return [inFlight, describeShownPicture(`That Put after the crash of S${node}`, run)];
+    run.session.choosePicture('messages');
+    return describeShownPicture(`S${node} of seven crashes, with messages in flight`, run);
   });
 }
 
