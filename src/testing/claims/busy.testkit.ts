@@ -4,6 +4,7 @@ import { range } from 'd3-array';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getFirstRetainedSlot, getPromises, isLeading } from '#protocols/registry/serverQueries';
 import { compareBallots } from '#protocols/shared/ballot';
+import { checkClaims } from './verdicts.testkit';
 
 const toAddresses = (names) => names.match(/\d/g).map(Number);
 const listUp = ({ world }) =>
@@ -104,18 +105,21 @@ const CLUSTER_CLAIMS = {
   'try crashing a server or dropping a message': (run) => listUp(run).length > 0,
 };
 
-function isTrue(clause, run) {
-  for (const [predicate, holds] of SERVER_CLAIMS) {
-    const match = clause.match(new RegExp(`^(S\\d(?:(?:, | and )S\\d)*) ${predicate}$`));
-    if (match) return toAddresses(match[1]).every((server) => holds(run, server, match[2]));
-  }
-  return CLUSTER_CLAIMS[clause.toLowerCase()]?.(run) ?? false;
-}
+const CLAIMS = [
+  ...SERVER_CLAIMS.map(([predicate, holds]) => [
+    new RegExp(`^(S\\d(?:(?:, | and )S\\d)*) ${predicate}$`),
+    (run, names, count) => toAddresses(names).every((server) => holds(run, server, count)),
+  ]),
+  ...Object.entries(CLUSTER_CLAIMS).map(([clause, holds]) => [
+    new RegExp(`^${clause}$`, 'i'),
+    holds,
+  ]),
+];
 
-/** A clause that no claim covers counts as false. */
+/** Says of each clause if it is false, or if no claim covers it. */
 export const findFalseLastingClauses = (caption, run) =>
   caption
     .slice(0, -1)
     .replace(/^(S\d) is elected leader and/, '$1 is elected leader, and $1')
     .split(/\. |, (?:and|but) /)
-    .filter((clause) => !isTrue(clause, run));
+    .flatMap((clause) => checkClaims(clause, CLAIMS, run, 'busy.testkit.ts'));

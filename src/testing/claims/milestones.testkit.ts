@@ -10,6 +10,7 @@ import { formatAddress } from '#simulator/address';
 import { findFalseLastingClauses } from './busy.testkit';
 import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
+import { checkClaims } from './verdicts.testkit';
 
 // What must be true at a stop for each clause of a milestone's caption. `run` is what `observeRun`
 // returns, with `sent`: the messages of the milestone's own events.
@@ -164,8 +165,8 @@ function isInMinority({ world: { nodes, cuts } }, server) {
   return 2 * reached.length <= nodes.length;
 }
 
-const isTrueClause = (run, clause) =>
-  CLAUSES.some(([form, check]) => form.test(clause) && check(run, ...form.exec(clause).slice(1)));
+const checkClause = (run, clause) => checkClaims(clause, CLAUSES, run, 'milestones.testkit.ts');
+const isTrueClause = (run, clause) => checkClause(run, clause).length === 0;
 
 const CLAUSES = [
   [
@@ -443,7 +444,7 @@ function splitSentence(sentence) {
   });
 }
 
-/** The clauses that are false, or that no claim covers. A rule's own sentence has its claim with that rule. */
+/** Says of each clause if it is false, or if no claim covers it. A rule's own sentence has its claim with that rule. */
 export function findFalseMilestoneSentences(caption, { parts }, observed) {
   const events = parts.map(({ step }) => step.eventIndex);
   const run = {
@@ -453,5 +454,5 @@ export function findFalseMilestoneSentences(caption, { parts }, observed) {
   };
   if (/that (it|they) missed/.test(caption)) return findFalseLastingClauses(caption, run);
   if (observed.record.narrationAt(events[0]).headline.includes(caption)) return [];
-  return splitSentence(caption.slice(0, -1)).filter((clause) => !isTrueClause(run, clause));
+  return splitSentence(caption.slice(0, -1)).flatMap((clause) => checkClause(run, clause));
 }

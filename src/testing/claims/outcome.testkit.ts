@@ -12,6 +12,7 @@ import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { formatValue } from '#protocols/shared/ruleText';
 import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
+import { checkClaims } from './verdicts.testkit';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
 // read the whole record of the run, and nothing of the explanation or of the lags. Events that a
@@ -914,14 +915,14 @@ const CLAIMS = [
 const LACKS_CAPITAL =
   /^(one|once|the|a|another|no|no-ops|nothing|every|followers|instances?|slots?) /;
 
-/** The sentences of a resting caption that are false, or that no claim covers. A third sentence is a fault too. */
+/** Says of each sentence of a resting caption if it is false, or if no claim covers it. */
 export function findFalseSentences(caption, run) {
   const sentences = caption.slice(0, -1).split('. ');
-  if (sentences.length > 2 || sentences[0] === sentences[1]) return [caption];
-  const isTrue = (sentence) =>
-    CLAIMS.some(([pattern, check]) => {
-      const match = pattern.exec(sentence);
-      return match && check(run, ...match.slice(1));
-    });
-  return sentences.filter((sentence) => LACKS_CAPITAL.test(sentence) || !isTrue(sentence));
+  if (sentences.length > 2) return [`“${caption}” has more than two sentences.`];
+  if (sentences[0] === sentences[1]) return [`“${caption}” repeats itself.`];
+  return sentences.flatMap((sentence) =>
+    LACKS_CAPITAL.test(sentence)
+      ? `“${sentence}” lacks its capital.`
+      : checkClaims(sentence, CLAIMS, run, 'outcome.testkit.ts'),
+  );
 }

@@ -21,15 +21,25 @@ import { REPLICA_CLAIMS } from './pmmc/replica.testkit';
 
 type AnyRule = BasicRuleId | MultiRuleId | PmmcRuleId | KvRuleId;
 
-export const RULE_CLAIMS: Readonly<Record<AnyRule, SentenceClaim>> = {
-  ...BASIC_CLAIMS,
-  ...MULTI_CLAIMS,
-  ...REPLICA_CLAIMS,
-  ...LEADER_CLAIMS,
-  ...PHASE_CLAIMS,
-  ...ACCEPTOR_CLAIMS,
-  ...KV_CLAIMS,
+const CLAIMS_BY_FILE = {
+  basic: BASIC_CLAIMS,
+  multi: MULTI_CLAIMS,
+  'pmmc/replica': REPLICA_CLAIMS,
+  'pmmc/leader': LEADER_CLAIMS,
+  'pmmc/phases': PHASE_CLAIMS,
+  'pmmc/acceptor': ACCEPTOR_CLAIMS,
+  kv: KV_CLAIMS,
 };
+
+export const RULE_CLAIMS: Readonly<Record<AnyRule, SentenceClaim>> = Object.assign(
+  {},
+  ...Object.values(CLAIMS_BY_FILE),
+);
+
+function findFile(rule: AnyRule): string {
+  const [name] = Object.entries(CLAIMS_BY_FILE).find(([, claims]) => rule in claims);
+  return `src/testing/claims/${name}.testkit.ts`;
+}
 
 /** Checks event descriptions and tracks which phrases were used. */
 export class SentenceChecker {
@@ -61,7 +71,8 @@ export class SentenceChecker {
   judge({ rule, sentence, inDslabs, seen }: RuleSentence): void {
     this.sentences++;
     const heard = matchPhrases(RULE_CLAIMS[rule], sentence, seen.me, 'papers');
-    if (!heard) this.wrong.set(`${rule} has no claim for this`, sentence);
+    if (!heard)
+      this.wrong.set(`No claim matches ${rule}. Add or reword one in ${findFile(rule)}`, sentence);
     if (!isDeepStrictEqual(matchPhrases(RULE_CLAIMS[rule], inDslabs, seen.me, 'dslabs'), heard))
       this.wrong.set(`${rule} claims something else in the words of DSLabs`, inDslabs);
     for (const phrase of heard?.phrases ?? []) {

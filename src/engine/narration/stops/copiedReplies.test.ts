@@ -4,6 +4,7 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { findEvidenceProblems } from '#testing/claims/evidence.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { observeRun } from '#testing/claims/outcome.testkit';
+import { describeFalseClaim } from '#testing/claims/verdicts.testkit';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { findUnlabelled, layOutCaptioned } from '#testing/web/diagrams/citations.testkit';
@@ -37,7 +38,7 @@ test.each([
   run.call();
   run.goByPhase(presses);
   expect(run.caption()).toMatch(/^A majority promised/);
-  expect(findFalseClauses(run, `${claim}.`)).toEqual([claim]);
+  expect(findFalseClauses(run, `${claim}.`)).toEqual([describeFalseClaim(claim)]);
 });
 
 test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5])))(
