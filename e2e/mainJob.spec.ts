@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { says } from '../src/testing/captions.testkit';
 import { expect, test } from './support/test';
 import { Visitor } from './support/visitor';
 
@@ -37,12 +38,12 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await user.pointAtArrow(/^reply C1\.1/);
     await page.mouse.down();
     await page.mouse.up();
-    await playUntilCaption(user, 'a+=x was applied only once');
+    await playUntilCaption(user, says.appliedOnce({ value: 'a+=x' }));
     await expect(user.onTimeline(/^reply C1\.1, S1 to C1, dropped/)).toBeVisible();
     for (const server of SERVERS) await expect(store(user, server, 'a: x')).toBeVisible();
 
     await user.button('Undo').click();
-    await playUntilCaption(user, 'a+=x is answered');
+    await playUntilCaption(user, says.answered({ value: 'a+=x' }));
     await expect(user.onTimeline(/dropped/)).toHaveCount(0);
   });
 
@@ -52,7 +53,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await expect(next).toBeDisabled();
     await user.button('Put').click();
     for (let press = 0; press < 6; press++) await next.click();
-    await expect(user.narration).toContainText('a=x is answered');
+    await expect(user.narration).toContainText(says.answered({ value: 'a=x' }));
     await expect(next).toBeDisabled();
   });
 
@@ -167,7 +168,7 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await user.pointAtArrow(/^reply C1\.1/);
   await page.mouse.down();
   await page.mouse.up();
-  await playUntilCaption(user, 'a=x was applied only once');
+  await playUntilCaption(user, says.appliedOnce({ value: 'a=x' }));
 
   await control('Crash server S3').click();
   await user.send('Put', 'a=y ok');
@@ -204,7 +205,7 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await user.pointAtArrow(/^reply C1\.1/);
     await page.mouse.down();
     await page.mouse.up();
-    await playUntilCaption(user, 'a=x was applied only once');
+    await playUntilCaption(user, says.appliedOnce({ value: 'a=x' }));
   });
 
   await test.step('3. Keep sending until an entry is forgotten', async () => {
@@ -225,7 +226,7 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
   await test.step('5. Go back to an instance', async () => {
     await keepSending.click();
     await page.getByRole('columnheader', { name: /^Instance 7\b/ }).click();
-    await playUntilCaption(user, 'was chosen in instance 7');
+    await playUntilCaption(user, says.wasChosen({ place: 'instance 7' }));
   });
 
   await test.step('6. See the code that the acceptor ran', async () => {

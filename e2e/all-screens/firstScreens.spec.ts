@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
 import { getExperiments } from '../../src/engine/session/experiments/experiments';
 import { PROTOCOL_NAMES } from '../../src/protocols/registry/protocols';
+import { anyOf, says } from '../../src/testing/captions.testkit';
 import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
 import { findLayoutProblems } from '../support/layoutProblems';
 import { Paxoscope } from '../support/paxoscope';
@@ -75,7 +76,7 @@ async function put(scope: Paxoscope, key: string): Promise<void> {
     await scope.button('Put').click();
     await scope.button('Go to end').click();
   });
-  await expect(scope.narration).toContainText(new RegExp(`${key}=. is answered`));
+  await expect(scope.narration).toContainText(says.answered({ value: new RegExp(`${key}=.`) }));
 }
 
 /** The controls of which the notice covers any part. */
@@ -114,7 +115,7 @@ async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): 
   }
 
   await scope.button('Put').click();
-  await playUntil(/is answered/);
+  await playUntil(says.answered());
   await expectPhases(page);
   await expectLogFields(page, 'a: x');
 
@@ -128,7 +129,7 @@ async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): 
   if (isLaptop)
     for (const link of await page.getByRole('banner').getByRole('link').all())
       await link.click({ trial: true });
-  await playUntil(/C1 retried/);
+  await playUntil(says.retried({ client: 'C1' }));
   await expectLogFields(page, 'a: x');
 
   await page.clock.fastForward(60_000);
@@ -225,12 +226,14 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       );
 
       await accept.click();
-      await expect(scope.panel('Live cluster')).toContainText(/still a majority/);
+      await expect(scope.panel('Live cluster')).toContainText(says.stillMajority());
       if (isPhone) await scope.panel('Timeline').scrollIntoViewIfNeeded();
       await waitForLayout(page);
       await expectPhases(page);
       await scope.onTimeline(/^reply/).click();
-      await expect(scope.panel('Live cluster')).toContainText(/C1 retried|adopt/);
+      await expect(scope.panel('Live cluster')).toContainText(
+        anyOf(says.retried({ client: 'C1' }), 'adopt'),
+      );
       await expect(scope.onTimeline(/^reply .*S1 to C1, dropped/)).toBeAttached();
       expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
       expect(await findLayoutProblems(page)).toEqual([]);
@@ -279,7 +282,7 @@ test.describe('an embed at 720×450', () => {
       const link = new URL(await page.getByRole('textbox', { name: /link/i }).first().inputValue());
       await page.goto('about:blank');
       await page.goto(`${link}&embed${regions}`);
-      await expect(scope.narration).toContainText('is answered');
+      await expect(scope.narration).toContainText(says.answered());
       // The panels are downloaded after the caption.
       await expect(scope.cell('S3, key/value store')).toBeVisible();
       expect.soft(await findDamagedTexts(page)).toEqual([]);

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { anyOf, says } from '../../src/testing/captions.testkit';
 import { axe } from '../support/axe';
 import { findLayoutProblems } from '../support/layoutProblems';
 import { Paxoscope } from '../support/paxoscope';
@@ -35,10 +36,11 @@ class Lecturer extends Paxoscope {
   }
 
   /** Presses the clicker until the caption has the text. */
-  async nextUntil(text) {
-    for (let i = 0; i < 15 && !(await this.caption.textContent()).includes(text); i++)
+  async nextUntil(wording) {
+    const pattern = anyOf(wording);
+    for (let i = 0; i < 15 && !pattern.test(await this.caption.textContent()); i++)
       await this.press(() => this.page.keyboard.press('PageDown'));
-    await expect(this.caption).toContainText(text);
+    await expect(this.caption).toContainText(pattern);
   }
 
   clickName(server, action) {
@@ -58,35 +60,35 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.present();
 
   await talk.send('Put');
-  await talk.nextUntil('a=x is answered');
+  await talk.nextUntil(says.answered({ value: 'a=x' }));
   await expect(talk.cell('S1, key/value store: a: x')).toBeVisible();
 
   await talk.send('Put');
   await talk.nextUntil('replies to C1');
   await talk.dropInFlight(/^reply C1\.2/);
-  await talk.nextUntil('a=y was applied only once');
+  await talk.nextUntil(says.appliedOnce({ value: 'a=y' }));
 
   await talk.send('Put');
-  await talk.nextUntil('a=z is now chosen');
+  await talk.nextUntil(says.nowChosen({ value: 'a=z' }));
   await talk.clickName('S1', 'crash it');
   await talk.nextUntil('already accepted in instance 2');
   await talk.nextUntil('a=z is in instances 2 and 3');
   await expect(talk.cell(/^S2, instance 2, decided: put\("a","z"\)/)).toBeVisible();
   await talk.clickName('S1', 'restart it');
-  await talk.nextUntil('S1 has caught up');
+  await talk.nextUntil(says.caughtUp({ server: 'S1' }));
 
   await talk.send('Put');
   await talk.nextUntil('sends prepare');
   await talk.clickName('S1', 'crash it');
-  await talk.nextUntil('Instance 4 is a hole');
+  await talk.nextUntil(says.hole({ place: 'Instance 4' }));
   await expect(talk.cell(/^S2, instance 4, .*hole/)).toBeVisible();
-  await talk.nextUntil('no-op filled the hole in instance 4');
+  await talk.nextUntil(says.noOpFilledHole({ place: 'instance 4' }));
   await expect(talk.cell(/^S2, instance 4, decided: no-op/)).toBeVisible();
 
   await talk.send('Put');
-  await talk.nextUntil('C1 retried');
+  await talk.nextUntil(says.retried({ client: 'C1' }));
   await talk.clickName('S1', 'restart it');
-  await talk.nextUntil('S1 has caught up');
+  await talk.nextUntil(says.caughtUp({ server: 'S1' }));
   await expect(talk.cell(/^S2, Min 5/)).toBeVisible();
   expect(talk.presses).toBeLessThanOrEqual(62);
 });
@@ -97,11 +99,11 @@ test('a presented run survives a reload, blanks, and returns to the sandbox wher
   const talk = new Lecturer(page);
   await talk.present();
   await talk.send('Put');
-  await talk.nextUntil('a=x is now chosen');
+  await talk.nextUntil(says.nowChosen({ value: 'a=x' }));
   const position = await talk.position.inputValue();
   await talk.sessionKept();
   await page.reload();
-  await expect(talk.caption).toContainText('a=x is now chosen');
+  await expect(talk.caption).toContainText(says.nowChosen({ value: 'a=x' }));
   expect((await axe(page).analyze()).violations).toEqual([]);
 
   await page.keyboard.press('b');
@@ -109,7 +111,7 @@ test('a presented run survives a reload, blanks, and returns to the sandbox wher
   await talk.pictureChoice('Cluster').click();
   await expect(talk.server('S3, up')).toBeVisible();
   await talk.button('Exit').click();
-  await expect(talk.narration).toContainText('a=x is now chosen');
+  await expect(talk.narration).toContainText(says.nowChosen({ value: 'a=x' }));
   await expect(talk.position).toHaveValue(position);
 });
 
@@ -124,7 +126,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       const talk = new Lecturer(page);
       await talk.present(protocol, servers);
       await talk.send('Put');
-      await talk.nextUntil('a=x is answered');
+      await talk.nextUntil(says.answered({ value: 'a=x' }));
       const getSmallest = (selector) =>
         page
           .locator(selector)
@@ -163,7 +165,7 @@ async function presentFinishedPuts(page, count = 1) {
   for (let i = 0; i < count; i++) {
     await talk.send('Put');
     await talk.press(() => page.keyboard.press('End'));
-    await expect(talk.caption).toContainText('is answered');
+    await expect(talk.caption).toContainText(says.answered());
   }
   return talk;
 }
@@ -187,7 +189,7 @@ test('a what-if says what it leaves behind, and can be undone after a reload', a
   for (const leave of [() => page.goBack(), () => page.keyboard.press('Escape')]) {
     await expect(talk.button('Exit')).toBeVisible();
     await leave();
-    await expect(talk.narration).toContainText('a=x is answered');
+    await expect(talk.narration).toContainText(says.answered({ value: 'a=x' }));
     await expect(laterRequest).toBeVisible();
     await talk.button('Present').click();
   }
@@ -235,7 +237,7 @@ test('a request goes to the server that was chosen in the sandbox', async ({ pag
   await talk.button('Present').click();
   await expect(talk.caption).toBeVisible();
   await talk.send('Put');
-  await talk.nextUntil('C1 gets a reply from S3');
+  await talk.nextUntil(says.replyReceived({ client: 'C1', server: 'S3' }));
 });
 
 for (const viewport of [
@@ -270,6 +272,6 @@ test('the dock adds a client and goes to the end, where Next is disabled', async
   await talk.send('Put');
   await expect(talk.button('Next')).toBeEnabled();
   await talk.toEnd();
-  await expect(talk.caption).toContainText('C2 gets a reply');
+  await expect(talk.caption).toContainText(says.replyReceived({ client: 'C2' }));
   await expect(talk.button('Next')).toBeDisabled();
 });

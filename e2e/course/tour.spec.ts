@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
 import { getSlides } from '../../src/engine/history/slides';
 import { TOUR } from '../../src/engine/scenario/course/tour';
+import { says } from '../../src/testing/captions.testkit';
 import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
 import { axe } from '../support/axe';
 import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
@@ -197,9 +198,9 @@ for (const [width, height, tag] of [
     await page.getByRole('button', { name: /^accept .*S1 to S2/ }).click();
     await expect(caption(page)).toContainText('What if the accept from S1 to S2 is lost?');
     await expectVisible(page.locator('.timeline-label'), /dropped/);
-    await expect(caption(page)).toContainText('A majority accepted, so a=x is now chosen');
+    await expect(caption(page)).toContainText(says.majorityAccepted({ value: 'a=x' }));
     await expectVisible(page.locator(TIMELINE_TEXTS), /★ chosen/);
-    await expect(caption(page)).toContainText('S1 and S3 were still a majority');
+    await expect(caption(page)).toContainText(says.stillMajority({ servers: 'S1 and S3' }));
     await next(page);
     await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);
   });
@@ -262,7 +263,7 @@ test('the invited crash plays its outcome, unless Back stops it', async ({ page 
   await expect(caption(page)).toContainText('Try it');
   await expect(page.getByRole('button', { name: /^Pause/ })).toHaveCount(0);
   await crash();
-  await expect(caption(page)).toContainText('still a majority');
+  await expect(caption(page)).toContainText(says.stillMajority());
   await next(page);
   await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);
 });

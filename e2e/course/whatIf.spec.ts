@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
@@ -45,7 +46,7 @@ test('two crashes leave no majority, until a server comes back', async ({ page }
   await next(page).click();
   await expect(server(page, 'S1, up')).toContainText('1.S1');
   await page.getByRole('button', { name: 'S2: restart it' }).click();
-  await expect(caption(page)).not.toContainText('No majority');
+  await expect(caption(page)).not.toContainText(says.noMajority());
   await nextUntil(page, 'got apple chosen');
 });
 

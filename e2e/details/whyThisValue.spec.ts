@@ -1,3 +1,4 @@
+import { says } from '../../src/testing/captions.testkit';
 import { axe } from '../support/axe';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
@@ -13,7 +14,7 @@ for (const [width, height] of [
     await page.goto('./#view=sandbox&paused&scenario=lost-decision');
     await scope.toEnd();
     await page.getByRole('columnheader', { name: 'Instance 0' }).press('Enter');
-    await expect(scope.narration).toContainText('was chosen in instance 0');
+    await expect(scope.narration).toContainText(says.wasChosen({ place: 'instance 0' }));
     await scope.button('Why this value?').press('Enter');
     const dialog = page.getByRole('dialog', { name: 'Instance 0: why this value?' });
     await expect(dialog.getByRole('columnheader', { name: 'S3' })).toBeInViewport();
@@ -38,7 +39,7 @@ test('“Why this value?” does not pin the panels after a new request', async 
   await scope.button('Details').click();
   await scope.button('Append').click();
   await scope.toEnd();
-  await expect(scope.narration).toContainText('a+=y is answered');
+  await expect(scope.narration).toContainText(says.answered({ value: 'a+=y' }));
   await scope.pictureChoice('Cluster').click();
   for (const name of ['Cluster', 'State machines'])
     await expect(scope.panel(name)).toContainText('instance 1');

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit';
 import { expect, test } from '../support/test';
 import { Visitor } from '../support/visitor';
 
@@ -36,7 +37,7 @@ for (const [input, viewport] of [
       if (input === 'touch')
         await live.getByRole('button', { name: 'S3 in the timeline: crash it' }).tap();
       await expect(live).toContainText('S3 crash');
-      await visitor.playUntil(live.getByText(/S1 and S2 .* still a majority/));
+      await visitor.playUntil(live.getByText(says.stillMajority({ servers: 'S1 and S2' })));
       await visitor.expectAccessible();
       expect(await getStorage(page)).toEqual([]);
     });
@@ -95,11 +96,11 @@ test('a first visit has three buttons, and a click on a chapter plays from there
   const picture = await page.locator('.live-picture').boundingBox();
 
   for (const [chapter, idea] of [
-    ['A hole appears', 'Instance 3 is a hole'],
-    ['The log grows, and forgets', 'Min moves to 1'],
-    ['A no-op fills it', 'A no-op fills a hole'],
+    ['A hole appears', says.hole({ place: 'Instance 3' })],
+    ['The log grows, and forgets', says.minMoves({ min: 1 })],
+    ['A no-op fills it', says.noOpFillsHole()],
     ['A server crashes', 'S1 crashes'],
-    ['One request', 'a=1 is answered'],
+    ['One request', says.answered({ value: 'a=1' })],
   ]) {
     await visitor.button(chapter).click();
     await expect(current).toHaveText(chapter);

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { inOrder, says } from '../../src/testing/captions.testkit';
 import { axe } from '../support/axe';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
@@ -8,6 +9,7 @@ import { expect, test } from '../support/test';
 test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 20_000 });
 
 /** Only the outcome of a contest says this. */
+const S5_ADOPTS_X = says.hadToAdopt({ server: 'S5', wanted: 'Y', value: 'X' });
 const OUTCOME = /is chosen in (ballot|both)|was chosen|could still be chosen/;
 
 /** Works in Present, where every action waits for Next. */
@@ -126,10 +128,10 @@ async function proposeX(page, servers) {
 test('a second proposer finds a value that is already chosen', { tag: '@ci' }, async ({ page }) => {
   const board = await proposeX(page, 5);
   await board.drop('accept .*S1', 'S4', 'S5');
-  await board.nextUntil(/X is now chosen/);
+  await board.nextUntil(says.nowChosen({ value: 'X' }));
   await board.crash('S1');
   await board.propose('S5', 'Y');
-  await board.nextUntil(/S5 wanted Y, but had to adopt X.* 1\.S1/);
+  await board.nextUntil(inOrder(S5_ADOPTS_X, ' 1.S1'));
   await board.expectColumns(
     'accept 1.S1, own X, ★ chosen',
     'S1 crashed',
@@ -171,7 +173,7 @@ test('a second proposer sees a value that is not chosen', async ({ page }) => {
   await board.drop('accept .*S1', 'S2', 'S4', 'S5');
   await board.propose('S5', 'Y');
   await board.drop('prepare .*S5', 'S1', 'S2');
-  await board.nextUntil(/S5 wanted Y, but had to adopt X.* 1\.S5/);
+  await board.nextUntil(inOrder(S5_ADOPTS_X, ' 1.S5'));
   await board.expectColumns('accept 1.S1, own X, 2 of 5', 'accept 1.S5, adopts X, ★ chosen');
 });
 
@@ -241,7 +243,7 @@ test('a new leader fills one slot and adopts the next, and Ballots shows either'
   await board.change(() => board.button('Append').click());
   await board.nextUntil(/proposes a\+=y/);
   await board.drop('p2a .*S2', 'S3');
-  await board.nextUntil(/is now chosen/);
+  await board.nextUntil(says.nowChosen());
   await board.crash('S2');
   await board.nextUntil(/adopts a\+=y in slot 2 and fills slot 1 with a no-op/);
   await page.keyboard.press('End');
@@ -284,7 +286,7 @@ for (const [width, height, pictureWidth] of [
     await board.button('Go to end').click();
     await board.drop('reply .*S1', 'C1');
     await board.button('Go to end').click();
-    await expect(board.narration).toContainText('C1 retried');
+    await expect(board.narration).toContainText(says.retried({ client: 'C1' }));
     await board.expectLabels(/prepare/, /promise/, /accept(?!ed)/, /accepted/);
     await expect(page.locator('.log-headings')).toContainText('Store');
     await expect(board.cell('S3, Done 0')).toBeInViewport();

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { inOrder, says, startsWith } from '../../src/testing/captions.testkit';
 import { axe } from '../support/axe';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
@@ -56,7 +57,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   await sandbox.playUntil(sandbox.onTimeline(/^prepare 1\.S1, S1 to S2, instance 1/));
   await sandbox.lane('S1').click();
   await sandbox.finish();
-  await expect(sandbox.narration).toContainText(/A no-op filled the hole in instance 1/);
+  await expect(sandbox.narration).toContainText(says.noOpFilledHole({ place: 'instance 1' }));
   await expect(sandbox.pictureChoice('Messages')).toBeChecked();
   await sandbox.lane('S1', 'restart').click();
   await sandbox.finish();
@@ -149,7 +150,9 @@ test('each of four clicks takes the whole screen to an instance of an outage, an
   ];
   for (const open of ways) {
     await open();
-    await expect(sandbox.narration).toHaveText(/^a=q was chosen in instance 7.* S3 was down/);
+    await expect(sandbox.narration).toHaveText(
+      inOrder(startsWith(says.wasChosen({ value: 'a=q', place: 'instance 7' })), ' S3 was down'),
+    );
     await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 7/)).toBeVisible();
     await expect(getCell(/^S1, instance 7, decided/)).toBeVisible();
     await expect(getCell('S1, key/value store: a: q')).toBeVisible();
@@ -166,7 +169,7 @@ test('each of four clicks takes the whole screen to an instance of an outage, an
   await sandbox.pictureChoice('Messages').click();
   const number = log.getByRole('columnheader', { name: /^Instance 15\b/ });
   await number.dblclick();
-  await expect(sandbox.narration).toContainText('was chosen in instance 15');
+  await expect(sandbox.narration).toContainText(says.wasChosen({ place: 'instance 15' }));
   await expect(number.and(page.locator(':hover'))).toHaveText('★15');
   await openByLabel();
   await sandbox.put();
@@ -185,7 +188,7 @@ test.describe('on a touch screen', () => {
     for (const value of 'xy') {
       await sandbox.button('Put').tap();
       await sandbox.withControls(() => sandbox.button('Go to end').tap());
-      await expect(sandbox.narration).toContainText(`a=${value} is answered`);
+      await expect(sandbox.narration).toContainText(says.answered({ value: `a=${value}` }));
     }
     const latest = await sandbox.position.inputValue();
     const cell = page.getByRole('gridcell', { name: /^S1, instance 0,/ });
@@ -195,7 +198,7 @@ test.describe('on a touch screen', () => {
     await cell.tap();
     await expect(page).toHaveURL(/round=0-/);
     await page.reload();
-    await expect(sandbox.narration).toContainText('was chosen in instance 0');
+    await expect(sandbox.narration).toContainText(says.wasChosen({ place: 'instance 0' }));
     await expect(sandbox.position).not.toHaveValue(latest);
     await sandbox.button('Back to the latest').tap();
     await expect(sandbox.position).toHaveValue(latest);
@@ -233,7 +236,7 @@ test('the keyboard goes through the columns, opens one, and crashes a server aft
   await expect(sandbox.onTimeline(/^Instance 1: /)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 1/)).toBeVisible();
-  await expect(sandbox.narration).toContainText('was chosen in instance 1');
+  await expect(sandbox.narration).toContainText(says.wasChosen({ place: 'instance 1' }));
   await expect(page).toHaveURL(/picture=instances&round=1-\d+$/);
 
   await sandbox.button('Back to the latest').click();
@@ -380,13 +383,15 @@ test.describe('on a phone', () => {
     await page.clock.resume();
     await sandbox.button('Go to instance').tap();
     await page.getByRole('menuitem', { name: '6 a=p' }).tap();
-    await expect(sandbox.narration).toContainText('a=p was chosen in instance 6');
+    await expect(sandbox.narration).toContainText(
+      says.wasChosen({ value: 'a=p', place: 'instance 6' }),
+    );
 
     // The label of this number lies where the log names its Min.
     await sandbox.button('4 earlier instances').tap();
     await page.getByRole('columnheader', { name: /^Instance 3\b/ }).tap();
     await expect(sandbox.button('Newest')).toBeVisible();
     await page.getByText('go there').tap();
-    await expect(sandbox.narration).toContainText('was chosen in instance 3');
+    await expect(sandbox.narration).toContainText(says.wasChosen({ place: 'instance 3' }));
   });
 });

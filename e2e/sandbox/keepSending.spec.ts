@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { inOrder, says } from '../../src/testing/captions.testkit';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
@@ -29,7 +30,7 @@ function readField(scope: Paxoscope, field: string): Promise<string[]> {
 async function restartAndCatchUp(scope: Paxoscope): Promise<void> {
   await scope.select('Speed', '0.02');
   await scope.lane('S3', 'restart').press('Enter');
-  await scope.playUntil(scope.narration.getByText(/S3 .*caught up/));
+  await scope.playUntil(scope.narration.getByText(inOrder('S3 ', says.caughtUp())));
   await scope.select('Speed', '0.1');
 }
 
@@ -54,7 +55,7 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   expect(await countStores()).toBeGreaterThan(1);
 
   await restartAndCatchUp(scope);
-  await scope.playUntil(scope.narration.getByText('All servers are up'));
+  await scope.playUntil(scope.narration.getByText(says.allServersUp()));
   await scope.playUntil(scope.panel('Timeline').filter({ hasNotText: 'restarted' }));
   await expect(page.locator('.timeline-band')).toHaveCount(1);
   expect(await getEdge(), 'the log’s edge after the catch-up').toBe(edge);
@@ -146,16 +147,16 @@ test('Next phase and Previous go through the stops that it plays', async ({ page
   await getSwitch(page).click();
   await next.click();
   await scope.playUntil(scope.cell(/^S1, instance 0, decided/));
-  await expect(scope.narration).toHaveText(/All servers are up/);
+  await expect(scope.narration).toHaveText(says.allServersUp());
   await scope.lane('S3').press('Enter');
   await scope.playUntil(scope.narration.getByText('S3 crashes'));
   await next.click();
-  await scope.playUntil(scope.narration.getByText('can still reach a majority'));
+  await scope.playUntil(scope.narration.getByText(says.majorityReachable()));
   await next.click();
   await scope.playUntil(scope.cell(/^S1, instance 1, decided/));
   await expect(scope.narration).toHaveText(/S3 is down/);
   await scope.button('Previous phase').click();
-  await scope.playUntil(scope.narration.getByText('can still reach a majority'));
+  await scope.playUntil(scope.narration.getByText(says.majorityReachable()));
   await expect(getSwitch(page)).toBeChecked();
 });
 

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { ROLE_SUMMARIES } from '../../src/protocols/basic/inspector/roleSummaries';
+import { says } from '../../src/testing/captions.testkit';
 import { axe } from '../support/axe';
 import { openMachinesLesson } from '../support/machinesLesson';
 import { Paxoscope } from '../support/paxoscope';
@@ -58,10 +59,10 @@ for (const [protocol, roles] of Object.entries(ROLES))
     for (const size of WINDOWS) {
       await page.setViewportSize(size);
       await scope.button('Put').click();
-      await expect(caption).not.toContainText('gets a reply');
+      await expect(caption).not.toContainText(says.replyReceived());
       const { height } = await strip.boundingBox();
       const reasons: string[] = [];
-      while (!(await caption.textContent()).includes('gets a reply')) {
+      while (!says.replyReceived().test(await caption.textContent())) {
         const before = await scope.position.inputValue();
         await scope.button('Next').click();
         await expect(scope.position).not.toHaveValue(before);

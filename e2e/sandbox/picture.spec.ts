@@ -1,5 +1,6 @@
 import { createSandboxScenario } from '../../src/engine/session/sandbox/newRun';
 import { describeMessage } from '../../src/protocols/registry/presenters';
+import { says } from '../../src/testing/captions.testkit';
 import { describeRun, digestOfLiveRun } from '../../src/testing/engine/liveRun.testkit';
 import { createTestSession } from '../../src/testing/engine/session/session.testkit';
 import { openSessionLink } from '../../src/web/services/url/sessionLink';
@@ -20,7 +21,7 @@ async function finishPut(page, protocol, servers = 3) {
   await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
   await scope.button('Put').click();
   await scope.toEnd();
-  await expect(scope.narration).toContainText('a=x is answered');
+  await expect(scope.narration).toContainText(says.answered({ value: 'a=x' }));
   await scope.picture();
   return scope;
 }

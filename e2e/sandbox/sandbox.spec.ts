@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 import { Visitor } from '../support/visitor';
@@ -140,7 +141,7 @@ test('a stuck Put says why without moving anything, and the remedy finishes it',
   await user.button('Play').click();
   await user.button('Restart S2').click();
   await user.playUntil(user.request('a=x ok'));
-  await expect(user.narration).not.toContainText('No majority');
+  await expect(user.narration).not.toContainText(says.noMajority());
 });
 
 for (const details of ['closed', 'open'])
@@ -148,7 +149,7 @@ for (const details of ['closed', 'open'])
     const user = await openSandbox(page);
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.01');
     await page.getByRole('combobox', { name: 'Protocol' }).selectOption('multi');
-    const chosen = user.narration.getByText('is now chosen');
+    const chosen = user.narration.getByText(says.nowChosen());
     if (details === 'open') await user.openDetails();
     await user.button('Put').click();
     await user.playUntil(chosen);

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit';
 import { axe } from '../support/axe';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
@@ -188,7 +189,7 @@ test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
   const scope = await openWithPut(page, 2, 'sandbox');
   const strip = scope.panel('State machines');
   const acted = new Set<string>();
-  while (!(await scope.narration.textContent()).includes('is answered')) {
+  while (!says.answered().test(await scope.narration.textContent())) {
     const before = await scope.position.inputValue();
     await scope.button('Next phase').click();
     await expect(scope.position).not.toHaveValue(before);

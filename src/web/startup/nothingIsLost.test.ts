@@ -6,6 +6,7 @@ import { openNewRun } from '#engine/session/sandbox/newRun';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';
 import { getCaption } from '#engine/session/views/caption';
 import { keyedHash, randomIntBetween } from '#lib/random';
+import { says } from '#testing/captions.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import {
@@ -451,7 +452,7 @@ test('a lesson becomes the ordinary sandbox once the user acts, also after a rel
   tab.session.playback.finish();
   tab = await reload(tab);
   expect(getMode()).toEqual(['events', SANDBOX_SPEED]);
-  expect(captionOf(tab)).toContain('a=z is answered');
+  expect(captionOf(tab)).toMatch(says.answered({ value: 'a=z' }));
   await tab.session.screens.goTo(tab.session.screens.wayBack.getState().slide);
   expect(tab.state().lesson).toMatchObject({ slide: 17, stepping: 'beats', leftAtSlide: null });
 });

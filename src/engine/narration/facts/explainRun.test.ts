@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { says, wholeCaption } from '#testing/captions.testkit';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { blendLayouts } from '../../../web/diagrams/timeline/view/useSlidingLayout';
@@ -111,7 +112,13 @@ test('with uneven delays, the caption claims only that a majority remained', () 
   run.call();
   dropNext(run, 'prepare', ({ to }) => to === 2);
   run.rest();
-  expect(run.caption()).toBe('The promises of S1 and S3 were still a majority, so a=x was chosen.');
+  expect(run.caption()).toMatch(
+    wholeCaption(
+      'The promises of ',
+      says.stillMajority({ servers: 'S1 and S3' }),
+      ', so a=x was chosen',
+    ),
+  );
 });
 
 test('a server that crashed after its vote counts by that vote', () => {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { NO_OP } from '#protocols/shared/value';
+import { says } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
@@ -420,7 +421,7 @@ test('a repair alone is not told as if it had threatened the request', () => {
   run.call();
   run.step(2);
   run.act({ type: 'restart', node: 3 });
-  expect(close(run)).not.toContain('still a majority');
+  expect(close(run)).not.toMatch(says.stillMajority());
 });
 
 test('the claims notice a false clause beside a true one', () => {
@@ -432,8 +433,12 @@ test('the claims notice a false clause beside a true one', () => {
   const truth = 'The votes of S1 and S2 were still a majority, so a=x was chosen.';
   expect(check(truth)).toEqual([]);
   expect(check(truth.replace('S2', 'S3'))).toHaveLength(1);
-  expect(check(`${truth} C1 is still waiting.`)).toHaveLength(1);
-  expect(check(`${truth} Nobody minds.`)).toHaveLength(1);
+  expect(check(`${truth} C1 is still waiting.`)).toEqual([
+    '“C1 is still waiting” is false in this run.',
+  ]);
+  expect(check(`${truth} Nobody minds.`)).toEqual([
+    'No claim matches “Nobody minds”. Add or reword one in src/testing/claims/outcome.testkit.ts.',
+  ]);
 });
 
 test('the claims notice true events in a false order', () => {

@@ -2,6 +2,7 @@ import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { anyOf, inOrder, says, startsWith, wholeCaption } from '#testing/captions.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { getSlotFacts } from '../../safety/recordFacts';
 import { getFollowedProposer } from '../../snapshot/followedProposer';
@@ -9,7 +10,11 @@ import { getLogCell } from '../../snapshot/logCells';
 import { DEFAULT_POLICY } from '../state/playerMachine';
 import { createReader, getReadingMs } from './readingTime';
 
-const ANSWER = /^C1 gets a reply from S\d: a=x is answered\.$/;
+const ANSWER = wholeCaption(
+  says.replyReceived({ client: 'C1', server: /S\d/ }),
+  ': ',
+  says.answered({ value: 'a=x' }),
+);
 
 const getCellStates = ({ snapshot }, slot = getProtocol(snapshot.protocol).first) =>
   snapshot.world.nodes.map(({ address }) => getLogCell(snapshot, address, slot).state);
@@ -30,17 +35,17 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     const captions = playOut(() => {
       const { facts } = state().snapshot;
       const { chosen, learned } = getSlotFacts(facts, first);
-      expect(caption().includes('is now chosen')).toBe(chosen.length > 0 && learned.length === 0);
+      expect(says.nowChosen().test(caption())).toBe(chosen.length > 0 && learned.length === 0);
       expect(ANSWER.test(caption())).toBe(facts.calls[0].returnedAt !== null);
     });
-    const phase1 = hasLeader ? [] : [/A majority promised/];
+    const phase1 = hasLeader ? [] : [says.majorityPromised()];
     const reply = hasLeader ? [] : [/replies to C1/];
     expect(captions.map(({ text }) => text)).toEqual(
       [
-        /sends the request/,
+        says.requestSent(),
         /proposes a=x/,
         ...phase1,
-        /is now chosen/,
+        says.nowChosen(),
         /is decided/,
         ...reply,
         ANSWER,
@@ -85,7 +90,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     while (session.playback.nextPhase()) stepped.push(caption());
     // In Multi-Paxos the catch-up takes one instant, so its stop is the last and has the outcome.
     const outcome = played.at(-1).text;
-    expect(stepped.filter((text) => /catches up|caught up/.test(text))).toEqual(
+    expect(stepped.filter((text) => anyOf(says.catchesUp(), says.caughtUp()).test(text))).toEqual(
       protocol === 'multi' ? [outcome] : [catchUps[0].text, outcome],
     );
     expect(stepped.length).toBeLessThan(8);
@@ -101,7 +106,12 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.actions.perform({ type: 'crash', node }, '');
     const captions = playOut();
     expect(captions.map(({ text }) => text).join()).toMatch(
-      /crashes.*has no reply.*(C1 retried|took over).*\.$/,
+      inOrder(
+        'crashes',
+        says.requestResent(),
+        anyOf(says.retried({ client: 'C1' }), says.tookOver()),
+        /\.$/,
+      ),
     );
     expect(listUnread(captions)).toEqual([]);
     session.actions.perform({ type: 'restart', node }, '');
@@ -210,7 +220,9 @@ test('a catch-up on 100 instances takes under 5 s as well', { tags: ['slow', 'so
   }
   session.actions.perform({ type: 'restart', node: 1 }, '');
   const [, catchUp, ...later] = playOut();
-  expect(catchUp.text).toBe('S1 catches up on the 100 instances that it missed.');
+  expect(catchUp.text).toMatch(
+    wholeCaption(says.catchesUp({ server: 'S1', slots: '100 instances' })),
+  );
   expect(catchUp.ms).toBeLessThan(5000);
   expect(later.length).toBeLessThan(3);
 });
@@ -243,7 +255,7 @@ test('Pause keeps the milestone, and Step explains a straggler', () => {
   while (state().playing && state().captionTopic.parts[0].kind !== 'accept') frames(1);
   frames(5);
   session.playback.pause();
-  expect(caption()).toContain('A majority promised');
+  expect(caption()).toMatch(says.majorityPromised());
   session.playback.stepBackToChange();
   expect(caption()).toContain('S1 ignores S3’s promise');
 });
@@ -264,7 +276,9 @@ test('a message that the network loses is told with its cause', () => {
   const weather = { ...state().snapshot.world.weather, loss: 1 };
   session.actions.perform({ type: 'weather', weather }, '');
   put();
-  expect(caption()).toMatch(/^C1 sends the request.* (lost|loses|drops)/);
+  expect(caption()).toMatch(
+    inOrder(startsWith(says.requestSent({ client: 'C1' })), / (lost|loses|drops)/),
+  );
 });
 
 describe('the garbage collection that Multi-Paxos rests before', () => {
@@ -315,6 +329,10 @@ test('after a leader’s crash, the caption of the next answer does not change b
   session.actions.perform({ type: 'crash', node: 2 }, '');
   playOut();
   put();
-  const outcomes = playOut().filter(({ text }) => /took over|forgotten|answered/.test(text));
-  expect(outcomes.map(({ text }) => text)).toEqual([expect.stringContaining('S3 took over')]);
+  const outcomes = playOut().filter(({ text }) =>
+    anyOf(says.tookOver(), /forgotten|answered/).test(text),
+  );
+  expect(outcomes.map(({ text }) => text)).toEqual([
+    expect.stringMatching(says.tookOver({ server: 'S3' })),
+  ]);
 });

@@ -1,6 +1,7 @@
 import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { says, startsWith } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
@@ -86,7 +87,7 @@ test('Next phase keeps the phases of a request that has others behind it, and so
   session.playback.pause();
   expect(caption()).toMatch(/^S1 proposes a=x/);
   session.playback.nextPhase();
-  expect(caption()).toMatch(/^A majority promised/);
+  expect(caption()).toMatch(startsWith(says.majorityPromised()));
   session.playback.playOn();
   expect(caption()).toMatch(BACKLOG);
 });

@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { anyOf, says } from '#testing/captions.testkit';
 import { findFalseLastingClauses } from '#testing/claims/busy.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
@@ -136,7 +137,7 @@ test('in PMMC, a lost majority ends with an election, and who has missed that is
   playUntil(() => !state().playing);
   const resumption = restart(2);
   expect(resumption).toContain('c=3');
-  expect(resumption).not.toMatch(/caught up|b=2/);
+  expect(resumption).not.toMatch(anyOf(says.caughtUp(), 'b=2'));
   playRequests(5);
   expect(restart(3)).not.toContain('still trying');
   playRequests(2);

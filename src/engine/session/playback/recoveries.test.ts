@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { anyOf, inOrder, says, startsWith } from '#testing/captions.testkit';
 import { listBandNames } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
@@ -76,18 +77,25 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     const undrawn = new Set();
     const captions = playRecovery(sandbox, () => {
       const hasBegun = listCatchUps(state()).some(({ decisions }) => decisions.length > 0);
-      const isTold = hasBegun && /catch(es)? up|caught up/.test(caption());
+      const isTold =
+        hasBegun && anyOf(says.catchesUp(), 'catch up', says.caughtUp()).test(caption());
       if (isTold && !/catch|caught|already chosen/.test(readPicture(sandbox)))
         undrawn.add(caption());
     });
     const slots = listCatchUps(state()).find((one) => one.server === server).missed;
     const told = captions.join('\n');
-    expect(told).toMatch(new RegExp(`catches up on the ${slots.length} \\w+ that it missed`));
-    expect(captions.at(-1), told).toMatch(new RegExp(`^S${server} .*caught up`));
-    expect(captions.slice(0, -1).join('\n')).not.toMatch(/forgets|garbage-collects/);
+    expect(told).toMatch(says.catchesUp({ slots: new RegExp(`${slots.length} \\w+`) }));
+    expect(captions.at(-1), told).toMatch(inOrder(startsWith(`S${server} `), says.caughtUp()));
+    expect(captions.slice(0, -1).join('\n')).not.toMatch(
+      anyOf(says.forgets(), says.garbageCollects()),
+    );
     if (getLeader(sandbox) !== leader)
       expect(told).toMatch(
-        new RegExp(`S${getLeader(sandbox)} (is elected|took over|won a new|leads now)`),
+        anyOf(
+          says.elected({ server: `S${getLeader(sandbox)}` }),
+          says.tookOver({ server: `S${getLeader(sandbox)}` }),
+          new RegExp(`S${getLeader(sandbox)} (won a new|leads now)`),
+        ),
       );
     expect([...undrawn].join()).toBe('');
   });
@@ -110,7 +118,7 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
       places.push(getPlace());
     }
     // Between two stops, Play also shows how the cluster stands while a request begins.
-    const isNews = (caption) => !caption.startsWith('All servers are up');
+    const isNews = (caption) => !startsWith(says.allServersUp()).test(caption);
     const steppedCaptions = places.map(({ caption }) => caption);
     expect(steppedCaptions.slice(0, -1).filter(isNews)).toEqual(captions.filter(isNews));
     for (const place of places.toReversed().slice(1)) {

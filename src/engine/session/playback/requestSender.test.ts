@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { inOrder, says, startsWith, wholeCaption } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { FRAMES_PER_SECOND, openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
@@ -23,7 +24,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       shown.add(`${caption()} ${getCaptionSubject(state(), session.record).server}`),
     );
     expect(frameCount / FRAMES_PER_SECOND / 5).toBeCloseTo(4, 0);
-    expect([...shown]).toEqual([expect.stringMatching(/^All servers are up\./)]);
+    expect([...shown]).toEqual([expect.stringMatching(startsWith(says.allServersUp(), '.'))]);
   });
 
   test('on a lossy network, the caption does not say that the stores keep up', () => {
@@ -53,7 +54,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       expect(session.playback.nextPhase()).toBe(true);
       expect(calls().filter(({ returnedAt }) => returnedAt !== null)).toHaveLength(count);
       expect(calls()).toHaveLength(count);
-      expect(caption()).toMatch(/^All servers are up\./);
+      expect(caption()).toMatch(startsWith(says.allServersUp(), '.'));
     }
   });
 
@@ -78,7 +79,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
       frames(1 + pick(20));
       expect(getShownPicture(state(), false)).toBe('messages');
       const { nodes, clerks } = state().snapshot.world;
-      const saysAllAreUp = sandbox.caption().includes('All servers are up');
+      const saysAllAreUp = says.allServersUp().test(sandbox.caption());
       expect(saysAllAreUp && nodes.some(({ status }) => status !== 'up')).toBe(false);
       const clients = clerks.map(({ address }) => address);
       const isolate = () => faults.cutOff(pick(nodes).address, clients);
@@ -100,7 +101,7 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
           const highest = Math.max(...listApplied());
           const shown = [];
           playRequests(5, () => {
-            if (caption().includes('caught up'))
+            if (says.caughtUp().test(caption()))
               expect(listApplied()[node - 1]).toBeGreaterThanOrEqual(highest);
             const text = caption();
             if (shown.at(-1)?.text !== text) shown.push({ text, frameCount: 0 });
@@ -171,8 +172,8 @@ test('a crash is told once, and the restart has its catch-up and then what that 
   playRequests(2);
   act({ type: 'crash', node: 3 });
   expect(listCaptions(3)).toEqual([
-    'S3 crashes, but keeps its disk.',
-    expect.stringMatching(/S1 and S2 were still a majority/),
+    expect.stringMatching(wholeCaption(says.crashed({ server: 'S3' }))),
+    expect.stringMatching(says.stillMajority({ servers: 'S1 and S2' })),
     'S3 is down. A majority can still decide, but S3 is holding up garbage collection.',
   ]);
   const min = getHighestMin(state().snapshot);
@@ -181,9 +182,11 @@ test('a crash is told once, and the restart has its catch-up and then what that 
   act({ type: 'restart', node: 3 });
   expect(listCaptions(3)).toEqual([
     'S3 restarts from its disk.',
-    'S3 catches up on the 6 instances that it missed.',
-    expect.stringMatching(/^S3 has caught up.* garbage-collected up to instance 8\.$/),
-    expect.stringMatching(/^All servers are up/),
+    expect.stringMatching(wholeCaption(says.catchesUp({ server: 'S3', slots: '6 instances' }))),
+    expect.stringMatching(
+      wholeCaption(says.caughtUp({ server: 'S3' }), /.* garbage-collected up to instance 8/),
+    ),
+    expect.stringMatching(startsWith(says.allServersUp())),
   ]);
 });
 
@@ -201,12 +204,16 @@ test('a proposer’s crash is told before the next request, and again after a re
   act({ type: 'crash', node: 1 });
   const captions = listCaptions(1);
   expect(captions).toEqual([
-    'S1 crashes, but keeps its disk.',
-    'C1 has no reply, so it resends a=1 to S2.',
-    'Instance 0 is a hole, because instance 1 is decided first.',
+    expect.stringMatching(wholeCaption(says.crashed({ server: 'S1' }))),
+    expect.stringMatching(
+      wholeCaption(says.requestResent({ client: 'C1', value: 'a=1', server: 'S2' })),
+    ),
+    expect.stringMatching(
+      wholeCaption(says.hole({ place: 'Instance 0' }), ', because instance 1 is decided first'),
+    ),
     'S2 proposes a no-op for the hole in instance 0.',
     'S2 must propose a=1, which was already accepted in instance 0.',
-    expect.stringContaining('applied only once'),
+    expect.stringMatching(says.appliedOnce()),
     expect.stringMatching(/^S1 is down/),
   ]);
   session.playback.goToStart();
@@ -228,7 +235,12 @@ test('a pause changes none of a recovery’s captions', { tags: ['slow'] }, () =
     return [...shown];
   });
   expect(played.join()).toMatch(
-    /starts an election.*is elected.*took over.*S2 is down\. S[13] leads/,
+    inOrder(
+      'starts an election',
+      says.elected({ server: /S\d/ }),
+      says.tookOver(),
+      /S2 is down\. S[13] leads/,
+    ),
   );
   expect(paused).toEqual(played);
 });
@@ -253,7 +265,7 @@ test('followers that learn a slot as usual do not catch up because of a release'
   act({ type: 'hold', wire });
   playRequests(2);
   act({ type: 'release', wire });
-  expect(listCaptions(1).join()).not.toContain('catches up');
+  expect(listCaptions(1).join()).not.toMatch(says.catchesUp());
 });
 
 test('the outcome names all that came of several drops', () => {

@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { says, startsWith } from '#testing/captions.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
@@ -67,7 +68,9 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
         ).toEqual([]);
         expect(lookBack.round).toEqual({ slot, lastStep: eventIndex });
         expect([getCurrentSlot(), getShownPicture(state, false)]).toEqual([slot, 'messages']);
-        expect(run.caption()).toMatch(new RegExp(`^[^.]* was chosen in \\w+ ${slot},`));
+        expect(run.caption()).toMatch(
+          startsWith(/[^.]* /, says.wasChosen({ place: new RegExp(`\\w+ ${slot}`) }), ','),
+        );
         const { server } = getSlotFacts(snapshot.facts, slot).chosen[0].ballot;
         expect(getSubject(state, record)).toMatchObject({
           server,

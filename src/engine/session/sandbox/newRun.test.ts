@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { says } from '#testing/captions.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { decodeScenario } from '../../scenario/format';
@@ -45,7 +46,7 @@ describe.each(['multi', 'pmmc'] as const)('a new run under %s', (protocol) => {
       captions.push(caption());
     }
     expect(captions.join()).toMatch(/leads with|is adopted/);
-    expect(caption()).not.toContain('elected');
+    expect(caption()).not.toMatch(says.elected());
   });
 
   test('is replayed to the same state, while its scenario alone opens before the election', async () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { says } from '#testing/captions.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import {
   createExperimentScenario,
@@ -43,7 +44,7 @@ test('the polls after an answer do not become the subject while the caption keep
   const servers = [];
   for (let step = 0; step < 30; step++) {
     session.playback.step();
-    if (caption().includes('is answered')) servers.push(getSubject(state(), session.record).server);
+    if (says.answered().test(caption())) servers.push(getSubject(state(), session.record).server);
   }
   expect(new Set(servers)).toEqual(new Set([1]));
 });

@@ -6,6 +6,7 @@ import { getLogCell } from '#engine/snapshot/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { keyedHash } from '#lib/random';
 import { getMessageCategory } from '#protocols/registry/messages';
+import { anyOf, says, startsWith } from '#testing/captions.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
 import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
@@ -81,10 +82,16 @@ test('each chapter adds its one idea, and is played to its end', { tags: ['slow'
   const { sentences, state, playFilm } = start();
   playFilm();
   expect(getSlotFacts(state().snapshot.facts, 3).chosen[0].value).toBe('no-op');
-  const ideas = [/a=1 is answered/, /Min moves/, /S1 crashes/, /Instance 3 is a hole/, /no-op/];
+  const ideas = [
+    says.answered({ value: 'a=1' }),
+    says.minMoves(),
+    /S1 crashes/,
+    says.hole({ place: 'Instance 3' }),
+    /no-op/,
+  ];
   const firstMentions = ideas.map((idea) => sentences.find(({ text }) => idea.test(text)));
   expect(firstMentions.map(({ chapter }) => chapter)).toEqual([0, 1, 2, 3, 4]);
-  expect(sentences.at(-1).text).toContain('A no-op filled the hole in instance 3');
+  expect(sentences.at(-1).text).toMatch(says.noOpFilledHole({ place: 'instance 3' }));
   for (const chapter of CHAPTERS.keys()) {
     const told = sentences.filter((one) => one.chapter === chapter);
     expect(told.length).toBeGreaterThan(3);
@@ -112,7 +119,9 @@ test('a chapter that is chosen plays as in the film, whatever the visitor has do
     );
   }
   run.goToChapter(0);
-  expect(run.getSentence(run.session.store.getState())).toMatch(/^C1 sends the request a=1/);
+  expect(run.getSentence(run.session.store.getState())).toMatch(
+    startsWith(says.requestSent({ client: 'C1', value: 'a=1' })),
+  );
 });
 
 test('the film starts over, unless that would take away what the visitor did', {
@@ -264,7 +273,12 @@ test.each([true, false])(
         .join('\n')
         .split(/\n.*b=2/)[0];
       expect(beforeNext.split('\n').at(-1)).toMatch(
-        /still a majority|so it stays chosen|C1 retried|caught up/,
+        anyOf(
+          says.stillMajority(),
+          'so it stays chosen',
+          says.retried({ client: 'C1' }),
+          says.caughtUp(),
+        ),
       );
       expect(answered() > 1).toBe(isRunning);
     }
@@ -286,7 +300,14 @@ test.each([true, false])(
       run.perform({ type: 'crash', node }, '', at);
       play(70);
       expect(sentences.map(({ text }) => text).join()).toMatch(
-        /C1 retried|had to adopt|filled the hole|still a majority|vote still counts|stays chosen|on its way|can still reach/,
+        anyOf(
+          says.retried({ client: 'C1' }),
+          says.hadToAdopt(),
+          says.noOpFilledHole(),
+          says.stillMajority(),
+          says.majorityReachable(),
+          /vote still counts|stays chosen|on its way/,
+        ),
       );
       expect(answered() > 1, `S${node} after event ${at}`).toBe(isRunning);
     }
@@ -300,7 +321,7 @@ test.each([true, false])(
     run.setRunning(isRunning);
     run.perform({ type: 'drop', wire: state().snapshot.world.wires[0].id }, '');
     play(20);
-    expect(sentences.map(({ text }) => text).join()).toMatch(/still a majority/);
+    expect(sentences.map(({ text }) => text).join()).toMatch(says.stillMajority());
   },
 );
 

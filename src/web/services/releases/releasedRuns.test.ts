@@ -6,6 +6,7 @@ import { getShownPicture } from '#engine/session/state/lookBack';
 import { getCaption } from '#engine/session/views/caption';
 import { getNodeKvState } from '#protocols/registry/serverQueries';
 import { microsToMs } from '#simulator/time';
+import { inOrder, says } from '#testing/captions.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import from0aefccf7 from '../../../../fixtures/releases/0aefccf7/links.json';
 import firstTour from '../../../../fixtures/releases/0aefccf7/tour.json';
@@ -94,11 +95,11 @@ test('the links of 09795bbe without Details keep the facts of their captions', {
     captions.push(getCaption(state(), session.record));
   }
   const facts = [
-    /S1 and S3 were still a majority/,
+    says.stillMajority({ servers: 'S1 and S3' }),
     /C1.*Get returned z/,
-    /C1.*S2.*a=z is answered/,
-    /S2 and S3 were still a majority/,
-    /C1 retried.*S2.*Get returned y/,
+    inOrder('C1', 'S2', says.answered({ value: 'a=z' })),
+    says.stillMajority({ servers: 'S2 and S3' }),
+    inOrder(says.retried({ client: 'C1' }), 'S2', 'Get returned y'),
     /a=x lost instance 0 to b=y.*instance 1/,
   ];
   expect(captions).toEqual(facts.map((pattern) => expect.stringMatching(pattern)));

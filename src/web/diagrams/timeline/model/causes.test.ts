@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { says } from '#testing/captions.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
@@ -26,7 +27,7 @@ describe.each([
   }, () => {
     const run = putInPartition();
     for (let stop = 0; stop < 2 && !run.caption().includes('cannot'); stop++) run.goByPhase(1);
-    expect(run.caption()).toMatch(/but cannot reach a majority/);
+    expect(run.caption()).toMatch(says.majorityUnreachable());
     expect(
       findFalseMilestoneSentences(run.caption(), run.state().captionTopic, observeRun(run)),
     ).toEqual([]);
