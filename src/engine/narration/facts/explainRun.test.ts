@@ -172,9 +172,10 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
   test('slides to a new scale when a click changes the course', { tags: ['slow'] }, () => {
     const run = openRun({ protocol });
     run.call();
-    run.step(6);
+    run.goByPhase(2);
     const before = run.layout('messages');
     run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] ?? 1 });
+    run.goByPhase(1);
     const after = run.layout('messages');
     const { id } = before.arrows.findLast(({ arrow }) => arrow.status === 'delivered').arrow;
     const getTip = ({ arrows }) => arrows.find(({ arrow }) => arrow.id === id).x2;

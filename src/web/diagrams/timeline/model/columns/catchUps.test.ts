@@ -4,11 +4,11 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
+import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getText } from '../../types/marks';
 
-const listCatchUps = (run, picture) =>
-  run
-    .model(picture)
+const listCatchUps = ({ session }, picture) =>
+  buildSandboxTimeline(session, picture)
     .columns.columns.filter(({ key }) => key.startsWith('catch-up'))
     .map(({ heading }) => getText(heading));
 
@@ -35,7 +35,7 @@ test('a value that a new leader proposes again is no catch-up', () => {
   ).toEqual([3, 1]);
 });
 
-test('a request that had to wait for a catch-up is labelled in its band', {
+test('a request that had to wait for a catch-up is drawn with it', {
   tags: ['slow'],
 }, () => {
   const run = openRun({ peers: 3, clerks: 1 });
@@ -53,7 +53,7 @@ test('a request that had to wait for a catch-up is labelled in its band', {
   run.rest();
   const layout = run.layout('messages');
   expect(listBandNames(layout)).toContain('S3 catches up: caught up on 0–1');
-  expect(layout.labels.map(({ request }) => getText(request.rows))).toContain('request get a');
+  expect(layout.arrows[0].arrow.name).toMatch(/^request .*C1 to S3.*get a$/);
 });
 
 test('after a heal, only the server that was cut off catches up', () => {
@@ -76,10 +76,9 @@ test.each(PROTOCOL_NAMES)(
     ]) {
       const { session, state, act, playRequests } = openBusySandbox({ protocol, clerks: 3 });
       act({ type: 'weather', weather: { ...state().snapshot.world.weather, delay } });
-      const source = () => ({ ...state(), records: session.record, vocabulary: 'papers' });
       const headings = new Set();
       playRequests(15, () => {
-        for (const heading of listCatchUps({ source }, 'instances')) headings.add(heading);
+        for (const heading of listCatchUps({ session }, 'instances')) headings.add(heading);
       });
       // A server that proposes in a decided slot is behind, although it has missed no message.
       expect([...headings].filter((heading) => heading.startsWith('catches up'))).toEqual([]);

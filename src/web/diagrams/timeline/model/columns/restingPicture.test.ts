@@ -111,7 +111,7 @@ test('Ballots follows a loser to its next instance in one column', { tags: ['slo
       footers.add(getText([...heading, footer ?? remark]));
   }
   expect([...footers]).toEqual(
-    ['in progress', '★ chosen', 'decided'].map((state) => `instance 1 a=x ${state}`),
+    ['in progress', '★ chosen', 'decided', 'C1 answered'].map((state) => `instance 1 a=x ${state}`),
   );
 });
 
