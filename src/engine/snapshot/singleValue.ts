@@ -1,0 +1,76 @@
+/* The state of a run about one value, as in *Be the network*. */
+
+import type { SlotState } from '#protocols/api/protocol';
+import type { ClusterCall, ClusterMessage } from '#protocols/api/world';
+import { getSlotState, isProposingInSlot } from '#protocols/registry/serverQueries';
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { type Address, formatAddress } from '#simulator/address';
+import type { UntimedEvent } from '#simulator/events';
+import { type Envelope, findServer } from '#simulator/world';
+import type { Snapshot } from '../scenario/run';
+import { getServerData } from './logCells';
+import { getMessageTitle } from './messageTitles';
+
+/** The instance in which the value is chosen. */
+export const ONLY_SLOT = 0;
+
+/** The value that each server wants, in the order of the servers. */
+const OWN_VALUES = ['apple', 'banana', 'cherry', 'date', 'fig'];
+
+const UNTOUCHED: SlotState = { promised: null, vote: null, decided: null };
+
+/** For a crashed server, this is what its disk holds. */
+export const getAcceptorState = (snapshot: Snapshot, server: Address): SlotState =>
+  getSlotState(getServerData(snapshot, server), ONLY_SLOT) ?? UNTOUCHED;
+
+export const haveAllDecided = (snapshot: Snapshot): boolean =>
+  snapshot.world.nodes.every(({ address }) => getAcceptorState(snapshot, address).decided !== null);
+
+export const listWaitingMessages = ({ world }: Snapshot): readonly Envelope<ClusterMessage>[] => [
+  ...world.wires,
+  ...world.held,
+];
+
+/** For example, "prepare 1.S1, S1 to S2". */
+export const nameWaitingMessage = ({
+  message,
+  from,
+  to,
+}: Envelope<ClusterMessage>): PhraseOrString =>
+  phrase`${getMessageTitle(message)}, ${formatAddress(from)} to ${formatAddress(to)}`;
+
+/** How a server would begin its next ballot. */
+export interface NextBallot {
+  readonly server: Address;
+  /** The value that it sets out with. Null if it is proposing already, and would retry. */
+  readonly value: string | null;
+  readonly event: UntimedEvent<ClusterCall>;
+  /** Why it cannot, as in "is down". */
+  readonly obstacle: string | null;
+}
+
+export function getNextBallot(snapshot: Snapshot, server: Address): NextBallot {
+  const { world } = snapshot;
+  const state = findServer(world, server)?.state;
+  const obstacle = findObstacle(snapshot, server);
+  if (!state || !isProposingInSlot(state, ONLY_SLOT)) {
+    const value = OWN_VALUES[server - 1] as string;
+    const request = { type: 'start', seq: ONLY_SLOT, value } as const;
+    return { server, value, event: { type: 'call', node: server, request }, obstacle };
+  }
+  // Without clients, a server has no timer but its proposer's. A bug may have left even that unset.
+  const timer = world.timers.find(({ node }) => node === server);
+  return {
+    server,
+    value: null,
+    event: { type: 'fire', node: server, timer: timer?.name ?? '' },
+    obstacle: obstacle ?? (timer ? null : 'has no timer'),
+  };
+}
+
+function findObstacle(snapshot: Snapshot, server: Address): string | null {
+  const status = findServer(snapshot.world, server)?.status;
+  if (status === 'crashed') return 'is down';
+  if (status === 'paused') return 'is suspended';
+  return getAcceptorState(snapshot, server).decided === null ? null : 'has decided';
+}
