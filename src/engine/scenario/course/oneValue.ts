@@ -51,6 +51,7 @@ export const ONE_VALUE: CoursePart = {
         'A value is chosen once a majority has accepted it in the same ballot.',
         'Any two majorities share a server, so later proposers find the chosen value and propose it again.',
       ],
+      offersBeTheNetwork: true,
       related: ['bugs/keep-own-value', 'bugs/count-rejections', 'bugs/gives-up'],
     },
     {
@@ -76,6 +77,7 @@ export const ONE_VALUE: CoursePart = {
         'Phase 1 makes that safe: promises report earlier votes and block lower ballots.',
         'Quorums must overlap. Majorities always do, so the minority side of a partition has to wait.',
       ],
+      offersBeTheNetwork: true,
       related: ['bugs/majority-of-replies', 'bugs/count-replies'],
     },
     {
@@ -135,6 +137,7 @@ export const ONE_VALUE: CoursePart = {
         'Ballots are unique, accepting raises the promise, and both promise and vote go to disk before the reply.',
         'A server that missed the decision can learn it by proposing.',
       ],
+      offersBeTheNetwork: true,
       related: [
         'bugs/most-votes-wins',
         'bugs/same-value-is-chosen',
@@ -174,6 +177,7 @@ export const ONE_VALUE: CoursePart = {
         'Random, growing backoff gives one proposer the time to finish both phases.',
         'With unbounded delays and a crash, no deterministic consensus algorithm always finishes. Fischer, Lynch and Paterson (FLP) proved it.',
       ],
+      offersBeTheNetwork: true,
       related: [
         'bugs/no-back-off',
         'bugs/stale-promise',

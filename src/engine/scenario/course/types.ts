@@ -73,6 +73,8 @@ export interface CourseLesson extends LessonContent {
   readonly recap: readonly string[];
   /** Ids of library scenarios that go further. */
   readonly related: readonly string[];
+  /** Its recap also links to *Be the network*. */
+  readonly offersBeTheNetwork?: true;
 }
 
 export interface CoursePart {

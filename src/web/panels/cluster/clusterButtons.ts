@@ -1,9 +1,11 @@
 import type { ButtonHTMLAttributes } from 'react';
-import type { Snapshot } from '#engine/scenario/run';
+import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import type { Session } from '#engine/session/session';
+import type { SessionState } from '#engine/session/state/state';
 import type { ClusterTarget } from '../../diagrams/cluster/types';
 import type { ClickAction } from '../../services/clicks/clickActions';
 import { SANDBOX_CLICKS } from '../../services/clicks/clickActions';
+import { NETWORK_CLICKS } from '../../services/clicks/networkClicks';
 import { normalizeKeyPress } from '../../services/commands/command';
 import { handleKeyOnTarget } from '../../services/commands/keyDispatch';
 
@@ -32,10 +34,15 @@ export function getButtonProps(
   };
 }
 
-export const findAction = (snapshot: Snapshot, target: ClusterTarget): ClickAction | null =>
-  target.kind === 'message'
-    ? SANDBOX_CLICKS.atMessage(snapshot, target.id)
-    : SANDBOX_CLICKS.atServer(snapshot, target.server);
+export function findAction(
+  { snapshot, scenario }: Pick<SessionState, 'snapshot' | 'scenario'>,
+  target: ClusterTarget,
+): ClickAction | null {
+  const clicks = isBeTheNetwork(scenario) ? NETWORK_CLICKS : SANDBOX_CLICKS;
+  return target.kind === 'message'
+    ? clicks.atMessage(snapshot, target.id)
+    : clicks.atServer(snapshot, target.server);
+}
 
 const activate = (session: Session, target: ClusterTarget): void =>
-  findAction(session.store.getState().snapshot, target)?.perform(session);
+  findAction(session.store.getState(), target)?.perform(session);

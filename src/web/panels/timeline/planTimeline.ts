@@ -1,8 +1,10 @@
+import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import { type Forecast, getForecast } from '#engine/session/views/forecast';
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
 import { buildCaptionedColumns } from '../../diagrams/timeline/model/columns/captionedColumns';
+import { buildWaitingColumns } from '../../diagrams/timeline/model/columns/waitingColumns';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
@@ -24,6 +26,10 @@ export function planTimeline(
   options: TimelineOptions,
   record: CurrentBranchReader,
 ): PlannedTimeline {
+  if (isBeTheNetwork(present.scenario) && options.picture === 'ballots') {
+    const model = buildWaitingColumns(present, options.columns);
+    return { source: present, options, model, plan: null };
+  }
   const forecast = findForecast(present, options, record);
   const source = forecast ? { ...present, futureTrace: forecast.trace } : present;
   const { picture } = options;

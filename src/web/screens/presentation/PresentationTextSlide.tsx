@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { BE_THE_NETWORK_TITLE } from '#engine/scenario/beTheNetwork';
 import { findLesson, type NumberedLesson } from '#engine/scenario/course/course';
 import { hasFollowingSlide } from '#engine/session/lesson/playlistPlayer';
 import type { TextSlide } from '#engine/session/lesson/playlistSlides';
+import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { LessonPicture } from '../../design-system/LessonPicture';
 import { useMediaQuery } from '../../design-system/useMediaQuery';
@@ -76,8 +78,10 @@ function HowToContinue({ lesson }: { readonly lesson: NumberedLesson }): ReactNo
 function RelatedScenarios({ lesson }: { readonly lesson: NumberedLesson }) {
   const { catalogue, openInView } = useSessionPart('scenarios');
   const related = lesson.related.flatMap((id) => catalogue.find((entry) => entry.id === id) ?? []);
-  const { showPractice } = useSessionPart('screens');
+  const { showPractice, goTo } = useSessionPart('screens');
   const practice = findLessonPractice(lesson.number);
+  const beTheNetwork = (): void =>
+    void goTo({ kind: 'scenario', scenario: createNetworkScenario(3), id: null, view: 'sandbox' });
   if (related.length === 0 && !practice) return null;
   return (
     <nav className="presentation-aside presentation-related" aria-label="Related scenarios">
@@ -85,6 +89,11 @@ function RelatedScenarios({ lesson }: { readonly lesson: NumberedLesson }) {
       {practice && (
         <button type="button" className="button" onClick={() => showPractice(practice.link)}>
           Practice: {practice.title}
+        </button>
+      )}
+      {lesson.offersBeTheNetwork && (
+        <button type="button" className="button" onClick={beTheNetwork}>
+          {BE_THE_NETWORK_TITLE}
         </button>
       )}
       {related.map((entry) => (

@@ -1,8 +1,11 @@
+import { BE_THE_NETWORK_TITLE } from '#engine/scenario/beTheNetwork';
 import {
   createExperimentScenario,
   getExperiments,
+  hasUsersWork,
   playExperiment,
 } from '#engine/session/experiments/experiments';
+import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
 import type { ClusterSettings } from '#protocols/api/settings';
 import { showPanel } from '../layout';
 import type { PageSession } from '../pageSession';
@@ -10,7 +13,7 @@ import type { PageSession } from '../pageSession';
 export interface OfferedExperiment {
   readonly title: string;
   readonly summary: string;
-  /** Replaces the run with a short one that plays by itself, and shows the diagram that it is about. */
+  /** Replaces the run, and shows the diagram that it is about. */
   play(): void;
 }
 
@@ -19,7 +22,7 @@ export function offerExperiments(
   session: PageSession,
   cluster: ClusterSettings,
 ): readonly OfferedExperiment[] {
-  return getExperiments(cluster.protocol).map((experiment) => ({
+  const scripted = getExperiments(cluster.protocol).map((experiment) => ({
     title: experiment.title,
     summary: experiment.summary,
     play(): void {
@@ -27,4 +30,17 @@ export function offerExperiments(
       playExperiment(session, scenario, () => showPanel(session.layout, experiment.panel));
     },
   }));
+  const beTheNetwork: OfferedExperiment = {
+    title: BE_THE_NETWORK_TITLE,
+    summary: 'You deliver each message',
+    play: () => openBeTheNetwork(session, cluster.peers),
+  };
+  return [...scripted, beTheNetwork];
+}
+
+function openBeTheNetwork(session: PageSession, peers: number): void {
+  const replacesWork = hasUsersWork(session);
+  session.playback.pause();
+  session.open(createNetworkScenario(peers), null);
+  if (replacesWork) session.notices.showToast('The experiment has replaced your run.', true);
 }

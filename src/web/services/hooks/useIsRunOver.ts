@@ -1,13 +1,15 @@
 import { useMemo } from 'react';
 import { findNextStop } from '#engine/narration/stops/stops';
+import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { usePageSession, useSession } from './useSession';
 
 /** Whether the run is at its last stop, so that there is no next phase. */
 export function useIsRunOver(): boolean {
   const { record, store } = usePageSession();
   // Only the end of a run can be its last stop. Looking ahead is too slow for every single step.
-  const end = useSession(({ playing, eventIndex, length, captionTopic, lesson, snapshot }) => {
-    const isStep = captionTopic === 'event' && eventIndex > 0;
+  const end = useSession((state) => {
+    const { playing, eventIndex, length, captionTopic, lesson, snapshot, scenario } = state;
+    const isStep = captionTopic === 'event' && eventIndex > 0 && !isBeTheNetwork(scenario);
     const isAtEnd = !playing && eventIndex === length && lesson.stepping === 'events';
     return isAtEnd && !isStep ? snapshot : null;
   });

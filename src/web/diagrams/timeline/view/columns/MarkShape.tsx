@@ -1,10 +1,11 @@
 import type { ReactElement } from 'react';
-import { clamp } from '#lib/geometry';
+import { clamp, type Size } from '#lib/geometry';
 import { LOST_REPLY } from '../../layout/columns/columnWordings';
 import type { PlacedMark } from '../../layout/columns/placeColumn';
+import { getLabelWidth, getPartWidth, LABEL_PADDING } from '../../layout/geometry/geometry';
 import { isSymbol } from '../../types/columns';
-import { getText } from '../../types/marks';
-import { createToPixels, LabelText } from '../LabelText';
+import { getText, type Label } from '../../types/marks';
+import { createToPixels, LabelText, type ToPixels } from '../LabelText';
 import { getCrossPoints, POWER_SIGN } from '../paths';
 
 interface MarkShapeProps extends PlacedMark {
@@ -13,6 +14,8 @@ interface MarkShapeProps extends PlacedMark {
 
 /** In em. The lines in a low mark stand closer together than those of a heading. */
 const LINE_PITCH = { least: 1.18, most: 1.35 };
+
+const RADIUS = 0.5;
 
 /** Relative to the mark's middle, so that a new width does not move its text. */
 export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): ReactElement {
@@ -39,8 +42,9 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
         y={px(-height / 2)}
         width={px(width)}
         height={px(height)}
-        rx={px(0.5)}
+        rx={px(RADIUS)}
       />
+      {mark.waiting?.isReply && <path className="column-offer" d={getOfferPath(box, lines, px)} />}
       {lines.length > 0 && (
         <LabelText rows={lines} align={0.5} height={textHeight} fontSize={fontSize} isBare />
       )}
@@ -52,4 +56,19 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
       )}
     </>
   );
+}
+
+/** The ground behind the offer to deliver a reply, which is a box's second line or the end of its only one. */
+function getOfferPath({ width, height }: Size, lines: readonly Label[], px: ToPixels): string {
+  const right = px(width / 2);
+  const bottom = px(height / 2);
+  const radius = px(RADIUS);
+  const turnTo = (x: number, y: number): string => `A${radius} ${radius} 0 0 1 ${x} ${y}`;
+  const lowerRight = `V${bottom - radius}${turnTo(right - radius, bottom)}`;
+  const [line = []] = lines;
+  const offer = line.at(-1);
+  if (lines.length > 1 || !offer)
+    return `M${-right} 0H${right}${lowerRight}H${radius - right}${turnTo(-right, bottom - radius)}Z`;
+  const left = px(getLabelWidth(line) / 2 - LABEL_PADDING - getPartWidth(offer));
+  return `M${left} ${-bottom}H${right - radius}${turnTo(right, radius - bottom)}${lowerRight}H${left}Z`;
 }

@@ -1,0 +1,45 @@
+import type { ReactElement, ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { TimelineWithLog } from '../../../diagrams/TimelineWithLog';
+import { BarePanelsContext } from '../../../services/components/Panel';
+import { useSession } from '../../../services/hooks/useSession';
+import { TimelinePanel } from '../TimelinePanel';
+import { AcceptorTable } from './AcceptorTable';
+import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom';
+import '../timelineAndLogPanel.css';
+import './networkPicture.css';
+
+interface NetworkPictureProps {
+  readonly isStacked: boolean;
+  /** Follows the timeline in its grid. */
+  readonly children?: ReactNode;
+}
+
+/** The timeline and the acceptors' table, side by side or one above the other. */
+export function NetworkPicture({ isStacked, children }: NetworkPictureProps): ReactElement {
+  const lanes = useSession(
+    useShallow(({ snapshot }) => snapshot.world.nodes.map(({ address }) => address)),
+  );
+  return (
+    <BarePanelsContext value={true}>
+      {isStacked ? (
+        <>
+          <TimelinePanel />
+          {children}
+          <AcceptorTable />
+        </>
+      ) : (
+        <div className="timeline-and-log network-picture">
+          <TimelineWithLog
+            lanes={lanes}
+            serverCount={lanes.length}
+            log={TABLE_MEASURES}
+            room={NETWORK_ROOM}
+            renderTimeline={(rows) => <TimelinePanel rows={rows} />}
+            renderLog={(rows) => <AcceptorTable rows={rows} />}
+          />
+        </div>
+      )}
+    </BarePanelsContext>
+  );
+}

@@ -1,0 +1,120 @@
+import { X } from 'lucide-react';
+import {
+  type CSSProperties,
+  type MouseEvent,
+  type ReactElement,
+  type ReactNode,
+  useLayoutEffect,
+  useRef,
+} from 'react';
+import { handleMessage } from '#engine/session/sandbox/networkRun';
+import { listWaitingMessages, nameWaitingMessage } from '#engine/snapshot/singleValue';
+import type { Box } from '#lib/geometry';
+import { pluralize } from '#protocols/shared/ruleText';
+import { Menu, MenuItem } from '../../../design-system/Menu';
+import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
+import { usePageSession, useSession } from '../../../services/hooks/useSession';
+import { usePhraseFormatter } from '../../../services/hooks/useVocabulary';
+import { listWaitingBoxes, listWaitingFolds, type WaitingFold } from './waitingTargets';
+import './waitingMessages.css';
+
+/** The buttons that lie on the waiting boxes of *Ballots*, and on the folds that hide some. */
+export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing }): ReactElement {
+  const { layout, fontSize, nameWidth } = drawing;
+  const session = usePageSession();
+  const text = usePhraseFormatter();
+  const snapshot = useSession((state) => state.snapshot);
+  const names = new Map(
+    listWaitingMessages(snapshot).map((one) => [one.id, text(nameWaitingMessage(one))]),
+  );
+  const container = useRef<HTMLDivElement>(null);
+  const wasKeyPressed = useRef(false);
+
+  // A box whose last message has arrived is no button any more, and the keyboard would lose its place.
+  useLayoutEffect(() => {
+    const root = container.current;
+    const hasLostFocus = wasKeyPressed.current && document.activeElement === document.body;
+    if (!root || !hasLostFocus) return;
+    wasKeyPressed.current = false;
+    const latest = [...root.querySelectorAll<HTMLElement>('.waiting-deliver')].at(-1);
+    (latest ?? root.parentElement?.querySelector('svg'))?.focus();
+  });
+
+  function act(type: 'deliver' | 'drop', id: number, { detail, currentTarget }: MouseEvent): void {
+    wasKeyPressed.current = detail === 0;
+    // After a mouse's click, Space and a clicker should still play the run.
+    if (detail > 0) (currentTarget as HTMLElement).blur();
+    handleMessage(session, type, id);
+  }
+
+  const place = ({ x, y, width, height }: Box): CSSProperties => ({
+    left: `${nameWidth + x}em`,
+    top: `${y}em`,
+    width: `${width}em`,
+    height: `${height}em`,
+  });
+
+  return (
+    <div ref={container} className="waiting-messages" style={{ fontSize }}>
+      {listWaitingFolds(layout).map((fold) => (
+        <FoldMenu key={fold.key} fold={fold} names={names} style={place(fold.box)} />
+      ))}
+      {listWaitingBoxes(layout).map(({ key, id, box }) => (
+        <div key={key} className="waiting-box" style={place(box)}>
+          <button
+            type="button"
+            className="waiting-deliver"
+            aria-label={`Deliver ${names.get(id)}`}
+            onClick={(event) => act('deliver', id, event)}
+          />
+          <button
+            type="button"
+            className="waiting-drop"
+            aria-label={`Drop ${names.get(id)}`}
+            title="Drop it for good"
+            onClick={(event) => act('drop', id, event)}
+          >
+            <X aria-hidden="true" />
+          </button>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+interface FoldMenuProps {
+  readonly fold: WaitingFold;
+  readonly names: ReadonlyMap<number, string>;
+  readonly style: CSSProperties;
+}
+
+function FoldMenu({ fold, names, style }: FoldMenuProps): ReactNode {
+  const session = usePageSession();
+  const { ids, title, isUpright, pannedBy } = fold;
+  const count = `${ids.length} waiting`;
+  return (
+    <Menu
+      trigger={
+        <button
+          type="button"
+          className="waiting-fold"
+          aria-label={`${title}, ${pluralize(ids.length, 'waiting message')}`}
+          data-upright={isUpright}
+          style={style}
+        >
+          <b>{count}</b>
+          {fold.hasRoomForTitle && <span>{title}</span>}
+        </button>
+      }
+    >
+      {ids.map((id) => (
+        <MenuItem
+          key={id}
+          label={`Deliver ${names.get(id)}`}
+          onSelect={() => handleMessage(session, 'deliver', id)}
+        />
+      ))}
+      <MenuItem label="Show these columns" onSelect={() => session.lookAt({ pannedBy })} />
+    </Menu>
+  );
+}

@@ -1,0 +1,273 @@
+import { describe, expect, it } from 'vitest';
+import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
+import { decodeScenario } from '#engine/scenario/format/decode';
+import { encodeScenario } from '#engine/scenario/format/encode';
+import {
+  beginBallot,
+  createNetworkScenario,
+  handleMessage,
+} from '#engine/session/sandbox/networkRun';
+import { openNewRun } from '#engine/session/sandbox/newRun';
+import { getHoldUp } from '#engine/session/views/holdUp';
+import {
+  getNextBallot,
+  listWaitingMessages,
+  nameWaitingMessage,
+} from '#engine/snapshot/singleValue';
+import { boxesOverlap } from '#lib/geometry';
+import { renderPhrase } from '#protocols/shared/phrase';
+import { SentenceChecker } from '#testing/claims/sentenceChecker.testkit';
+import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
+import { scaleCount } from '#testing/lib/scale.testkit';
+import { PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
+import { layoutSharedRows } from '../../../diagrams/rowScale';
+import { layoutTimeline } from '../../../diagrams/timeline/layout/layout';
+import { fitPlotInBox } from '../../../diagrams/timeline/layout/plotInBox';
+import { checkTimes } from '../../../diagrams/timeline/model/columns/columnTimes.testkit';
+import { checkBallots } from '../../../diagrams/timeline/model/columns/columnTruth.testkit';
+import { getText } from '../../../diagrams/timeline/types/marks';
+import { planTimeline } from '../planTimeline';
+import { DEFAULT_SETTINGS, getTimelineOptions } from '../timelineOptions';
+import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom';
+import { listWaitingBoxes, listWaitingFolds } from './waitingTargets';
+
+const SANDBOX = PICTURE_BOXES['1280×720'];
+const PRESENTED = { width: 1220, height: 440, em: 18 };
+const PHONE = { width: 378, height: 280, em: 14 };
+
+function openNetwork(peers = 3) {
+  const sandbox = openTestSandbox({});
+  const { session, state } = sandbox;
+  session.open(createNetworkScenario(peers), null);
+  const source = () => ({ ...state(), records: session.record, vocabulary: 'papers' });
+  const listWaiting = () => listWaitingMessages(state().snapshot);
+  const getName = (envelope) => renderPhrase(nameWaitingMessage(envelope), 'papers');
+  const findId = (name) => listWaiting().find((one) => getName(one) === name).id;
+
+  function layOut(box = SANDBOX) {
+    const settings = { ...DEFAULT_SETTINGS, picture: 'ballots' };
+    const options = getTimelineOptions(state(), session.record, settings);
+    const { model } = planTimeline(source(), options, session.record);
+    const lanes = model.lanes.map(({ id }) => id);
+    const rows =
+      box === PHONE
+        ? undefined
+        : layoutSharedRows(box, box.em, lanes, peers, TABLE_MEASURES, NETWORK_ROOM);
+    const ownBox = { ...box, width: box.width * (1 - (rows?.logShare ?? 0)) };
+    return layoutTimeline(model, fitPlotInBox(ownBox, model.lanes, 'compact', rows).options);
+  }
+
+  /** A number is a server's button, and a text names the message to deliver. */
+  function click(...targets) {
+    for (const target of targets)
+      if (typeof target === 'number') beginBallot(session, getNextBallot(state().snapshot, target));
+      else handleMessage(session, 'deliver', findId(target));
+  }
+  return { ...sandbox, source, listWaiting, findId, layOut, click };
+}
+
+const prepare = (ballot, to) => {
+  const from = ballot.split('.')[1];
+  return [`prepare ${ballot}, ${from} to ${to}`, `promise ${ballot}, ${to} to ${from}`];
+};
+const ROUND = [1, ...prepare('1.S1', 'S2'), 'accept 1.S1, S1 to S2', 'accepted 1.S1, S2 to S1'];
+
+function checkPicture(run, box) {
+  const layout = run.layOut(box);
+  const offered = [
+    ...listWaitingBoxes(layout).map(({ id }) => id),
+    ...listWaitingFolds(layout).flatMap(({ ids }) => ids),
+  ];
+  expect(offered.sort()).toEqual(
+    run
+      .listWaiting()
+      .map(({ id }) => id)
+      .sort(),
+  );
+  const { columns, folds, texts } = layout.columns;
+  const parts = [
+    ...columns.flatMap(({ marks }) => marks),
+    ...[...columns, ...folds].flatMap((one) => one.texts),
+    ...texts,
+  ];
+  const overlapping = parts.filter((a, i) =>
+    parts.slice(i + 1).some((b) => boxesOverlap(a.box, b.box, -0.02)),
+  );
+  expect(overlapping).toEqual([]);
+  return layout;
+}
+
+/** Delivers a request, and returns whether its reply is then offered elsewhere although the request was not late. */
+function movesReply(run, id, box = SANDBOX) {
+  const before = listWaitingBoxes(run.layOut(box)).find((one) => one.id === id);
+  handleMessage(run.session, 'deliver', id);
+  const layout = run.layOut(box);
+  const column = layout.model.columns.columns.find(({ marks }) =>
+    marks.some(({ request, waiting }) => request?.id === id && waiting),
+  );
+  if (!before || !column || column.isLate) return false;
+  const after = listWaitingBoxes(layout).find(({ key }) => key === before.key);
+  const middle = before.box.x + before.box.width / 2;
+  return !after || middle < after.box.x || middle > after.box.x + after.box.width;
+}
+
+function clickAtRandom(seed, clickCount) {
+  const peers = seed % 3 === 0 ? 5 : 3;
+  const run = openNetwork(peers);
+  const { session, state } = run;
+  const checker = new SentenceChecker();
+  let random = seed * 7919;
+  function pick(count) {
+    random = (random * 48271) % 2147483647;
+    return random % count;
+  }
+  for (let i = 0; i < clickCount; i++) {
+    const before = state().snapshot;
+    const waiting = run.listWaiting();
+    const server = 1 + pick(peers);
+    const id = waiting[pick(waiting.length || 1)]?.id;
+    const choice = id === undefined ? pick(4) : pick(24);
+    const isDown = before.world.nodes[server - 1].status === 'crashed';
+    if (choice === 0 || (choice < 4 && isDown))
+      session.actions.performByHand(
+        { type: isDown ? 'restart' : 'crash', node: server, storage: 'kept' },
+        '',
+      );
+    else if (choice < 4 && !getNextBallot(before, server).obstacle) run.click(server);
+    else if (choice < 4) continue;
+    else if (choice < 6) handleMessage(session, 'drop', id);
+    else if (choice === 6) session.actions.performByHand({ type: 'duplicate', wire: id }, '');
+    else handleMessage(session, 'deliver', id);
+
+    const { snapshot, eventIndex, narration } = state();
+    expect(snapshot).not.toBe(before);
+    expect(snapshot.violations).toEqual([]);
+    expect(getHoldUp(state(), session.record)?.text ?? 'majority').toContain('majority');
+    checker.step(session.record.getCurrentRun().run, before, session.record.eventAt(eventIndex));
+    expect(run.caption()).toContain(narration.headline.split(' after a backoff')[0]);
+    const layout = checkPicture(run, [SANDBOX, PRESENTED, PHONE][i % 3]);
+    if (layout.model.columns.columns.length === 0) continue;
+    checkTimes(run.source(), layout.model.columns);
+    checkBallots(run.source(), 0);
+  }
+  expect(checker.falsehoods).toEqual([]);
+}
+
+describe('random clicks', () => {
+  const name = 'keep the run safe, each message deliverable, and the lanes and captions true';
+  it.each([1, 2, 3])(`${name} (seed %i)`, (seed) => clickAtRandom(seed, 20));
+
+  it(`${name} in longer runs`, { tags: ['slow'] }, () => {
+    for (let seed = 4; seed < 4 + scaleCount(60); seed++) clickAtRandom(seed, 45);
+  });
+});
+
+describe('a duel of four ballots', () => {
+  it.each([SANDBOX, PRESENTED])('offers each reply where its request was clicked', (box) => {
+    const run = openNetwork();
+    for (const ballot of ['1.S1', '1.S3', '2.S1', '2.S3']) {
+      const proposer = Number(ballot.at(-1));
+      const [request, reply] = prepare(ballot, 'S2');
+      run.click(proposer);
+      expect(movesReply(run, run.findId(request), box), request).toBe(false);
+      run.click(reply);
+      checkPicture(run, box);
+    }
+    for (const { id } of run.listWaiting().toReversed()) {
+      expect(movesReply(run, id, box), `message ${id}`).toBe(false);
+      checkPicture(run, box);
+    }
+  });
+
+  it('gives a late rejection its reason as its result', () => {
+    const run = openNetwork();
+    run.click(1, ...prepare('1.S1', 'S2'), 3, 'prepare 1.S3, S3 to S2', 'accept 1.S1, S1 to S2');
+    const { columns } = run.layOut().model.columns;
+    expect(getText([columns.at(-1).footer])).toBe('1.S3 is higher');
+  });
+});
+
+describe('playback', () => {
+  it('only replays the clicks, each with its own caption', () => {
+    const run = openNetwork();
+    const { playback } = run.session;
+    expect(run.caption()).toMatch(/^You are the network/);
+    const captions = ROUND.map((target) => {
+      run.click(target);
+      return run.caption();
+    });
+    playback.goToStart();
+    for (const caption of captions) {
+      playback.nextPhase();
+      expect(run.caption()).toBe(caption);
+    }
+    expect(playback.nextPhase()).toBe(false);
+    playback.goToStart();
+    playback.playOn();
+    expect(
+      run
+        .playOut()
+        .slice(1)
+        .map(({ text }) => text),
+    ).toEqual(captions);
+    playback.step();
+    playback.finish();
+    playback.play();
+    run.frames(100);
+    expect(run.state().length).toBe(ROUND.length);
+  });
+
+  it('starts a branch with a click in the past, and repeats no later click there', () => {
+    const run = openNetwork();
+    run.click(...ROUND);
+    for (let i = 0; i < 4; i++) run.session.playback.previousPhase();
+    run.click('prepare 1.S1, S1 to S3');
+    expect(run.state()).toMatchObject({ eventIndex: 2, length: 2, branches: { length: 2 } });
+  });
+});
+
+describe('the servers’ buttons', () => {
+  it('propose, then retry, and say why they cannot', () => {
+    const run = openNetwork();
+    const getBallot = (server) => getNextBallot(run.state().snapshot, server);
+    expect(getBallot(1)).toMatchObject({ value: 'apple', obstacle: null });
+    run.click(1);
+    expect(getBallot(1)).toMatchObject({ value: null, obstacle: null });
+    run.click(...ROUND.slice(1));
+    run.session.actions.performByHand({ type: 'crash', node: 3, storage: 'kept' }, '');
+    expect([1, 2, 3].map((one) => getBallot(one).obstacle)).toEqual([
+      'has decided',
+      null,
+      'is down',
+    ]);
+  });
+
+  it('are named as the end of a backoff', () => {
+    const run = openNetwork();
+    run.click(1, 3, 'prepare 1.S3, S3 to S2');
+    for (const to of ['S2', 'S3'])
+      run.click(`prepare 1.S1, S1 to ${to}`, `reject 1.S1, ${to} to S1`);
+    expect(run.caption()).toMatch(/It will retry when you press its button\.$/);
+  });
+});
+
+describe('the mode', () => {
+  it('needs its key, which a file keeps', () => {
+    const scenario = createNetworkScenario(5);
+    expect(isBeTheNetwork(decodeScenario(encodeScenario(scenario)).scenario)).toBe(true);
+    expect(isBeTheNetwork({ ...scenario, playback: { speed: 1 } })).toBe(false);
+    expect(isBeTheNetwork({ ...scenario, cluster: { ...scenario.cluster, peers: 4 } })).toBe(false);
+  });
+
+  it.each([
+    [{}, true],
+    [{ peers: 5 }, true],
+    [{ peers: 4 }, false],
+    [{ protocol: 'multi' }, false],
+  ])('after a new run with %j is on: %s', (changes, isOn) => {
+    const { session, state } = openNetwork();
+    openNewRun(session, changes);
+    expect(isBeTheNetwork(state().scenario)).toBe(isOn);
+    expect(state().scenario.cluster).toMatchObject({ ...changes, clerks: isOn ? 0 : 1 });
+  });
+});

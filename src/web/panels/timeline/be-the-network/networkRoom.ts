@@ -1,0 +1,23 @@
+import type { LogMeasures } from '../../../diagrams/log/sizes';
+import { SANDBOX_ROOM, type TimelineRoom } from '../../../diagrams/rowScale';
+
+/** The table has a fixed fifth. Nothing but the columns' headings stands above the lanes, so they get the rest of the height. */
+export const NETWORK_ROOM: TimelineRoom = {
+  ...SANDBOX_ROOM,
+  headers: [
+    { aboveLanes: 5.2, aboveGrid: 3.4, belowPanels: 0.2, rowHeight: 5.6 },
+    { aboveLanes: 4.6, aboveGrid: 2.4, rowHeight: 4.6 },
+    { aboveLanes: 3.7, aboveGrid: 1, rowHeight: 4.15 },
+    { aboveLanes: 2.3, aboveGrid: 0.4, rowHeight: 2.4 },
+  ],
+  logShare: 0.2,
+  minWidthForPanels: Number.POSITIVE_INFINITY,
+};
+
+/** In em. The head and the footer leave room for the texts of the columns beside the table. */
+export const TABLE_MEASURES: LogMeasures = {
+  minWidth: 0,
+  width: 0,
+  headHeight: 2.8,
+  footerHeight: 2.8,
+};

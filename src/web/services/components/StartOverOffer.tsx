@@ -1,0 +1,25 @@
+import type { ReactNode } from 'react';
+import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
+import { openNewRun } from '#engine/session/sandbox/newRun';
+import { haveAllDecided } from '#engine/snapshot/singleValue';
+import { useEmbeddedIn } from '../hooks/useEmbeddedIn';
+import { usePageSession, useSession } from '../hooks/useSession';
+import './startOverOffer.css';
+
+/** Ends the caption of *Be the network* once all servers have decided. */
+export function StartOverOffer(): ReactNode {
+  const session = usePageSession();
+  const isEmbedded = useEmbeddedIn() !== null;
+  const isOver = useSession(
+    ({ scenario, snapshot }) => isBeTheNetwork(scenario) && haveAllDecided(snapshot),
+  );
+  if (!isOver) return null;
+  // An embed may not replace its run, so there the next click starts a branch from its beginning.
+  const startOver = (): void =>
+    isEmbedded ? session.playback.goToStart() : openNewRun(session, {});
+  return (
+    <button type="button" className="button start-over-offer" onClick={startOver}>
+      Start over
+    </button>
+  );
+}
