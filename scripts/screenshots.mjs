@@ -28,6 +28,7 @@ const STILLS = {
   'lesson.png': readingLayout,
   'presentation.png': lectureLayout,
   'puzzle.png': puzzle,
+  'be-the-network.png': beTheNetwork,
   'messages.png': messages,
   'bands.png': bands,
   'ballots.png': ballots,
@@ -142,6 +143,24 @@ async function lectureLayout() {
 /** A puzzle before the first move, so that the picture gives no solution away. */
 function puzzle() {
   return open('view=sandbox&scenario=puzzles/pear');
+}
+
+/** S3 has adopted the value that was chosen in S1's ballot, and messages of both ballots still wait. */
+async function beTheNetwork() {
+  const page = await open('view=sandbox');
+  const clicks = [
+    'Be the network',
+    'S1 proposes apple',
+    'Deliver prepare 1.S1, S1 to S2',
+    'Deliver promise 1.S1, S2 to S1',
+    'Deliver accept 1.S1, S1 to S2',
+    'S3 proposes cherry',
+    'Deliver prepare 1.S3, S3 to S2',
+    'Deliver promise 1.S3, S2 to S3',
+  ];
+  for (const name of clicks) await press(page, name);
+  await page.mouse.move(0, 0);
+  return page;
 }
 
 /** One round without a fault. */
