@@ -3,6 +3,7 @@ import type { NumberedLesson } from '#engine/scenario/course/course';
 import type { ImportedViolation } from '../properties/property';
 import { formatImportedBallot, type ImportedTrace } from '../trace';
 import type { Finding } from './finding';
+import { describeIgnoredPromise } from './ignoredPromise';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { findForgettingLesson, findRuleLesson } from './ruleLessons';
 import { findSuspectHandler } from './suspectHandlers';
@@ -72,7 +73,10 @@ export function getAdvice(
 
 /** Names each handler that fits the lines, the likeliest first. */
 function describeHandlers(trace: ImportedTrace, violation: ImportedViolation): string {
-  const usual = USUAL_CAUSES[violation.causeLike ?? violation.property] ?? '';
+  const usual =
+    describeIgnoredPromise(trace, violation) ??
+    USUAL_CAUSES[violation.causeLike ?? violation.property] ??
+    '';
   const suspect = findSuspectHandler(trace, violation);
   if (!suspect) return usual;
   const [first, second] = suspect.isLikeliest ? [suspect.text, usual] : [usual, suspect.text];

@@ -50,7 +50,7 @@ export function CheckDetails({
     if (violation)
       return (
         <button type="button" className="trace-link" onClick={() => onExplain(violation)}>
-          {`Violated on ${formatLineReference(trace, violation.line)}`}
+          <b>{`Violated on ${formatLineReference(trace, violation.line)}`}</b>
         </button>
       );
     if (doubt)
@@ -62,7 +62,7 @@ export function CheckDetails({
           />
         </b>
       );
-    if (judged > 0) return <b>No violation.</b>;
+    if (judged > 0) return 'No violation.';
     return (
       <>
         <b>Not checked.</b>{' '}

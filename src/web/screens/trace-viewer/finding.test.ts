@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { checkFiles } from '#coursework/lab-checker/checkFiles';
+import { getAdvice } from '#coursework/lab-checker/verdict/advice';
 import {
   getFinding,
   listMentionedValues,
@@ -58,6 +59,36 @@ test.each([
   ['dslabs-stale-rejection.log', 'Timeline', [24, 26, 29]],
 ])('%s opens on %s, with the lines %j', (name, diagram, lines) => {
   expect(explain(check(read(name))[0])).toMatchObject({ diagram, lines });
+});
+
+describe('a proposer that overrides a chosen value', () => {
+  const hello = { ballot: 3, value: 'hello' };
+  const promise = (from, reported) => ({
+    kind: 'promise',
+    peer: from,
+    to: 2,
+    seq: 0,
+    ballot: 5,
+    vote: reported,
+  });
+  const proposal = { kind: 'accept', peer: 2, to: 1, seq: 0, ballot: 5, value: 'goodbye' };
+
+  function explainRound(...lines) {
+    const [run] = check(toJsonLines([CLUSTER, vote(0, 3, 'hello'), vote(1, 3, 'hello'), ...lines]));
+    const { finding, lines: proof } = explain(run);
+    return { proof, cause: getAdvice(run, finding).cause };
+  }
+
+  test('is shown the promise that it ignored, also if the log may be incomplete', () => {
+    const { proof, cause } = explainRound(promise(2, null), promise(1, hello), proposal);
+    expect(proof).toEqual([2, 3, 5, 6]);
+    expect(cause).toContain('ignored the vote that S2 reported in its promise (line 5)');
+  });
+
+  test('is not blamed for a promise that came after its proposal', () => {
+    const { cause } = explainRound(promise(2, null), proposal, promise(1, hello));
+    expect(cause).not.toContain('ignored the vote');
+  });
 });
 
 test('the proof of a lowered report includes the late vote that lowered it', () => {
