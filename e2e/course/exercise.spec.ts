@@ -217,3 +217,25 @@ for (const viewport of [
     const move = page.getByRole('button', { name: /^Deliver prepare S3 to S2/ });
     await expect(move).toBeInViewport({ ratio: 1 });
   });
+
+test('an attempt that can still succeed is not told to start over', async ({ page }) => {
+  const press = (name: RegExp) => page.getByRole('button', { name }).first().click();
+  await page.goto('./#view=stage&scenario=course/05-replicated-log');
+  await page.getByRole('link', { name: /^Exercise/ }).click();
+  for (const move of [
+    /Drop accept/,
+    /S1 retries/,
+    /Deliver prepare S1 to S3/,
+    /Deliver promise S3/,
+    /Deliver accept S1 to S3/,
+    /Deliver accepted S3/,
+    /Deliver decided S1 to S2/,
+  ])
+    await press(move);
+  const verdict = page.getByRole('status', { name: 'Verdict' });
+  await expect(verdict).toHaveText(
+    'Not solved yet. It can be done in 7 actions, but you may use more.',
+  );
+  await press(/S2 applies/);
+  await expect(verdict).toContainText('Solved');
+});

@@ -73,7 +73,7 @@ export function ExerciseVerdict(props: ExerciseVerdictProps) {
     if (isSolution || par === undefined || actions < par) return null;
     return (
       <p className="exercise-prompt">
-        Not solved yet. It can be done in {formatActionCount(par)}, so consider starting over.
+        Not solved yet. It can be done in {formatActionCount(par)}, but you may use more.
       </p>
     );
   }
