@@ -37,6 +37,13 @@ export function InspectorPanel(): ReactElement {
     if (isScrolled.current) scroller.current?.scrollTo({ top: 0 });
   }, [server, seq, role, selection, subject.isPinned || describedEvent]);
 
+  // A selected message's own answer comes before the chart.
+  const followsState = showsChart && !message;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each of these can move the current state
+  useEffect(() => {
+    if (followsState && scroller.current) revealCurrentState(scroller.current);
+  }, [followsState, server, seq, role, selection, describedEvent, subject.lastEvent, size.height]);
+
   const roleStep = !showsSlot && role !== null && (
     <RoleStepView subject={subject} role={role} showsChart={showsChart} size={size} />
   );
@@ -68,4 +75,13 @@ export function InspectorPanel(): ReactElement {
       </div>
     </Panel>
   );
+}
+
+/** In a low window a chart is higher than the Inspector. Scrolls only that, and only downwards. */
+function revealCurrentState(inspector: HTMLElement): void {
+  const state = inspector.querySelector('.machine-state[aria-current]')?.getBoundingClientRect();
+  if (!state) return;
+  const margin = state.height / 2;
+  const hidden = state.bottom + margin - inspector.getBoundingClientRect().bottom;
+  if (hidden > 0) inspector.scrollTop += hidden;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { getPseudocode } from '#protocols/registry/pseudocode';
 import { foldLines } from './foldLines';
 
 const LINES = [0, 1, 1, 2, 1, 1, 0, 1].map((indent, index) => {
@@ -22,4 +23,39 @@ test.each([
 
 test('a line that wraps takes the room of another', () => {
   expect(fold(5, ({ hasRun }) => (hasRun ? 2 : 1))).toBe('abcd');
+});
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'however the code of %s is folded, an else follows its if',
+  (protocol) => {
+    const orphans = [];
+    for (const code of getPseudocode(protocol))
+      for (const ran of code.lines.keys())
+        for (const room of [1, 4, 5, 7]) {
+          const lines = code.lines.map((line, index) => ({
+            ...line,
+            index,
+            hasRun: index === ran,
+          }));
+          const shown = foldLines(lines, room, () => 1);
+          for (const [i, { text, indent }] of shown.entries()) {
+            const above = shown.slice(0, i).findLast((one) => one.indent <= indent);
+            if (text.startsWith('else') && !/^(else )?if /.test(above.text)) orphans.push(text);
+          }
+        }
+    expect(orphans).toEqual([]);
+  },
+);
+
+test('a branch that did not run shows whole or not at all', () => {
+  const texts = ['to act:', 'if so:', 'this', 'else: that', 'end'];
+  const lines = [0, 1, 2, 1, 1].map((indent, index) => ({
+    text: texts[index],
+    indent,
+    index,
+    hasRun: index === 4,
+  }));
+  const show = (room) => foldLines(lines, room, () => 1).map(({ text }) => text);
+  expect(show(4)).toEqual(['to act:', 'end']);
+  expect(show(5)).toEqual(texts);
 });

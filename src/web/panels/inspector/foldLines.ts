@@ -9,6 +9,7 @@ export interface ShownLine extends StepLine {
 /**
  * The handlers that ran, as whole as `room` allows. Details give way first, and then the lines
  * furthest from those that ran. A line that ran always stays, and so do those that enclose it.
+ * An `else` never shows without its `if`, and a branch that did not run shows whole or not at all.
  * If room is left, each other handler gets one line.
  * @param extraGap what each line gets before room counts as left
  */
@@ -27,7 +28,16 @@ export function foldLines(
     );
     return parent ? [...withAncestors(parent), line] : [line];
   }
-  const kept = new Set<ShownLine>(needed.flatMap(withAncestors));
+  function withEarlierConditions(line: StepLine): readonly StepLine[] {
+    if (!line.text.startsWith('else')) return [line];
+    const above = lines.findLast(
+      ({ index, indent }) => index < line.index && indent <= line.indent,
+    );
+    return above ? [...withEarlierConditions(above), line] : [line];
+  }
+  const withContext = (line: StepLine): readonly StepLine[] =>
+    withAncestors(line).flatMap(withEarlierConditions);
+  const kept = new Set<ShownLine>(needed.flatMap(withContext));
   const getDistance = ({ index }: StepLine): number =>
     Math.min(...needed.map((one) => Math.abs(one.index - index)));
   const isDetail = ({ topic }: StepLine): boolean => topic === 'detail';
@@ -37,12 +47,20 @@ export function foldLines(
     (line) => line.indent === 0 && !kept.has(line) && !isDetail(line),
   );
 
+  function withBody(line: StepLine): readonly StepLine[] {
+    const isBranch = line.indent > 0 && !kept.has(line);
+    const isInside = (one: StepLine): boolean => withAncestors(one).includes(line);
+    return isBranch
+      ? lines.filter((one) => one === line || (!isDetail(one) && isInside(one)))
+      : [line];
+  }
+
   const candidates = [
     ...sort(inOpenHandlers, isDetail, getDistance),
     ...sort(otherHandlers, getDistance).map((line) => ({ ...line, isFolded: hasBody(line) })),
   ];
   for (const line of candidates) {
-    const added = withAncestors(line).filter((one) => !kept.has(one));
+    const added = [...new Set(withContext(line).flatMap(withBody))].filter((one) => !kept.has(one));
     const gap = inOpenHandlers.includes(line) ? 0 : extraGap;
     if (sum([...kept, ...added], (one) => getHeight(one) + gap) > room) break;
     for (const one of added) kept.add(one);
