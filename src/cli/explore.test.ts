@@ -80,6 +80,8 @@ describe('npm run explore', () => {
     });
     const { lines } = await explore(file('alone'), '--timeouts', '0');
     expect(lines[0]).toMatch(/what is wrong made no difference: no proof$/);
+    const cutShort = await explore(file('alone'), '--timeouts', '0', '--states', '3');
+    expect(cutShort.lines[0]).toContain('the search stopped before it triggered the bug');
   });
 
   test('gives a counterexample that is a scenario, and shows the violation', {

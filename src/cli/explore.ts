@@ -206,7 +206,11 @@ function alreadyBroken({ violatedAt, tryFrom, tryBounds }: ResultLine): readonly
 function formatInconclusiveNote({ verdict, transitions, asIfRight, tryFrom }: ResultLine): string {
   const isStill = verdict === 'exhausted' && transitions === 0;
   if (!isStill && !asIfRight) return '';
-  const why = isStill ? 'nothing can happen from there' : 'what is wrong made no difference';
+  const untriggered =
+    verdict === 'bounded'
+      ? 'the search stopped before it triggered the bug'
+      : 'what is wrong made no difference';
+  const why = isStill ? 'nothing can happen from there' : untriggered;
   return `  ${why}: no proof${tryFrom === undefined ? '' : `; try --from ${tryFrom}`}`;
 }
 

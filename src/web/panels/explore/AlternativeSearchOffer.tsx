@@ -1,6 +1,5 @@
 import { Telescope } from 'lucide-react';
 import { useStore } from 'zustand';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
 import { describeAlternativeSearch } from './describeSearch';
 import type { SearchQuery } from './exploreController';
 import { useExplorer } from './useExplorer';
@@ -9,19 +8,14 @@ import { useExplorer } from './useExplorer';
 export function AlternativeSearchOffer({ question }: { question: SearchQuery }) {
   const exploring = useExplorer();
   const elsewhere = useStore(exploring.store, (state) => state.alternative);
-  const text = usePhraseFormatter();
   if (!elsewhere) return null;
   const { why, verb } = describeAlternativeSearch(elsewhere, question);
   return (
     <div className="explore-run">
-      <button
-        type="button"
-        className="button button-primary"
-        onClick={() => void exploring.searchAlternative()}
-      >
+      <button type="button" className="button button-primary" onClick={exploring.searchAlternative}>
         <Telescope size={14} aria-hidden="true" /> {verb}
       </button>
-      <p>{text(why)}</p>
+      <p>{why}</p>
     </div>
   );
 }

@@ -32,7 +32,7 @@ export function ExhaustiveCheckForm() {
     { key: 'rounds', label: 'Ballots per server', options: [1, 2, 3] },
   ] as const;
   return (
-    <section className="explore-prove" aria-labelledby="explore-prove">
+    <section className="explore-search explore-prove" aria-labelledby="explore-prove">
       <h3 id="explore-prove">Prove it</h3>
       <form
         onSubmit={(event) => {

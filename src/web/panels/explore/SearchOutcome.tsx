@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useSession } from '../../services/hooks/useSession';
 import { AlternativeSearchOffer } from './AlternativeSearchOffer';
+import { BugLessonLinks } from './BugLessonLinks';
 import { formatSearchStats, type SearchSummary, summarizeSearchResult } from './describeSearch';
 import type { SearchQuery } from './exploreController';
 import { FoundRun } from './FoundRun';
@@ -44,6 +45,9 @@ export function SearchOutcome({ kind }: { kind: SearchQuery['kind'] }) {
   useEffect(() => {
     if (hasStarted && containerRef.current) scrollToSearchButton(containerRef.current);
   }, [hasStarted, status, ownQuery]);
+  // A search for a shorter counterexample has one already.
+  const hasFoundNothing =
+    ownQuery !== null && !ownQuery.isKnown && finding !== null && !finding.run;
   const Icon = verdict && ICONS[verdict.tone];
   return (
     <div ref={containerRef} className="explore-outcome">
@@ -70,6 +74,7 @@ export function SearchOutcome({ kind }: { kind: SearchQuery['kind'] }) {
         )}
       </div>
       {verdict?.tone === 'rule' && <HarmSearchOffer />}
+      {hasFoundNothing && <BugLessonLinks protocol={ownQuery.protocol} broken={ownQuery.broken} />}
       {ownQuery && <AlternativeSearchOffer question={ownQuery} />}
       {ownQuery && progress && status !== 'searching' && (
         <p className="explore-effort">{formatSearchStats(progress, ownQuery.from)}</p>

@@ -116,7 +116,9 @@ describe('summarizing a search result', () => {
       verdict: 'bounded',
       boundedBy: 'the time',
     });
-    expect(summarizeSearchResult(stopped, question).detail).toMatch(/made no difference\.$/);
+    const { headline, detail } = summarizeSearchResult(stopped, question);
+    expect(headline + detail).not.toContain('no difference');
+    expect(detail).toMatch(/stopped before it triggered “The acceptor ignores its promise”\.$/);
   });
 
   test('a proof names the size of its cluster', () => {

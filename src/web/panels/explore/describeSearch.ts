@@ -198,10 +198,14 @@ function summarizeInconclusive(result: SearchResult, query: SearchQuery): Summar
   const nothing = isKnown ? 'No shorter way' : unseen;
   const what = goal === null ? nothing : 'Not found';
   const by = result.boundedBy ? `Stopped by ${result.boundedBy}` : 'Stopped before the end';
+  // The bug may well matter in the states that were not reached.
+  const untriggered = result.asIfRight
+    ? phrase` The search stopped before it triggered ${quoted(query)}.`
+    : '';
   return {
     tone: 'open',
     headline: phrase`${what} in ${formatCount(result.states)} states, up to ${result.depth} steps deep.`,
-    detail: phrase`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may finish.${noEffectNote(result, query)}`,
+    detail: phrase`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may finish.${untriggered}`,
   };
 }
 
@@ -233,14 +237,8 @@ export function describeProofSize(size: ProofClusterSize): {
 /** The explanation and button label offered after an uninformative search. */
 export function describeAlternativeSearch(
   alternative: AlternativeSearch,
-  { broken, protocol, priorViolation }: SearchQuery,
-): { readonly why: PhraseOrString; readonly verb: string } {
-  if (alternative.kind === 'story') {
-    return {
-      why: phrase`${formatQuotedBugTitles(protocol, [alternative.rule])} has a lesson that ends with a violation.`,
-      verb: 'Search in its lesson',
-    };
-  }
+  { broken, priorViolation }: SearchQuery,
+): { readonly why: string; readonly verb: string } {
   const { label } = alternative.start;
   if (alternative.kind === 'beforeBreak') {
     const caveat =

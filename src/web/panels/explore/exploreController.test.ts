@@ -8,7 +8,7 @@ import {
   createSearchProgress,
   createSearchResult,
 } from '#testing/web/panels/fakeExplorer.testkit';
-import { type BugLessons, createExploreController } from './exploreController';
+import { createExploreController } from './exploreController';
 
 const DUEL = scenario(
   [
@@ -19,12 +19,10 @@ const DUEL = scenario(
   { seed: 3 },
 );
 
-const NO_LESSONS: BugLessons = { hasLesson: () => false, open: async () => {} };
-
-function lab(file = DUEL, lessons = NO_LESSONS) {
+function lab(file = DUEL) {
   const made = createTestSession(file);
   const fakeExplorer = createFakeExplorer();
-  const exploring = createExploreController(made.session, fakeExplorer.explorer, lessons);
+  const exploring = createExploreController(made.session, fakeExplorer.explorer);
   return { ...made, hand: fakeExplorer, exploring, told: () => exploring.store.getState() };
 }
 
@@ -220,7 +218,7 @@ describe('an uninformative search', () => {
     { delivery: 'manual' },
   );
 
-  test('is followed by small searches from other starting points, and the first informative one is offered', async () => {
+  test('is followed by small searches from other starting points, and the first informative one is offered', () => {
     const { exploring, hand: fakeExplorer, told, state } = lab(MANUAL_SCENARIO);
     exploring.explore();
     fakeExplorer.latest().listener.found(createSearchResult(NOTHING));
@@ -234,7 +232,7 @@ describe('an uninformative search', () => {
     expect(told().alternative).toMatchObject({ kind: 'start', start: { label: 'event 4' } });
     expect(state()).toMatchObject({ eventIndex: 0, length: 0 });
 
-    await exploring.searchAlternative();
+    exploring.searchAlternative();
     const { request } = fakeExplorer.latest();
     expect(request.snapshot.cue.step).toBe(MANUAL_SCENARIO.script.length);
     expect(request.bounds.states).toBe(2_000_000);
@@ -260,19 +258,6 @@ describe('an uninformative search', () => {
     expect(snapshot.world.broken).toEqual(['keep-own-value']);
     fakeExplorer.latest().listener.found(createSearchResult({}));
     expect(told().alternative).toMatchObject({ kind: 'start', start: { label: 'event 2' } });
-  });
-
-  test('offers the bug’s lesson if no starting point is better', async () => {
-    const opened: string[] = [];
-    const made = lab(scenario([{ run: 10 }], { broken: ['keep-own-value'] }), {
-      hasLesson: (_, rule) => rule === 'keep-own-value',
-      open: async (_, rule) => void opened.push(rule),
-    });
-    made.exploring.explore();
-    made.hand.latest().listener.found(createSearchResult(NOTHING));
-    expect(made.told().alternative).toEqual({ kind: 'story', rule: 'keep-own-value' });
-    await made.exploring.searchAlternative();
-    expect(opened).toEqual(['keep-own-value']);
   });
 
   test('is not followed up once another search starts', () => {
@@ -306,7 +291,7 @@ describe('a shorter counterexample', () => {
     );
     const { session, state } = made;
     const fakeExplorer = createFakeExplorer();
-    const exploring = createExploreController(session, fakeExplorer.explorer, NO_LESSONS);
+    const exploring = createExploreController(session, fakeExplorer.explorer);
     session.playback.goToEnd();
     const broken = state().snapshot.violations[0];
     expect(broken?.step).toBe(7);

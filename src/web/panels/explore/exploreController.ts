@@ -88,15 +88,7 @@ export type AlternativeSearch =
       readonly property: string;
       readonly start: SearchStart;
       readonly bounds: SearchBounds;
-    }
-  /** The lesson of an enabled bug, which ends in a violation. */
-  | { readonly kind: 'story'; readonly rule: string };
-
-export interface BugLessons {
-  /** Whether a bundled lesson shows this bug violating a property. */
-  hasLesson(protocol: Snapshot['protocol'], rule: string): boolean;
-  open(protocol: Snapshot['protocol'], rule: string): Promise<void>;
-}
+    };
 
 export interface ExploreState {
   readonly choices: ExploreFormValues;
@@ -126,7 +118,7 @@ export interface ExploreController {
   stop(): void;
   /** Opens the found run as a branch. For a proof, it replaces the current run. */
   openFound(): void;
-  searchAlternative(): Promise<void>;
+  searchAlternative(): void;
   /** Repeats the latest search from its start, this time past broken rules. */
   searchForHarm(): void;
 }
@@ -145,11 +137,7 @@ interface Search {
 const HARM: SearchTarget = { kind: 'violation', harmOnly: true };
 
 /** Manages the search form, progress and result. Searching does not change the current run. */
-export function createExploreController(
-  session: Session,
-  explorer: Explorer,
-  lessons: BugLessons,
-): ExploreController {
+export function createExploreController(session: Session, explorer: Explorer): ExploreController {
   const { cluster } = session.store.getState().scenario;
   const EMPTY_RESULT = {
     ...{ question: null, progress: null, finding: null },
@@ -289,34 +277,23 @@ export function createExploreController(
     });
   }
 
-  function findAlternative(mine: Search, { protocol, broken }: SearchQuery): void {
-    const rule = broken.find((one) => lessons.hasLesson(protocol, one));
-    const offer = (start: SearchStart | null) => {
-      const lesson: AlternativeSearch | null = rule === undefined ? null : { kind: 'story', rule };
-      store.setState({ alternative: start ? { kind: 'start', start } : lesson });
-    };
+  function findAlternative(mine: Search, { broken }: SearchQuery): void {
+    const offer = (start: SearchStart | null) =>
+      store.setState({ alternative: start && { kind: 'start', start } });
     const starts = mine.start ? getAlternativeStarts(session, broken) : [];
     probeSearchStarts(explorer, mine.request, starts, () => currentSearch === mine, offer);
   }
 
-  async function searchAlternative(): Promise<void> {
+  function searchAlternative(): void {
     const { alternative, question } = store.getState();
     if (!alternative || !question || !currentSearch) return;
     if (alternative.kind === 'beforeBreak') {
       searchShortest(alternative.property, alternative.start, alternative.bounds);
       return;
     }
-    if (alternative.kind === 'start') {
-      const { start } = alternative;
-      const request = { ...currentSearch.request, snapshot: start.snapshot };
-      search({ request, start }, { ...question, ...about(start.label, request) });
-      return;
-    }
-    await lessons.open(question.protocol, alternative.rule);
-    session.playback.goToEnd(() => {
-      const [broken] = session.store.getState().snapshot.violations;
-      if (broken) findShortest(broken.property);
-    });
+    const { start } = alternative;
+    const request = { ...currentSearch.request, snapshot: start.snapshot };
+    search({ request, start }, { ...question, ...about(start.label, request) });
   }
 
   function searchForHarm(): void {

@@ -1,5 +1,3 @@
-import { findBug } from '#engine/scenario/bugCatalogue';
-import { getBugLessonId } from '#engine/scenario/bugLesson';
 import type { PageSession } from '../../services/pageSession';
 import { createExploreController, type ExploreController } from './exploreController';
 import { createPairedExplorer } from './pairedExplorer';
@@ -10,14 +8,8 @@ const controllers = new WeakMap<PageSession, ExploreController>();
 export function getExploreController(session: PageSession): ExploreController {
   const known = controllers.get(session);
   if (known) return known;
-  const { scenarios } = session;
   const explorer = createPairedExplorer(session.explorer, session.walker);
-  const controller = createExploreController(session, explorer, {
-    hasLesson: (protocol, rule) =>
-      findBug(protocol, rule)?.breaks != null &&
-      scenarios.catalogue.some((entry) => entry.id === getBugLessonId(protocol, rule)),
-    open: (protocol, rule) => scenarios.openById(getBugLessonId(protocol, rule)),
-  });
+  const controller = createExploreController(session, explorer);
   controllers.set(session, controller);
   return controller;
 }

@@ -3,10 +3,10 @@ import { playChange } from '#coursework/practice/changeRun';
 import type { Change } from '#coursework/practice/changes';
 import { phrase, toPhrase } from '#protocols/shared/phrase';
 import { formatList } from '#protocols/shared/ruleText';
+import { Subscripts } from '../../design-system/Subscripts';
 import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
 import { HistoryPlayer, usePlayback } from './HistoryPlayer';
 import { Choices, ProblemLayout, Verdict } from './ProblemLayout';
-import { Subscripts } from './Subscripts';
 import { Votes } from './Votes';
 
 const [SAFE, UNSAFE] = ['Safe', 'Unsafe'];

@@ -9,10 +9,10 @@ import {
   type ProposerProblem,
 } from '#coursework/practice/nextProblems';
 import { toPhrase } from '#protocols/shared/phrase';
+import { Subscripts } from '../../design-system/Subscripts';
 import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
 import { LeaderFigure } from './LeaderFigure';
 import { Choices, ProblemLayout, Verdict } from './ProblemLayout';
-import { Subscripts } from './Subscripts';
 import { TableValue } from './Votes';
 
 interface NextProblemProps {

@@ -2,9 +2,10 @@ import { BookOpen, ChevronDown, ShieldX, Snail } from 'lucide-react';
 import { Switch } from 'radix-ui';
 import { memo, useId, useState } from 'react';
 import { findPropertyById } from '#engine/safety/properties/lookup';
+import { Subscripts } from '../../../design-system/Subscripts';
 import { usePageSession } from '../../../services/hooks/useSession';
+import { openBugLesson } from '../../../services/scenarios/openBugLesson';
 import type { BugListing } from './bugListings';
-import { openBugLesson } from './openBugLesson';
 import { setBugEnabled } from './toggleBugs';
 
 /**
@@ -34,8 +35,8 @@ export const BugCard = memo(function BugCard({
         >
           <Switch.Thumb className="switch-thumb" />
         </Switch.Root>
-        <label htmlFor={`${id}-switch`} className="bug-list-title" title={card.summary}>
-          {card.title}
+        <label htmlFor={`${id}-switch`} className="bug-list-title" title={toTooltip(card.summary)}>
+          <Subscripts text={card.title} />
         </label>
         <button
           type="button"
@@ -50,15 +51,16 @@ export const BugCard = memo(function BugCard({
         </button>
       </div>
       <div id={`${id}-more`} className="bug-list-details" hidden={!open}>
-        <p className="bug-list-summary">
-          <span id={`${id}-wrong`}>{card.summary}</span>{' '}
-          <span className="bug-list-number" title={`Its id in a scenario file: ${card.id}`}>
-            {card.number}
-          </span>
+        <p
+          id={`${id}-wrong`}
+          className="bug-list-summary"
+          title={`Its id in a scenario file: ${card.id}`}
+        >
+          <Subscripts text={card.summary} />
         </p>
         <BrokenProperty card={card} />
         <p>
-          <b>To trigger it:</b> {card.hint}
+          <b>To trigger it:</b> <Subscripts text={card.hint} />
         </p>
         {card.lesson && (
           <button
@@ -74,6 +76,9 @@ export const BugCard = memo(function BugCard({
   );
 });
 
+/** A tooltip cannot hold markup, so it uses Unicode's subscripts. */
+const toTooltip = (text: string): string => text.replace(/_a\b/g, 'ₐ').replace(/_p\b/g, 'ₚ');
+
 function BrokenProperty({ card: { breaks, violatedDescription } }: { card: BugListing }) {
   if (breaks === null)
     return (
@@ -84,11 +89,11 @@ function BrokenProperty({ card: { breaks, violatedDescription } }: { card: BugLi
     );
   const kind = findPropertyById(breaks)?.kind;
   return (
-    <p className="bug-list-breaks" data-kind={kind}>
+    <p className="bug-list-breaks" data-kind={kind} title={`The property’s id: ${breaks}`}>
       <ShieldX size={14} aria-hidden="true" />
       <span>
-        <b>{kind === 'outcome' ? 'Violates safety:' : 'Breaks a rule:'}</b> {violatedDescription}{' '}
-        <small>({breaks})</small>
+        <b>{kind === 'outcome' ? 'Violates safety:' : 'Breaks a rule:'}</b>{' '}
+        <Subscripts text={violatedDescription ?? ''} />
       </span>
     </p>
   );

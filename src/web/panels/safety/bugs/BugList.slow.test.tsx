@@ -93,3 +93,12 @@ test('the filter keeps the matching bugs and shows their count', async () => {
   await act(() => type('xyzzy'));
   expect(page.querySelector('.bug-list-empty')?.textContent).toContain('No bug matches');
 });
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'the cards of %s show no ids, and write variables with subscripts',
+  async (protocol) => {
+    const { page } = await renderWithSession(<BugList />, { protocol, clerks: 1 }, []);
+    expect(page.querySelectorAll('.bug-list-card').length).toBeGreaterThan(0);
+    expect(page.textContent).not.toMatch(/\b[nv]_[ap]\b|\b(BL|SD|MP|KV|GC|PM|LIB)-\w/);
+  },
+);

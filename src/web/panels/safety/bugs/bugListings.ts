@@ -13,8 +13,6 @@ type Protocol = ClusterSettings['protocol'];
 
 /** A bug as shown in the bug lab. */
 export interface BugListing extends BugCard, BugDescription {
-  /** The bug's "BL-" alias, or empty. */
-  readonly number: string;
   /** The statement of the violated property; null if the bug violates none. */
   readonly violatedDescription: string | null;
   /** Id of the bug's lesson; null if it has none. */
@@ -54,7 +52,6 @@ function createListing(
   return {
     ...rule,
     ...(BUG_DESCRIPTIONS[protocol][rule.id] as BugDescription),
-    number: rule.alsoKnownAs.find((name) => name.startsWith('BL-')) ?? '',
     violatedDescription: rule.breaks && describeProperty(rule.breaks),
     lesson: catalogue.some(({ id }) => id === lesson) ? lesson : null,
   };

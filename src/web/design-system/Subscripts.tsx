@@ -1,9 +1,16 @@
 import type { ReactNode } from 'react';
+import './subscripts.css';
 
 /** Writes the variables n_p, n_a and v_a with subscripts. */
 export function Subscripts({ text }: { readonly text: string }): ReactNode {
   const parts = [...text.split(/_([ap])\b/).entries()];
   return parts.map(([i, part]) =>
-    i % 2 === 0 ? <span key={i}>{part}</span> : <sub key={i}>{part}</sub>,
+    i % 2 === 0 ? (
+      <span key={i}>{part}</span>
+    ) : (
+      <sub key={i} className="subscript">
+        {part}
+      </sub>
+    ),
   );
 }

@@ -1,5 +1,5 @@
 import { getExperimentPicture } from '#engine/narration/facts/experimentPicture';
-import type { PageSession } from '../../../services/pageSession';
+import type { PageSession } from '../pageSession';
 
 /** A lesson on competing ballots opens in Ballots, since the messages that its script never delivers would cross all the arrows. */
 export async function openBugLesson(session: PageSession, id: string): Promise<void> {
