@@ -153,7 +153,8 @@ export function buildVotesModel(
     const cells = contents.map((content, acceptor): VoteCell => {
       const { state, value, isCast = false, hasPromised = false, isLit = false } = content;
       const isSelected = isActive ? selection?.acceptors.includes(acceptor) : undefined;
-      const chip = isSelected ? selection?.value : value;
+      // A promise has no value, so its cell keeps the one that the table asks for.
+      const chip = isSelected ? (selection?.value ?? value) : value;
       const label =
         isActive && selection ? `${selection.verb}${isSelected ? 's' : '?'}` : content.label;
       const name = `${formatAcceptor(acceptor)}, ballot ${formatBallot(ballot)}${value ? `, ${value}` : ''}`;
