@@ -94,7 +94,24 @@ test.describe('on a phone', () => {
     await expect(user.lane('S3')).toBeVisible();
   });
 
-  test('so does one on a slide’s server', async ({ page }) => {
+  test('the card leaves the timeline in view while a drop waits for its second tap', async ({
+    page,
+  }) => {
+    await put(page, 'touch');
+    await accept(page).tap({ force: true });
+    const card = page.locator('.reason-card');
+    await expect(card).toBeInViewport({ ratio: 1 });
+    const { y, height } = await card.boundingBox();
+    const timeline = await page.locator('.timeline > svg').boundingBox();
+    expect(y + height).toBeLessThanOrEqual(timeline.y);
+  });
+
+  test('Home asks for a tap, and not for a click', async ({ page }) => {
+    await page.goto('./#view=home');
+    await expect(page.getByText(/Tap an arrow to drop a message/)).toBeVisible();
+  });
+
+  test('a tap on the label of a slide’s server does what it says', async ({ page }) => {
     await page.goto('./#view=stage&scenario=course/03-slow-promise');
     await page.getByRole('button', { name: 'S2: crash it' }).tap();
     await tapLabel(page, 'crash it');

@@ -29,6 +29,7 @@ const MARGIN = 8;
 /** In em. */
 const MAX_WIDTH = 23;
 const ROOM_BELOW = 8;
+const ROOM_ABOVE_DIAGRAM = 7;
 
 /** Whether a condition has held for the whole delay. */
 function useHasLasted(holds: boolean): boolean {
@@ -56,7 +57,7 @@ function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void
 }
 
 /** Below its subject, which leaves the place above to a click's label, and within the window. */
-function getPosition({ element, parts = [] }: ReasonSubject): CSSProperties {
+function getPosition({ element, parts = [], diagram }: ReasonSubject): CSSProperties {
   const boxes = [element, ...parts].map((part) => part.getBoundingClientRect());
   const { left, right } = element.getBoundingClientRect();
   const top = Math.min(...boxes.map((box) => box.top));
@@ -65,6 +66,10 @@ function getPosition({ element, parts = [] }: ReasonSubject): CSSProperties {
   const fontSize = Math.max(MIN_FONT_SIZE, Number.parseFloat(getComputedStyle(element).fontSize));
   const width = Math.min(MAX_WIDTH * fontSize, innerWidth - 2 * MARGIN);
   const x = clamp((left + right - width) / 2, MARGIN, innerWidth - width - MARGIN);
+  const diagramTop = Math.min(top, diagram?.getBoundingClientRect().top ?? 0);
+  const fitsAboveDiagram = diagramTop >= ROOM_ABOVE_DIAGRAM * fontSize;
+  if (fitsAboveDiagram)
+    return { left: x, width, fontSize, bottom: innerHeight - diagramTop + MARGIN };
   const fitsBelow = innerHeight - bottom >= Math.min(ROOM_BELOW * fontSize, top);
   const y = fitsBelow ? { top: bottom + MARGIN } : { bottom: innerHeight - top + MARGIN };
   return { left: x, width, fontSize, ...y };

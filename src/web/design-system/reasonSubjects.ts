@@ -6,6 +6,8 @@ export interface ReasonSubject {
   readonly element: Element;
   /** Further elements that the card must not cover. */
   readonly parts?: readonly Element[];
+  /** A diagram that the user is about to change. The card stays above it, where there is room. */
+  readonly diagram?: Element | null;
   /** What a click or Enter will do, such as "drop it". */
   readonly action?: string | undefined;
   readonly hint?: string | undefined;

@@ -4,6 +4,7 @@ import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
 import { TOUR_ID } from '#engine/scenario/course/tour';
 import { onPlainClick } from '../../design-system/onPlainClick';
+import { useMediaQuery } from '../../design-system/useMediaQuery';
 import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
 import { browserFrameScheduler } from '../../services/browser';
 import { ErrorBoundary } from '../../services/components/ErrorBoundary';
@@ -32,6 +33,7 @@ export function Home(): ReactElement {
     else void showSandbox();
   }
 
+  const isTouch = useMediaQuery('(pointer: coarse)');
   return (
     <>
       <main ref={page} className="home" onScroll={onScroll}>
@@ -42,8 +44,7 @@ export function Home(): ReactElement {
                 See how <span className="hero-subject">Paxos agrees</span>
               </h1>
               <p>
-                Three servers keep one log. Click an arrow to drop a message, or a server to crash
-                it. They still agree.
+                {`Three servers keep one log. ${isTouch ? 'Tap' : 'Click'} an arrow to drop a message, or a server to crash it. They still agree.`}
               </p>
             </div>
             <div className="hero-actions">

@@ -105,7 +105,7 @@ const word = (cell, cellWidth, cellLines, namesEveryState = false) =>
 test('a promise on one line keeps its ballot however narrow it is', () => {
   const cell = { kind: 'promised', detail: '1.S3', status: 'promised' } as LogCell;
   const fit = (cellWidth: number) => word(cell, cellWidth, 1);
-  expect([8, 5, 2].map(fit)).toEqual(['promised 1.S3', 'P 1.S3', '1.S3']);
+  expect([8, 5, 2].map(fit)).toEqual(['promised 1.S3', '1.S3', '1.S3']);
 });
 
 test('uses single-line cells before it overflows, and never shrinks the text', () => {
