@@ -315,10 +315,10 @@ test('a term links to its lesson, and Back returns to the slide', async ({ page 
 test('an embed shows a range of slides, with their chapters', async ({ page }) => {
   await page.goto(`./#embed&scenario=${TOUR.id}&slides=5-6`);
   await expect(caption(page)).toHaveText(SLIDES[4].text);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 of 7 · The problem');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Chapter 1 · The problem');
   await next(page);
   await expect(caption(page)).toHaveText(SLIDES[5].text);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('2 of 7 · Voting');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Chapter 2 · Voting');
 });
 
 test('the handout has every slide', async ({ page }) => {

@@ -101,10 +101,10 @@ export const listChapters = (deckId: string | undefined): readonly Chapter[] =>
 export const isInChapter = (slide: TourSlide, { scenarios = [], figures = [] }: Chapter): boolean =>
   scenarios.some((id) => id === slide.id) || figures.some(({ figure }) => figure === slide.figure);
 
-/** Such as "2 of 7 · Voting". Null outside the tour, and for a slide that is in no chapter, such as the recap. */
+/** Such as "Chapter 2 · Voting". Null outside the tour, and for a slide that is in no chapter, such as the recap. */
 export function formatChapter(deckId: string | undefined, slide: TourSlide): string | null {
   const chapters = listChapters(deckId);
   const index = chapters.findIndex((one) => isInChapter(slide, one));
   const chapter = chapters[index];
-  return chapter ? `${index + 1} of ${chapters.length} · ${chapter.title}` : null;
+  return chapter ? `Chapter ${index + 1} · ${chapter.title}` : null;
 }
