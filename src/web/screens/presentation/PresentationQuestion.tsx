@@ -14,14 +14,16 @@ import './presentationQuestion.css';
  */
 export function PresentationQuestion(): ReactNode {
   const { open, passed, skipped } = useSlideQuestions();
-  const { hasReader } = useSlideMode();
+  const { hasReader, judgesChoices } = useSlideMode();
   if (open) {
     const { question, chosen } = open;
-    if (hasReader && chosen !== null)
+    if (judgesChoices && chosen !== null)
       return <ChoiceVerdict key={chosen} question={question} chosen={chosen} />;
     return <QuestionOptions key={question.step} {...open} />;
   }
-  if (hasReader) return skipped && <SkippedVerdict question={skipped} showsReason={false} />;
+  // The course's reader finds the reason under Why?, which other lessons lack.
+  if (judgesChoices)
+    return skipped && <SkippedVerdict question={skipped} showsReason={!hasReader} />;
   return passed.map((one) => <Answered key={one.question.step} {...one} />);
 }
 

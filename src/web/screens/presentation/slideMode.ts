@@ -2,13 +2,16 @@ import { createContext, useContext, useEffect, useMemo, useSyncExternalStore } f
 import { useStore } from 'zustand';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { useMediaQuery } from '../../design-system/useMediaQuery';
+import { useIsLinkedLesson } from '../../services/course/linkedLesson';
 import { useEmbeddedIn } from '../../services/hooks/useEmbeddedIn';
 import { useSession, useSessionPart } from '../../services/hooks/useSession';
 
 export interface SlideMode {
   readonly layout: 'reading' | 'lecture';
-  /** Someone follows the course alone, and gets its notes and immediate verdicts in either layout. */
+  /** Someone follows the course alone, and gets its notes in either layout. */
   readonly hasReader: boolean;
+  /** A choice gets its verdict at once: for such a reader, and for one who opened a user's lesson by its link. */
+  readonly judgesChoices: boolean;
   /** Null where slides are always large: in embeds, and outside the tour and the lessons. */
   readonly toggleLargeSlides: (() => void) | null;
 }
@@ -16,6 +19,7 @@ export interface SlideMode {
 export const SlideModeContext = createContext<SlideMode>({
   layout: 'lecture',
   hasReader: false,
+  judgesChoices: false,
   toggleLargeSlides: null,
 });
 
@@ -28,6 +32,9 @@ export const useSlideMode = (): SlideMode => useContext(SlideModeContext);
 export function useChooseSlideMode(hasSpeaker: boolean): SlideMode {
   const page = useSessionPart('layout');
   const isCourse = useStore(useSessionPart('order'), (deck) => deck?.lesson !== undefined);
+  const hasPlaylist = useStore(useSessionPart('order')) !== null;
+  const isLinked = useIsLinkedLesson(useSession((state) => state.scenario));
+  const isBundled = useSession(({ scenarioId }) => scenarioId !== null);
   const hasLargeSlides = useStore(page, (state) => state.hasLargeSlides);
   const readsWhileLecturing = useStore(page, (state) => state.readsWhileLecturing);
   const isEmbedded = useEmbeddedIn() !== null;
@@ -44,12 +51,14 @@ export function useChooseSlideMode(hasSpeaker: boolean): SlideMode {
   const canBeRead = isCourse && !isEmbedded;
   const isLarge = isLecturing ? !readsWhileLecturing : hasLargeSlides;
   const hasReader = canBeRead && !isLarge;
+  const isLinkedOnItsOwn = isLinked && !isBundled && !hasPlaylist && !isEmbedded;
+  const judgesChoices = hasReader || (isLinkedOnItsOwn && !isLecturing);
   const layout = hasReader && hasRoom ? 'reading' : 'lecture';
   return useMemo(() => {
     const toggled = isLecturing ? { readsWhileLecturing: isLarge } : { hasLargeSlides: !isLarge };
     const toggleLargeSlides = canBeRead ? () => page.setState(toggled) : null;
-    return { layout, hasReader, toggleLargeSlides };
-  }, [page, layout, hasReader, canBeRead, isLecturing, isLarge]);
+    return { layout, hasReader, judgesChoices, toggleLargeSlides };
+  }, [page, layout, hasReader, judgesChoices, canBeRead, isLecturing, isLarge]);
 }
 
 /** A browser window that fills the screen does not count, since many people use a laptop that way. */
