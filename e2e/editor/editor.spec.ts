@@ -30,7 +30,7 @@ class Writing extends Paxoscope {
     const start = this.page.getByRole('dialog');
     await start.getByRole('textbox', { name: 'Value' }).fill('pear');
     await start.getByRole('button', { name: 'Propose' }).click();
-    await this.button('Highlight').click();
+    await this.page.getByRole('combobox', { name: 'Show', exact: true }).selectOption('Cluster');
   }
 
   async writeTwoSlides(): Promise<void> {
@@ -322,7 +322,7 @@ test('Search opens the editor, whose steps skip polls, and closing it leaves Det
   await expect(writing.button('Details')).toHaveAttribute('aria-expanded', 'false');
 });
 
-test('typing goes to the caption, whose slide draws the cluster that the author sees', async ({
+test('typing goes to the caption, whose slide draws the timeline beside the cluster', async ({
   page,
 }) => {
   await page.goto('./');
@@ -334,6 +334,102 @@ test('typing goes to the caption, whose slide draws the cluster that the author 
     await expect(field).toHaveValue('');
     await page.keyboard.type('Three servers vote.');
     await expect(field).toHaveValue('Three servers vote.');
-    await expect(page.getByRole('combobox', { name: 'Show' })).toHaveValue('cluster,log');
+    await expect(page.getByRole('combobox', { name: 'Show' })).toHaveValue('timeline,log');
+    await expect(page.locator('.editor-preview .timeline')).toBeVisible();
   }
+});
+
+test('Next phase tells the phase, and not the poll that ends it', async ({ page }) => {
+  const writing = new Writing(page);
+  await page.goto('./#view=sandbox');
+  await writing.choose('More', 'Write a lesson');
+  await writing.button('Put').click();
+  const line = page.locator('.editor-event');
+  while (await writing.button('Next phase').isEnabled()) {
+    const before = await line.innerText();
+    await writing.button('Next phase').click();
+    await expect(line).not.toHaveText(before);
+    await expect(line).not.toContainText('polls Status');
+  }
+  await expect(line).toContainText('C1');
+  // Event 9 is a poll.
+  await writing.position.fill('9');
+  await expect(line).toHaveText(/^Earlier, at event \d/);
+});
+
+test('an experiment keeps its timeline as a lesson', async ({ page }) => {
+  const writing = new Writing(page);
+  const shown = page.locator('.slide-diagrams');
+  await page.goto('./#view=sandbox');
+  await writing.button('Make a hole').click();
+  await writing.choose('More', 'Write a lesson');
+  await writing.slides.first().click();
+  await expect(shown).toHaveAttribute('data-diagrams', /^timeline/);
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('My hole');
+  await writing.button('Present lesson').click();
+  await expect(page.getByRole('list', { name: /^Slide 1 of/ })).toBeVisible();
+  await expect(shown).toHaveAttribute('data-diagrams', /^timeline/);
+});
+
+test('Share gives the lesson, which judges a choice only for the reader of its link', async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  const writing = new Writing(page);
+  const field = (name: string | RegExp) => page.getByRole('textbox', { name, exact: true });
+  await writing.begin();
+  await writing.writeTwoSlides();
+  await writing.slides.first().click();
+  await writing.button('Add question').click();
+  await field('Question').fill('What will S2 do?');
+  await field('Option 1').fill('Promise');
+  await field('Option 2').fill('Reject');
+  await field(/^Reason/).fill('It has seen no higher ballot.');
+  await writing.button('Done').click();
+  const items = page.getByRole('list', { name: 'Slides of the lesson' }).getByRole('listitem');
+  await expect(items).toHaveText([`1${FIRST}What will S2 do?`, `2${SECOND}`]);
+
+  await writing.slides.last().click();
+  await writing.button('Copy link').click();
+  const link = await field('Link to the lesson').inputValue();
+  await writing.button('Share').click();
+  await expect(page.getByRole('dialog').getByRole('textbox', { name: /^Link to/ })).toHaveValue(
+    link,
+  );
+  const snippet = await field('HTML to embed').inputValue();
+  expect(snippet).toContain('title="My pear"');
+  const embed = /src="([^"]+)"/.exec(snippet)[1].replaceAll('&amp;', '&');
+  await page.keyboard.press('Escape');
+
+  async function chooseWrongly(tab: Page, isJudged: boolean): Promise<void> {
+    await expect(tab.locator('.presentation-caption')).toHaveText(FIRST);
+    await new Paxoscope(tab).button('Next').click();
+    await tab.getByRole('button', { name: /Reject/ }).click();
+    await expect(tab.locator('.presentation-caption')).toContainText('What will S2 do?');
+    const result = isJudged
+      ? tab
+          .getByRole('region', { name: 'Answer' })
+          .filter({ hasText: /Not quite.*no higher ballot/ })
+      : tab.getByRole('button', { name: /Reject/, pressed: true });
+    await expect(result).toBeVisible();
+  }
+
+  for (const [address, isJudged] of [
+    [embed, false],
+    [`${link}&theme=projector`, false],
+    [`${link}&theme=light`, true],
+  ]) {
+    const tab = await context.newPage();
+    await tab.goto(address);
+    if (isJudged) {
+      await expect(tab.locator('.presentation-caption')).toHaveText(FIRST);
+      await new Paxoscope(tab).sessionKept();
+      await tab.reload();
+    }
+    await chooseWrongly(tab, isJudged);
+    await tab.close();
+  }
+  await writing.button('Present lesson').click();
+  await chooseWrongly(page, false);
 });

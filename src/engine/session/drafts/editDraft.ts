@@ -52,7 +52,13 @@ export const removeDraftQuestion = (
   question: DraftQuestion,
 ): LessonDraft => setDraftQuestion(draft, branch, { ...question, options: [] });
 
-/** The questions between a slide and the next one. The first slide also gets those before it. */
+/** A question belongs to the slide before it. The first slide also gets those before it. */
+export const findSlideOfQuestion = (
+  slides: readonly DraftSlide[],
+  question: DraftPosition,
+): DraftSlide | undefined =>
+  slides.findLast((one) => comparePositions(one, question) < 0) ?? slides[0];
+
 export function getQuestionsOfSlide(
   draft: LessonDraft | null,
   branch: CaptionedBranch,
@@ -60,7 +66,7 @@ export function getQuestionsOfSlide(
 ): readonly DraftQuestion[] {
   const slides = getDraftSlides(draft, branch);
   return getDraftQuestions(draft, branch).filter((question) => {
-    const owner = slides.findLast((one) => comparePositions(one, question) < 0) ?? slides[0];
+    const owner = findSlideOfQuestion(slides, question);
     return owner !== undefined && isSameSlidePosition(owner, slide);
   });
 }

@@ -20,7 +20,9 @@ export function EmbedSection() {
 
   const { slideCount, options, title } = choice;
   const current = page.order.getState()?.at ?? Math.max(0, page.store.getState().lesson.slide);
-  const rangeText = typedRange ?? `${current + 1}-${slideCount}`;
+  // The editor may have deleted the slide that the script has reached.
+  const first = Math.min(current + 1, slideCount ?? 1);
+  const rangeText = typedRange ?? `${first}-${slideCount}`;
   const range = slideCount ? parseSlideRange(rangeText.replaceAll(' ', ''), slideCount) : null;
   const error = typeof range === 'string' ? range : null;
   const slides = range && typeof range !== 'string' ? `&slides=${range.join('-')}` : '';

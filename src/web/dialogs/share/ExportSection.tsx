@@ -3,6 +3,7 @@ import { type FormEvent, useState } from 'react';
 import { EXPORT_FORMATS } from '#engine/export/formats';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { downloadFile } from '../../design-system/downloadFile';
+import { useRunTitle } from '../../services/hooks/useRunTitle';
 import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { loadCode } from '../../services/loadCode';
 import { createExportFileName, exportSession } from '../../services/saving/sessionExport';
@@ -11,7 +12,7 @@ import { createExportFileName, exportSession } from '../../services/saving/sessi
 export function ExportSection() {
   const session = usePageSession();
   const hasClerks = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const title = useSession((state) => state.scenario.title);
+  const title = useRunTitle();
   const formats = EXPORT_FORMATS.filter(({ needsClerks }) => hasClerks || !needsClerks);
   const [id, setId] = useState<string>(formats[0]?.id ?? '');
   const [status, setStatus] = useState<string | null>(null);

@@ -1,6 +1,8 @@
 import { QrCode } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { getEditedSlides } from '../../services/drafts/editedLesson';
 import { useCommand } from '../../services/hooks/useCommand';
+import { usePageSession } from '../../services/hooks/useSession';
 import { getPageUrl } from '../../services/url/pageUrl';
 import { EmbedSection } from './EmbedSection';
 import { LinkSection } from './LinkSection';
@@ -10,11 +12,15 @@ import './share.css';
 /** A link that opens what is on the screen, and an iframe snippet. */
 export function LinkAndEmbed() {
   const encoded = useShareLink();
+  const isLessonEdited = getEditedSlides(usePageSession()).length > 0;
   if (encoded === null) return <p className="muted">Making the link…</p>;
   return (
     <>
       {encoded.ok ? (
-        <LinkSection link={getPageUrl(encoded.hash)}>
+        <LinkSection
+          link={getPageUrl(encoded.hash)}
+          about={isLessonEdited ? 'Opens this lesson at its first slide.' : undefined}
+        >
           <FillScreenButton />
         </LinkSection>
       ) : (

@@ -11,7 +11,7 @@ import './share.css';
 interface LinkSectionProps {
   readonly link: string;
   /** What the link opens. Without it, the link is to the current event. */
-  readonly about?: string;
+  readonly about?: string | undefined;
   /** Shown below the QR code. */
   readonly children?: ReactNode;
 }

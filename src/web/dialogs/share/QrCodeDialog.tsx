@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Dialog } from '../../design-system/Dialog';
 import { useWindowKeys } from '../../design-system/useWindowKeys';
 import { normalizeKeyPress, withoutShift } from '../../services/commands/command';
+import { useRunTitle } from '../../services/hooks/useRunTitle';
 import { useSession, useSessionPart } from '../../services/hooks/useSession';
 import {
   FILE_LINK_NOTE,
@@ -25,7 +26,7 @@ export function QrCodeDialog() {
   const { view } = useSessionPart('layout').getState();
   const encoded = useShareLink(MAX_COARSE_CHARACTERS - getPageUrl().length);
   const id = useSession((state) => state.scenarioId);
-  const title = useSession((state) => state.scenario.title);
+  const title = useRunTitle();
   const [fromStart, setFromStart] = useState(false);
 
   const run = encoded?.ok ? getPageUrl(encoded.hash) : null;

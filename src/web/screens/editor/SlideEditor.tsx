@@ -14,7 +14,7 @@ import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay
 import { DrawingMenus } from './DrawingMenus';
 import { EventLine } from './EventLine';
 import { SlideExtrasEditor } from './SlideExtrasEditor';
-import { DiagramSelect, SlidePreview } from './SlidePreview';
+import { DiagramSelect, SlidePreview, TimelinePreview } from './SlidePreview';
 import { useCaptionFocus } from './useCaptionFocus';
 import '../../slides/presentation.css';
 
@@ -108,6 +108,7 @@ export function SlideEditor({ draft, isActing, setActing }: SlideEditorProps) {
       {isActing ? (
         <div className="editor-panels">
           <ClusterPanel />
+          <TimelinePreview draft={draft} preview={preview} />
           {hasClients && <KeyValuePanel />}
         </div>
       ) : (

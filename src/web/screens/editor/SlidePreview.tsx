@@ -1,4 +1,4 @@
-import { type ReactElement, useMemo } from 'react';
+import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { comparePositions, isDraftQuestion } from '#engine/session/drafts/lessonDraft';
 import type { SlideDiagram } from '#engine/session/lesson/slideOptions';
@@ -35,6 +35,24 @@ export function SlidePreview({ draft, preview }: PreviewProps): ReactElement {
         </div>
       </SessionProvider>
     </ClickActionsContext>
+  );
+}
+
+const TIMELINE: readonly SlideDiagram[] = ['timeline'];
+
+/** While the author acts on the cluster, shows what that does to the slide's timeline, if it has one. */
+export function TimelinePreview({ draft, preview }: PreviewProps): ReactNode {
+  const hasRoom = useMediaQuery(BREAKPOINTS.laptop);
+  const { display } = preview;
+  const options = useMemo(
+    () => ({ ...display.options, diagrams: TIMELINE, hasRoomForMachines: false }),
+    [display.options],
+  );
+  if (!hasRoom || !display.options.diagrams.includes('timeline')) return null;
+  return (
+    <div className="editor-preview" inert>
+      <SlidePreview draft={draft} preview={{ ...preview, display: { ...display, options } }} />
+    </div>
   );
 }
 

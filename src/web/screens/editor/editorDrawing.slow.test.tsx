@@ -66,8 +66,26 @@ test('keys can be set before the caption is typed', async () => {
   expect(now.preview.display.options.showsDropped).toBe(false);
 });
 
+test.each([
+  [0, 'messages', 'timeline'],
+  [1, 'ballots', 'timeline log'],
+  [1, 'cluster', 'cluster log'],
+])(
+  'with %d clients and the picture %s, a new draft draws %s',
+  async (clerks, picture, expected) => {
+    const { now, session, act } = await openEditor({ clerks }, []);
+    await act(() => session.choosePicture(picture));
+    const request = { type: 'start', seq: 0, value: 'x' } as const;
+    await act(() => session.actions.perform({ type: 'call', node: 1, request }, 'Start'));
+    await act(() => now.draft.write({ ...now.draft.slide, text: 'One' }));
+    const { scenario } = await recordDraftAsLesson(session, session.draft.getState());
+    expect(resolveSlideOptions(scenario, { slide: 0 }).diagrams.join(' ')).toBe(expected);
+  },
+);
+
 test('the preview of a new lesson is what will be presented', async () => {
   const { now, session, act } = await openEditor({}, []);
+  await act(() => session.choosePicture('cluster'));
   const diagrams: string[] = [];
   for (const seq of [0, 1]) {
     const request = { type: 'start', seq, value: 'x' } as const;

@@ -1,10 +1,9 @@
-import { getDraftSlides } from '#engine/session/drafts/lessonDraft';
 import { copyText } from '../../design-system/copyText';
-import { encodeDraftLessonLink, recordDraftAsLesson } from '../../services/drafts/recordDraft';
+import { recordDraftAsLesson } from '../../services/drafts/recordDraft';
 import type { PageSession } from '../../services/pageSession';
 import { downloadScenario } from '../../services/saving/saveRecording';
 import { describeCopiedLink, getPageUrl } from '../../services/url/pageUrl';
-import { createRunHash } from '../../services/url/urlHash';
+import { encodePlaceLink } from '../../services/url/placeLink';
 
 /** Returns a status message. */
 export const downloadLesson = async (session: PageSession): Promise<string> =>
@@ -17,12 +16,8 @@ export const downloadLesson = async (session: PageSession): Promise<string> =>
 export async function copyLessonLink(
   session: PageSession,
 ): Promise<{ readonly link: string | null; readonly status: string }> {
-  const draft = session.draft.getState();
-  const [first] = getDraftSlides(draft, session.record.getCaptionedBranch());
-  const encoding = encodeDraftLessonLink(session, draft, first?.eventIndex ?? 0);
-  const linking = encoding.then((it) =>
-    it.ok ? getPageUrl(createRunHash(it.text, 'stage')) : null,
-  );
+  const encoding = encodePlaceLink(session);
+  const linking = encoding.then((it) => (it.ok ? getPageUrl(it.hash) : null));
   const [encoded, link, isCopied] = await Promise.all([encoding, linking, copyText(linking, null)]);
   if (!encoded.ok) return { link, status: `Cannot create a link: ${encoded.reason}` };
   return {

@@ -23,26 +23,27 @@ import {
   isSameSlidePosition,
 } from '#engine/session/drafts/lessonDraft';
 import { removeStaleHighlights } from '#engine/session/views/editHighlights';
+import { getBranchForEditor, getStartingDiagrams } from '../drafts/draftDiagrams';
 import { usePageSession, useSession } from './useSession';
 
-/**
- * The lesson being written for this run, the slide at the cursor, and actions to edit them.
- * @param showsCluster the author is looking at the cluster, so a new slide draws that
- */
-export function useLessonDraft(showsCluster = false) {
+/** The lesson being written for this run, the slide at the cursor, and actions to edit them. */
+export function useLessonDraft() {
   const { draft: store, store: sessionStore, record, playback } = usePageSession();
   const draft = useStore(store);
   const eventIndex = useSession((state) => state.eventIndex);
   const length = useSession((state) => state.length);
   const branches = useSession((state) => state.branches);
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change when the branch changes or grows
-  const branch = useMemo(() => record.getCaptionedBranch(), [record, length, branches]);
+  const branch = useMemo(
+    () => getBranchForEditor({ record, store: sessionStore }),
+    [record, sessionStore, length, branches],
+  );
   const lesson = useMemo(() => getDraftSlides(draft, branch), [draft, branch]);
   /** Which slide the user selected, as several can share one event. */
   const [selected, setSelected] = useSlideOfRun(branch.run);
   const slide = useMemo(
-    () => slideAt(lesson, eventIndex, selected, showsCluster),
-    [lesson, eventIndex, selected, showsCluster],
+    () => slideAt(lesson, eventIndex, selected, getStartingDiagrams(sessionStore.getState())),
+    [lesson, eventIndex, selected, sessionStore],
   );
   const stops = useMemo(
     (): readonly DraftStop[] =>
@@ -126,24 +127,26 @@ function useSlideOfRun(run: Run) {
 /**
  * The selected slide, else the first slide at this event, else an empty one with the diagrams of
  * the slide before it.
+ * @param startingDiagrams those of a lesson that has no slide yet
  */
 function slideAt(
   lesson: readonly DraftSlide[],
   eventIndex: number,
   selected: DraftSlide | null,
-  showsCluster: boolean,
+  startingDiagrams: Pick<DraftSlide, 'show'>,
 ): DraftSlide {
   if (selected?.eventIndex === eventIndex)
     return (
       lesson.find((one) => isSameSlidePosition(one, selected)) ??
       withShowOf(selected, { eventIndex, order: selected.order, text: '' })
     );
-  const previous = lesson.findLast((one) => one.eventIndex < eventIndex) ?? selected;
+  const previous = lesson.findLast((one) => one.eventIndex < eventIndex);
+  const model = previous ?? selected ?? lesson[0] ?? startingDiagrams;
   return (
     lesson.find((one) => one.eventIndex === eventIndex) ??
-    withShowOf(showsCluster ? null : previous, createEmptySlide(lesson, eventIndex))
+    withShowOf(model, createEmptySlide(lesson, eventIndex))
   );
 }
 
-const withShowOf = (other: Pick<DraftSlide, 'show'> | null, slide: DraftSlide): DraftSlide =>
-  other?.show ? { ...slide, show: other.show } : slide;
+const withShowOf = (other: Pick<DraftSlide, 'show'>, slide: DraftSlide): DraftSlide =>
+  other.show ? { ...slide, show: other.show } : slide;

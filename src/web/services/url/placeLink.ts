@@ -4,21 +4,26 @@ import { type ActivePlaylist, getFigureStep } from '#engine/session/lesson/playl
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { getDrawing } from '#engine/session/state/lookBack';
 import { serializePlaylist } from '../course/playlists';
+import { encodeEditedLesson, getEditedSlides } from '../drafts/editedLesson';
 import type { PageSession } from '../pageSession';
 import { formatResume } from './resumeOption';
-import { MAX_HASH_LENGTH } from './urlHash';
+import { createRunHash, MAX_HASH_LENGTH } from './urlHash';
 import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions';
 
 export type PlaceLink = { readonly ok: true; readonly hash: string } | LinkError;
 
 /**
- * A link that opens what is on the screen in any copy of the page.
+ * A link that opens what is on the screen in any copy of the page. In the editor, that is the lesson.
  * @param maxLength a slide of the user's playlist is shared alone if the playlist exceeds this
  */
 export async function encodePlaceLink(
   page: PageSession,
   maxLength = MAX_HASH_LENGTH,
 ): Promise<PlaceLink> {
+  if (getEditedSlides(page).length > 0) {
+    const lesson = await encodeEditedLesson(page);
+    return lesson.ok ? { ok: true, hash: createRunHash(lesson.text, 'stage') } : lesson;
+  }
   const { view, details } = page.layout.getState();
   const { lesson, selection, eventIndex } = page.store.getState();
   const shown = view === 'stage' ? page.order.getState() : null;

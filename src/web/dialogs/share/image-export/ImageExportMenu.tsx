@@ -8,6 +8,7 @@ import { getProtocol } from '#engine/snapshot/protocolLabels';
 import { formatMs } from '../../../design-system/formatMs';
 import { parseRichText } from '../../../services/components/RichText';
 import { useDownload } from '../../../services/hooks/useDownload';
+import { useRunTitle } from '../../../services/hooks/useRunTitle';
 import { useHasDetails, useSessionPart } from '../../../services/hooks/useSession';
 import { loadCode } from '../../../services/loadCode';
 import type { ExportablePanel } from './captureImage';
@@ -39,6 +40,7 @@ export function ImageExportMenu() {
   const store = useSessionPart('store');
   const record = useSessionPart('record');
   const hasDetails = useHasDetails();
+  const title = useRunTitle();
   const { catchUp } = useSessionPart('renderScheduler');
   const [status, setStatus] = useState<string | null>(null);
 
@@ -53,7 +55,7 @@ export function ImageExportMenu() {
         sheet,
         what,
         format,
-        getImageCaptions(store.getState(), record, hasDetails),
+        getImageCaptions(title, store.getState(), record, hasDetails),
       ),
     );
     setSlide(null);
@@ -66,7 +68,7 @@ export function ImageExportMenu() {
       isVisible = await downloadPanelImage(
         panel,
         format,
-        getImageCaptions(store.getState(), record, hasDetails),
+        getImageCaptions(title, store.getState(), record, hasDetails),
       );
     });
     if (!isVisible) setStatus(`The ${panel} is hidden. Show it, then try again.`);
@@ -154,6 +156,7 @@ function ExportButton({
 }
 
 function getImageCaptions(
+  title: string,
   state: SessionState,
   record: CurrentBranchReader,
   hasDetails: boolean,
@@ -164,7 +167,7 @@ function getImageCaptions(
   const { label } = getProtocol(scenario.cluster.protocol);
   const time = `t = ${formatMs(snapshot.world.now)}`;
   return {
-    title: scenario.title,
+    title,
     subtitle: [label, time, `event ${eventIndex}`].join(' · '),
     narration: spans.map(({ content }) => content).join(''),
   };
