@@ -1,19 +1,21 @@
 import { Download } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
+import { useRunTitle } from '../../services/hooks/useRunTitle';
 import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { downloadRecording } from '../../services/saving/saveRecording';
 
 /** Saves the run, including the user's actions, as a scenario file that replays it. */
 export function RecordingSection() {
   const session = usePageSession();
-  const title = useSession((state) => state.scenario.title);
+  const title = useRunTitle();
   const isExercise = useSession(({ scenario }) => scenario.challenge !== undefined);
+  const isRenamed = useSession(({ scenario }) => scenario.title !== title);
   const [status, setStatus] = useState<string | null>(null);
 
   function onSave(event: FormEvent<HTMLFormElement>) {
     event.preventDefault();
     const wanted = String(new FormData(event.currentTarget).get('title') ?? '').trim();
-    setStatus(downloadRecording(session, wanted));
+    setStatus(downloadRecording(session, wanted || (isRenamed ? title : '')));
   }
 
   return (
@@ -25,7 +27,7 @@ export function RecordingSection() {
           name="title"
           aria-label="Title of the scenario"
           maxLength={150}
-          placeholder={`${title} (recorded)`}
+          placeholder={isRenamed ? title : `${title} (recorded)`}
           autoComplete="off"
         />
         <button type="submit" className="button">
