@@ -423,9 +423,11 @@ test('Share gives the lesson, which judges a choice only for the reader of its l
     const tab = await context.newPage();
     await tab.goto(address);
     if (isJudged) {
-      await expect(tab.locator('.presentation-caption')).toHaveText(FIRST);
-      await new Paxoscope(tab).sessionKept();
+      const reader = new Paxoscope(tab);
+      await reader.button('Slide 2').click();
+      await reader.sessionKept();
       await tab.reload();
+      await reader.button('Slide 1').click();
     }
     await chooseWrongly(tab, isJudged);
     await tab.close();
