@@ -11,6 +11,7 @@ import { useEmbeddedIn } from '../../services/hooks/useEmbeddedIn';
 import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { openEditor } from '../../services/layout';
 import { useSlideMode } from './slideMode';
+import { toggleFullScreen } from './toggleFullScreen';
 
 interface PresentMenuProps {
   readonly presentation: PresentationContext;
@@ -68,12 +69,4 @@ export function PresentMenu({ presentation, trigger, openedBy }: PresentMenuProp
       )}
     </Menu>
   );
-}
-
-/** If the browser refuses, the slide simply stays in its window. */
-function toggleFullScreen(): void {
-  const change = document.fullscreenElement
-    ? document.exitFullscreen()
-    : document.documentElement.requestFullscreen();
-  change.catch(() => {});
 }
