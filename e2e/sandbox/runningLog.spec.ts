@@ -73,7 +73,7 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   await play('c=8');
   await expectRow(1, { applied: ['b=7', 'c=8'], done: 6, min: 5, store: ['1x', '7', '8'] });
   await expectRow(3, afterSix);
-  await expect(page.locator('[data-holds-up]')).toContainText('unheard while down');
+  await expect(page.locator('[data-holds-up]')).toContainText(/Done 5,.*but S1 last heard 4/);
   await expect(page.locator('[data-holds-up] .log-bar')).toHaveCount(1);
   await expect(footer).toContainText('waits for S3');
 

@@ -25,16 +25,20 @@ export interface MinHolder {
   readonly server: Address;
   /** It is down or out of reach, it is not done with the slot yet, or it is and the news has not arrived. */
   readonly cause: 'fault' | 'behind' | 'unheard';
+  /** Its last Done that has reached the observer, or null if none has. */
+  readonly heard: number | null;
 }
 
 /**
  * Null if no running server hears of the others' progress, as during an election.
  * @param latecomers the servers that the others have waited for, whose view says least about that wait
+ * @param preferred the server to take among those that are equally well informed
  */
 export function findMinStanding(
   snapshot: Snapshot,
   settings: ClusterSettings,
   latecomers: readonly Address[] = [],
+  preferred?: Address,
 ): MinStanding | null {
   const { world, protocol } = snapshot;
   const { first, hasLeader } = getProtocol(protocol);
@@ -51,6 +55,7 @@ export function findMinStanding(
     ({ observer }) => cutOff.includes(observer),
     ({ min }) => -min,
     ({ observer }) => latecomers.includes(observer),
+    ({ observer }) => observer !== preferred,
     ({ blockers }) => blockers.length || Infinity,
   );
   if (!best) return null;
@@ -67,7 +72,11 @@ export function findMinStanding(
     isObserverCutOff: cutOff.includes(observer),
     min,
     lowestHeard: Math.min(...heardProgress.map(({ slot }) => slot ?? first - 1)),
-    holders: blockers.map((server) => ({ server, cause: findCause(server) })),
+    holders: blockers.map((server) => ({
+      server,
+      cause: findCause(server),
+      heard: heardProgress.find((one) => one.server === server)?.slot ?? null,
+    })),
   };
 }
 

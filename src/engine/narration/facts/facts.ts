@@ -18,9 +18,10 @@ export interface MinView {
   readonly holders: readonly Address[];
 }
 
-/** These slots cannot be forgotten while the holders are out of reach. */
+/** The observer cannot forget these slots while the holders are out of reach. */
 export interface SlotsHeld {
   readonly kind: 'slotsHeld';
+  readonly observer: Address;
   readonly slots: readonly number[];
   readonly holders: readonly Address[];
 }
@@ -37,7 +38,9 @@ export type HolderFact =
   | { readonly kind: 'holderBehind' }
   | {
       readonly kind: 'holderUnheard';
-      readonly isDown: boolean;
+      readonly observer: Address;
+      /** The last Done that has reached the observer, or null if none has. */
+      readonly heard: number | null;
     };
 
 /** Nothing more can be forgotten without these servers. */

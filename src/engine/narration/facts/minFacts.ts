@@ -112,21 +112,25 @@ export function findHolderFact(
   standing: MinStanding,
   server: Address,
 ): HolderFact | null {
-  if (!listHolders(standing, 'fault').includes(server)) return null;
-  const { min } = standing;
+  const { observer, min, holders } = standing;
+  const holder = holders.find((one) => one.server === server);
+  if (holder?.cause !== 'fault') return null;
   const { hasLeader } = getProtocol(snapshot.protocol);
   const { applied, done } = getLogProgress(snapshot, server);
   const progress = (hasLeader ? applied : done) ?? -1;
   if (progress < min) return { kind: 'holderBehind' };
-  return { kind: 'holderUnheard', isDown: !isUp(snapshot.world, server) };
+  return { kind: 'holderUnheard', observer, heard: holder.heard };
 }
 
 /** Null unless the observer is done with slots that it has to keep for a server that is out of reach. */
 export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsHeld | null {
   const holders = listHolders(standing, 'fault');
-  const { done, applied } = getLogProgress(snapshot, standing.observer);
+  const { observer } = standing;
+  const { done, applied } = getLogProgress(snapshot, observer);
   const slots = range(standing.min, (done ?? applied ?? -1) + 1);
-  return holders.length > 0 && slots.length > 0 ? { kind: 'slotsHeld', slots, holders } : null;
+  return holders.length > 0 && slots.length > 0
+    ? { kind: 'slotsHeld', observer, slots, holders }
+    : null;
 }
 
 /** Null unless a running acceptor keeps a slot only because it has heard less than another. */

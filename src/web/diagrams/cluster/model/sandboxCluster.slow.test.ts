@@ -179,6 +179,12 @@ test('a summary marks the promise that it looks back on as earlier', () => {
   expect(cited).toEqual(['earlier: promise 1.S2; nothing accepted']);
 });
 
+test('a promise that is cited for an empty slot says so, whatever else it reports', () => {
+  const { messages } = listModelsAtStops('Make a hole', 3, 'multi').at(-1);
+  const cited = messages.filter(({ isCited }) => isCited).map(({ lines }) => toPlainText(lines));
+  expect(cited).toEqual([expect.stringMatching(/; no vote in slot 1$/)]);
+});
+
 test('a majority counts a vote that came after the deciding one', () => {
   const [quorum] = listModelsAtStops('Split the network', 5).flatMap(({ quorums }) => quorums);
   expect(toPlainText([quorum.label])).toBe('4 of 5 accepted');

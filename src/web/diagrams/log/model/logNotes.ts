@@ -1,3 +1,4 @@
+import { isExperiment } from '#engine/history/slides';
 import type { Fact } from '#engine/narration/facts/facts';
 import { describeFact } from '#engine/narration/sentences/factWords';
 import { toSentence } from '#engine/narration/sentences/toSentence';
@@ -27,6 +28,13 @@ export const formatFact = ({ snapshot, labels }: HoleSource, fact: Fact): string
 
 export const formatFactSentence = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
   renderPhrase(toSentence(describeFact(fact, snapshot.protocol, labels)));
+
+/** Whether the run is an experiment to which the user has added no request. Its notes then keep to its point. */
+export function hasOnlyExperimentsRequests({ scenario, snapshot }: HoleSource): boolean {
+  if (!isExperiment(scenario)) return false;
+  const scriptedCalls = scenario.script.filter(({ verb }) => verb === 'call');
+  return snapshot.facts.calls.length <= scriptedCalls.length;
+}
 
 /** A running log has one note: that of the first writer with something to say. */
 export const chooseNote =
