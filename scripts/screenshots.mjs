@@ -162,14 +162,14 @@ async function ballots() {
 }
 
 async function instances() {
-  const page = await runInSandbox('Block garbage collection');
+  const page = await stopWhereMinWaits();
   await choosePicture(page, 'Instances');
   return getPanel(page, 'Timeline');
 }
 
 /** A crashed server holds Min back. */
 async function log() {
-  return getPanel(await runInSandbox('Block garbage collection'), 'Log');
+  return getPanel(await stopWhereMinWaits(), 'Log');
 }
 
 /** A Put at the moment when its value is chosen. */
@@ -210,6 +210,15 @@ async function runInSandbox(button) {
   await press(page, button);
   await press(page, 'Go to end');
   await page.clock.runFor(SETTLE_MS);
+  return page;
+}
+
+/** The fourth stop of Block garbage collection, where the entries have piled up. The experiment opens at its first. */
+async function stopWhereMinWaits() {
+  const page = await open('view=sandbox');
+  await press(page, 'Block garbage collection');
+  await press(page, 'Pause');
+  await stepPhases(page, 3);
   return page;
 }
 

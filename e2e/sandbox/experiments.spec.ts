@@ -56,12 +56,16 @@ for (const [size, input, viewport] of [
       await user.playUntil(caption(user, /a=z is answered/));
     });
 
-    test('one click blocks garbage collection', async ({ page }) => {
+    test('one click blocks garbage collection, and a restart releases it', async ({ page }) => {
       const user = await openSandbox(page, input);
       await start(user, 'Block garbage collection');
-      await user.playUntil(caption(user, 'S3 blocks garbage collection'));
-      await user.playUntil(user.panel('Log').getByText('waits for S3'));
+      await user.playUntil(caption(user, 'must keep instances 1 to 3'));
+      await user.playUntil(
+        user.panel('Log').getByText('S1 keeps instances 1 to 3: its Min waits for S3'),
+      );
       await user.expectAccessible();
+      await user.playUntil(caption(user, 'instances 1 to 3 are forgotten'));
+      await user.playUntil(user.cell('S1, Min 4'));
     });
   });
 }
@@ -82,6 +86,31 @@ test('Servers and Protocol keep the client and the speed, and a leader can be cr
   await user.playUntil(caption(user, /S\d took over/));
   await expect(list('Servers')).toHaveValue('5');
   await user.playUntil(user.request('b=2 ok'));
+});
+
+test('Present steps through six stops of garbage collection, fills the screen and starts over', async ({
+  page,
+}) => {
+  const user = new Visitor(page, 'mouse');
+  const heading = page.locator('.presentation-caption');
+  await page.goto('./#view=sandbox');
+  await user.button('Present').click();
+  await expect(user.button('Next')).toBeVisible();
+  await user.button('Full screen').click();
+  await expect(page.locator(':fullscreen')).toHaveCount(1);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await user.choose('Experiments', 'Block garbage collection');
+  await expect(heading).toContainText('so it keeps the entry');
+  for (const text of ['Min moves to 1', 'crashes', 'must keep', 'restarts', 'Min moves to 4']) {
+    await user.button('Next').click();
+    await expect(heading).toContainText(text);
+  }
+  await expect(user.button('Next')).toBeDisabled();
+
+  await user.choose('Experiments', 'Start over');
+  await expect(heading).toContainText('Press Put');
+  await user.button('Full screen').click();
+  await expect(page.locator(':fullscreen')).toHaveCount(0);
 });
 
 test('two clicks show the harm of a bug, and Undo brings the run back', async ({ page }) => {

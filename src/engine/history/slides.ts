@@ -34,7 +34,7 @@ export interface RequestedStop extends Partial<LessonStop> {
 
 export interface LessonPosition {
   readonly stepping: SteppingMode;
-  /** The number of slides, the index of the current one (-1 before the first) and its caption. */
+  /** The number of slides, the index of the current one (-1 before the first) and the caption to show. */
   readonly slides: number;
   readonly slide: number;
   readonly text: string | null;
@@ -71,6 +71,10 @@ export const isExperiment = ({ challenge, playback }: Scenario): boolean =>
 export const isManualExperiment = (scenario: Scenario): boolean =>
   isExperiment(scenario) && scenario.cluster.delivery === 'manual';
 
+/** An experiment whose captions are its only stops. Each tells of the way to its stop, too. */
+export const stopsOnlyAtCaptions = (scenario: Scenario): boolean =>
+  isExperiment(scenario) && scenario.playback?.captionsOnly === true;
+
 /** A bug's wrong answer shows only beside the requests before it, so their arrows have to stay. */
 export const comparesRequests = (scenario: Scenario): boolean =>
   isExperiment(scenario) && scenario.cluster.clerks > 0 && scenario.cluster.broken.length > 0;
@@ -81,6 +85,9 @@ export interface ExperimentTopic {
   readonly slot: number | undefined;
   /** The steps from which the script gets to its next caption without delivering or awaiting anything. */
   readonly stepsBeforeCaption: ReadonlySet<number>;
+  /** The step of the last caption. Undefined in a script without captions. */
+  readonly conclusion: number | undefined;
+  readonly stopsOnlyAtCaptions: boolean;
 }
 
 const PASSING_VERBS: readonly string[] = ['run', 'drop', 'expect', 'propose', 'start'];
@@ -97,11 +104,14 @@ function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
 /** Null if the scenario is no experiment. */
 export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null {
   if (!isExperiment(scenario)) return null;
-  const targets = getSlides(scenario).at(-1)?.point ?? [];
+  const conclusion = getSlides(scenario).at(-1);
+  const targets = conclusion?.point ?? [];
   const slots = targets.flatMap((target) => ('chosen' in target ? target.chosen : []));
   return {
     slot: slots.length === 1 ? slots[0] : undefined,
     stepsBeforeCaption: findStepsBeforeCaption(scenario),
+    conclusion: conclusion?.step,
+    stopsOnlyAtCaptions: stopsOnlyAtCaptions(scenario),
   };
 }
 
@@ -171,6 +181,7 @@ export function findPreviousSlide(
 }
 
 interface BranchSlides {
+  readonly run: { readonly scenario: Scenario };
   readonly slides: readonly Slide[];
   readonly slideEventIndexes: readonly number[];
   readonly eventIndex: number;
@@ -184,6 +195,11 @@ export function findFirstUserAction({
 }: Pick<BranchSlides, 'eventIndex' | 'departures'>) {
   const [first] = departures;
   return first !== undefined && first <= eventIndex ? first : null;
+}
+
+/** The caption of the stop that the run is heading for. Its messages have yet to be sent, so it points at none. */
+function getComingCaption({ text, point = [] }: Slide): Pick<Slide, 'text' | 'point'> {
+  return { text, point: point.filter((target) => 'server' in target) };
 }
 
 /** If several slides begin at the cursor, uses the requested one. */
@@ -202,7 +218,10 @@ export function getLessonPosition(
   // A question belongs to the preceding slide, even if another begins at the same event.
   const isThere = question !== null || isWhatIf || slideEventIndexes[requested] === eventIndex;
   const slide = isThere ? requested : arrived;
-  const { text = null, show = null, point = null } = slides[slide] ?? {};
+  const hasLeftStop = stepping === 'events' && eventIndex > 0 && !isAtSlideStart;
+  const coming = hasLeftStop && stopsOnlyAtCaptions(branch.run.scenario) && slides[slide + 1];
+  const { text = null, point = null } = coming ? getComingCaption(coming) : (slides[slide] ?? {});
+  const show = slides[slide]?.show ?? null;
   const firstUserAction = findFirstUserAction(branch);
   const divertedAt = (action: number): number =>
     isWhatIf ? slide : findSlideAtEvent(slideEventIndexes, action - 1);

@@ -10,17 +10,12 @@ import type { Milestone } from '../stops/milestones';
 import { describeLostSlot } from './describeLostSlot';
 import { getPartEvidence } from './milestoneEvidence';
 
-/** One sentence that stays true through a routine round, or a catch-up on several slots. Undefined for other milestones. */
+/** One sentence that stays true through a catch-up on several slots. Undefined for other milestones. */
 export function describeFold({ parts }: Milestone, source: RunSource): Statement | undefined {
   const opening = parts.find((part) => part.fold) ?? (parts[0] as MilestonePart);
-  const { fold, step, slot } = opening;
+  const { fold, step } = opening;
   const server = step.outcome.node ?? 0;
   const { position } = getProtocolLabels(step.after.protocol);
-  if (fold?.kind === 'round')
-    return cite(
-      `${formatAddress(server)} runs an ordinary round in ${position} ${slot}.`,
-      getPartEvidence(opening, source),
-    );
   const catchUps = listCatchUps(source);
   const lags = fold?.lags ?? listShortLags(parts, catchUps);
   if (lags.length === 0) return undefined;

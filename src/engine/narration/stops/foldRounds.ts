@@ -1,7 +1,4 @@
-/*
- * Some stretches of a run have many milestones and one point: a round that is not what its experiment
- * is about, and a server's catching up on many slots. Each is folded into one milestone at its start.
- */
+/* A server's catching up on many slots has many milestones and one point, so it is folded into one at its start. */
 
 import { sum } from 'd3-array';
 import type { Address } from '#simulator/address';
@@ -15,34 +12,6 @@ import type { Backlog } from './followLags';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 type Parts = readonly MilestonePart[];
-
-const PHASES: readonly MilestoneKind[] = ['prepare', 'accept', 'chosen', 'decided'];
-/** An experiment's last caption tells what its clients got. */
-const ANSWERS: readonly MilestoneKind[] = ['reply', 'answered'];
-
-/** Must be given the parts of each group of steps, in order. Returns those that are worth a stop. */
-export function createRoutineRoundFolder(): (parts: Parts) => Parts {
-  const announced = new Set<number>();
-
-  function isRoutinePhase({ kind, slot, step }: MilestonePart): boolean {
-    const topic = step.experiment?.slot;
-    return topic !== undefined && slot !== undefined && slot !== topic && PHASES.includes(kind);
-  }
-
-  return (parts) => {
-    const routine = parts.filter(isRoutinePhase);
-    const isSideEffect = ({ kind, step }: MilestonePart): boolean =>
-      step.experiment !== null &&
-      (ANSWERS.includes(kind) || (kind === 'min' && routine.length > 0));
-    const hasCaption = parts.some(({ kind }) => kind === 'caption');
-    const kept = hasCaption
-      ? parts
-      : parts.filter((part) => !routine.includes(part) && !isSideEffect(part));
-    const opening = routine.find(({ sent, slot = 0 }) => sent && !announced.has(slot));
-    for (const { slot = 0 } of routine) announced.add(slot);
-    return opening && kept.length === 0 ? [{ ...opening, fold: { kind: 'round' } }] : kept;
-  };
-}
 
 interface OpenFold {
   readonly firstEvent: number;

@@ -59,15 +59,14 @@ export interface MilestonePart {
   readonly backlogs?: readonly Backlog[];
   /** For a part that completes a phase: a reply that it has counted, and the network's copy of it. */
   readonly copiedReply?: CopiedReply;
-  /** Set if the part also stands for the milestones that follow it (`foldRounds.ts`). */
-  readonly fold?:
-    | { readonly kind: 'round' }
-    | { readonly kind: 'catchUp'; readonly lags: readonly Backlog[] };
+  /** Set if the part also stands for the rest of a long catch-up (`foldRounds.ts`). */
+  readonly fold?: { readonly kind: 'catchUp'; readonly lags: readonly Backlog[] };
 }
 
 /** What one step achieves, whether or not that has been shown before. */
 export function findParts(step: BranchStep, lags: StepLags): readonly MilestonePart[] {
   const { event, outcome, after } = step;
+  if (leadsToOnlyStop(step)) return showsNewCaption(step) ? [{ kind: 'caption', step }] : [];
   if (isLeftToScript(step)) return [];
   if (causesViolation(step)) return [{ kind: 'violation', step }];
   // An experiment's captions say what its script does, so only what comes of that is news.
@@ -83,6 +82,12 @@ export function findParts(step: BranchStep, lags: StepLags): readonly MilestoneP
   return parts.map((part) =>
     isInMissedSlot(part) ? { ...part, step, backlogs: lags.listBacklogs() } : { ...part, step },
   );
+}
+
+/** Whether the step leads to a caption of a script that stops nowhere else. */
+export function leadsToOnlyStop({ experiment, before }: BranchStep): boolean {
+  if (!experiment?.stopsOnlyAtCaptions || experiment.conclusion === undefined) return false;
+  return before.cue.saying !== experiment.conclusion;
 }
 
 /** If nothing can travel before the script's next caption, a stop would tell the same twice over a still picture. */

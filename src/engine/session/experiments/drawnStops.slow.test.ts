@@ -44,18 +44,15 @@ function checkStops(scenario) {
   playExperiment(run.session, scenario);
   run.session.playback.pause();
   const problems = [];
-  // A run that collects garbage after its closing caption comes to rest on that caption again.
-  const told = new Set();
   let previous = null;
   visitStops(run, () => {
     const { text, evidence } = resolveCaption(run.state(), run.session.record);
     const layout = layOutShownColumns(run);
     const found = layout ? findColumnProblems(run) : findUnlabelled(layOutCaptioned(run), evidence);
     const picture = layout && describePicture(layout);
-    const isStill = picture !== null && picture === previous?.picture && !told.has(text);
+    const isStill = picture !== null && picture === previous?.picture;
     if (isStill && evidence.state !== 'min') found.push(`has the picture of “${previous.text}”`);
     problems.push(...found.map((one) => `${text} ${one}`));
-    told.add(text);
     previous = { picture, text };
   });
   const isStaleRead = scenario.cluster.broken?.some((id) => /local-read|lease/.test(id));

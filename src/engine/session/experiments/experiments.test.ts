@@ -8,6 +8,7 @@ import { createTestSession } from '#testing/engine/session/session.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { buildLogModel } from '../../../web/diagrams/log/model/buildLogModel';
 import { RUNNING_LOG_OPTIONS } from '../../../web/diagrams/log/model/runningLog';
+import { SANDBOX_NOTES } from '../../../web/diagrams/log/model/sandboxNotes';
 import { getPace } from '../../../web/diagrams/pace';
 import { getFocusedLanes } from '../../../web/diagrams/timeline/model/focusedTimeline';
 import { SANDBOX_CLICKS } from '../../../web/services/clicks/clickActions';
@@ -65,8 +66,7 @@ function expectSameCaptionsInOnePicture(scenario: Scenario): void {
   session.playback.seek(eventIndex);
   const stepped = [getCaption(state(), session.record)];
   while (state().eventIndex < end && session.playback.nextPhase())
-    if (!state().captionTopic.parts?.every(({ kind }) => kind === 'min'))
-      stepped.push(getCaption(state(), session.record));
+    stepped.push(getCaption(state(), session.record));
   expect([...new Set(stepped)]).toEqual([...new Set(played)]);
   expect(pictures.size).toBe(1);
 }
@@ -226,6 +226,23 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(stores).toContainEqual(keys);
     });
 
+    test.each([3, 5])(
+      'with %i servers, no stop repeats or is routine, and the conclusion is the last',
+      { tags: ['slow'] },
+      (peers) => {
+        const scenario = create(title, peers);
+        const { session, state } = start(scenario);
+        const captions = [getCaption(state(), session.record)];
+        while (session.playback.nextPhase()) {
+          captions.push(getCaption(state(), session.record));
+          const kind = state().lesson.isAtSlideStart ? 'caption' : state().captionTopic.parts?.[0].kind;
+          expect(['min', 'request', 'decided'], captions.at(-1)).not.toContain(kind);
+        }
+        expect([...new Set(captions)]).toEqual(captions);
+        expect(captions.at(-1)).toBe(getSlides(scenario).at(-1).text);
+      },
+    );
+
     test('Play and Next phase show the same captions, in one picture', { tags: ['slow'] }, () => {
       expectSameCaptionsInOnePicture(create(title));
     });
@@ -298,18 +315,24 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     expect([...seen]).toEqual(['hole', 'no-op']);
   });
 
-  test('a restart and a Put free what was kept, as the last caption says', {
-    tags: ['slow'],
-  }, () => {
+  test('a restart and a Put of the user’s own free what was kept', { tags: ['slow'] }, () => {
     const { session, state, playOn, put } = start(create('Block garbage collection'));
-    const kept = Number(/from (\d+) on/.exec(playOn().at(-1) ?? '')?.[1]);
+    while (!getCaption(state(), session.record).includes('must keep')) session.playback.nextPhase();
     const down = state().snapshot.world.nodes.find(({ status }) => status === 'crashed');
     session.actions.perform({ type: 'restart', node: down?.address ?? 0 }, '');
+    session.playback.autoplay();
     playOn();
     put();
     playOn();
     for (const { state: server } of state().snapshot.world.nodes)
-      expect(server && getFirstRetainedVote(server)).toBeGreaterThan(kept);
+      expect(server && getFirstRetainedVote(server)).toBeGreaterThan(getProtocol(protocol).first + 1);
+  });
+
+  test('the hole ends without a note on the duplicate table', { tags: ['slow'] }, () => {
+    const labels = getProtocolLabels(protocol);
+    const end = goToEnd(create('Make a hole'));
+    const { notes } = buildLogModel({ ...end, labels, ...RUNNING_LOG_OPTIONS, notes: SANDBOX_NOTES });
+    expect(notes.map(({ text }) => text).join()).not.toContain('duplicate');
   });
 
   test('the outcome is not claimed once the user has interfered', { tags: ['slow'] }, () => {

@@ -17,14 +17,18 @@ export function writeLeaderCrash(script: ScriptBuilder): void {
   const pings = hasPings(script);
   const next = others.at(-1) as PeerName;
   crashAfterPut(script, old, next);
-  const silence = pings ? 'it stops answering their pings' : 'its heartbeats stop';
   const ping = [sent({ kind: 'ping', from: next }), sent({ kind: 'pong', to: next })];
-  script.say(
-    `The leader ${old} crashes after **a=1** is decided without ${next}. The others notice only when ${silence}.`,
-    { leader: null },
-  );
+  script.say(`The leader ${old} crashes after **a=1** is decided without ${next}.`, {
+    leader: null,
+  });
   script.point(...(pings ? ping : [sent({ kind: 'heartbeat', from: old })]), { chosen: 1 });
+  const oldBallot = script.getPromisedBallot(next);
   timeOutFirst(script, next);
+  script.waitFor({ not: { promised: { peer: next, ballot: oldBallot } } });
+  const silence = pings
+    ? `${old} no longer answers its pings`
+    : `it hears no more heartbeats from ${old}`;
+  script.say(`${next} starts an election, because ${silence}.`);
   script.waitForLeader();
   script.add('expect', { not: { kv: { peer: next, key: 'a', allowed: ['1'] } } });
   script.say(

@@ -9,12 +9,6 @@ export const sent = (pattern: MessagePattern): ScriptHighlightTarget => ({
   sent: { ...pattern, nth: 1 },
 });
 
-/** The client's latest request to a server, and its reply. */
-export const callTo = (server: PeerName): ScriptHighlightTarget[] => [
-  sent({ kind: 'request', to: server }),
-  sent({ kind: 'reply', from: server }),
-];
-
 interface RoundOptions {
   /** Adds phase 1, which is the default only without a leader. */
   readonly withElection?: boolean;

@@ -1,3 +1,4 @@
+import { getServerState } from '#protocols/api/world';
 import { getProtocol } from '#protocols/registry/protocols';
 import { getPromises } from '#protocols/registry/serverQueries';
 import { formatBallot } from '#protocols/shared/ballot';
@@ -48,6 +49,8 @@ export interface ScriptBuilder {
   electLeader(): PeerName;
   /** Waits until all running servers, or those among `voters`, have promised the ballot that wins the coming election. */
   waitForLeader(voters?: readonly PeerName[]): PeerName;
+  /** The ballot that a running server with a leader has promised after the steps so far. */
+  getPromisedBallot(server: PeerName): string;
   /** The state after the steps so far. */
   simulate(): Snapshot;
 }
@@ -83,6 +86,10 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
       const caption = script.pop();
       if (caption?.verb !== 'say') throw new Error('Only a caption can point.');
       add('say', { ...caption.arg, point });
+    },
+    getPromisedBallot(server) {
+      const state = getServerState(simulate().world, parseAddress(server) as Address);
+      return formatBallot((state && getPromises(state)[0]?.[1]) ?? null);
     },
     waitForHeartbeat(server, offsetMs) {
       const { timers, now } = simulate().world;

@@ -1,5 +1,6 @@
 import type { Micros } from '#simulator/time';
 import type { Branch, BranchStep } from '../../history/branch';
+import { stopsOnlyAtCaptions } from '../../history/slides';
 import { getStep } from '../../history/visibleChanges';
 import type { Milestone, MilestoneFinder } from '../../narration/stops/milestones';
 import {
@@ -59,6 +60,7 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       if (step.eventIndex === stop.step.eventIndex || isLastAnswer || isScriptedFault(step)) break;
     }
     if (latest === 'routine') return { steps: way, maxTravelMs: ROUND_MS };
+    if (isToldByComingCaption(branch)) return { steps: way, keepsCaption: true };
     // An answer's caption is the outcome already, so it can be read at rest.
     const showsOutcome = !stop.milestone && hasPart(latest, 'answered');
     return { steps: way, keepsCaption: showsOutcome };
@@ -92,9 +94,19 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       }
       return found;
     },
-    travel: (now, elapsedMs, speed) => legs.travel(now, elapsedMs, speed, findWay),
+    travel(now, elapsedMs, speed) {
+      const branch = getBranch();
+      const isAtCaption = branch.slideEventIndexes.includes(branch.eventIndex);
+      // The first event would replace this caption, so the run stands still until it has been read.
+      if (isAtCaption && isToldByComingCaption(branch) && !legs.isRead()) return null;
+      return legs.travel(now, elapsedMs, speed, findWay);
+    },
   };
 }
+
+/** Whether the way ahead is shown under the caption of the stop that it leads to. */
+const isToldByComingCaption = ({ run, hasLeftLesson, eventIndex }: Branch): boolean =>
+  stopsOnlyAtCaptions(run.scenario) && !hasLeftLesson(eventIndex);
 
 const isAnswer = ({ outcome }: BranchStep): boolean =>
   outcome.explanations.some(({ rule }) => rule === 'clerk.return');

@@ -1,5 +1,6 @@
 /* The evidence of the captions that the narration does not word: an event's own sentence, and a script's. */
 
+import { type Address, parseAddress } from '#simulator/address';
 import { type Evidence, NO_EVIDENCE } from '../../narration/facts/evidence';
 import { getScriptEvidence } from '../../narration/facts/scriptEvidence';
 import { findMainPart } from '../../narration/sentences/describeMilestone';
@@ -59,9 +60,14 @@ export function getPointedEvidence(
   if (!pointed) return stop;
   const { citations } = pointed.messages.length > 0 ? pointed : stop;
   const evidence = { ...stop, slot: pointed.slot ?? stop.slot, citations };
-  const pointsAtMin = point.some((target) => 'part' in target && target.part === 'min');
-  const standing = pointsAtMin ? findMinStanding(snapshot, scenario.cluster) : null;
-  return standing ? { ...evidence, server: standing.observer, state: 'min' } : evidence;
+  const minOwners = point.flatMap((target) =>
+    'part' in target && target.part === 'min' ? (parseAddress(target.server) ?? []) : [],
+  );
+  const standing = minOwners.length > 0 ? findMinStanding(snapshot, scenario.cluster) : null;
+  if (!standing) return evidence;
+  // A caption on one server's Min has that server's numbers beside it.
+  const server = minOwners.length === 1 ? (minOwners[0] as Address) : standing.observer;
+  return { ...evidence, server, state: 'min' };
 }
 
 function getStopEvidence(state: SessionState, records: CurrentBranchReader): CaptionEvidence {
