@@ -61,9 +61,14 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       let named = 0;
       for (let before = -1; before !== state().eventIndex; session.lessonPlayer.nextPhase()) {
         before = state().eventIndex;
-        // That caption is shown with the Min of a server that is up, for which no rule has run.
-        if (caption().includes('blocks garbage collection')) continue;
         const subject = getSubject(state(), session.record);
+        // A caption on Min is shown with the server that it points at, for which no rule may have run.
+        const min = state().lesson.point?.find(({ part }) => part === 'min');
+        if (min) {
+          expect(`S${subject.server}`).toBe(min.server);
+          named++;
+          continue;
+        }
         if (subject.role !== null) {
           const step = getRoleStep(subject, subject.role, session.record, scenario.cluster);
           expect(step.eventIndex, caption()).not.toBeNull();
