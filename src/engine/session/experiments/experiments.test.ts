@@ -215,7 +215,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       tags: ['slow'],
     }, () => {
       const { facts, world } = goToEnd(create(title)).snapshot;
-      const keys = facts.calls.map(({ key }) => key).sort();
+      const keys = [...new Set(facts.calls.map(({ key }) => key))].sort();
       const stores = world.nodes.map((node) =>
         getNodeKvState(node)
           ?.database.map(([key]) => key)
@@ -262,7 +262,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
         expect(shownMs, text).toBeGreaterThanOrEqual(getNeededMs(text));
       }
       expect(captions.length / FRAMES_PER_SECOND).toBeGreaterThan(10);
-      expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(35);
+      // A run that stops only at its captions stands still while they are read.
+      const maxSeconds = scenario.playback.captionsOnly ? 40 : 35;
+      expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(maxSeconds);
       put();
       expect(playOn().at(-1)).toMatch(/k=v (was chosen|chosen|once|is answered)/);
       expect(state().snapshot.facts.calls.at(-1).returnedAt).not.toBeNull();

@@ -5,6 +5,7 @@ import {
   getExperiments,
   playExperiment,
 } from '#engine/session/experiments/experiments';
+import { getHighestSlot } from '#engine/snapshot/logCells';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
@@ -37,6 +38,7 @@ function listPairsOfStops(run, box, presses) {
       band: layout.model.story?.open.firstStep,
       lastAction: trace.actions.findLast((at) => at <= eventIndex),
       slot: layout.model.openSlot ?? null,
+      highestSlot: getHighestSlot(run.state().snapshot),
     });
   }
   return stops
@@ -52,6 +54,10 @@ const listMoves = (pairs) =>
     listMovedArrows(before.layout, after.layout).map((move) => `${move} at “${after.caption}”`),
   );
 
+// A conclusion looks back on its band after a later round, which has no stop but needs a band of its own.
+const passesLaterRound = ({ before, after }) =>
+  after.slot !== null && after.highestSlot > Math.max(before.highestSlot, after.slot);
+
 test.each(sampleCases(cross([3, 5], BOXES)))(
   'no arrow moves within a band of basic Paxos’s experiments, with %i servers at %s',
   (peers, box) => {
@@ -63,7 +69,7 @@ test.each(sampleCases(cross([3, 5], BOXES)))(
       );
       run.session.playback.pause();
       run.session.choosePicture('messages');
-      return listPairsOfStops(run, box, 100);
+      return listPairsOfStops(run, box, 100).filter((pair) => !passesLaterRound(pair));
     });
     expect(pairs.length).toBeGreaterThan(10);
     expect(listMoves(pairs)).toEqual([]);

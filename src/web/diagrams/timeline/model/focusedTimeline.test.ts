@@ -267,9 +267,17 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
         expect(
           resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,
         ).toBeGreaterThan(0);
+      // It ends on the message that releases Min, rather than on a chosen value.
+      if (title === 'Block garbage collection') {
+        const [id] = resolveSlideHighlight(snapshot, lesson.point, trace.messages).messages;
+        const { from, fate } = trace.messages[id - 1];
+        expect([lesson.text.includes(`S${from}`), fate]).toEqual([true, 'received']);
+        expect(run.labels(options)).toMatch(/Done 3|applied ≤ [45]/);
+        return;
+      }
       expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
       const afterCrash = title === 'Crash the leader' ? 'a=1' : 'a=x';
-      const value = { R: 'b=y', M: 'no-op', B: 'd=4', C: afterCrash, S: 'b=y' }[title[0]];
+      const value = { R: 'b=y', M: 'no-op', C: afterCrash, S: 'b=y' }[title[0]];
       expect(lesson.text).toContain(`**${value}**`);
       const { picture, contestedSlot } = choosePicture(run.state());
       if (picture !== 'messages') {
