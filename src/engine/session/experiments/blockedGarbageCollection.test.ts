@@ -70,7 +70,12 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, range(3, 10))))(
     const stops = [look()];
     while (session.playback.nextPhase()) stops.push(look());
     expect(stops).toMatchObject(
-      [0, 1, 1, 1, 1, LAST_MIN[protocol]].map((min, i) => ({ ...CLAIMS[i + 1], stop: i + 1, min, sumOf: observer })),
+      [0, 1, 1, 1, 1, LAST_MIN[protocol]].map((min, i) => ({
+        ...CLAIMS[i + 1],
+        stop: i + 1,
+        min,
+        sumOf: observer,
+      })),
     );
     for (const stop of stops.slice(0, -1).reverse()) {
       session.playback.previousPhase();
@@ -94,7 +99,8 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5])))(
         frames.push({ ...look(), eventIndex });
     });
 
-    for (const frame of frames) expect(frame).toMatchObject({ ...CLAIMS[frame.stop], sumOf: observer });
+    for (const frame of frames)
+      expect(frame).toMatchObject({ ...CLAIMS[frame.stop], sumOf: observer });
     const changes = pairs(frames).filter(([before, now]) => now.stop !== before.stop);
     const stopEvents = slides.map((_, i) => session.record.getSlideEventIndex(i));
     expect(changes.map(([{ stop, eventIndex }]) => [stop, eventIndex])).toEqual(
@@ -104,7 +110,11 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5])))(
       const stillFrames = frames.filter(({ eventIndex }) => eventIndex === stopEvents[i]);
       expect(stillFrames.length * FRAME_MS, text).toBeGreaterThanOrEqual(getReadingMs(text));
     }
-    expect(frames.at(-1)).toMatchObject({ stop: 6, min: LAST_MIN[protocol], eventIndex: stopEvents[5] });
+    expect(frames.at(-1)).toMatchObject({
+      stop: 6,
+      min: LAST_MIN[protocol],
+      eventIndex: stopEvents[5],
+    });
   },
 );
 

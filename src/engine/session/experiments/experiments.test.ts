@@ -235,7 +235,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
         const captions = [getCaption(state(), session.record)];
         while (session.playback.nextPhase()) {
           captions.push(getCaption(state(), session.record));
-          const kind = state().lesson.isAtSlideStart ? 'caption' : state().captionTopic.parts?.[0].kind;
+          const kind = state().lesson.isAtSlideStart
+            ? 'caption'
+            : state().captionTopic.parts?.[0].kind;
           expect(['min', 'request', 'decided'], captions.at(-1)).not.toContain(kind);
         }
         expect([...new Set(captions)]).toEqual(captions);
@@ -327,13 +329,20 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
     put();
     playOn();
     for (const { state: server } of state().snapshot.world.nodes)
-      expect(server && getFirstRetainedVote(server)).toBeGreaterThan(getProtocol(protocol).first + 1);
+      expect(server && getFirstRetainedVote(server)).toBeGreaterThan(
+        getProtocol(protocol).first + 1,
+      );
   });
 
   test('the hole ends without a note on the duplicate table', { tags: ['slow'] }, () => {
     const labels = getProtocolLabels(protocol);
     const end = goToEnd(create('Make a hole'));
-    const { notes } = buildLogModel({ ...end, labels, ...RUNNING_LOG_OPTIONS, notes: SANDBOX_NOTES });
+    const { notes } = buildLogModel({
+      ...end,
+      labels,
+      ...RUNNING_LOG_OPTIONS,
+      notes: SANDBOX_NOTES,
+    });
     expect(notes.map(({ text }) => text).join()).not.toContain('duplicate');
   });
 
