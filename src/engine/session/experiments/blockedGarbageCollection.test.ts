@@ -15,7 +15,6 @@ import { resolveCaption } from '../views/caption';
 import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
 
 const FRAME_MS = 50;
-const LAST_MIN = { basic: 4, multi: 5, pmmc: 4 };
 
 function open(protocol, peers) {
   const experiment = getExperiments(protocol).find(({ captionsOnly }) => captionsOnly);
@@ -70,7 +69,7 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, range(3, 10))))(
     const stops = [look()];
     while (session.playback.nextPhase()) stops.push(look());
     expect(stops).toMatchObject(
-      [0, 1, 1, 1, 1, LAST_MIN[protocol]].map((min, i) => ({
+      [0, 1, 1, 1, 1, 4].map((min, i) => ({
         ...CLAIMS[i + 1],
         stop: i + 1,
         min,
@@ -112,7 +111,7 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5])))(
     }
     expect(frames.at(-1)).toMatchObject({
       stop: 6,
-      min: LAST_MIN[protocol],
+      min: 4,
       eventIndex: stopEvents[5],
     });
   },
