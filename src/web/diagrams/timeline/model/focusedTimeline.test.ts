@@ -272,7 +272,7 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
         const [id] = resolveSlideHighlight(snapshot, lesson.point, trace.messages).messages;
         const { from, fate } = trace.messages[id - 1];
         expect([lesson.text.includes(`S${from}`), fate]).toEqual([true, 'received']);
-        expect(run.labels(options)).toMatch(/Done 3|applied ≤ 4/);
+        expect(run.labels(options)).toMatch(/promise|applied ≤ 4/);
         return;
       }
       expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
