@@ -39,6 +39,7 @@ const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).fir
 const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|(?!no-op))(“[^”]+”|(?:get )?\\S+)';
 const IN_SLOT = '(?: in \\w+ (\\d+))?';
 const MESSAGE = '([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))?';
+const REJECTION = 'S(\\d) rejects (prepare|accept) (\\d[^\\s,]*)';
 const pattern = (source) => new RegExp(`^${source}$`);
 const toNumbers = (names) => names.match(/\d+/g).map(Number);
 
@@ -141,6 +142,19 @@ function hasCountedOnce(run, server, word) {
   });
 }
 
+/** The rejection of this request that the server has sent in the milestone. */
+function findRejection(run, server, category, ballot) {
+  const isRequest = (one) => one.category === category && formatBallot(one.ballot) === ballot;
+  const reply = run.sent.find(
+    ({ from, category: kind, sentEventIndex }) =>
+      from === Number(server) &&
+      kind === 'reject' &&
+      run.messages.some((one) => isRequest(one) && one.endEventIndex === sentEventIndex),
+  );
+  return reply && { ...reply, higher: formatBallot(reply.higherBallot) };
+}
+
+const hasBug = (run) => (run.world.broken ?? []).length > 0;
 const getEvent = (run) => run.parts[0].step.event;
 const hasDisk = (run, server) => run.world.nodes[server - 1].disk != null;
 
@@ -163,6 +177,31 @@ function isInMinority({ world: { nodes, cuts } }, server) {
       address === server || (status === 'up' && !deaf && !isCut(address)),
   );
   return 2 * reached.length <= nodes.length;
+}
+
+const ATTEMPT =
+  /^S(\d) (?:finds .* and )?(?:proposes|sends|resends|adopts|must propose|tries again|starts an election)/;
+
+/** A server that is cut off must never seem to win a majority, whether by its own clause or by the next. */
+function findFalseHopes(run, clauses) {
+  if (hasBug(run) || clauses.some((clause) => clause.includes('is elected'))) return [];
+  const { after } = run.parts[0].step;
+  const hasCutOffLeader = (winner) =>
+    after.world.nodes.some(
+      ({ address, state }) =>
+        address !== winner && state && isLeading(state) && isInMinority(after, address),
+    );
+  return clauses.flatMap((clause) => {
+    const [, server] = ATTEMPT.exec(clause.replace('A majority promised, so ', '')) ?? [];
+    const lacksWarning = server && !clause.endsWith('but cannot reach a majority');
+    if (lacksWarning && isInMinority(after, Number(server)))
+      return `“${clause}” hides that S${server} cannot reach a majority.`;
+    if (!clause.startsWith('A majority accepted')) return [];
+    const { slot } = run.parts.find(({ kind }) => kind === 'chosen');
+    return hasCutOffLeader(run.slots[slot].chosen[0].ballot.server)
+      ? `“${clause}” could be taken for the majority of a leader that is cut off.`
+      : [];
+  });
 }
 
 const checkClause = (run, clause) => checkClaims(clause, CLAUSES, run, 'milestones.testkit.ts');
@@ -351,21 +390,37 @@ const CLAUSES = [
       Number(later) > Number(slot),
   ],
   [
-    pattern('S(\\d) rejects (prepare|accept) (\\d\\S+?)(?:, because (\\S+) is higher)?'),
+    pattern(`${REJECTION}, because (\\S+) is higher`),
     (run, server, category, ballot, higher) =>
-      // Without a reason, this would read as the refusal of a ballot that the server has promised.
-      (higher || category === 'accept' || !hasPromisedBefore(run, server, ballot)) &&
-      run.messages.some(
+      findRejection(run, server, category, ballot)?.higher === higher,
+  ],
+  [
+    pattern(`${REJECTION}, (?:because it never promised that ballot|which it never promised)`),
+    (run, server, category, ballot) => {
+      const rejection = findRejection(run, server, category, ballot);
+      const hasPromised = run.messages.some(
         (one) =>
-          one.category === category &&
+          one.category === 'promise' &&
+          one.from === Number(server) &&
           formatBallot(one.ballot) === ballot &&
-          run.sent.some(
-            (reply) =>
-              reply.from === Number(server) &&
-              reply.category === 'reject' &&
-              reply.sentEventIndex === one.endEventIndex &&
-              (!higher || formatBallot(reply.higherBallot) === higher),
-          ),
+          one.sentEventIndex <= rejection?.sentEventIndex,
+      );
+      return rejection && !hasPromised;
+    },
+  ],
+  [
+    pattern(`${REJECTION}, because it has garbage-collected \\w+ (\\d+)`),
+    (run, server, category, ballot, slot) =>
+      findRejection(run, server, category, ballot) && getMin(run, server) > Number(slot),
+  ],
+  // Only a bug excuses a rejection without its reason.
+  [pattern(REJECTION), (run, ...names) => hasBug(run) && findRejection(run, ...names)],
+  [
+    pattern(`S(\\d)’s majority accepted, so ${VALUE} is now chosen${IN_SLOT}`),
+    (run, server, value, slot) =>
+      has(
+        getSlot(run, slot).chosen.filter(({ ballot }) => ballot.server === Number(server)),
+        value,
       ),
   ],
   [
@@ -454,5 +509,6 @@ export function findFalseMilestoneSentences(caption, { parts }, observed) {
   };
   if (/that (it|they) missed/.test(caption)) return findFalseLastingClauses(caption, run);
   if (observed.record.narrationAt(events[0]).headline.includes(caption)) return [];
-  return splitSentence(caption.slice(0, -1)).flatMap((clause) => checkClause(run, clause));
+  const clauses = splitSentence(caption.slice(0, -1));
+  return [...clauses.flatMap((one) => checkClause(run, one)), ...findFalseHopes(run, clauses)];
 }

@@ -10,7 +10,13 @@ import type { Milestone } from '../stops/milestones';
 import { summarizeEvent } from './eventSummary';
 import { describeFact } from './factWords';
 import { citeCopiedReply, getPartEvidence } from './milestoneEvidence';
-import { describeCopiedReply, getWording, isInMinority, type Wording } from './milestoneWords';
+import {
+  describeCopiedReply,
+  getWording,
+  isAttempt,
+  isVainAttempt,
+  type Wording,
+} from './milestoneWords';
 import { countArticles } from './nameValue';
 import { describeSummaryItem } from './narrator';
 import { toSentence } from './toSentence';
@@ -18,8 +24,8 @@ import { toSentence } from './toSentence';
 /** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
 const MAX_WORDS = 14;
 
-/** A remark on a copied reply may make it this long. */
-const MAX_WORDS_WITH_COPY = 16;
+/** A remark on a copied reply, or the reason for a rejection, may make it this long. */
+const MAX_WORDS_WITH_REMARK = 16;
 
 /** A sentence, and the parts of its milestone that it tells. */
 interface Summary {
@@ -44,8 +50,9 @@ export const describeMilestone = (milestone: Milestone, vocabulary: VocabularyNa
 
 /** The same with its evidence. If a proposer has heard of votes for different values, it compares them instead. */
 export function explainMilestone(milestone: Milestone, source: RunSource): Statement {
-  const first = milestone.parts[0] as MilestonePart;
-  const vote = first.kind === 'accept' ? findHighestVote(source, milestone.eventIndex) : null;
+  const first = selectNews(milestone.parts)[0] as MilestonePart;
+  const beginsPhase2 = first.kind === 'accept' && !isVainAttempt(first);
+  const vote = beginsPhase2 ? findHighestVote(source, first.step.eventIndex) : null;
   const { text, told, tellsOfCopy }: Summary = vote
     ? { text: `${renderPhrase(describeFact(vote, source.snapshot.protocol))}.`, told: [first] }
     : summarize(milestone);
@@ -60,7 +67,19 @@ export function explainMilestone(milestone: Milestone, source: RunSource): State
 
 const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;
 
-function summarizeParts(parts: readonly MilestonePart[]): Summary {
+/** Leaves out an attempt in a minority beside one that can win, and a reply to a client that has its answer. */
+function selectNews(parts: readonly MilestonePart[]): readonly MilestonePart[] {
+  const hasViableAttempt = parts.some((part) => isAttempt(part) && !isVainAttempt(part));
+  const isSurplusReply = ({ kind, sent }: MilestonePart): boolean =>
+    kind === 'reply' &&
+    parts.some((other) => other.kind === 'answered' && other.step.outcome.node === sent?.to);
+  return parts.filter(
+    (part) => !isSurplusReply(part) && !(hasViableAttempt && isVainAttempt(part)),
+  );
+}
+
+function summarizeParts(all: readonly MilestonePart[]): Summary {
+  const parts = selectNews(all);
   const main = findMainPart(parts);
   const first = getWording(main, parts);
   if (!first) return { text: describeEvent(main), told: [main] };
@@ -78,8 +97,12 @@ function addSecondPart(
   // A routine forgetting is plain from the log.
   for (const other of parts.filter((part) => part !== main && part.kind !== 'min')) {
     const pair = join(first, getWording(other, parts), other.kind === main.kind);
-    if (pair && countWords(pair) - countArticles(pair) <= MAX_WORDS)
-      return { text: pair, told: [main, other] };
+    if (!pair) continue;
+    const hasReason = main.kind === 'rejected' || other.kind === 'rejected';
+    const fits = hasReason
+      ? countWords(pair) <= MAX_WORDS_WITH_REMARK
+      : countWords(pair) - countArticles(pair) <= MAX_WORDS;
+    if (fits) return { text: pair, told: [main, other] };
   }
   return null;
 }
@@ -93,18 +116,19 @@ function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart)
   const remark = describeCopiedReply(copiedReply);
   const fitting = [whole, { text: brief, told: [main] }]
     .map(({ text, told }) => ({ text: phrase`${text}, and ${remark}`, told, tellsOfCopy: true }))
-    .find(({ text }) => countWords(text) <= MAX_WORDS_WITH_COPY);
+    .find(({ text }) => countWords(text) <= MAX_WORDS_WITH_REMARK);
   return fitting ?? null;
 }
 
 /** A hole is bigger news than the decision that leaves it, and a notable forgetting than a routine phase. */
-export function findMainPart(parts: readonly MilestonePart[]): MilestonePart {
+export function findMainPart(all: readonly MilestonePart[]): MilestonePart {
+  const parts = selectNews(all);
   const first = parts[0] as MilestonePart;
   const hole = parts.find(({ kind, step }) => kind === 'hole' && step === first.step);
   // Below an earlier decision, the hole has been told already.
   const isNewHole = hole && isUndecided(first.step.before, (first.slot ?? 0) + 1);
   if (first.kind === 'decided' && isNewHole) return hole;
-  if (isInMinority(parts)) return first;
+  if (isVainAttempt(first)) return first;
   const isRoutine = ({ kind, step, slot = -1 }: MilestonePart): boolean =>
     kind === 'min' || kind === 'prepare' || (kind === 'accept' && !isAdopted(step.outcome, slot));
   if (!parts.every(isRoutine)) return first;
