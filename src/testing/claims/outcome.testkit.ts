@@ -602,7 +602,13 @@ const RECOVERY_CLAIMS = {
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
   'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
     isSecondLeader(run, name, limit) && wasElectedBeforeLatestAction(run, name),
-  'NODE also won an election, and believes that it leads(, but cannot reach a majority)?': (
+  'NODE won the latest election(?:, but NODE still believes that it leads)?': (run, name, rival) =>
+    leads(run, name) &&
+    listServers(run).every((one) =>
+      noted(run, 'lead', `S${one}`).every((at) => at <= noted(run, 'lead', name).at(-1)),
+    ) &&
+    (!rival || leads(run, rival)),
+  'NODE (?:also )?won an election, and believes that it leads(, but cannot reach a majority)?': (
     run,
     name,
     limit,

@@ -451,6 +451,15 @@ test('the claims notice true events in a false order', () => {
   expect(findFalseSentences(caption, observeRun(run))).toHaveLength(1);
 });
 
+test('an outcome about one client’s retry also tells the other client’s later answer', () => {
+  const run = openRun({ clerks: 2 });
+  run.call();
+  run.act({ type: 'drop', wire: waitForMessages(run, 'reply')[0].id });
+  run.goByPhase(2);
+  run.call(1, 'append', 'y');
+  expect(close(run)).toMatch(/^C1 retried.*\. S2 answered C2’s request a\+=y\.$/);
+});
+
 test('a dropped heartbeat has its own reason', () => {
   const run = openRun({ protocol: 'multi' });
   run.call();

@@ -112,7 +112,27 @@ export function describeProposalResult(scope: OutcomeScope): Sentence {
   });
 }
 
-export function describeAnswer({ request }: OutcomeScope): Sentence {
+export const describeAnswer = ({ request }: OutcomeScope): Sentence => describeAnswerTo(request);
+
+/**
+ * The last answer has no stop of its own. If the outcome is about another client's request, nothing else would tell it.
+ * @param told the outcome's first sentence
+ */
+export function describeLatestAnswer(scope: OutcomeScope, told: string): Sentence {
+  const { requests, actions, catchUps } = scope;
+  const [latest, ...earlier] = requests;
+  if (!latest?.answer || earlier.length === 0) return null;
+  const isUnique = earlier.every(({ value }) => formatValue(value) !== formatValue(latest.value));
+  const isTold =
+    told.includes(formatAddress(latest.answer.to)) ||
+    (isUnique && told.includes(formatValue(latest.value)));
+  const isOldNews =
+    actions.some(({ eventIndex }) => eventIndex > latest.endedAt) ||
+    catchUps.some(({ until }) => (until ?? 0) > latest.endedAt);
+  return isTold || isOldNews ? null : describeAnswerTo(latest);
+}
+
+function describeAnswerTo(request: RequestRoute | undefined): Sentence {
   if (!request?.answer || !Number.isFinite(request.endedAt)) return null;
   const { from, to } = request.answer;
   return cite(

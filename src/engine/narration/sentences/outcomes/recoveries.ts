@@ -79,9 +79,25 @@ export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentenc
 export const describeLaterLeader = (scope: OutcomeScope): Sentence =>
   scope.takeover?.leader === findConnectedLeader(scope.snapshot) ? null : describeNewLeader(scope);
 
+/** An election that no action has caused, as after lost heartbeats, is no takeover. It is still news if it came last, or left two leaders. */
+export function describeLatestElection(scope: OutcomeScope): Sentence {
+  const { takeover, events, requests, snapshot, trace } = scope;
+  const election = events.findLast(({ kind }) => kind === 'lead');
+  const leader = findConnectedLeader(snapshot);
+  if (takeover || election?.kind !== 'lead' || election.server !== leader) return null;
+  const { eventIndex } = election;
+  const isFirst = trace.notables.find(({ kind }) => kind === 'lead')?.eventIndex === eventIndex;
+  const rival = getLeaders(snapshot.world).find((one) => one !== leader);
+  const isOldNews = rival === undefined && eventIndex < (requests[0]?.endedAt ?? 0);
+  if (isFirst || isOldNews) return null;
+  const belief =
+    rival === undefined ? '' : `, but ${formatAddress(rival)} still believes that it leads`;
+  return cite(`${formatAddress(leader)} won the latest election${belief}`, { server: leader });
+}
+
 /** A cut-off leader hears nothing, and in PMMC a leader finds out only when it next proposes. */
 export function describeDeposedLeader(scope: OutcomeScope): Sentence {
-  const { snapshot, since } = scope;
+  const { snapshot, since, takeover } = scope;
   const leader = findConnectedLeader(snapshot);
   const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
   if (leader === undefined || deposed === undefined) return null;
@@ -89,7 +105,7 @@ export function describeDeposedLeader(scope: OutcomeScope): Sentence {
   const { servers } = getStanding(scope, Math.max(0, since - 1));
   const belief = servers[deposed - 1]?.isLeader
     ? 'still believes that it leads'
-    : 'also won an election, and believes that it leads';
+    : `${takeover ? 'also won' : 'won'} an election, and believes that it leads`;
   const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
   return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
 }
