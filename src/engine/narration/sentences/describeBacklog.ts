@@ -1,27 +1,39 @@
 import { encodeOperation } from '#protocols/shared/kv/index';
 import { formatAnswer } from '#protocols/shared/kv/ruleDescriptions';
+import { formatValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import type { Snapshot } from '../../scenario/run';
+import { countRequests } from '../../history/traceQueries';
 import { formatClerkCall } from '../../snapshot/keyValue';
 import { countQueuedCalls, getQueueLength } from '../../snapshot/queuedCalls';
+import type { RunSource } from '../facts/recentEvents';
 
-/** The caption of a routine request that has others queued behind it. Null if none is queued. */
-export function describeBacklog({ world, facts }: Snapshot): string | null {
+/**
+ * The caption of a routine request that has others queued behind it. Null if none is queued.
+ * The first explains the queue, and each later one tells the answer that has let its request go.
+ */
+export function describeBacklog(source: RunSource): string | null {
+  const { world, facts } = source.snapshot;
   const [client, otherClient] = world.clerks.filter((clerk) => getQueueLength(clerk) > 0);
   if (!client) return null;
-  const queued = `${countQueuedCalls(world)} more queued`;
-  if (otherClient) return `Each client sends one request at a time, with ${queued} in all.`;
+  const queued = `${countQueuedCalls(world)} more queued${otherClient ? ' in all' : ''}`;
+  const turn = describeTurn(source);
+  if (turn) return `${turn}, with ${queued}.`;
+  if (otherClient) return `Each client sends one request at a time, with ${queued}.`;
 
   const name = formatAddress(client.address);
   const latest = facts.calls.findLast(({ clerk }) => clerk === client.address);
-  if (!latest) return `${name} pauses before its first request, with ${queued}.`;
-  const previous = facts.calls.findLast(
-    ({ clerk, id }) => clerk === client.address && id === latest.id - 1,
-  );
-  const request = formatClerkCall(latest);
-  if (previous?.op !== 'get')
-    return `${name} sends one request at a time: now ${request}, with ${queued}.`;
-  // The answer had no stop of its own, and the user has asked for it.
+  return latest
+    ? `${name} sends one request at a time: now ${formatClerkCall(latest)}, with ${queued}.`
+    : `${name} pauses before its first request, with ${queued}.`;
+}
+
+/** Null unless the latest request has waited in a queue for the answer to the one before it. */
+function describeTurn({ trace, records, eventIndex, snapshot }: RunSource): string | null {
+  const request = trace.requests[countRequests(trace, eventIndex) - 1];
+  if (!request?.call || records.eventAt(request.eventIndex)?.type === 'call') return null;
+  const { clerk, id } = request.call;
+  const previous = snapshot.facts.calls.findLast((one) => one.clerk === clerk && one.id === id - 1);
+  if (!previous) return null;
   const answer = formatAnswer(encodeOperation(previous), previous.result);
-  return `${name}’s ${answer}. It then sends ${request}, with ${queued}.`;
+  return `${formatAddress(clerk)}’s ${answer}. It sends ${formatValue(request.value)}`;
 }

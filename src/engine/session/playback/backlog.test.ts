@@ -5,10 +5,12 @@ import { says, startsWith } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
+import { formatClerkCall } from '../../snapshot/keyValue';
 import { ROUND_MS } from './leg';
 import { createReader } from './readingTime';
 
 const BACKLOG = /with (\d+) more queued/;
+const TURN = /^C(\d)’s (.+) (?:is answered|returns .+|finds nothing)\. It sends (.+), with/;
 const FRAME_MS = 50;
 
 function openWithRequests(options, requests) {
@@ -39,11 +41,13 @@ describe.each(PROTOCOL_NAMES)('a backlog in %s', (protocol) => {
     const clicksMs = 5 * 4 * FRAME_MS;
     expect(clicksMs + sum(captions, ({ ms }) => ms)).toBeLessThanOrEqual(35_000);
     expect(countAnswers(sandbox)).toBe(5);
-    expect(getTexts(captions.slice(0, 4))).toEqual(
-      [...'xyzu'].map(
-        (value, i) => `C1 sends one request at a time: now a=${value}, with ${4 - i} more queued.`,
-      ),
-    );
+    expect(getTexts(captions.slice(0, 4))).toEqual([
+      'C1 sends one request at a time: now a=x, with 4 more queued.',
+      'C1’s a=x is answered. It sends a=y, with 3 more queued.',
+      'C1’s a=y is answered. It sends a=z, with 2 more queued.',
+      'C1’s a=z is answered. It sends a=u, with 1 more queued.',
+    ]);
+    expect(captions[4].text).toMatch(says.answered({ value: 'a=u' }));
     for (const { ms } of captions.slice(1, 4)) expect(ms).toBeLessThanOrEqual(ROUND_MS + FRAME_MS);
     expect(getTexts(captions.slice(4))).toContainEqual(expect.stringMatching(/a=v.* chosen/));
   });
@@ -70,6 +74,11 @@ describe.each(PROTOCOL_NAMES)('a backlog in %s', (protocol) => {
       const [, count] = BACKLOG.exec(caption()) ?? [];
       const queued = sum(getWorld().clerks, (clerk) => clerk.state.context.queue.size);
       if (count) expect(Number(count)).toBe(queued);
+      const [, client, answered, sent] = TURN.exec(caption()) ?? [];
+      if (!client) return;
+      const calls = state().snapshot.facts.calls.filter(({ clerk }) => clerk % 100 === +client);
+      expect(calls.slice(-2).map(formatClerkCall)).toEqual([answered, sent]);
+      expect(calls.at(-2).returnedAt).not.toBeNull();
     });
     const getReadingMs = createReader();
     getReadingMs(first);
@@ -94,9 +103,7 @@ test('Next phase keeps the phases of a request that has others behind it, and so
 
 test('the result of a Get is told, although its answer has no stop', () => {
   const { playOut } = openWithRequests({}, [['put', 'x'], ['get', ''], ...puts('yz')]);
-  expect(getTexts(playOut())).toContain(
-    'C1’s get a returns x. It then sends a=y, with 1 more queued.',
-  );
+  expect(getTexts(playOut())).toContain('C1’s get a returns x. It sends a=y, with 1 more queued.');
 });
 
 test('a request that meets a fault is told phase by phase, and the next one is routine again', () => {
@@ -106,7 +113,7 @@ test('a request that meets a fault is told phase by phase, and the next one is r
   const texts = getTexts(playOut());
   const firstRoutine = texts.findIndex((text) => BACKLOG.test(text));
   expect(texts.slice(0, firstRoutine)).toContainEqual(expect.stringMatching(/a=x.* chosen/));
-  expect(texts[firstRoutine]).toContain('now a=y');
+  expect(texts[firstRoutine]).toContain('sends a=y');
 });
 
 test('a client’s only request is told phase by phase, while another client has a backlog', () => {
