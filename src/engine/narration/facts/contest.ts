@@ -322,14 +322,15 @@ function findOwnValue(source: RunSource, slot: number, prepare: TracedMessage): 
 }
 
 function explainProposal(
-  { snapshot, eventIndex, records }: RunSource,
+  { snapshot, eventIndex, records, trace: { notables } }: RunSource,
   slot: number,
   ballot: Ballot,
   messages: readonly TracedMessage[],
 ): ContestProposal | null {
   const accept = messages.find(({ message }) => getMessageCategory(message) === 'accept');
   if (!accept) return null;
-  const position = { snapshot, eventIndex, trace: { messages }, snapshotAt: records.snapshotAt };
+  const trace = { messages, notables };
+  const position = { snapshot, eventIndex, trace, snapshotAt: records.snapshotAt };
   const votes = getSlotVotes(position, slot).ballots.find((one) =>
     isSameBallot(one.ballot, ballot),
   );

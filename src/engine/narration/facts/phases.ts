@@ -14,6 +14,7 @@ import type { Address } from '#simulator/address';
 import { getMessageFateAt, type TracedMessage } from '../../history/runTrace';
 import type { Snapshot } from '../../scenario/run';
 import { type Contest, type ContestBallot, findReply } from './contest';
+import { selectCountedPromises } from './countedPromises';
 import type { RunSource } from './recentEvents';
 
 /** One broadcast of a ballot, with what each acceptor did about it. */
@@ -250,23 +251,16 @@ function checkAgainstVotes(
   return votesAnyway ? { ...response, result: 'accepted', higherBallot: null } : response;
 }
 
-/** A proposer counts promises only until it has a majority, starts phase 2 or gives up. */
 function markLatePromises(
   responses: readonly AcceptorResponse[],
   { proposal, abandonedAt, supersededAt }: ContestBallot,
   majority: number,
 ): readonly AcceptorResponse[] {
-  const endedAt = Math.min(
-    proposal?.eventIndex ?? Infinity,
-    abandonedAt ?? Infinity,
-    supersededAt ?? Infinity,
-  );
+  const end = { proposedAt: proposal?.eventIndex ?? null, abandonedAt, supersededAt };
   const getArrival = ({ reply, eventIndex }: AcceptorResponse): number =>
     reply?.endEventIndex ?? eventIndex;
-  const counted = responses
-    .filter((one) => isCountedPromise(one) && getArrival(one) <= endedAt)
-    .sort((a, b) => getArrival(a) - getArrival(b))
-    .slice(0, majority);
+  const received = responses.filter(isCountedPromise);
+  const counted = selectCountedPromises(received, getArrival, end, majority);
   return responses.map((one) =>
     isCountedPromise(one) && !counted.includes(one) ? { ...one, replyFate: 'late' } : one,
   );

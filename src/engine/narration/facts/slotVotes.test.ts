@@ -1,8 +1,15 @@
+import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { LESSON_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { start } from '#testing/engine/scenario/cluster.testkit';
+import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
+import { findContest } from './contest';
+import { isCountedPromise, listPhases } from './phases';
 import { getSlotVotes, type SlotBallot } from './slotVotes';
 
 function openAtSlide(id: string, slide: number) {
@@ -35,6 +42,36 @@ test('a proposer that adopts the lowest vote goes against the rule', () => {
     highestReport: { value: 'banana' },
     proposals: [{ value: 'apple', basis: 'againstRule', isChosen: true }],
   });
+});
+
+test('a promise that arrives after its proposer’s next ballot is late', () => {
+  const { ballots } = getSlotVotes(openAtSlide('course/04-dueling-proposers', Infinity), 0);
+  expect(summarize(ballots[0])).toBe('1.S1 S1:-:counted S2:-:late');
+});
+
+testSeeds('the votes and the phases of a duel count the same promises', 30, (seed) => {
+  const pick = createPicker(seed);
+  const run = openRun({ clerks: 0, peers: pick([3, 5]) });
+  const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
+  for (const node of range(1, 4)) {
+    run.act(start(node, 0, `v${node}`));
+    run.step(pick(5));
+    faults.disturbMessages(['hold', 'drop', null, null]);
+  }
+  run.step(pick(40));
+  faults.releaseMessages();
+  run.step(40);
+  const source = run.source();
+  const { ballots } = getSlotVotes(source, 0);
+  const phases = listPhases(source, findContest(source, 0, 1));
+  for (const { ballot, responses } of phases.filter(({ kind }) => kind === 'prepare')) {
+    const name = formatBallot(ballot.ballot);
+    const { promises } = ballots.find((one) => formatBallot(one.ballot) === name);
+    const inVotes = promises.filter(({ fate }) => fate === 'counted');
+    const inPhase = responses.filter(isCountedPromise);
+    const listAcceptors = (counted) => counted.map(({ acceptor }) => acceptor).sort();
+    expect(listAcceptors(inVotes), name).toEqual(listAcceptors(inPhase));
+  }
 });
 
 test.each(['basic', 'multi', 'pmmc'])(

@@ -7,7 +7,7 @@ import {
   isPaxosMessage,
 } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
-import { getProtocolOf } from '#protocols/registry/protocols';
+import { getProtocol, getProtocolOf } from '#protocols/registry/protocols';
 import { getServerDataAt, getSlotState } from '#protocols/registry/serverQueries';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
@@ -16,6 +16,7 @@ import { isSameVote, type Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 import { getMessageFateAt, type RunTrace, type TracedMessage } from '../../history/runTrace';
 import type { Snapshot } from '../../scenario/run';
+import { type Phase1End, selectCountedPromises } from './countedPromises';
 
 export interface BallotPromise {
   readonly acceptor: Address;
@@ -60,10 +61,15 @@ export interface SlotVotes {
 /** The session's state has these fields. */
 export interface RunPosition {
   readonly snapshot: Snapshot;
-  readonly trace: Pick<RunTrace, 'messages'>;
+  readonly trace: Pick<RunTrace, 'messages' | 'notables'>;
   readonly eventIndex: number;
   /** Without it, a proposer's own report comes from its voting history, which a bug can belie. */
   snapshotAt?(eventIndex: number): Snapshot | undefined;
+}
+
+/** A promise that has reached the proposer is `late` until it is found to have been counted. */
+interface Arrival extends BallotPromise {
+  readonly arrivedAt: number;
 }
 
 interface BallotMessages {
@@ -77,16 +83,25 @@ export function getSlotVotes(position: RunPosition, slot: number): SlotVotes {
   const facts = getSlotFacts(position.snapshot.facts, slot);
   const acceptors = getAcceptorsAt(position.snapshot.world, slot);
   const majority = majoritySize(acceptors.length);
-  const ballots = groupByBallot(position, facts, slot).map((messages): SlotBallot => {
+  const groups = groupByBallot(position, facts, slot);
+  const ballots = groups.map((messages): SlotBallot => {
     const { ballot } = messages;
     const arrivals = listArrivals(messages, facts, slot, position).filter(({ acceptor }) =>
       acceptors.includes(acceptor),
     );
-    const promises = arrivals.map(
-      (one, i): BallotPromise =>
-        one.fate === 'counted' && i >= majority ? { ...one, fate: 'late' } : one,
+    const counted = selectCountedPromises(
+      arrivals.filter(({ fate }) => fate === 'late'),
+      ({ arrivedAt }) => arrivedAt,
+      findPhase1End(position, slot, messages, groups),
+      majority,
     );
-    const counted = promises.filter(({ fate }) => fate === 'counted');
+    const promises = arrivals.map(
+      (one): BallotPromise => ({
+        acceptor: one.acceptor,
+        vote: one.vote,
+        fate: counted.includes(one) ? 'counted' : one.fate,
+      }),
+    );
     const highestReport = findHighest(counted.flatMap(({ vote }) => vote ?? []));
     const values = [...facts.asked, ...facts.ballots]
       .filter((vote) => isSameBallot(vote.ballot, ballot))
@@ -134,7 +149,35 @@ function groupByBallot(
   return [...groups.values()].sort((a, b) => compareBallots(a.ballot, b.ballot));
 }
 
-const FATES: readonly BallotPromise['fate'][] = ['counted', 'late', 'inFlight', 'dropped'];
+const getStart = ({ prepares, accepts }: BallotMessages): number =>
+  (prepares[0] ?? accepts[0])?.sentEventIndex ?? 0;
+
+function findPhase1End(
+  { trace, snapshot }: RunPosition,
+  slot: number,
+  messages: BallotMessages,
+  all: readonly BallotMessages[],
+): Phase1End {
+  const proposedAt = messages.accepts[0]?.sentEventIndex ?? null;
+  if (proposedAt !== null) return { proposedAt, abandonedAt: null, supersededAt: null };
+  const proposer = messages.ballot.server;
+  const startedAt = getStart(messages);
+  const next = all.find((one) => one.ballot.server === proposer && getStart(one) > startedAt);
+  // A leader goes on for other slots.
+  const decision = getProtocol(snapshot.protocol).hasLeader
+    ? undefined
+    : trace.notables.find(
+        ({ kind, server, seq, eventIndex }) =>
+          kind === 'decide' && server === proposer && seq === slot && eventIndex > startedAt,
+      );
+  return {
+    proposedAt,
+    abandonedAt: decision?.eventIndex ?? null,
+    supersededAt: next ? getStart(next) : null,
+  };
+}
+
+const FATES: readonly BallotPromise['fate'][] = ['late', 'inFlight', 'dropped'];
 
 /** Of an acceptor's resent or duplicated promises, the one that got furthest first. */
 function listArrivals(
@@ -142,19 +185,23 @@ function listArrivals(
   facts: SlotFacts,
   slot: number,
   { eventIndex, snapshotAt }: RunPosition,
-): readonly BallotPromise[] {
-  const phase2At = accepts[0]?.sentEventIndex ?? eventIndex;
+): readonly Arrival[] {
   function getFate(traced: TracedMessage): BallotPromise['fate'] {
     const fate = getMessageFateAt(traced, eventIndex);
-    if (fate === 'received') return (traced.endEventIndex ?? 0) <= phase2At ? 'counted' : 'late';
+    if (fate === 'received') return 'late';
     return fate === 'underWay' ? 'inFlight' : 'dropped';
   }
   const sent = promises
     .toSorted((a, b) => (a.endEventIndex ?? 0) - (b.endEventIndex ?? 0))
-    .map((traced): BallotPromise => {
+    .map((traced): Arrival => {
       const report = describeMessage(traced.message).reports.find((one) => one.slot === slot);
       const vote = report ? { ballot: report.ballot, value: report.value } : null;
-      return { acceptor: traced.from, vote, fate: getFate(traced) };
+      return {
+        acceptor: traced.from,
+        vote,
+        fate: getFate(traced),
+        arrivedAt: traced.endEventIndex ?? 0,
+      };
     });
   // Unless a server sends itself messages, it promises its own ballot in a function call.
   const proposer = ballot.server;
@@ -168,9 +215,9 @@ function listArrivals(
     if (!before) return findHighest(ownVotes);
     return getSlotState(getServerDataAt(before.world, proposer), slot)?.vote ?? null;
   }
-  const own: BallotPromise[] = prepares.some(({ from, to }) => from === to)
+  const own: Arrival[] = prepares.some(({ from, to }) => from === to)
     ? []
-    : [{ acceptor: proposer, vote: getOwnReport(), fate: 'counted' }];
+    : [{ acceptor: proposer, vote: getOwnReport(), fate: 'late', arrivedAt: 0 }];
   return [...own, ...sent]
     .sort((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate))
     .filter((one, i, all) => all.findIndex(({ acceptor }) => acceptor === one.acceptor) === i);

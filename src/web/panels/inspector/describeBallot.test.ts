@@ -22,7 +22,8 @@ test('says who promised each ballot, and whether its value was free or forced', 
     expect.arrayContaining([
       'S1, S2 and S3 promised; the proposer received 1 of the 2 promises needed and proposed nothing.',
       'S2 and S3 promised; no vote was reported, so the value was free: no-op.',
-      'S2 and S3 promised, and nothing was proposed here.',
+      // S3 learned the decision before S2’s promise arrived.
+      'S2 and S3 promised; the proposer received 1 of the 2 promises needed in time and proposed nothing.',
       'S1 and S3 promised (S2 too, but the proposer went on without it); the highest vote reported was no-op in 2.S2, so that value was forced.',
     ]),
   );
@@ -31,6 +32,7 @@ test('says who promised each ballot, and whether its value was free or forced', 
 test.each([
   ['keep-own-value', 0, 'was A in 1.S1, but B was proposed, which breaks the rule.'],
   ['ignore-P1B', 1, 'was A in 1.S1, but no-op was proposed, which breaks the rule.'],
+  ['ignore-P1B', 9, 'promised, and nothing was proposed here.'],
   ['scout-needs-one', 1, '1 of the 2 promises needed, but c was proposed, which breaks the rule.'],
   ['same-ballots', 0, 'the ballot has both A and B, which breaks the rule.'],
   // The proposer is right here: its own acceptor has overwritten the higher vote.

@@ -23,12 +23,13 @@ export function describeBallot(ballot: SlotBallot, majority: number): readonly S
       ', which breaks the rule.',
     ];
   const tally = `${everyone}; the proposer received ${counted.length} of the ${majority} promises needed`;
+  const inTime = promises.some(({ fate }) => fate === 'late') ? ' in time' : '';
   const hasMajority = counted.length >= majority;
   if (!proposal)
     return [
       hasMajority
         ? `${everyone}, and nothing was proposed here.`
-        : `${tally} and proposed nothing.`,
+        : `${tally}${inTime} and proposed nothing.`,
     ];
   const value = { value: proposal.value };
   const breach = [', but ', value, ' was proposed, which breaks the rule.'];
