@@ -42,6 +42,11 @@ function findFaultsAtStop(run) {
       );
       if (!isDrawn) faults.push(`the cited message from ${from} to ${to} is missing`);
     }
+  for (const { ids } of citations.filter(({ fact }) => fact === 'noVote')) {
+    const { lines = [], oneLine = [] } = model.messages.find(({ id }) => ids.includes(id)) ?? {};
+    if ([...lines, oneLine].flat().some(({ kind }) => kind === 'value'))
+      faults.push('the promise that is cited for its lack of a vote shows one');
+  }
   return faults.map((fault) => `${fault}, at “${run.caption()}”`);
 }
 
