@@ -24,6 +24,7 @@ import {
 import { getCurrentAcceptors } from '../../snapshot/cutOff';
 import { getMessageSlot } from '../../snapshot/messageTitles';
 import { isLongCatchUp } from './catchUps';
+import { type LostProposal, listLostProposals } from './lostProposals';
 
 interface Period {
   readonly start: number;
@@ -56,7 +57,12 @@ interface RequestActivity extends Period {
   readonly request: TracedRequest;
 }
 
-export type Activity = AttemptActivity | CatchUpActivity | RequestActivity;
+interface LostProposalActivity extends Period {
+  readonly kind: 'lostProposal';
+  readonly proposal: LostProposal;
+}
+
+export type Activity = AttemptActivity | CatchUpActivity | RequestActivity | LostProposalActivity;
 
 /** Bounds the work in a story of any length. */
 const MAX_ATTEMPTS = 300;
@@ -93,7 +99,7 @@ export function findOldestFollowedEvent({ trace, eventIndex }: Position): number
   return latest.length < MAX_ATTEMPTS ? 0 : (latest[0] as Attempt).startedAt;
 }
 
-/** The attempts and catch-ups since an event that deserve a band, in the order in which they began. */
+/** The attempts, catch-ups and lost proposals since an event that deserve a band, in the order in which they began. */
 export function listActivities(position: Position, since: number): readonly Activity[] {
   const { trace, eventIndex } = position;
   const faults = listFaultsBetween(trace, since, eventIndex).map((one) => one.eventIndex);
@@ -122,6 +128,14 @@ export function listActivities(position: Position, since: number): readonly Acti
     [
       ...countRepeats(position, attempts).map((one) => markIfAfterRepair(position, one, all)),
       ...catchUps.flatMap((one) => splitAtElection(one, attempts)),
+      ...listLostProposals(position, since).map(
+        (proposal): Activity => ({
+          kind: 'lostProposal',
+          proposal,
+          start: proposal.request.eventIndex,
+          end: proposal.endedAt,
+        }),
+      ),
     ],
     ({ start }) => start,
   );

@@ -93,8 +93,10 @@ export const countTries = ({ subject }: Band): number =>
 const isElection = (activity: Activity): boolean =>
   activity.kind === 'attempt' && activity.attempt.slot === null;
 
-export const getBandSlot = ({ subject }: Band): number | null =>
-  subject.kind === 'attempt' ? subject.attempt.slot : null;
+export function getBandSlot({ subject }: Band): number | null {
+  if (subject.kind === 'lostProposal') return subject.proposal.slot;
+  return subject.kind === 'attempt' ? subject.attempt.slot : null;
+}
 
 export const listBandCatchUps = ({ subject, others }: Band): readonly CatchUpActivity[] =>
   [subject, ...others].filter((one) => one.kind === 'catchUp');
@@ -258,7 +260,23 @@ function groupOverlapping(
     if (group) group.others.push(activity);
     else groups.push({ subject: activity, others: [] });
   }
-  return sort(groups, ({ subject }) => subject.start);
+  return sort(groups.map(preferWholeRound), ({ subject }) => subject.start);
+}
+
+/** A catch-up that is a single decision must not name a band that is filled by another slot's round. */
+function preferWholeRound(group: Group): Group {
+  const { subject, others } = group;
+  const isSingleDecision =
+    subject.kind === 'catchUp' && subject.rounds.length === 0 && subject.lag.missed.length === 1;
+  const round = others.find(
+    (one) =>
+      one.kind === 'attempt' &&
+      one.attempt.slot !== null &&
+      !one.attempt.isRedundant &&
+      (hasSucceeded(one.attempt) || one.isRunning),
+  );
+  if (!isSingleDecision || !round) return group;
+  return { subject: round, others: [subject, ...others.filter((one) => one !== round)] };
 }
 
 /** A request, or the return of a server that is behind, opens its band before anything has come of it. */

@@ -96,7 +96,14 @@ function isTrue(source, band) {
   }
 
   const values = band.titles[0].filter(({ kind }) => kind === 'value').map(({ text }) => text);
-  if (!values.every((text) => proposed.map(toText).includes(text))) return false;
+  const offered = listSentBetween(source.trace, band.firstStep, band.lastStep).flatMap(
+    ({ message }) => (message.kind === 'propose' && message.slot === slot ? message.value : []),
+  );
+  const known = [...proposed, ...offered].map(toText);
+  if (!values.every((text) => known.includes(text))) return false;
+  const earlier = getSlotFacts(records.snapshotAt(Math.max(0, band.firstStep - 1)).facts, slot);
+  const wasAsked = earlier.asked.some(({ value }) => toText(value) === values[0]);
+  if (/ now /.test(title) && wasAsked) return false;
   const hasAdopted = asked.some(
     (one) => one.ballot.server === server && toText(one.value) === values.at(-1),
   );
