@@ -10,8 +10,10 @@ import {
 import type { Journey, LabelPart } from '../types/marks';
 import { getLabelWidth, getPartWidth } from './geometry/geometry';
 import { getTravelState, type Hop } from './geometry/motion';
+import { getCrashBoxes } from './labels/crashMarks';
 import type { PlacedLabel } from './labels/placement';
 import type { TimelineLayout } from './layout';
+import { getStarBox, placeStars } from './phases/placeStars';
 import { placeStubLabel } from './placeStubLabel';
 
 /** A message's way through the picture, from its sender to its receiver or its cross. */
@@ -180,7 +182,12 @@ function listFixedTexts(layout: TimelineLayout): Box[] {
     ...brackets,
     placeStubLabel(layout),
   ];
-  return [...texts.flatMap((one) => one?.box ?? []), ...phases.map(({ heading }) => heading)];
+  return [
+    ...texts.flatMap((one) => one?.box ?? []),
+    ...phases.flatMap(({ heading, tally }) => [heading, tally]),
+    ...placeStars(layout).map(getStarBox),
+    ...getCrashBoxes(layout.model, layout.lanes, layout.xOf),
+  ];
 }
 
 /** What anything has to keep clear of that is added to the finished picture. */
