@@ -46,7 +46,9 @@ export function placeKey(
   if (keyTop === null) return [];
   const lacksBar = model.namesSlots === true && slotsTop === null;
   if (lacksBar && model.violation) return [];
-  const slotName = model.columns.find((column) => column.slotName)?.slotName;
+  // A cited message's column may be about another slot than the ballots are.
+  const named = model.columns.filter((column) => column.slotName);
+  const slotName = (named.find(({ group }) => group !== undefined) ?? named[0])?.slotName;
   const marks = columns.flatMap((placed) =>
     placed.marks.map(({ mark, lines }) => ({
       kind: mark.kind,

@@ -260,7 +260,7 @@ test('a rejection that stands before the promise which caused it names that ball
   expect(prepare.marks.map(({ label }) => getText([label]))).toEqual([
     'promised',
     'promised',
-    'rejected, after 1.S3',
+    'rejected: saw 1.S3',
   ]);
 });
 
@@ -466,7 +466,9 @@ test.each(['multi', 'pmmc'])(
       footers.add(getFooter(accept));
       wasRejected ||= accept.marks.some(
         ({ kind, lane, label }) =>
-          kind === 'rejected' && lane === uninformed && label[0].text === 'rejected, not promised',
+          kind === 'rejected' &&
+          lane === uninformed &&
+          label[0].text === 'rejected: missed phase 1',
       );
     }
     expect(wasRejected).toBe(true);

@@ -15,6 +15,7 @@ import type { TimelineSource } from '../arrows/timelineSource';
 import { buildBallotColumns } from './ballotColumns';
 import type { BallotOptions } from './ballotContext';
 import { markBrokenRule } from './brokenRules';
+import { addCitedElections } from './citedElections';
 import { type ColumnSource, goBackTo } from './columnParts';
 import { buildInstanceColumns, type InstanceOptions } from './instanceColumns';
 import { addMovedColumns } from './movedColumns';
@@ -47,6 +48,8 @@ interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
   readonly isWholeStory?: boolean;
   /** Begins with the run's first election, instead of the first that the slot had to wait for. */
   readonly showsElections?: boolean;
+  /** The ids of the messages that the caption rests on. Their elections are drawn too. */
+  readonly citedIds?: readonly number[];
 }
 
 /** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
@@ -63,9 +66,11 @@ export function buildBallotsTimeline(
   if (isDecidedAlone && !recent)
     return buildInstancesTimeline(source, { isLeftOut: isInOtherSlot, showsMin: false });
   const seen = toColumnSource(recent ? source : goBackToDecision(source, slot));
-  const contest = options.showsElections
-    ? findContestWithElections(seen, Math.max(slot, seen.terms.first))
+  const shownSlot = Math.max(slot, seen.terms.first);
+  const ownContest = options.showsElections
+    ? findContestWithElections(seen, shownSlot)
     : (recent ?? findContest(seen, slot, 1));
+  const contest = addCitedElections(seen, shownSlot, ownContest, options.citedIds ?? []);
   const namesSlot = options.isWholeStory || getHighestSlot(source.snapshot) > seen.terms.first;
   if (!contest) return toTimeline(source, undefined);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });

@@ -1,15 +1,24 @@
-import { range } from 'd3-array';
-import { describe, test } from 'vitest';
+import { cross, range } from 'd3-array';
+import { describe, expect, test } from 'vitest';
 import { resolveCaption } from '#engine/session/views/caption';
 import { getHighestSlot } from '#engine/snapshot/logCells';
+import { getLeaders } from '#engine/snapshot/requestOutlook';
+import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
-import { scaleCount } from '#testing/lib/scale.testkit';
+import { sampleCases, scaleCount } from '#testing/lib/scale.testkit';
 import { layoutTimeline } from '../../layout/layout';
 import { buildCaptionedColumns } from './captionedColumns';
 import { PHONE_PLOT } from './columnChecks.testkit';
-import { checkBars, checkTimes } from './columnTimes.testkit';
+import { listMessageIds } from './columnParts';
+import {
+  checkBars,
+  checkSlots,
+  checkStoppedLeaders,
+  checkTimes,
+  isOutlivedCrash,
+} from './columnTimes.testkit';
 
 /** Faults and repairs strike at any event, so that messages are in flight across them. */
 function playFaults(protocol, seed, onStop) {
@@ -44,6 +53,8 @@ function checkPictures(run) {
   for (const slot of slots.slice(-3)) {
     const model = buildCaptionedColumns(source, 'ballots', { evidence, slot });
     checkTimes(source, model.columns);
+    checkSlots(source, model.columns);
+    if (getProtocol(snapshot.protocol).hasLeader) checkStoppedLeaders(source, model.columns);
     for (const width of [22, 40]) {
       const layout = layoutTimeline(model, { ...PHONE_PLOT, width, height: 30 }).columns;
       if (layout) checkBars(model.columns, layout);
@@ -60,3 +71,71 @@ describe.each(PROTOCOL_NAMES)(
       });
   },
 );
+
+describe.each(['multi', 'pmmc'])('a takeover in %s', (protocol) => {
+  for (const [peers, steps] of sampleCases(cross([3, 5], [4, 8, 12, 80])))
+    test(`draws a cited election as one, with ${peers} servers and a crash after ${steps} events`, {
+      tags: ['slow'],
+    }, () => {
+      const run = openRun({ protocol, peers });
+      let citedCount = 0;
+      function checkStop() {
+        checkPictures(run);
+        const { evidence } = resolveCaption(run.state(), run.session.record);
+        const { columns } = buildCaptionedColumns(run.source(), 'ballots', { evidence });
+        checkSlots(run.source(), columns);
+        for (const id of evidence.citations.flatMap(({ ids }) => ids)) {
+          const { category } = describeMessage(run.state().trace.messages[id - 1].message);
+          const column = columns.columns.find(({ marks }) =>
+            marks.flatMap(listMessageIds).includes(id),
+          );
+          if (!column || (category !== 'prepare' && category !== 'promise')) continue;
+          expect(column.name, run.caption()).toMatch(/^prepare /);
+          citedCount++;
+        }
+      }
+      run.call();
+      run.step(steps);
+      run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });
+      visitStops(run, checkStop);
+      run.call(0, 'put', 'y');
+      visitStops(run, checkStop);
+      expect(citedCount).toBeGreaterThan(0);
+    });
+});
+
+describe.each(PROTOCOL_NAMES)('in %s, a round whose proposer crashes', (protocol) => {
+  for (const [peers, steps] of sampleCases(cross([3, 5], range(6))))
+    test(`keeps its columns, with ${peers} servers and ${steps} events after it began`, {
+      tags: ['slow'],
+    }, () => {
+      const run = openRun({ protocol, peers });
+      const findProposal = () =>
+        run.state().trace.slotEvents.find(({ kind }) => kind === 'proposal');
+      run.call();
+      while (!findProposal()) run.step();
+      run.step(steps);
+      const { server, slot } = findProposal();
+      run.act({ type: 'crash', node: server });
+      const began = run.state().eventIndex;
+      run.goByPhase();
+      checkPictures(run);
+      for (const picture of ['ballots', 'instances']) {
+        const { columns } = buildCaptionedColumns(run.source(), picture, { slot }).columns;
+        const torn = columns
+          .filter(({ isLate }) => isLate)
+          .filter(({ marks }) =>
+            marks.every(({ request }) =>
+              isOutlivedCrash(run.source(), run.state().trace.messages[request?.id - 1], {
+                key: 'crash',
+                began,
+              }),
+            ),
+          );
+        expect(
+          torn.map(({ name }) => name),
+          picture,
+        ).toEqual([]);
+      }
+    });
+});

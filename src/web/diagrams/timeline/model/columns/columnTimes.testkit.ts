@@ -1,9 +1,13 @@
 /* Checks against the trace that columns tell the truth about time. It reads only what a picture shows. */
 
 import { deepStrictEqual } from 'node:assert';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { describeMessage, isRoutineMessage } from '#protocols/registry/presenters';
+import { compareBallots } from '#protocols/shared/ballot';
 import { decodeOperation } from '#protocols/shared/kv/index';
 import { formatAddress } from '#simulator/address';
 import { getText } from '../../types/marks';
+import { getChip, listMessageIds } from './columnParts';
 
 const STATUS_KEY = /^(crash|restart|pause|resume|network|lead) /;
 const DECISION_MARKS = ['decided', 'learned'];
@@ -11,7 +15,7 @@ const DECISION_MARKS = ['decided', 'learned'];
 /** From when to when each fault, repair and won election took place. Only a phase 1 takes time. */
 const listTurningPoints = (columns) =>
   columns.flatMap(({ key, name, firstStep, footer = [], tally }, index) => {
-    if (STATUS_KEY.test(key)) return { name, index, began: firstStep, ended: firstStep };
+    if (STATUS_KEY.test(key)) return { key, name, index, began: firstStep, ended: firstStep };
     if (!getText([footer]).endsWith('is leader')) return [];
     return { name, index, began: firstStep, ended: tally.steps[tally.majority - 1] };
   });
@@ -45,6 +49,39 @@ function listSteps(source, column, mark) {
   return [hasArrived ? message.endEventIndex : message.sentEventIndex];
 }
 
+const getRequest = ({ trace }, mark) => trace.messages[(mark.request ?? mark.message)?.id - 1];
+
+/** Whether this turning point is the crash of a message's sender, and its receiver handled no other while it travelled. */
+export function isOutlivedCrash({ trace, records }, message, { key = '', began }) {
+  if (!message || !key.startsWith('crash')) return false;
+  const { from, to, sentEventIndex, endEventIndex } = message;
+  const isMeanwhile = (step) => sentEventIndex < step && step < endEventIndex;
+  const hasHandledAnother = trace.messages.some(
+    (one) =>
+      one.to === to &&
+      one.fate === 'received' &&
+      isMeanwhile(one.endEventIndex) &&
+      !isRoutineMessage(one.message),
+  );
+  return records.eventAt(began).node === from && isMeanwhile(began) && !hasHandledAnother;
+}
+
+/** "late" stands only where a message has left a gap, and no mark or heading gives a prepare a value. */
+function findFalseWords(source, columns) {
+  return columns.flatMap((column) =>
+    column.marks.flatMap((mark) => {
+      const place = `S${mark.lane} in “${column.name}”`;
+      const text = getText([mark.label ?? []]);
+      const status = (mark.request ?? {}).status;
+      if (text.includes('in flight') && status !== 'pending') return `${place} is not in flight`;
+      const request = getRequest(source, mark);
+      const isPrepare = request && describeMessage(request.message).category === 'prepare';
+      const hasValue = column.heading.flat().some(({ kind }) => kind === 'value');
+      return column.isLate && isPrepare && hasValue ? `${place} gets a value with a prepare` : [];
+    }),
+  );
+}
+
 function findMisplacedMarks(source, columns) {
   const points = listTurningPoints(columns);
   return columns.flatMap((column, at) =>
@@ -54,6 +91,7 @@ function findMisplacedMarks(source, columns) {
           .filter(({ index, began, ended }) =>
             at < index ? step > ended : at > index && step < began,
           )
+          .filter((point) => !isOutlivedCrash(source, getRequest(source, mark), point))
           .map(({ name }) => `S${mark.lane} in “${column.name}” is on the wrong side of “${name}”`),
       ),
     ),
@@ -99,7 +137,7 @@ function findEarlyAnswers(source, columns) {
 
 export function checkTimes(source, { columns }) {
   deepStrictEqual(
-    [...findMisplacedMarks(source, columns), ...findEarlyAnswers(source, columns)],
+    [findMisplacedMarks, findEarlyAnswers, findFalseWords].flatMap((find) => find(source, columns)),
     [],
   );
 }
@@ -125,6 +163,56 @@ export function checkBars(model, { bars, folds, columns }) {
       strangers.map(({ name }) => name),
       [],
       `under the bar of slot ${named}`,
+    );
+  }
+}
+
+/** In *Ballots*, each message and reported vote belongs to the slot that is named above it. */
+export function checkSlots(source, { columns }) {
+  const getSlot = (column) => column?.slotName && Number(column.slotName[0].narrowText);
+  for (const [at, column] of columns.entries()) {
+    const named = columns.slice(0, at + 1).findLast(({ slotName }) => slotName);
+    const slot = getSlot(named ?? columns.find(({ slotName }) => slotName));
+    if (slot === undefined) continue;
+    for (const mark of column.marks) {
+      const place = `S${mark.lane} in “${column.name}”, under slot ${slot}`;
+      if (mark.isReport) {
+        const votes = getSlotFacts(source.snapshot.facts, slot)
+          .ballots.filter(({ acceptors }) => acceptors.includes(mark.lane))
+          .map(({ value }) => getChip(source, value).text);
+        const reported = mark.label.find(({ kind }) => kind === 'value').text;
+        deepStrictEqual(votes.includes(reported), true, `${place} reports ${reported}`);
+      }
+      // A heartbeat that preempts a leader, or tells it several decisions, is about no one slot.
+      if (mark.kind === 'preempted' || mark.kind === 'learned') continue;
+      for (const id of listMessageIds(mark)) {
+        const { slots, coversAllSlots } = describeMessage(source.trace.messages[id - 1].message);
+        deepStrictEqual(coversAllSlots || !slots?.length || slots.includes(slot), true, place);
+      }
+    }
+  }
+}
+
+/** The first rejection of a leader's accept for a higher ballot is never passed off as a late message. */
+export function checkStoppedLeaders(source, { columns }) {
+  const isStopping = ({ kind, answer }, column) => {
+    if (kind !== 'rejected' || !answer || !column.key.startsWith('accept')) return false;
+    const request = getRequest(
+      source,
+      column.marks.find((one) => one.answer === answer),
+    ).message;
+    const { higherBallot } = describeMessage(source.trace.messages[answer.id - 1].message);
+    return compareBallots(higherBallot ?? null, describeMessage(request).ballot) > 0;
+  };
+  const stopping = columns.filter((column) => column.marks.some((one) => isStopping(one, column)));
+  for (const { group, name } of stopping) {
+    const shown = columns.filter(
+      (one) => one.group === group && one.marks.some(({ kind }) => kind === 'rejected'),
+    );
+    deepStrictEqual(
+      shown.some(({ noise }) => noise !== 'message'),
+      true,
+      name,
     );
   }
 }

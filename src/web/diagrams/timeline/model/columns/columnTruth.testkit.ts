@@ -158,17 +158,18 @@ function checkBallotOrder({ trace }, marks) {
   });
   for (const [index, { at, lane, label = [], column }] of timed.entries())
     expect(
-      getText([label]).startsWith('rejected, after '),
+      getText([label]).startsWith('rejected: saw '),
       `the order on S${lane} at ${column.name}`,
     ).toBe(timed.slice(index + 1).some((other) => other.at < at));
 }
 
-/** No phase or fault that began before a deciding vote stands to the right of its star. */
+/** No phase or fault that began before a deciding vote stands to the right of its star, apart from its proposer's crash. */
 function checkStarOrder(columns) {
-  for (const [index, { footer = [], tally, name }] of columns.entries()) {
+  for (const [index, { footer = [], tally, name, proposer }] of columns.entries()) {
     if (!tally || !getText([footer]).startsWith('★')) continue;
     const later = columns
       .slice(index + 1)
+      .filter(({ key, marks }) => !(key.startsWith('crash') && marks[0].lane === proposer))
       .filter(
         ({ key, repliesTo, isLate }) =>
           (repliesTo && !isLate) || /^(crash|pause|network)/.test(key),

@@ -6,6 +6,7 @@ import type { Evidence } from '#engine/narration/facts/evidence';
 import { getMessageSlot } from '#engine/snapshot/messageTitles';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { describeMessage } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { renderPhrase, toPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
@@ -21,7 +22,7 @@ import {
   insertColumn,
   listMessageIds,
 } from './columnParts';
-import { cutAtTurningPoints, IN_FLIGHT_MARK, type TimedMark } from './turningPoints';
+import { cutAtTurningPoints, LATE_MARK, type TimedMark } from './turningPoints';
 
 export function addMessageColumns(
   source: ColumnSource,
@@ -72,24 +73,26 @@ function listMessageColumns(
     const message = getColumnMessage(source, copy);
     const mark = { ...getLook(copy, request), lane: copy.to, request, message };
     const step = request.status === 'delivered' ? request.end.step : sentAt;
-    return { mark, step, standIn: IN_FLIGHT_MARK };
+    return { mark, step, standIn: LATE_MARK };
   });
-  const [sent, ...later] = cutAtTurningPoints(source.trace, sentAt, arrivals);
+  const [sent, ...later] = cutAtTurningPoints(source, first.from, sentAt, arrivals);
   const marks = [...sent.marks];
+  const { hasLeader } = getProtocol(source.snapshot.protocol);
   const vote = reports.find((one) => one.slot === slot) ?? reports[0];
   if (vote) {
     const chip = getChip(source, vote.value);
-    const fullLabel = [[{ text: 'reports' }], [chip]];
+    // A leader's promise covers all slots, and the columns beside it may be about another one.
+    const report = hasLeader ? [chip, { text: `in ${vote.slot}` }] : [chip];
     marks.push({
       kind: 'promised',
       lane: first.from,
-      fullLabel,
-      label: [{ text: 'has' }, chip],
+      fullLabel: [[{ text: 'reports' }], report],
+      label: [{ text: 'has' }, ...report],
       isReport: true,
       isEmphasized: true,
     });
   }
-  const messageSlot = getMessageSlot(first.message);
+  const messageSlot = vote?.slot ?? getMessageSlot(first.message);
   const column: Column = {
     key: `message ${key}`,
     name: `${formatAddress(first.from)} sends ${title}`,

@@ -16,6 +16,7 @@ import {
   hasEndedInPhase1,
   isSupersededElection,
   isUneventfulPrepare,
+  stopsLeader,
 } from './phaseImportance';
 import { isHiddenPhase, listPhaseMarks } from './phaseMarks';
 import {
@@ -59,7 +60,7 @@ export function getPhaseColumn(
   const hasFooter = footer.length > 0;
 
   const noise = result.isCited ? undefined : findNoise(context, entry, position);
-  const usualImportance = result.isCited ? 'cited' : getPhaseImportance(context, phase);
+  const usualImportance = result.isCited ? 'cited' : getPhaseImportance(context, entry);
   const importance = noise ? 'minor' : usualImportance;
   const isSurplus = !hasFooter && marks.every((mark) => mark.kind !== 'rejected');
   const lacksMajority = !tally.isInProgress && countMissing(tally) > 0;
@@ -104,12 +105,10 @@ function getLine(context: BallotContext, { kind, ballot }: BallotPhase): ColumnL
 }
 
 /** What arrives after the decision does not explain it, so it must not fold the columns that do. */
-function findNoise(
-  context: BallotContext,
-  { phase, origin }: PhaseEntry,
-  position: number,
-): Column['noise'] {
+function findNoise(context: BallotContext, entry: PhaseEntry, position: number): Column['noise'] {
+  const { phase, origin } = entry;
   if (isSupersededElection(context, phase.ballot)) return 'election';
+  if (stopsLeader(context, entry)) return undefined;
   const earlier = context.entries.slice(0, position);
   const isTooLate = origin !== null && earlier.some(({ kind }) => kind === 'decisions');
   return isTooLate ? 'message' : undefined;

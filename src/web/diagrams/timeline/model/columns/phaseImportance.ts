@@ -10,16 +10,20 @@ import { compareBallots } from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';
 import type { Column } from '../../types/columns';
 import type { BallotContext } from './ballotContext';
+import type { PhaseEntry, PhaseHistoryEntry } from './phaseHistory';
+import { findHigherBallot } from './phaseTally';
 
 /** Two ballots take this many columns, which a reader can still take in at once. */
 const MAX_EQUAL_PHASES = 4;
 
 export function getPhaseImportance(
   context: BallotContext,
-  phase: BallotPhase,
+  entry: PhaseEntry,
 ): Column['importance'] {
   const { contest } = context;
+  const { phase } = entry;
   const { ballot } = phase;
+  if (stopsLeader(context, entry)) return 'kept';
   // The user may still want to release an accept that is held.
   if (hasAcceptInFlight(context, ballot)) return 'kept';
   if (castsFirstVotes(contest, phase) || isDecisive(contest, ballot)) return 'kept';
@@ -29,6 +33,17 @@ export function getPhaseImportance(
   // The closing caption says why a value has lost.
   const hasLost = contest.choices.some(({ value }) => value !== ballot.ownValue);
   return hasLost ? 'cited' : 'kept';
+}
+
+/** Whether this is the first column in which a leader's accept is rejected for its successor's ballot. */
+export function stopsLeader({ entries }: BallotContext, entry: PhaseEntry): boolean {
+  const { phase } = entry;
+  const isLeadersAccept = phase.kind === 'accept' && phase.ballot.ownValue === null;
+  const showsRejection = (one: PhaseHistoryEntry): boolean =>
+    one.kind === 'phase' &&
+    one.phase === phase &&
+    findHigherBallot(phase, one.responses) !== undefined;
+  return isLeadersAccept && entries.find(showsRejection) === entry;
 }
 
 /**

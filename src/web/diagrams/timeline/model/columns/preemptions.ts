@@ -1,5 +1,5 @@
 import { listBetween } from '#engine/history/traceQueries';
-import { formatAddress } from '#simulator/address';
+import { type Address, formatAddress } from '#simulator/address';
 import type { Column, ColumnsModel } from '../../types/columns';
 import {
   type ColumnSource,
@@ -35,8 +35,7 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
       lastStep: step,
       heading: [],
       marks: [{ lane: server, kind: 'preempted', word: 'preempted', message }],
-      importance: 'minor',
-      noise: 'message',
+      ...rankPreemption(current.columns.slice(0, begun), server),
     };
     // The latest column may have a later decision of this server, and its lane must read in order.
     const learnsLater = current.columns[begun - 1]?.marks.some(
@@ -50,4 +49,17 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
     );
     return { ...added, stretches };
   }, model);
+}
+
+/** A preemption is news, unless its leader had won only in passing, or a rejection has already stopped it. */
+function rankPreemption(
+  earlier: readonly Column[],
+  leader: Address,
+): Pick<Column, 'importance' | 'noise' | 'group'> {
+  const latest = earlier.findLast(({ repliesTo }) => repliesTo === leader);
+  if (latest?.noise === 'election')
+    return { importance: 'minor', noise: 'election', group: latest.group };
+  const wasRejected =
+    latest?.noise === undefined && latest?.marks.some(({ kind }) => kind === 'rejected');
+  return wasRejected ? { importance: 'minor', noise: 'message' } : { importance: 'kept' };
 }

@@ -2,15 +2,21 @@
  * A fault, a repair or an election is a turning point: a reader takes everything to its left as
  * having happened before it. A column whose messages were in flight at one is therefore cut there:
  *
- *          instance 0 X               arrives X
- *   S1   ▸ accepted       crashed
- *   S2     in flight                  accepted
+ *          instance 0 X     partition     arrives X
+ *   S1   ▸ accepted             |
+ *   S2     late                 |         accepted
+ *
+ * The sender's own crash is the exception, since it makes no difference to a message that has left.
  */
 
-import { bisectLeft, bisectRight, groups, max, min, sort } from 'd3-array';
-import type { RunTrace } from '#engine/history/runTrace';
+import { bisectLeft, bisectRight, groups, max, min, range, sort } from 'd3-array';
+import type { TracedMessage } from '#engine/history/runTrace';
 import type { SlotEvent } from '#engine/history/slotTrace';
 import { listBetween } from '#engine/history/traceQueries';
+import type { RunSource } from '#engine/narration/facts/recentEvents';
+import { listMessagesSentAt } from '#engine/narration/facts/traceSelections';
+import { isRoutineMessage } from '#protocols/registry/presenters';
+import type { Address } from '#simulator/address';
 import type { Column, ColumnMark } from '../../types/columns';
 
 const TURNING_POINTS: readonly SlotEvent['kind'][] = [
@@ -24,11 +30,35 @@ const TURNING_POINTS: readonly SlotEvent['kind'][] = [
 
 export const isTurningPoint = ({ kind }: SlotEvent): boolean => TURNING_POINTS.includes(kind);
 
-/** What a request leaves in the column in which it was sent, if it arrives in a later one. */
-export const IN_FLIGHT_MARK: Omit<ColumnMark, 'lane'> = {
-  kind: 'pending',
-  label: [{ text: 'in flight', narrowText: '…' }],
-};
+/** What a request leaves in the column in which it was sent, once it has arrived in a later one. */
+export const LATE_MARK: Omit<ColumnMark, 'lane'> = { kind: 'pending', label: [{ text: 'late' }] };
+
+interface Passage {
+  readonly from: Address;
+  readonly to: Address;
+  readonly sentAt: number;
+  readonly arrivedAt: number;
+}
+
+/** Whether a message's sender crashed while it travelled, and nothing else happened that its arrival would have to follow. */
+export function outlivesSender(source: RunSource, passage: Passage): boolean {
+  const { from, to, sentAt, arrivedAt } = passage;
+  const events = listBetween(source.trace.slotEvents, sentAt + 1, arrivedAt - 1);
+  const [point, ...others] = events.filter(isTurningPoint);
+  const isOnlySendersCrash =
+    point?.kind === 'crash' && point.server === from && others.length === 0;
+  if (!isOnlySendersCrash) return false;
+  return !range(sentAt + 1, arrivedAt).some((step) => isActiveAt(source, to, step));
+}
+
+/** Whether a server receives or sends anything but routine messages in this step. */
+function isActiveAt({ trace, records }: RunSource, server: Address, step: number): boolean {
+  const event = records.eventAt(step);
+  const received = event?.type === 'deliver' ? trace.messages[event.wire - 1] : undefined;
+  const matters = ({ message }: TracedMessage): boolean => !isRoutineMessage(message);
+  if (received?.to === server && matters(received)) return true;
+  return listMessagesSentAt(trace, step).some((sent) => sent.from === server && matters(sent));
+}
 
 export interface TimedMark {
   readonly mark: ColumnMark;
@@ -41,17 +71,20 @@ export type ColumnPiece = Pick<Column, 'firstStep' | 'lastStep' | 'marks'>;
 
 /** Divides the marks of a broadcast so that no piece spans a turning point. The first piece is where it was sent. */
 export function cutAtTurningPoints(
-  { slotEvents }: RunTrace,
+  source: RunSource,
+  sender: Address,
   sentAt: number,
   marks: readonly TimedMark[],
 ): readonly [ColumnPiece, ...ColumnPiece[]] {
   const lastStep = max(marks, ({ step }) => step) ?? sentAt;
-  const points = listBetween(slotEvents, sentAt + 1, lastStep)
+  const points = listBetween(source.trace.slotEvents, sentAt + 1, lastStep)
     .filter(isTurningPoint)
     .map(({ eventIndex }) => eventIndex);
   // The promise that wins an election arrives in the election's own step, and stands before it.
   const countPassed = ({ step }: TimedMark): number => bisectLeft(points, step);
-  const isInTime = (one: TimedMark): boolean => countPassed(one) === 0;
+  const isInTime = (one: TimedMark): boolean =>
+    countPassed(one) === 0 ||
+    outlivesSender(source, { from: sender, to: one.mark.lane, sentAt, arrivedAt: one.step });
   const first: ColumnPiece = {
     firstStep: sentAt,
     lastStep: max(marks.filter(isInTime), ({ step }) => step) ?? sentAt,

@@ -35,8 +35,8 @@ import { wasIgnored } from './rejections';
 import {
   type ColumnPiece,
   cutAtTurningPoints,
-  IN_FLIGHT_MARK,
   isTurningPoint,
+  LATE_MARK,
   type TimedMark,
 } from './turningPoints';
 
@@ -170,7 +170,7 @@ function cutPhase(
   const others = responses
     .filter(({ acceptor }) => acceptor !== server)
     .flatMap((one) => getTimedMark(source, one, options) ?? []);
-  const [first, ...later] = cutAtTurningPoints(source.trace, sentAt, [own, ...others]);
+  const [first, ...later] = cutAtTurningPoints(source, server, sentAt, [own, ...others]);
   // The column stands for the proposal's earlier phases too, unless they lie before a turning point.
   const firstStep = hasTurningPoint(source, eventIndex, sentAt) ? sentAt : eventIndex;
   return [
@@ -199,9 +199,10 @@ function getPieceColumn(
   const isRunning = !isOvertaken && isStillProposing(source, proposal);
   const value = phase?.ballot.proposal?.value ?? proposal.value;
   const hidesValue = options.hidesOwnValues === true && isRunning && phase?.kind === 'prepare';
-  const chip: LabelPart = hidesValue
-    ? { text: 'prepare', tone: 'phase-1' }
-    : getChip(source, value);
+  // A prepare carries no value, so none can be said to arrive with it.
+  const isLatePrepare = isLate && phase?.kind === 'prepare';
+  const chip: LabelPart =
+    hidesValue || isLatePrepare ? { text: 'prepare', tone: 'phase-1' } : getChip(source, value);
 
   // A column says what was true when it ended, and nothing that a later piece brings about.
   const responses = listResponses(phase).filter(({ eventIndex }) => eventIndex <= lastStep);
@@ -213,7 +214,7 @@ function getPieceColumn(
   const about = `${terms.Position} ${slot}, ${state}: ${hidesValue ? 'phase 1' : formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
   // Unlike a late vote, a late promise leaves nothing that a later proposer could adopt.
   const isInVain = isLate && !isRunning && marks.every(({ kind }) => kind === 'promised');
-  const detail: Label = isLate ? [{ text: 'arrives' }, chip] : [chip];
+  const detail: Label = isLate ? [{ text: 'late' }, chip] : [chip];
   return {
     key: `unfinished ${slot} ${proposal.eventIndex}${piece === pieces[0] ? '' : ` ${firstStep}`}`,
     roundKey: isLast && !isOvertaken ? getRoundKey(slot, server) : undefined,
@@ -258,7 +259,7 @@ function getTimedMark(
   if (!mark) return null;
   const standIn = lostRequest
     ? { ...getLostMark(lostRequest), message: getColumnMessage(source, lostRequest) }
-    : IN_FLIGHT_MARK;
+    : LATE_MARK;
   if (!request || !showsMessages) return { mark, step: eventIndex, standIn };
   const answer = reply ? getJourney(refresh(source, reply), source) : undefined;
   const journeys = { request: getJourney(request, source), answer };
@@ -277,7 +278,7 @@ function getLateMark(source: ColumnSource, response: AcceptorResponse): TimedMar
   const request = refresh(source, response.request as TracedMessage);
   if (request.fate === 'crashed') return null;
   const about = { lane: request.to, message: getColumnMessage(source, request) };
-  const standIn = IN_FLIGHT_MARK;
+  const standIn = LATE_MARK;
   if (request.fate !== 'received')
     return { mark: { ...about, ...getLostMark(request) }, step: request.sentEventIndex, standIn };
   const reply = findReply(source, request);

@@ -1,0 +1,62 @@
+/*
+ * A leader's election serves all slots, so it belongs to a slot's contest only if the slot had to
+ * wait for it. A caption may cite another one. Drawn as an election, its promises report what they
+ * hold for the slot above them, and the new leader is not seen to ignore a vote of another slot.
+ */
+
+import type { TracedMessage } from '#engine/history/runTrace';
+import { type Contest, findElection } from '#engine/narration/facts/contest';
+import type { RunSource } from '#engine/narration/facts/recentEvents';
+import { describeMessage } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
+
+/** The slot's contest, extended to the elections of the cited messages. Null if there is neither. */
+export function addCitedElections(
+  source: RunSource,
+  slot: number,
+  contest: Contest | null,
+  citedIds: readonly number[],
+): Contest | null {
+  if (!getProtocol(source.snapshot.protocol).hasLeader) return contest;
+  const prepares = citedIds.flatMap((id) => findPrepare(source, id) ?? []);
+  return prepares.reduce(
+    (current, prepare) => addElection(source, slot, current, prepare),
+    contest,
+  );
+}
+
+/** The message itself if it is a prepare, or the prepare that it answers with a promise. */
+function findPrepare(
+  { trace, records, eventIndex }: RunSource,
+  id: number,
+): TracedMessage | undefined {
+  const cited = trace.messages[id - 1];
+  if (!cited || cited.sentEventIndex > eventIndex) return undefined;
+  const { category } = describeMessage(cited.message);
+  if (category === 'prepare') return cited;
+  const cause = category === 'promise' ? records.eventAt(cited.sentEventIndex) : undefined;
+  return cause?.type === 'deliver' ? trace.messages[cause.wire - 1] : undefined;
+}
+
+function addElection(
+  source: RunSource,
+  slot: number,
+  contest: Contest | null,
+  prepare: TracedMessage,
+): Contest | null {
+  const known = contest?.ballots.find(({ messages }) =>
+    messages.some(({ id }) => id === prepare.id),
+  );
+  if (contest && known)
+    return { ...contest, firstEvent: Math.min(contest.firstEvent, known.startedAt) };
+
+  const election = findElection(source, prepare);
+  if (!election) return contest;
+  if (!contest) return { ...election, slot };
+  return {
+    ...contest,
+    firstEvent: Math.min(contest.firstEvent, election.firstEvent),
+    lastEvent: Math.max(contest.lastEvent, prepare.sentEventIndex),
+    ballots: [...contest.ballots, ...election.ballots].sort((a, b) => a.startedAt - b.startedAt),
+  };
+}
