@@ -1,3 +1,4 @@
+import { cross } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import {
   createExperimentScenario,
@@ -5,22 +6,30 @@ import {
   playExperiment,
 } from '#engine/session/experiments/experiments';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { hasPanel } from '../../types/columns';
 import { getText } from '../../types/marks';
-import { checkBars, checkTimes } from './columnTimes.testkit';
+import { checkBars, checkSlots, checkTimes } from './columnTimes.testkit';
 
 const BOXES = [PICTURE_BOXES['1366×768'], { width: 1620, height: 700, em: 16 }];
 
-function playToEnd(experiment, protocol, peers) {
+function openExperiment(experiment, protocol, peers) {
   const run = openRun({ protocol });
   playExperiment(run.session, createExperimentScenario(experiment, { protocol, peers }));
   run.session.playback.pause();
+  return run;
+}
+
+function playToEnd(experiment, protocol, peers) {
+  const run = openExperiment(experiment, protocol, peers);
   run.session.playback.goToEnd();
   return run;
 }
+
+const findExperiment = (protocol, title) =>
+  getExperiments(protocol).find((one) => one.title === title);
 
 describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
   const experiments = [3, 5].flatMap((peers) =>
@@ -38,6 +47,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           const layout = timeline.columns;
           checkTimes(run.source(), model);
           checkBars(model, layout);
+          if (picture === 'ballots') checkSlots(run.source(), model);
           const panels = layout.columns.filter(({ column }) => hasPanel(column));
           expect(panels.length, picture).toBeLessThanOrEqual(8);
 
@@ -55,3 +65,31 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     },
   );
 });
+
+test.each(cross(['multi', 'pmmc'], [3, 5]))(
+  'in %s with %i servers, Split the network ends by showing how the old leader is stopped',
+  (protocol, peers) => {
+    const run = playToEnd(findExperiment(protocol, 'Split the network'), protocol, peers);
+    run.session.choosePicture('ballots');
+    for (const box of Object.values(PICTURE_BOXES)) {
+      const { columns } = layOutSandboxTimeline(run.session, box).columns;
+      const kinds = columns.flatMap(({ marks }) => marks.map(({ mark }) => mark.kind));
+      expect(kinds.filter((kind) => kind === 'rejected' || kind === 'preempted')).not.toEqual([]);
+    }
+  },
+);
+
+test.each(['Race two proposers', 'Crash the proposer'])(
+  'in “%s”, the columns of Ballots have their last places at every stop',
+  (title) => {
+    const run = openExperiment(findExperiment('basic', title), 'basic', 3);
+    run.session.choosePicture('ballots');
+    const stops = [];
+    visitStops(run, () => {
+      const layout = layOutSandboxTimeline(run.session, PICTURE_BOXES['1440×900']).columns;
+      stops.push(layout?.columns.map(({ x }) => x.toFixed(2)) ?? []);
+    });
+    expect(new Set(stops.map(({ length }) => length)).size).toBeGreaterThan(2);
+    expect(stops).toEqual(stops.map(({ length }) => stops.at(-1).slice(0, length)));
+  },
+);
