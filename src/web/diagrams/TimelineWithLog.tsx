@@ -13,6 +13,8 @@ interface TimelineWithLogProps {
   readonly room?: TimelineRoom;
   renderTimeline(rows: SharedRows): ReactNode;
   renderLog(rows: SharedRows): ReactNode;
+  /** What lies over the edge between the two. */
+  renderEdge?(rows: SharedRows): ReactNode;
 }
 
 const PROBE_WIDTH_EM = 10;
@@ -61,6 +63,7 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
         <span ref={probe} className="timeline-probe" style={{ width: `${PROBE_WIDTH_EM}em` }} />
         {props.renderTimeline(rows)}
         {props.renderLog(rows)}
+        {props.renderEdge?.(rows)}
       </div>
     </div>
   );

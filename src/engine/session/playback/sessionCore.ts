@@ -24,6 +24,7 @@ import type { Scenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import type { SelectionTarget } from '../../snapshot/selectionTarget';
 import { getPropertyStatement } from '../../snapshot/violations';
+import { type EdgeChoices, NO_EDGE_CHOICES } from '../state/edgeChoices';
 import { FOLLOWING, getRemainingLookBack } from '../state/lookBack';
 import { DEFAULT_PREFERENCES, type PreferenceStorage } from '../state/preferences';
 import { DEFAULT_REQUEST_OPTIONS } from '../state/requestOptions';
@@ -77,7 +78,7 @@ export function createSessionCore(
     player: 'ready',
     playing: false,
     keepsSending: false,
-    hasWideLog: false,
+    edgeChoices: NO_EDGE_CHOICES,
     isPlayedByHand: false,
     requestOptions: DEFAULT_REQUEST_OPTIONS,
     work: null,
@@ -181,6 +182,10 @@ export function createSessionCore(
     store.setState({ getCurrentSlot: deferCurrentSlot(store.getState().selection) });
   }
 
+  function chooseEdge(change: Partial<EdgeChoices>): void {
+    store.setState(({ edgeChoices }) => ({ edgeChoices: { ...edgeChoices, ...change } }));
+  }
+
   store.subscribe((now, before) => {
     if (now.playing && now.isPlayedByHand) store.setState({ isPlayedByHand: false });
     const lookBack = getRemainingLookBack(now, before);
@@ -254,13 +259,13 @@ export function createSessionCore(
   /** @returns a function that reopens the current run, with its branches and undo history */
   function keepRun(): () => void {
     const [kept, restoreBranches] = [branch, branchManager.save()];
-    const { scenario, scenarioId, speed, breakpoints, lesson } = store.getState();
+    const { scenario, scenarioId, speed, breakpoints, lesson, edgeChoices } = store.getState();
     return () => {
       pause();
       branch = kept;
       restoreBranches();
       showNewRun(scenario, scenarioId);
-      store.setState({ speed, breakpoints, lesson });
+      store.setState({ speed, breakpoints, lesson, edgeChoices });
       show();
     };
   }
@@ -286,7 +291,7 @@ export function createSessionCore(
         lesson: { ...lesson, stepping },
         work: null,
         keepsSending: false,
-        hasWideLog: false,
+        edgeChoices: NO_EDGE_CHOICES,
         // Breakpoints are kept when the same scenario is reopened.
         breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
         selection: null,
@@ -314,6 +319,7 @@ export function createSessionCore(
     rest,
     deferCurrentSlot,
     changeView,
+    chooseEdge,
     publishMove,
     moveCursor,
     pause,

@@ -9,6 +9,7 @@ import { openNewRun } from '#engine/session/sandbox/newRun';
 import { listNamedSlots } from '#engine/session/views/namedSlots';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { NO_OP } from '#protocols/shared/value';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
@@ -28,9 +29,9 @@ const EM = 14;
 const SLOW = { tags: ['slow'] };
 
 /** The log's width in whole em, in a picture of each of these widths. */
-function measure({ session, state }) {
+function measure({ state }, hasDetails = false) {
   const labels = getProtocolLabels(state().snapshot.protocol);
-  const log = getLogMeasures(state(), session.record, { labels, toggled: {}, isDetailed: false });
+  const log = getLogMeasures(state(), { labels, toggled: {}, isDetailed: false }, hasDetails);
   return [42, 63, 73, 83, 110].map((width) => {
     const box = { width: width * EM, height: HEIGHT };
     return Math.round(
@@ -38,8 +39,9 @@ function measure({ session, state }) {
     );
   });
 }
-const USUAL = [21, 22, 28, 38, 55];
-const WIDE = [21, 32, 37, 38, 55];
+const USUAL = [21, 22, 24, 28, 37];
+const WIDE = [21, 32, 37, 38, 38];
+const getWider = (a, b) => a.map((width, i) => Math.max(width, b[i]));
 
 function expectNamedSlotsInView(run): void {
   const named = [...run.caption().matchAll(/(?:instance|slot) (\d+)/gi)].map(([, slot]) => +slot);
@@ -98,24 +100,31 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
     );
 
   for (const experiment of sampleCases(getExperiments(protocol)))
-    test(`is one in “${experiment.title}”, until the user sends a request`, SLOW, () => {
-      const run = openRun({ protocol, peers: 3 });
-      playExperiment(
-        run.session,
-        createExperimentScenario(experiment, run.state().scenario.cluster),
-      );
-      const edge = measure(run);
-      run.session.playback.pause();
-      for (const _ of range(12)) {
-        run.session.playback.nextPhase();
+    test(
+      `is one in “${experiment.title}”, and the user’s requests never narrow the log`,
+      SLOW,
+      () => {
+        const run = openRun({ protocol, peers: 3 });
+        playExperiment(
+          run.session,
+          createExperimentScenario(experiment, run.state().scenario.cluster),
+        );
+        const edge = measure(run);
+        run.session.playback.pause();
+        for (const _ of range(12)) {
+          run.session.playback.nextPhase();
+          expect(measure(run)).toEqual(edge);
+        }
+        crash(run, 2);
+        run.goByPhase(5);
         expect(measure(run)).toEqual(edge);
-      }
-      crash(run, 2);
-      run.goByPhase(5);
-      expect(measure(run)).toEqual(edge);
-      run.call();
-      expect(measure(run)).toEqual(USUAL);
-    });
+        for (const value of ['y', 'z']) {
+          run.call(0, 'put', value);
+          run.goByPhase(5);
+          expect(measure(run)).toEqual(getWider(edge, USUAL));
+        }
+      },
+    );
 
   test('stays wide through an outage under Keep sending, and shows five slots', SLOW, () => {
     const run = openBusySandbox({ protocol });
@@ -131,36 +140,40 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
   });
 });
 
-test('Keep sending widens the log until a request is sent by hand, or a new run begins', () => {
+test('Keep sending widens the log for the rest of the run, also once that is brought back', () => {
   const run = openRun({});
-  const switchOnAndOff = () => [true, false].map(run.session.playback.setKeepSending);
   expect(measure(run)).toEqual(USUAL);
-  switchOnAndOff();
+  [true, false].map(run.session.playback.setKeepSending);
   crash(run, 3);
-  expect(measure(run)).toEqual(WIDE);
   run.call();
-  expect(measure(run)).toEqual(USUAL);
-  switchOnAndOff();
   expect(measure(run)).toEqual(WIDE);
+  run.session.actions.undo();
+  expect(measure(run)).toEqual(WIDE);
+  const reopen = run.session.keepRun();
   openNewRun(run.session, {});
   expect(measure(run)).toEqual(USUAL);
+  reopen();
+  expect(measure(run)).toEqual(WIDE);
 });
 
-test('under Keep sending, a no-op takes the width for its three bands, once', SLOW, () => {
+test('a dragged edge stays until it is reset, and Details keeps its own', () => {
+  const run = openRun({});
+  run.session.chooseEdge({ draggedShare: 0.3 });
+  [true, false].map(run.session.playback.setKeepSending);
+  run.call();
+  expect(measure(run)).toEqual([16, 19, 22, 25, 33]);
+  expect(measure(run, true)).toEqual([21, 32, 37, 38, 55]);
+  run.session.chooseEdge({ draggedShare: null });
+  expect(measure(run)).toEqual(WIDE);
+});
+
+test('under Keep sending, the edge stays through a no-op', SLOW, () => {
   const run = openBusySandbox({ protocol: 'basic' });
   run.playRequests(4);
   run.awaitMessage('promise');
   crash(run, run.state().trace.attempts.at(-1).server);
-  const edges = [measure(run)];
-  let bandCount = 0;
-  run.playRequests(2, () => {
-    const edge = measure(run);
-    if (`${edge}` !== `${edges.at(-1)}`) edges.push(edge);
-    if (!run.caption().startsWith('A no-op filled')) return;
-    bandCount ||= layOutSandboxTimeline(run.session, PICTURE_BOXES['1280×720']).bands.length;
-  });
-  expect(edges).toEqual([WIDE, USUAL, WIDE]);
-  expect(bandCount).toBe(3);
+  run.playRequests(2, () => expect(measure(run)).toEqual(WIDE));
+  expect(run.state().trace.attempts.map(({ ownValue }) => ownValue)).toContain(NO_OP);
 });
 
 test('a single event’s slot counts as named, also if it is not the current one', () => {

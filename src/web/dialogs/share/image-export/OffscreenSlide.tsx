@@ -70,7 +70,7 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
       )}
       <div className="slide-body" data-own-run={showsTimeline}>
         {showsTimeline ? (
-          <BareTimelineAndLog isStacked={false} />
+          <BareTimelineAndLog isStacked={false} isExport />
         ) : (
           <SlideFigure
             {...display}
