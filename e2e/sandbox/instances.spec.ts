@@ -359,7 +359,7 @@ test('the timeline has its new width in the same render that moves the log’s e
   const keepSending = page.getByRole('switch', { name: 'Keep sending' });
   await keepSending.click();
   await keepSending.click();
-  await sandbox.button('Put').click();
+  await page.getByRole('separator', { name: 'Log width' }).press('ArrowRight');
   await expect.poll(() => errors.jsonValue()).toEqual([0, 0]);
 });
 
