@@ -72,7 +72,7 @@ function findFalseWords(source, columns) {
     column.marks.flatMap((mark) => {
       const place = `S${mark.lane} in “${column.name}”`;
       const text = getText([mark.label ?? []]);
-      const status = (mark.request ?? {}).status;
+      const status = mark.request?.status;
       if (text.includes('in flight') && status !== 'pending') return `${place} is not in flight`;
       const request = getRequest(source, mark);
       const isPrepare = request && describeMessage(request.message).category === 'prepare';
