@@ -19,6 +19,9 @@ export const FIGURE_NAMES = [
   'crossed-writes',
   'one-log',
   'instances',
+  'raft-same-history',
+  'raft-same-election',
+  'byzantine-quorums',
 ] as const;
 
 export type FigureName = (typeof FIGURE_NAMES)[number];
