@@ -7,13 +7,19 @@ const DRAWN = {
     'One decision': ['Ann', 'last seat: free'],
   },
   'course/14-neighbours': {
-    'Two-phase commit has a veto': ['coordinator', 'commit?', 'yes', 'no', 'aborts'],
+    'Two-phase commit has a veto': ['coordinator', 'voted yes', 'voted no', 'abort'],
     'A yes is binding': ['yes', 'voted yes,', 'data locked'],
     'Two-phase commit blocks': ['crashed', '× dropped', 'blocked', 'data locked'],
-    'A Raft log beside a Paxos log': ['gap', 'term 1', 'term 2', 'Y', 'Z'],
-    'An election in Raft': ['last term 1', 'term is 2', '★', 'W', 'Y'],
+    'The same history in Raft': ['gap', 'term 1', 'refuses Y', 'X'],
+    'The same election in Raft': ['my log is empty', 'I have', '★', 'W'],
     'A snapshot replaces the log': ['crashed', 'k=a', 'k=c', 'snapshot', 'store k: c'],
     'State transfer': ['I need slot 1', 'slots 1–3', 'slot 4', 'key k', 'k=d✓✓ appliedd'],
+    'Quorums that survive a liar': ['lies', 'honest', 'has 3 votes', 'has only 2 votes'],
+  },
+  // An earlier version of the lesson.
+  'course/14-any-server-leads&slide=1': {
+    'A Raft log beside a Paxos log': ['gap', 'term 1', 'term 2', 'Y', 'Z'],
+    'An election in Raft': ['last term 1', 'term is 2', '★', 'W', 'Y'],
   },
 };
 

@@ -42,6 +42,24 @@ const RAFT_ELECTION: SlideText = {
     'A Raft leader fetches nothing from its voters, so S1 would overwrite Z. Every majority includes a server that holds Z, and that server refuses to elect S1.\n\nS1 asks in a new term, 3, but what counts here is the term of its last entry (section 5.4.1). Only S3 can win now, and it then replaces S1’s X and Y. Both algorithms rely on the overlap of two majorities.',
 };
 
+const SAME_HISTORY: SlideText = {
+  heading: 'The same history in Raft',
+  figure: 'raft-same-history',
+  values: ['W', 'X', 'Y'],
+  text: 'The same messages in **Raft**, which calls a ballot a **term**. S2 lacks **X**, so it refuses **Y**: a Raft log never has a gap.',
+  notes:
+    'A Raft follower takes an entry only if it has the one before it, so the leader has to send X again first. W is on a majority in both logs: Paxos calls it chosen, and Raft committed.\n\nSee Ongaro and Ousterhout, 2014, section 5.3.',
+};
+
+const SAME_ELECTION: SlideText = {
+  heading: 'The same election in Raft',
+  figure: 'raft-same-election',
+  values: ['W', 'X', 'Y'],
+  text: 'The same election in Raft. S2 refuses its vote, because S3’s log is behind its own. Only a server that holds **W** can win.',
+  notes:
+    'Every majority includes a server that holds W, and that server votes only for a log as up to date as its own. So S2 will win instead, with S3’s vote, and then send W to S3.\n\nSee section 5.4.1. Both algorithms rely on the overlap of two majorities.',
+};
+
 const SNAPSHOTS: readonly SlideText[] = [
   {
     heading: 'A snapshot replaces the log',
@@ -104,9 +122,18 @@ const BYZANTINE: SlideText = {
     'For one liar, that is four servers and quorums of three. With unbounded delays, no algorithm can do with fewer servers. PBFT also authenticates messages.\n\nSee Castro and Liskov, 1999.',
 };
 
+const BYZANTINE_QUORUMS: SlideText = {
+  heading: 'Quorums that survive a liar',
+  figure: 'byzantine-quorums',
+  values: ['apple', 'banana'],
+  text: '**PBFT** survives one liar with four servers and quorums of three. Two quorums share two servers, and the honest one votes only once.',
+  notes:
+    'For f liars, Practical Byzantine Fault Tolerance needs 3f + 1 servers and quorums of 2f + 1. Paxos needs only 2f + 1 servers for f crashes. PBFT’s servers also compare what the leader told them.\n\nWith unbounded delays, no algorithm can do with fewer servers. PBFT also authenticates messages. See Castro and Liskov, 1999.',
+};
+
 export const BEYOND_PAXOS: CoursePart = {
   title: 'Beyond Paxos',
-  playlist: 'beyond-paxos',
+  playlist: 'beyond-paxos-2',
   lessons: [
     {
       title: 'Paxos and its neighbours',
@@ -115,10 +142,11 @@ export const BEYOND_PAXOS: CoursePart = {
       scenarios: [
         'course/14-neighbours',
         'course/14-neighbours-commit',
-        'course/14-any-server-leads',
-        'course/14-neighbours-flp',
-        'course/14-neighbours-byzantine',
         'course/14-neighbours-exercise',
+        'course/14-one-history',
+        'course/14-lagging-candidate',
+        'course/14-slow-leader',
+        'course/14-neighbours-byzantine',
       ],
       formerly: [
         {
@@ -138,21 +166,38 @@ export const BEYOND_PAXOS: CoursePart = {
             'course/14-neighbours-byzantine': BYZANTINE,
           },
         },
+        {
+          scenarios: [
+            'course/14-neighbours',
+            'course/14-neighbours-commit',
+            'course/14-any-server-leads',
+            'course/14-neighbours-flp',
+            'course/14-neighbours-byzantine',
+            'course/14-neighbours-exercise',
+          ],
+          textAfter: {
+            'course/14-neighbours': TWO_PHASE_COMMIT,
+            'course/14-neighbours-commit': RAFT_LOG,
+            'course/14-any-server-leads': [RAFT_ELECTION, RAFT],
+            'course/14-neighbours-flp': [FLP, ...SNAPSHOTS],
+            'course/14-neighbours-byzantine': BYZANTINE,
+          },
+        },
       ],
       textAfter: {
         'course/14-neighbours': TWO_PHASE_COMMIT,
-        'course/14-neighbours-commit': RAFT_LOG,
-        'course/14-any-server-leads': [RAFT_ELECTION, RAFT],
-        'course/14-neighbours-flp': [FLP, ...SNAPSHOTS],
-        'course/14-neighbours-byzantine': BYZANTINE,
+        'course/14-one-history': SAME_HISTORY,
+        'course/14-lagging-candidate': [SAME_ELECTION, RAFT],
+        'course/14-slow-leader': [FLP, ...SNAPSHOTS],
+        'course/14-neighbours-byzantine': BYZANTINE_QUORUMS,
       },
       sections: [
         { title: 'Transactions', slide: 2 },
-        { title: 'Raft', slide: 9 },
-        { title: 'Delays', slide: 14 },
-        { title: 'Long logs', slide: 17 },
-        { title: 'Lies', slide: 19 },
-        { title: 'Exercise', slide: 22 },
+        { title: 'Exercise', slide: 9 },
+        { title: 'Raft', slide: 10 },
+        { title: 'Delays', slide: 16 },
+        { title: 'Long logs', slide: 19 },
+        { title: 'Lies', slide: 21 },
       ],
       recap: [
         'Two-phase commit has a veto and is safe, but can block. Paxos has no veto, but can keep the decision available.',

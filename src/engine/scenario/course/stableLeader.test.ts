@@ -20,13 +20,14 @@ const AFTER_BOTH_REPLIES = {
   'It waits for a third vote': all({ leader: 'S1' }, slot('S1', 1, 'accepted', 'X')),
   'It steps down': { leader: null },
 };
-const hasNewAcceptors = (slot) => ({
-  configuration: { peer: 'S1', slot, acceptors: ['S4', 'S5', 'S6'] },
+const hasNewAcceptors = (peer, slot) => ({
+  configuration: { peer, slot, acceptors: ['S4', 'S5', 'S6'] },
 });
-const firstWithNewAcceptors = (slot) => all(hasNewAcceptors(slot), not(hasNewAcceptors(slot - 1)));
+const firstWithNewAcceptors = (slot) =>
+  all(hasNewAcceptors('S2', slot), not(hasNewAcceptors('S2', slot - 1)));
 /** The election took four messages. */
 const afterElection = (count) => ({ sent: { is: 4 + count } });
-const decisionTo = (to) => ({ sent: { kind: 'decision', to, atLeast: 1 } });
+const proposesSlot2 = (from) => ({ sent: { kind: 'propose', from, seq: 2, atLeast: 1 } });
 
 /** For each question of a scenario, what each option predicts for the next slide. */
 const PREDICTIONS = {
@@ -93,18 +94,35 @@ const PREDICTIONS = {
   '12-leader-garbage-collection-five': [
     { None: firstKept(1), 'Slots 1 to 3': firstKept(4), 'Slots 1 to 4': firstKept(5) },
   ],
-  '13-roles': [
+  '13-scouts-and-commanders': [
     {
-      'The acceptors': decisionTo(['S3', 'S4', 'S5']),
-      'The replica': decisionTo('S1'),
-      'Every server': all(decisionTo('S1'), decisionTo('S3')),
+      'It is lost': not(proposesSlot2('S2')),
+      'S3 moves it to slot 2': asked('S3', 2, 'Y'),
+      'S2 proposes it for slot 2': proposesSlot2('S2'),
+    },
+    {
+      'Yes: S3 wants Y too': chosen(2),
+      'Yes: S4 is the active leader': chosen(2),
+      'No: S4 is preempted': all(not(chosen(2)), promised('S7', '1.S3')),
     },
   ],
-  '13-change-after-window': [
+  '13-replacing-an-acceptor': [
     {
-      Neither: all(applied('S1', 0), applied('S2', 0)),
-      'Only S1': all(applied('S1', 1), applied('S2', 0), firstWithNewAcceptors(3)),
-      Both: all(applied('S1', 1), applied('S2', 1)),
+      'To S3–S5, as S2 did': not(hasNewAcceptors('S1', 2)),
+      'To S4–S6': all(hasNewAcceptors('S1', 2), proposesSlot2('S1')),
+      'Nowhere: slot 2 is taken': not(proposesSlot2('S1')),
+    },
+  ],
+  '13-window-of-two': [
+    {
+      'Slot 2': firstWithNewAcceptors(2),
+      'Slot 3': firstWithNewAcceptors(3),
+      'Slot 4': not(hasNewAcceptors('S2', 3)),
+    },
+    {
+      'Accepts to S3, S4 and S5': { sent: { kind: 'p2a', to: 'S3', seq: 3, atLeast: 1 } },
+      'Accepts to S4, S5 and S6': { sent: { kind: 'p1a', to: 'S6', is: 0 } },
+      'Prepares to S4, S5 and S6': promised('S6', '0.S2'),
     },
   ],
 };

@@ -32,10 +32,31 @@ const LAB_NAMES: SlideText = {
     'These are the names in DSLabs lab 3. The course keeps saying chosen for a majority of votes in one ballot, and decided for what one server knows.',
 };
 
+const PMMC_AND_DSLABS: SlideText = {
+  heading: 'DSLabs simplifies PMMC',
+  text: `Both use the same ballots, majorities and two phases.
+
+## PMMC
+- Each role is a process.
+- Scouts and commanders are threads.
+- A replica picks the slot.
+- A preempted leader retries, or pings.
+- The acceptors can be replaced.
+
+## DSLabs
+- Each server has all three roles.
+- One thread keeps their tallies.
+- The leader picks the slot.
+- A preempted leader follows the winner.
+- The servers never change.`,
+  notes:
+    'A scout or a commander is only a ballot and a set of replies, so a few fields can replace it. Heartbeats take the place of pings. Next: replacing an acceptor, which only PMMC does.\n\nAll replies then reach one handler, which must match them to requests as in lesson 11. Classes for scouts and commanders would enlarge the state space of the search tests.',
+};
+
 export const STABLE_LEADER: CoursePart = {
   title: 'A stable leader',
   lab: 'CS 505, DSLabs',
-  playlist: 'stable-leader',
+  playlist: 'stable-leader-2',
   lessons: [
     {
       title: 'A stable leader skips phase 1',
@@ -195,12 +216,12 @@ export const STABLE_LEADER: CoursePart = {
       title: 'PMMC and reconfiguration',
       summary: 'How does Paxos Made Moderately Complex differ from DSLabs, and what is WINDOW for?',
       scenarios: [
-        'course/13-roles',
-        'course/13-two-leaders',
-        'course/13-pmmc-lab',
-        'course/13-change-at-once',
-        'course/13-change-after-window',
-        'course/13-pmmc-exercise',
+        'course/13-scouts-and-commanders',
+        'course/13-waiting-leader',
+        'course/13-replacing-an-acceptor',
+        'course/13-two-values-exercise',
+        'course/13-two-majorities',
+        'course/13-window-of-two',
       ],
       formerly: [
         [
@@ -219,14 +240,23 @@ export const STABLE_LEADER: CoursePart = {
           'course/13-reconfiguration-window',
           'course/13-pmmc-exercise',
         ],
+        [
+          'course/13-roles',
+          'course/13-two-leaders',
+          'course/13-pmmc-lab',
+          'course/13-change-at-once',
+          'course/13-change-after-window',
+          'course/13-pmmc-exercise',
+        ],
       ],
+      textAfter: { 'course/13-waiting-leader': PMMC_AND_DSLABS },
       sections: [
         { title: 'The three roles', slide: 2 },
-        { title: 'Dueling leaders', slide: 8 },
-        { title: 'A DSLabs server', slide: 11 },
-        { title: 'New acceptors', slide: 14 },
-        { title: 'The window', slide: 20 },
-        { title: 'Exercise', slide: 25 },
+        { title: 'Two leaders', slide: 7 },
+        { title: 'PMMC and DSLabs', slide: 11 },
+        { title: 'New acceptors', slide: 12 },
+        { title: 'Exercise', slide: 15 },
+        { title: 'The window', slide: 16 },
       ],
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',

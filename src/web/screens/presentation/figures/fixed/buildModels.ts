@@ -4,6 +4,7 @@ import type {
   CardRow,
   ClusterModel,
   MessageModel,
+  QuorumModel,
   ServerModel,
   TextLine,
   TextPart,
@@ -39,6 +40,8 @@ export interface FixedMessage {
   readonly category: MessageCategory;
   readonly words: Words;
   readonly isDropped?: boolean;
+  /** In a cluster, a message is otherwise still in flight. */
+  readonly hasArrived?: boolean;
 }
 
 const describeMessage = ({ from, to, words, isDropped }: FixedMessage, sender?: string): string =>
@@ -92,14 +95,15 @@ export function buildCluster(
     };
   };
   const toMessage = (message: FixedMessage, id: number): MessageModel => {
-    const { from, to, category, words, isDropped } = message;
+    const { from, to, category, words, isDropped, hasArrived } = message;
+    const stateUnlessDropped = hasArrived ? 'delivered' : 'in-flight';
     return {
       id,
       from,
       to,
       category,
       accessibleName: describeMessage(message, clients.find((one) => one.id === from)?.name),
-      state: isDropped ? 'dropped' : 'in-flight',
+      state: isDropped ? 'dropped' : stateUnlessDropped,
       isMinor: false,
       lines: [toLine(words), ...(isDropped ? [FATE_LINES.dropped] : [])],
     };
@@ -116,6 +120,16 @@ export function buildCluster(
     chosen: [],
     violation: null,
   };
+}
+
+/** A ground in a value's colour, labelled with that value and `remark`. */
+export function buildQuorum(
+  servers: readonly number[],
+  value: LogValue,
+  remark: string,
+): QuorumModel {
+  const label = toLine([value, remark]);
+  return { servers, label, namingLabel: label, styleIndex: value.styleIndex };
 }
 
 export interface FixedArrow extends FixedMessage {

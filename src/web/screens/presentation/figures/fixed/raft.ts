@@ -1,12 +1,16 @@
 import type { LogValue } from '../../../../diagrams/log/types';
 import { buildLog, buildTimeline, EMPTY, emphasize, type FixedCell } from './buildModels';
 
-const W = { text: 'W', styleIndex: 0 };
-const X = { text: 'X', styleIndex: 1 };
-const Y = { text: 'Y', styleIndex: 2 };
+export const W = { text: 'W', styleIndex: 0 };
+export const X = { text: 'X', styleIndex: 1 };
+export const Y = { text: 'Y', styleIndex: 2 };
 const Z = { text: 'Z', styleIndex: 3 };
 
-const vote = (value: LogValue): FixedCell => ({ kind: 'accepted', value, status: 'ballot 1.S1' });
+export const vote = (value: LogValue): FixedCell => ({
+  kind: 'accepted',
+  value,
+  status: 'ballot 1.S1',
+});
 
 /** The log of `course/14-any-server-leads`, just before S1 crashes. */
 export const PAXOS_LOG = buildLog({
@@ -18,7 +22,7 @@ export const PAXOS_LOG = buildLog({
   ],
 });
 
-const entry = (value: LogValue, term: number): FixedCell => ({
+export const entry = (value: LogValue, term: number): FixedCell => ({
   kind: 'accepted',
   value,
   status: `term ${term}`,

@@ -1,37 +1,32 @@
-import { buildCluster, buildTimeline, type FixedCard } from './buildModels';
+import { buildCluster, type FixedCard } from './buildModels';
 
 /** In the colours of the lesson's runs. */
 const COMMIT = { text: 'commit', styleIndex: 0 };
 const ABORT = { text: 'abort', styleIndex: 1 };
 
-export const VETO = buildTimeline(
+const NEEDS_ALL = { words: ['needs a yes', 'from all 3'], tone: 'phase-1' } as const;
+
+export const VETO = buildCluster(
   [
-    { from: 1, to: 2, steps: [0, 1], category: 'prepare', words: ['can you'], detail: ['commit?'] },
-    { from: 1, to: 3, steps: [0, 2], category: 'prepare', words: ['can you'], detail: ['commit?'] },
-    { from: 2, to: 1, steps: [1, 3], category: 'promise', words: ['yes'] },
-    { from: 3, to: 1, steps: [2, 4], category: 'reject', words: ['no'] },
-    { from: 1, to: 2, steps: [4, 5], category: 'decided', words: [ABORT] },
-    { from: 1, to: 3, steps: [4, 6], category: 'decided', words: [ABORT] },
+    {
+      tag: 'coordinator',
+      rows: [NEEDS_ALL, { name: '✓ decided', words: [ABORT], tone: 'decided' }],
+    },
+    { rows: [{ words: ['can commit'] }, { words: ['voted yes'] }] },
+    { rows: [{ words: ['cannot commit'] }, { words: ['voted no'] }] },
   ],
   [
-    { lane: 1, step: 0, words: ['coordinator'], tone: 'strong' },
-    { lane: 1, step: 4, words: ['decides', ABORT], tone: 'decided' },
-    { lane: 2, step: 5, words: ['aborts'] },
-    { lane: 3, step: 6, words: ['aborts'] },
+    { from: 2, to: 1, category: 'promise', words: ['yes'], hasArrived: true },
+    { from: 3, to: 1, category: 'reject', words: ['no'], hasArrived: true },
+    { from: 1, to: 2, category: 'decided', words: [ABORT] },
+    { from: 1, to: 3, category: 'decided', words: [ABORT] },
   ],
 );
 
 const VOTED = { words: ['voted yes,', 'data locked'] };
 
 export const YES_VOTES = buildCluster(
-  [
-    {
-      tag: 'coordinator',
-      rows: [VOTED, { words: ['needs a yes', 'from all 3'], tone: 'phase-1' }],
-    },
-    { rows: [VOTED] },
-    { rows: [VOTED] },
-  ],
+  [{ tag: 'coordinator', rows: [VOTED, NEEDS_ALL] }, { rows: [VOTED] }, { rows: [VOTED] }],
   [2, 3].map((from) => ({ from, to: 1, category: 'promise', words: ['yes'] })),
 );
 
