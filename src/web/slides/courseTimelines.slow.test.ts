@@ -194,8 +194,8 @@ test('a promise’s label leaves out the slots whose labels are hidden', () => {
 });
 
 test('the lanes of a reconfiguration name the roles, as they change', () => {
-  const roles = TIMELINES.get('course/13-change-at-once').map(({ model }) =>
-    model.lanes.map((lane) => lane.roles),
+  const roles = layoutRun(getBundledScenarios('course').load('13-change-at-once.json')).map(
+    ({ model }) => model.lanes.map((lane) => lane.roles),
   );
   expect(roles[0]).toEqual([
     'replica, leader',
@@ -210,6 +210,13 @@ test('the lanes of a reconfiguration name the roles, as they change', () => {
     ...Array(3).fill('spare'),
     ...Array(3).fill('acceptor'),
   ]);
+});
+
+test('a partition names the servers whose lanes are cut off', () => {
+  const [{ model }] = TIMELINES.get('course/12-leader-garbage-collection-five');
+  const cutOff = model.spans.filter(({ kind }) => kind === 'cut-off');
+  expect(cutOff.map(({ lane }) => lane)).toEqual([2, 4]);
+  expect(model.markers.map(({ label }) => label)).toEqual(['partition cuts off S2, S4']);
 });
 
 test('a relayed Done is labelled differently from the sender’s own', () => {

@@ -266,6 +266,7 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
     shortensDrops: true,
     // The banner reports violations, and the badge names bugs.
     markers: 'network',
+    namesCutOffServers: true,
     hasFootnote: false,
     slotNaming: namesSlots ? 'always' : hasSlots ? 'once' : 'never',
     abbreviatesSlots: false,

@@ -137,6 +137,11 @@ describe('garbage collection', () => {
     expect([field('done')[0], field('min')[0], statuses(0)[0]]).toEqual(['–', '0', 'decided']);
   });
 
+  test('does not call a forgotten decision too early while the slide hides the violation', () => {
+    const { statuses } = logAt('bugs/forget-at-own-Done', 3, false, { showsViolation: false });
+    expect(statuses(0)).toEqual(['forgotten', 'forgotten', '']);
+  });
+
   test('shows a decision that was forgotten too early', () => {
     const { statuses, notes } = logAt('bugs/forget-at-own-Done', 3);
     expect(statuses(0)).toEqual(['too early', 'too early', '']);

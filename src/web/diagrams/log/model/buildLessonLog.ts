@@ -122,6 +122,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     explainsMin: explains('blocking') ? 'when waiting' : undefined,
     notes,
     hidesForgotten: true,
+    hidesViolation: !options.showsViolation,
     reservesBoundary: hasBoundary,
     marksStore: (server) => !isAsking && highlights.part?.(server, 'store') !== undefined,
     // The lanes above it say enough about each server, and a phone needs the width for slots.
