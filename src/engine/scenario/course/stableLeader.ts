@@ -4,13 +4,13 @@ const ALGORITHM: SlideText = {
   heading: 'The Multi-Paxos algorithm',
   text: `## Leader
 1. Run phase 1 once, for all slots. Step down on seeing a higher ballot.
-2. In each unfinished slot, propose the reported vote with the highest ballot, or else a no-op.
+2. In each unfinished slot, propose the reported vote with the highest ballot, or else a no-op (next lesson).
 3. Put each new command in the next slot. Once a majority accepts, decide and tell the others.
 
 ## Every server
 1. Promise if \`ballot ≥ promised\`. A promise covers all slots, and reports all votes.
 2. Accept if \`ballot = promised\`. In both phases, write to disk before replying.
-3. On “decided ≤ n”, decide only votes from that leader’s ballot. An older vote may have lost.`,
+3. On “decided ≤ n”, decide only votes from that leader’s ballot. An older vote may have lost (next lesson).`,
   notes: [
     'Two rules differ from lesson 4: a resent prepare gets its promise again, and only a prepare raises the promise. Both are safe, because a ballot has one owner, and nobody votes below a promise.',
     'Prepare needed >, but now a resent one gets its promise again. That is safe because a ballot has one owner, so the repeated promise goes to the same server.',
