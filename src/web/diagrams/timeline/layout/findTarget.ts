@@ -60,6 +60,28 @@ export function findTarget(
   return { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? model.firstStep - 1 };
 }
 
+/** In em: how close a tap has to be to a lane, and to an arrow that crosses it. */
+const TAP_ON_LANE = 0.45;
+const TAP_ON_CROSSING = 0.2;
+
+/**
+ * A finger reaches so far that on a phone some arrow or label is near every part of a lane. A tap on
+ * the lane itself therefore means the lane, unless it hits an arrow that only passes through.
+ */
+export function findTappedLane(
+  { arrows, lanes, model, columns, findStepAt }: TimelineLayout,
+  tap: Point,
+): TimelineTarget | null {
+  const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - tap.y) <= TAP_ON_LANE);
+  if (!lane || columns || tap.x < 0) return null;
+  const laneY = lanes.yOf(lane.id);
+  const crosses = ({ y1, y2 }: Segment): boolean =>
+    Math.min(y1, y2) < laneY - lanes.gap / 2 && Math.max(y1, y2) > laneY + lanes.gap / 2;
+  if (arrows.some((one) => crosses(one) && getDistanceToSegment(tap, one) <= TAP_ON_CROSSING))
+    return null;
+  return { kind: 'lane', lane: lane.id, step: findStepAt(tap.x) ?? model.firstStep - 1 };
+}
+
 function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): number {
   const [dx, dy] = [x2 - x1, y2 - y1];
   const along = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1);

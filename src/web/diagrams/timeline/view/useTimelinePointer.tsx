@@ -4,7 +4,7 @@ import { createStore } from 'zustand';
 import { isJsonEqual } from '#lib/json';
 import { isTouch } from '../../../design-system/isTouch';
 import { useWindowKeys } from '../../../design-system/useWindowKeys';
-import { findTarget } from '../layout/findTarget';
+import { findTappedLane, findTarget } from '../layout/findTarget';
 import type { Pointer, TimelineTarget } from '../types/targets';
 import { getTargetKey } from '../types/targets';
 import { PointerLabel } from './PointerLabel';
@@ -45,7 +45,14 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     const id = plot.tokens.current?.findAt(at) ?? null;
     const hasAction =
       id !== null && Boolean(isClickable(id) || props.getAction?.({ kind: 'arrow', id }));
-    return hasAction ? { kind: 'arrow', id } : findTarget(layout, at, isClickable);
+    if (hasAction) return { kind: 'arrow', id };
+    return findLaneUnderFinger(at) ?? findTarget(layout, at, isClickable);
+  }
+
+  /** Null for a mouse, and where the lane has nothing to offer. */
+  function findLaneUnderFinger(at: Pointer): TimelineTarget | null {
+    const lane = at.reach === REACH.touch ? findTappedLane(layout, at) : null;
+    return lane && props.getAction?.(lane) ? lane : null;
   }
 
   /** The target whose element an event happened on. */
@@ -69,7 +76,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     props.onPoint?.(resolve(next));
   }
 
-  function toPointer({ clientX, clientY }: MouseEvent, isByTouch: boolean): Pointer {
+  function toPointer(
+    { clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>,
+    isByTouch: boolean,
+  ): Pointer {
     const { left = 0, top = 0 } = svg.current?.getBoundingClientRect() ?? {};
     const reach = REACH[isByTouch ? 'touch' : 'mouse'];
     return { x: (clientX - left) / fontSize - nameWidth, y: (clientY - top) / fontSize, reach };
@@ -101,7 +111,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
   }
 
   function clickAtPointer(event: MouseEvent): void {
-    const pointer = toPointer(event, press.current.isTouch);
+    const { x, y, isTouch: isByTouch } = press.current;
+    // A browser moves a tap's click to the nearest arrow, so only the press shows that a lane was meant.
+    const pressed = toPointer({ clientX: x, clientY: y }, isByTouch);
+    const pointer = findLaneUnderFinger(pressed) ? pressed : toPointer(event, isByTouch);
     const shown = aim.getState();
     const target = findTargetAt(pointer);
     if (confirms(shown, pointer, target)) activate(resolve(shown), event);
