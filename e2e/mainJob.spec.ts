@@ -258,7 +258,7 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     const puzzle = user.panel('Puzzle');
     await user.button('Exit').click();
     await page.getByRole('link', { name: 'Try to break it' }).click();
-    await user.playUntil(puzzle.filter({ hasText: 'Make C1 send its request a second time' }));
+    await user.playUntil(puzzle.filter({ hasText: 'C1 sends its request twice' }));
     await page.clock.runFor(2000);
     await expect(puzzle).not.toContainText('Solved');
     await user.pointAtArrow(/^reply C1\.1/);
