@@ -13,13 +13,14 @@ const USAGE = `usage: paxoscope                      serves the page on this mac
        paxoscope explore FILE…        tries every order of what can happen
        paxoscope linearizable FILE…   checks histories of calls
        paxoscope grade EXERCISE FILE… grades attempts at an exercise
+       paxoscope puzzle FILE…         finds the shortest solutions of puzzles
        paxoscope reachable TABLE…     decides whether acceptors' votes can occur
        paxoscope COMMAND --help       describes a command
        paxoscope --version            prints the version
 
 The environment variable PORT chooses the port. If BROWSER is none, no browser opens.`;
 
-const COMMANDS = ['check', 'scenario', 'explore', 'linearizable', 'grade', 'reachable'];
+const COMMANDS = ['check', 'scenario', 'explore', 'linearizable', 'grade', 'puzzle', 'reachable'];
 
 // Removes the subcommand's name, so that process.argv holds only its arguments.
 const [command] = process.argv.splice(2, 1);

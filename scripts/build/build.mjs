@@ -37,6 +37,7 @@ export async function buildCommands() {
     'explore',
     'linearizable',
     'grade',
+    'puzzle',
     'reachable',
   ];
   await build({

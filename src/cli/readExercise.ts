@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { createExercise, type Exercise } from '#engine/scenario/exercise/exercise';
 import { findSetupFlaw } from '#engine/scenario/exercise/findExerciseFlaw';
 import { findRunLinks } from '#engine/scenario/exercise/findRunLinks';
+import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import type { Scenario } from '#engine/scenario/format/index';
 import { formatParseError } from '#engine/scenario/format/parseError';
 import { createRun } from '#engine/scenario/run';
@@ -12,6 +13,8 @@ import { readText } from './readText';
 import { isLink } from './submissions/findSubmissions';
 
 const EXPECTED = 'the first argument must be the exercise or its homework link';
+const IS_PUZZLE =
+  'this is a puzzle, and only exercises can be graded: it has "checklist" instead of "goal"';
 
 /**
  * Returns the exercise, or an error message.
@@ -27,6 +30,7 @@ export async function readExercise(argument: string): Promise<Exercise | string>
 }
 
 function toExercise(scenario: Scenario): Exercise | string {
+  if (isPuzzle(scenario)) return IS_PUZZLE;
   const exercise = createExercise(createRun(scenario));
   if (!exercise) return `missing "challenge": ${EXPECTED}`;
   const flaw = findSetupFlaw(exercise);

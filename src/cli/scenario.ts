@@ -1,5 +1,6 @@
 import { findExerciseFlaw } from '#engine/scenario/exercise/findExerciseFlaw';
 import { formatParseError } from '#engine/scenario/format/parseError';
+import { findPuzzleFlaw } from '#engine/scenario/puzzle/findPuzzleFlaw';
 import { runToVerdict, type ScenarioVerdict } from '#engine/scenario/verdict';
 import { type FlagValues, runCommand } from './command';
 import { readScenarioFile } from './readScenarioFile';
@@ -18,7 +19,8 @@ function* checkFile(file: string, { seeds = 1 }: FlagValues): Generator<ResultLi
     const seed = (loaded.cluster.seed + i) >>> 0;
     const verdict = runToVerdict({ ...loaded, cluster: { ...loaded.cluster, seed } });
     // A solution is written for the file's own seed.
-    const flaw = i === 0 && verdict.verdict === 'pass' ? findExerciseFlaw(loaded) : null;
+    const checksChallenge = i === 0 && verdict.verdict === 'pass';
+    const flaw = checksChallenge ? (findExerciseFlaw(loaded) ?? findPuzzleFlaw(loaded)) : null;
     const failure = flaw && { verdict: 'fail' as const, message: formatParseError(flaw) };
     yield { file, ...(seeds > 1 && { seed }), ...verdict, ...failure };
   }
@@ -35,7 +37,7 @@ function formatLine(line: ResultLine): string {
 runCommand<ResultLine>({
   name: 'scenario',
   about:
-    'Plays each scenario to the end of its script and checks it, including the solution and decoys of an exercise.',
+    'Plays each scenario to the end of its script and checks it, including the solution and decoys of an exercise, and that a puzzle needs a fault.',
   flags: {
     seeds: { about: 'play it with N seeds: its own and the ones after it', min: 1 },
   },
