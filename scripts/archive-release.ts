@@ -8,7 +8,12 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { decodeScenario, type Scenario } from '../src/engine/scenario/format';
-import { digestRun, digestScenario, shortenDigest } from '../src/engine/scenario/sharing/digests';
+import {
+  digestRun,
+  digestScenario,
+  hasReleasedRun,
+  shortenDigest,
+} from '../src/engine/scenario/sharing/digests';
 
 /** By scenario id. */
 type Digests = Record<string, [scenario: string, run: string]>;
@@ -46,7 +51,7 @@ function archiveChangedRuns(release: string): void {
   for (const [id, [digest, run]] of Object.entries(digests)) {
     const target = join(root, 'public', 'released', `${digest}.json`);
     const current = readFileSync(join(root, 'public', 'scenarios', `${id}.json`), 'utf8');
-    if (existsSync(target) || digestRun(decode(current, id)) === run) continue;
+    if (existsSync(target) || hasReleasedRun(decode(current, id), digest, run)) continue;
     writeFileSync(target, `${JSON.stringify(JSON.parse(readReleased(release, id)))}\n`);
     archived++;
   }

@@ -40,36 +40,71 @@ async function click(page: Page, arrow: RegExp, label: string, share = 0.8, offs
   await page.mouse.up();
 }
 
-const drop = (kind: string, from: string, to: string) => async (page: Page) => {
-  const name = `^${kind} \\S+, ${from} to ${to}, `;
-  await click(page, new RegExp(`${name}.*received`), 'drop it');
-  await expect(
-    new Paxoscope(page).onTimeline(new RegExp(`${name}.*dropped`)).first(),
-  ).toBeAttached();
-};
+const drop =
+  (kind: string, from: string, to: string, { id = '\\S+', slot = '' } = {}) =>
+  async (page: Page) => {
+    const name = `^${kind} ${id}, ${from} to ${to}, ${slot}`;
+    await click(page, new RegExp(`${name}.*received`), 'drop it');
+    await expect(
+      new Paxoscope(page).onTimeline(new RegExp(`${name}.*dropped`)).first(),
+    ).toBeAttached();
+  };
 
 /** Clicks the receiver's lane a little to the right of an arrow's tip. */
 const crashAfter = (kind: string, from: string, to: string) => (page: Page) =>
   click(page, new RegExp(`^${kind} \\S+, ${from} to ${to}, `), `crash ${to} here`, 1, 30);
 
+/** In the order of the series. Break Paxos has none. */
 const SOLUTIONS = {
   'Make C1 ask twice': [drop('reply', 'S1', 'C1')],
   'Force a second ballot': [drop('prepare', 'S1', 'S2'), drop('promise', 'S3', 'S1')],
   'Chosen, but unknown': [drop('accepted', 'S2', 'S1'), drop('accepted', 'S3', 'S1')],
-  'Log a no-op': [crashAfter('request', 'C1', 'S1')],
-  'Log a request twice': [crashAfter('promise', 'S3', 'S1')],
-  'Keep Min at 0': [
-    (page: Page) => click(page, /^promise \S+, S3 to S1, /, 'crash S3 here', 0, -80),
-  ],
   'Make S3 adopt': [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')],
   'Make pear win': [
     drop('accept', 'S1', 'S2'),
     drop('accept', 'S1', 'S3'),
     drop('prepare', 'S3', 'S1'),
   ],
-  'Append three times': [drop('reply', 'S1', 'C1'), drop('reply', 'S2', 'C1')],
   'Choose two values': [drop('decided', 'S1', 'S3')],
+  'Break Paxos': null,
+  'Log a no-op': [crashAfter('request', 'C1', 'S1')],
+  'Log a request twice': [crashAfter('promise', 'S3', 'S1')],
+  'Append three times': [drop('reply', 'S1', 'C1'), drop('reply', 'S2', 'C1')],
+  'Read a stale value': [
+    drop('decided', 'S1', 'S2'),
+    drop('request', 'C1', 'S1', { id: 'C1\\.2' }),
+  ],
+  'Keep Min at 0': [
+    (page: Page) => click(page, /^promise \S+, S3 to S1, /, 'crash S3 here', 0, -80),
+  ],
+  'Have two leaders': [drop('p1a', 'S2', 'S1'), drop('p2a', 'S2', 'S1')],
+  'Finish the old slot': [drop('heartbeat', 'S1', 'S2'), drop('heartbeat', 'S1', 'S3')],
+  'Lose a command': [
+    drop('p2a', 'S1', 'S2', { slot: 'slot 1' }),
+    drop('p2a', 'S1', 'S3', { slot: 'slot 1' }),
+    (page: Page) => click(page, /^p2b \S+, S3 to S1, slot 2/, 'crash S1 here', 1, 20),
+  ],
+  'Use a forgotten vote': [
+    drop('accept', 'S1', 'S3'),
+    drop('accepted', 'S2', 'S1'),
+    drop('prepare', 'S3', 'S1'),
+  ],
 };
+
+async function giveUpOnPaxos(page: Page): Promise<void> {
+  const scope = new Paxoscope(page);
+  await scope.button('Give up').click();
+  await expect(scope.panel('Puzzle')).toContainText('It cannot be done');
+  await expect(page.locator('.narration')).toContainText('S3 learned that before');
+  await scope.button('Show why not').click();
+  await expect(page.locator('.narration')).toContainText('S2 is in both');
+  await page.getByRole('link', { name: 'Lesson 3 proves it' }).click();
+  await expect(
+    page.getByRole('complementary', { name: 'Lesson' }).locator('[aria-current]'),
+  ).toContainText('Why it is safe');
+  await scope.button('Back to the puzzle').click();
+  await expect(scope.button('3 drops')).toBeVisible();
+}
 
 test('the whole series is played with clicks, and the user’s own run is still there afterwards', async ({
   page,
@@ -86,13 +121,14 @@ test('the whole series is played with clicks, and the user’s own run is still 
   await expect(scope.cell(/^S1, instance 0, .*mine/)).toBeVisible();
 
   await page.getByRole('link', { name: 'Try to break it' }).click();
-  await expect(bar).toContainText('Make C1 send its request a second time');
+  await expect(bar).toContainText('C1 sends its request twice');
   await expect(scope.button('Put')).toHaveCount(0);
   await expect(scope.button('Undo')).toBeDisabled();
   await expectAccessible(page, ['dark']);
 
   await drop('accept', 'S1', 'S2')(page);
   await expect(bar).toContainText('Not solved');
+  await expect(bar).toContainText('Now: 1 request message was sent');
   await expect(page.locator('.narration')).toContainText('still a majority');
   await scope.button('Hint').click();
   await expect(bar).toContainText('Hint: C1 sends its request again');
@@ -101,7 +137,12 @@ test('the whole series is played with clicks, and the user’s own run is still 
   await expect(scope.button('Undo')).toBeDisabled();
 
   for (const [title, clicks] of Object.entries(SOLUTIONS)) {
+    if (title !== 'Make C1 ask twice') await scope.button('Next puzzle').click();
     await expect(current).toContainText(title);
+    if (!clicks) {
+      await giveUpOnPaxos(page);
+      continue;
+    }
     const picture = await scope.panel('Timeline').boundingBox();
     for (const [index, perform] of clicks.entries()) {
       if (title === 'Make pear win' && index === 2) {
@@ -116,22 +157,9 @@ test('the whole series is played with clicks, and the user’s own run is still 
       height: picture?.height,
     });
     if (title === 'Log a no-op') await expectAccessible(page, ['dark']);
-    await scope.button('Next puzzle').click();
   }
 
-  await expect(current).toContainText('Break Paxos');
-  await scope.button('Give up').click();
-  await expect(bar).toContainText('It cannot be done');
-  await expect(page.locator('.narration')).toContainText('S3 learned that before');
-  await scope.button('Show why not').click();
-  await expect(page.locator('.narration')).toContainText('S2 is in both');
-  await scope.button('See the proof').click();
-  await expect(
-    page.getByRole('complementary', { name: 'Lesson' }).locator('[aria-current]'),
-  ).toContainText('Why it is safe');
-  await scope.button('Back to the puzzle').click();
-  await expect(scope.button('3 drops')).toBeVisible();
-
+  await expect(page.locator('.puzzle-sidebar [aria-description="Solved"]')).toHaveCount(16);
   await scope.button('Back to the sandbox').click();
   await expect(bar).toHaveCount(0);
   await expect(scope.cell(/^S1, instance 0, .*mine/)).toBeVisible();
@@ -145,7 +173,7 @@ test('Home leads to the first unsolved puzzle, which is played by keyboard and i
   await page.addInitScript(() => localStorage.setItem('paxoscope.puzzles', 'puzzles/ask-twice'));
   await page.goto('./#view=home');
   await page.getByRole('link', { name: 'Try to break it' }).click();
-  await expect(bar).toContainText('Make S1 start over');
+  await expect(bar).toContainText('Force a second ballot');
   await scope.onTimeline(/^prepare 1.S1, S1 to S2/).press('Enter');
   await expect(scope.button('1 drop')).toBeVisible();
 
@@ -155,7 +183,7 @@ test('Home leads to the first unsolved puzzle, which is played by keyboard and i
   await drop('prepare', 'S1', 'S3')(page);
   await expect(bar).toContainText('Solved with 2 drops');
   await scope.button('Next puzzle').click();
-  await expect(page.locator('.presentation > .puzzle-bar')).toContainText('yet make S1 start over');
+  await expect(page.locator('.presentation > .puzzle-bar')).toContainText('Chosen, but unknown');
 });
 
 test('on a phone, a fault that the picture has no room for is taken back from the score’s menu', async ({
@@ -164,12 +192,57 @@ test('on a phone, a fault that the picture has no room for is taken back from th
   await page.setViewportSize({ width: 390, height: 664 });
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox&scenario=puzzles/ask-twice');
-  await scope.choose('Puzzle 1', '4. Log a no-op');
-  await expect(scope.panel('Puzzle')).toContainText('Get a no-op');
+  await scope.choose('Puzzle 1', '8. Log a no-op');
+  await expect(scope.panel('Puzzle')).toContainText('A no-op is chosen');
   await scope.button('Hint').click();
   await scope.button('Hint').click();
   await scope.button('Show a solution').click();
   await expect(scope.button('Next puzzle')).toBeInViewport({ ratio: 1 });
   await scope.choose('1 fault', 'Crash of S1');
   await expect(scope.button('Try again')).toBeDisabled();
+});
+
+test('Try again takes back each kind of fault', { tag: '@ci' }, async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox&scenario=puzzles/no-op');
+  const crashAtEnd = () => scope.button('S1 in the timeline: crash it').click();
+  for (const makeFault of [
+    drop('accept', 'S1', 'S2'),
+    crashAfter('request', 'C1', 'S1'),
+    crashAtEnd,
+  ]) {
+    await makeFault(page);
+    await expect(scope.button('1 fault')).toBeVisible();
+    await scope.button('Try again').click();
+    await expect(scope.button('1 fault')).toHaveCount(0);
+    await expect(scope.button('S1 in the timeline: crash it')).toBeVisible();
+  }
+});
+
+test('a double click on the last hint shows no solution, and a shown one earns no tick', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  const bar = scope.panel('Puzzle');
+  await page.goto('./#view=sandbox&scenario=puzzles/ask-twice');
+  await scope.button('Hint').dblclick();
+  await expect(bar).toContainText('Hint: C1 sends');
+  await scope.button('Show a solution').click();
+  await expect(bar).toContainText('Solve it yourself to tick it');
+  await expect(page.locator('.puzzle-sidebar [aria-description="Solved"]')).toHaveCount(0);
+});
+
+test.describe('with a finger', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
+
+  test('a tap anywhere on a lane offers its crash', async ({ page }) => {
+    await page.goto('./#view=sandbox&scenario=puzzles/no-op');
+    const first = await findPoint(page, /^prepare \S+, S1 to S2, /, 0);
+    const last = await findPoint(page, /^decided \S+, S1 to S2, /, 0);
+    for (const share of [0.1, 0.3, 0.5, 0.7, 0.9]) {
+      await page.touchscreen.tap(first.x + share * (last.x - first.x), first.y);
+      await expect(page.locator('.click-label:visible')).toHaveText('crash S1 here');
+      await page.locator('.narration').tap();
+    }
+  });
 });

@@ -11,6 +11,7 @@ import type { PreemptionPolicy } from '#protocols/shared/preemption';
 import type { CoursePlace } from './course/coursePlace';
 import type { DraftEnvironment, Drafts } from './drafts/drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
+import type { PuzzleGame } from './puzzles/puzzleGame';
 import type { SafetyPanelStore } from './safetyPanelStore';
 import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
@@ -101,6 +102,7 @@ export interface PageSession extends DiagramSession {
   readonly drafts: Pick<Drafts, 'store' | 'remove' | 'savePlaylist'> & {
     open(id: string): Promise<void>;
   };
+  readonly puzzleGame: PuzzleGame;
   /** UI state of the Safety panel. */
   readonly safety: SafetyPanelStore;
   readonly layout: LayoutStore;

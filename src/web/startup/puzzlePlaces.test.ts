@@ -1,7 +1,10 @@
 // @vitest-environment happy-dom
 
 import { beforeEach, expect, test } from 'vitest';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { openTab, reload } from '#testing/web/startup/tab.testkit';
+import ownPuzzle from '../../engine/scenario/puzzle/ownPuzzle.json';
+import { getEmbedChoices } from '../dialogs/share/embedSnippet';
 import { getOpenPuzzle } from '../services/puzzles/openPuzzle';
 import { encodePlaceLink } from '../services/url/placeLink';
 
@@ -74,3 +77,25 @@ test('after a reload, Back and Forward return to each puzzle with its faults', {
   await tab.navigate(() => tab.history.go(-1));
   expect(getPuzzle(tab)).toMatchObject({ id: ID, faultCount: 1, isSolved: false });
 });
+
+test.each(['home', 'check', 'sandbox'])(
+  'a user’s file that is opened from %s is a puzzle, also after a reload, in a link and in an embed',
+  { tags: ['slow'] },
+  async (view) => {
+    const tab = await openTab(`#view=${view}`);
+    await tab.session.scenarios.openText(JSON.stringify(ownPuzzle));
+    expect(getPuzzle(tab)).toMatchObject({ id: null, faultCount: 0, isSolved: false });
+    const { id, endEventIndex } = tab
+      .state()
+      .trace.messages.find(({ message, to }) => message.kind === 'decided' && to === 3);
+    tab.session.actions.perform({ type: 'drop', wire: id }, '', endEventIndex - 1);
+    const solved = { id: null, faultCount: 1, isSolved: true };
+    const { hash } = await encodePlaceLink(tab.session);
+    const [embed] = await getEmbedChoices(tab.session);
+    expect(getPuzzle(await reload(tab))).toMatchObject(solved);
+    expect(getPuzzle(await openTab(hash))).toMatchObject(solved);
+    expect(
+      getPuzzle(await openTestPage(`embed&${embed.options}`, { isEmbedded: true })),
+    ).toMatchObject(solved);
+  },
+);

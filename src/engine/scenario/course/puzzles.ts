@@ -4,7 +4,7 @@ import type { ProcessName } from '../format';
 
 export const PUZZLES_TITLE = 'Try to break it';
 
-/** The first message of this kind between two nodes. */
+/** The first message of this kind between two nodes that is due after the fault before it. */
 export interface FirstMessage {
   readonly kind: string;
   readonly from: ProcessName;
@@ -33,77 +33,107 @@ const crashAfter = (kind: string, from: ProcessName, to: ProcessName): Fault => 
   crashAfter: { kind, from, to },
 });
 
-const ONE_CLIENT = 'One client';
-const TWO_PROPOSERS = 'Two proposers';
-const WITH_BUG = 'One rule removed';
-const WITHOUT_BUG = 'Every rule holds';
+const ONE_VALUE = 'One value';
+const LOG = 'A log';
+const LEADER = 'A leader';
+const HARDER = 'Harder';
 
 export const PUZZLES: readonly Puzzle[] = [
   {
     id: 'puzzles/ask-twice',
-    group: ONE_CLIENT,
+    group: ONE_VALUE,
     lesson: { number: 7, slide: 2 },
     faults: [drop('reply', 'S1', 'C1')],
   },
   {
     id: 'puzzles/second-ballot',
-    group: ONE_CLIENT,
+    group: ONE_VALUE,
     lesson: { number: 4, slide: 2 },
     faults: [drop('prepare', 'S1', 'S2'), drop('promise', 'S3', 'S1')],
   },
   {
     id: 'puzzles/chosen-unknown',
-    group: ONE_CLIENT,
+    group: ONE_VALUE,
     lesson: { number: 3, slide: 11 },
     faults: [drop('accepted', 'S2', 'S1'), drop('accepted', 'S3', 'S1')],
   },
   {
-    id: 'puzzles/no-op',
-    group: ONE_CLIENT,
-    lesson: { number: 6, slide: 2 },
-    faults: [crashAfter('request', 'C1', 'S1')],
-  },
-  {
-    id: 'puzzles/logged-twice',
-    group: ONE_CLIENT,
-    lesson: { number: 7, slide: 8 },
-    faults: [crashAfter('promise', 'S3', 'S1')],
-  },
-  {
-    id: 'puzzles/min',
-    group: ONE_CLIENT,
-    lesson: { number: 8, slide: 6 },
-    faults: [crashAfter('decided', 'S1', 'S3')],
-  },
-  {
     id: 'puzzles/adopt',
-    group: TWO_PROPOSERS,
+    group: ONE_VALUE,
     lesson: { number: 1, slide: 15 },
     faults: [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')],
   },
   {
     id: 'puzzles/pear',
-    group: TWO_PROPOSERS,
+    group: ONE_VALUE,
     lesson: { number: 3, slide: 2 },
     faults: [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3'), drop('prepare', 'S3', 'S1')],
   },
   {
-    id: 'puzzles/append-thrice',
-    group: WITH_BUG,
-    lesson: { number: 7, slide: 2 },
-    faults: [drop('reply', 'S1', 'C1'), drop('reply', 'S2', 'C1')],
-  },
-  {
     id: 'puzzles/two-values',
-    group: WITH_BUG,
+    group: ONE_VALUE,
     lesson: { number: 2, slide: 2 },
     faults: [drop('decided', 'S1', 'S3')],
   },
   {
     id: 'puzzles/break-paxos',
-    group: WITHOUT_BUG,
+    group: ONE_VALUE,
     lesson: { number: 3, slide: 16 },
     faults: [drop('accept', 'S1', 'S3'), drop('decided', 'S1', 'S3'), drop('promise', 'S1', 'S3')],
+  },
+  {
+    id: 'puzzles/no-op',
+    group: LOG,
+    lesson: { number: 6, slide: 2 },
+    faults: [crashAfter('request', 'C1', 'S1')],
+  },
+  {
+    id: 'puzzles/logged-twice',
+    group: LOG,
+    lesson: { number: 7, slide: 8 },
+    faults: [crashAfter('promise', 'S3', 'S1')],
+  },
+  {
+    id: 'puzzles/append-thrice',
+    group: LOG,
+    lesson: { number: 7, slide: 2 },
+    faults: [drop('reply', 'S1', 'C1'), drop('reply', 'S2', 'C1')],
+  },
+  {
+    id: 'puzzles/stale-read',
+    group: LOG,
+    lesson: { number: 7, slide: 10 },
+    faults: [drop('decided', 'S1', 'S2'), drop('request', 'C1', 'S1')],
+  },
+  {
+    id: 'puzzles/min',
+    group: LOG,
+    lesson: { number: 8, slide: 6 },
+    faults: [crashAfter('decided', 'S1', 'S3')],
+  },
+  {
+    id: 'puzzles/two-leaders',
+    group: LEADER,
+    lesson: { number: 9, slide: 12 },
+    faults: [drop('p1a', 'S2', 'S1'), drop('p2a', 'S2', 'S1')],
+  },
+  {
+    id: 'puzzles/finish-slot',
+    group: LEADER,
+    lesson: { number: 10, slide: 2 },
+    faults: [drop('heartbeat', 'S1', 'S2'), drop('heartbeat', 'S1', 'S3')],
+  },
+  {
+    id: 'puzzles/leader-no-op',
+    group: HARDER,
+    lesson: { number: 10, slide: 6 },
+    faults: [drop('p2a', 'S1', 'S2'), drop('p2a', 'S1', 'S3'), crashAfter('p2b', 'S3', 'S1')],
+  },
+  {
+    id: 'puzzles/lost-vote',
+    group: HARDER,
+    lesson: { number: 3, slide: 27 },
+    faults: [drop('accept', 'S1', 'S3'), drop('accepted', 'S2', 'S1'), drop('prepare', 'S3', 'S1')],
   },
 ];
 

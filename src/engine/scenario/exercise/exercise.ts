@@ -2,6 +2,7 @@ import type { ClusterEvent } from '#protocols/api/world';
 import type { Challenge, Step } from '../format';
 import { createRun, type Run, type Snapshot } from '../run';
 import type { ScriptFailure } from '../scriptRunner';
+import { isPuzzle } from './isPuzzle';
 
 /** A scenario's challenge and the point at which it starts. */
 export interface Exercise {
@@ -16,10 +17,10 @@ export interface Exercise {
 /** Limits the script, and each attempt, so that checking one stays quick. */
 export const MAX_EXERCISE_EVENTS = 50_000;
 
-/** Null if the run's scenario has no challenge. */
+/** Null if the run's scenario has no challenge, or is a puzzle. */
 export function createExercise(run: Run): Exercise | null {
   const { challenge } = run.scenario;
-  if (!challenge) return null;
+  if (!challenge || isPuzzle(run.scenario)) return null;
   const { events, end } = playScript(run);
   return { challenge, run, setup: events, start: end };
 }

@@ -17,7 +17,7 @@ const MAX_FIRINGS = 3;
 /** A drop is never tried: it leads nowhere that leaving the message in flight does not. */
 const SEARCHED_VERBS: readonly ActionVerb[] = ['deliver', 'drop', 'fire', 'kill', 'restart'];
 
-/** These depend on times or on the order of events, which the search does not tell apart. */
+/** These depend on times, on the order of events or on earlier states, which the search does not tell apart. */
 const ORDER_KEYS: readonly (keyof Condition)[] = [
   'waited',
   'safe',
@@ -25,6 +25,9 @@ const ORDER_KEYS: readonly (keyof Condition)[] = [
   'linearizable',
   'sameResults',
   'appended',
+  'began',
+  'issued',
+  'learned',
 ];
 
 export interface OutcomeSearch {

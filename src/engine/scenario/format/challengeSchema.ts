@@ -1,7 +1,15 @@
 import * as v from 'valibot';
 import { condition } from './conditionSchema';
 import { MAX_DECOYS, MAX_HINTS, MAX_OFFERED_TIMERS, MAX_SOLUTION_STEPS } from './limits';
-import { name, object, optional, process, proseSchema, wholeNumber } from './primitiveSchemas';
+import {
+  name,
+  object,
+  optional,
+  process,
+  proseSchema,
+  title,
+  wholeNumber,
+} from './primitiveSchemas';
 import { described, SCRIPT_VERBS } from './stepSchemas';
 import { type ActionVerb, PASSIVE_VERBS } from './types';
 
@@ -36,6 +44,20 @@ const timers = v.pipe(
   v.maxLength(MAX_OFFERED_TIMERS, `expected at most ${MAX_OFFERED_TIMERS} timers`),
 );
 
+const ONE_TO_THREE = 'expected a list of one to three items';
+
+const checklist = v.pipe(
+  v.array(
+    object({
+      text: described(title, 'What the player must bring about, such as "pear is chosen".'),
+      when: condition,
+    }),
+    ONE_TO_THREE,
+  ),
+  v.minLength(1, ONE_TO_THREE),
+  v.maxLength(3, ONE_TO_THREE),
+);
+
 export const TOO_MANY_STEPS = `expected at most ${MAX_SOLUTION_STEPS} steps`;
 
 export function createChallengeSchema<const S extends v.GenericSchema>(step: S) {
@@ -50,15 +72,22 @@ export function createChallengeSchema<const S extends v.GenericSchema>(step: S) 
   const par = wholeNumber(1, MAX_SOLUTION_STEPS, `a number of actions, 1 to ${MAX_SOLUTION_STEPS}`);
   return described(
     object({
-      goal: described(
-        condition,
-        'The condition that the student must reach. Checked after every event.',
+      goal: optional(
+        described(
+          condition,
+          'Makes it an exercise: the condition that the student must reach. Checked after every event.',
+        ),
+      ),
+      checklist: optional(
+        described(checklist, 'Makes it a puzzle: what must all hold where the run rests.'),
       ),
       allow: described(allow, 'The actions that the student may use.'),
       timers: optional(
         described(timers, 'The timers that get a button; default: all. Grading ignores it.'),
       ),
-      par: optional(described(par, 'The number of actions in the solution.')),
+      par: optional(
+        described(par, 'The number of actions in the solution; in a puzzle, the fewest faults.'),
+      ),
       hints: optional(described(hints, 'Revealed one at a time.')),
       solution: optional(described(steps, 'Steps that reach the goal at par.')),
       decoys: optional(
@@ -72,7 +101,7 @@ export function createChallengeSchema<const S extends v.GenericSchema>(step: S) 
         ),
       ),
     }),
-    'An exercise that starts where the script ends.',
+    'With goal, an exercise that starts where the script ends. With checklist, a puzzle that is played on the finished run.',
   );
 }
 

@@ -193,11 +193,49 @@ const leaf = {
   chosen: optional(
     v.pipe(
       object({
-        slot,
+        slot: optional(slot),
+        value: optional(v.pipe(v.nullable(value), v.description('null is a no-op.'))),
+        ballot: optional(a.ballot),
+        times: optional(
+          v.pipe(a.ordinal, v.description('Without slot: in at least so many slots; default: 1.')),
+        ),
+      }),
+      v.check(
+        (test) => test.slot === undefined || test.times === undefined,
+        'expected either "slot" or "times"',
+      ),
+      v.description(
+        'A majority has accepted that value in that ballot in that slot or instance (each by default: any), whether or not a server knows.',
+      ),
+    ),
+  ),
+  began: optional(
+    v.pipe(
+      object({ seq: optional(instanceNumber), ballot: a.ballot }),
+      v.description(
+        'The server of that ballot has begun it or a higher one: as a candidate, or with basic in instance seq (default: any).',
+      ),
+    ),
+  ),
+  issued: optional(
+    v.pipe(
+      object({
+        peer,
+        seq: instanceNumber,
+        value: v.pipe(v.nullable(value), v.description('null is a no-op.')),
+      }),
+      v.description('That peer has begun phase 2 for that value there, at any time so far.'),
+    ),
+  ),
+  learned: optional(
+    v.pipe(
+      object({
+        peer,
+        seq: instanceNumber,
         value: optional(v.pipe(v.nullable(value), v.description('null is a no-op.'))),
       }),
       v.description(
-        'A majority has accepted that value (default: any) in one ballot in that slot or instance, whether or not a server knows.',
+        'That peer has decided that value (default: any) there, even if it has crashed or forgotten it since.',
       ),
     ),
   ),

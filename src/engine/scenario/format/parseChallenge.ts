@@ -11,7 +11,51 @@ import type { ValueResolver } from './valueResolver';
 
 /** @param texts the script's resolver, so that the goal can refer to the script's fills */
 export function parseChallenge(
-  { goal, timers, solution, decoys, ...rest }: RawChallenge,
+  { goal, checklist, ...rest }: RawChallenge,
+  cluster: ClusterSettings,
+  texts: ValueResolver,
+  script: readonly Step[],
+): Challenge {
+  if (goal && !checklist) return parseExercise(goal, rest, cluster, texts, script.length);
+  if (checklist && !goal) return parsePuzzle(checklist, rest, cluster, texts, script);
+  throw new ParseError(
+    '/challenge',
+    goal
+      ? 'expected either "goal", for an exercise, or "checklist", for a puzzle'
+      : 'missing "goal", or "checklist" for a puzzle',
+  );
+}
+
+type OtherKeys = Omit<RawChallenge, 'goal' | 'checklist'>;
+
+function parsePuzzle(
+  rawChecklist: NonNullable<RawChallenge['checklist']>,
+  { timers, solution, decoys, explore, ...rest }: OtherKeys,
+  cluster: ClusterSettings,
+  texts: ValueResolver,
+  script: readonly Step[],
+): Challenge {
+  for (const [key, value] of Object.entries({ timers, solution, decoys, explore }))
+    if (value !== undefined)
+      throw new ParseError(`/challenge/${key}`, `a puzzle has no "${key}"; that is for exercises`);
+  const otherMove = rest.allow.findIndex((verb) => verb !== 'drop' && verb !== 'kill');
+  if (otherMove >= 0)
+    throw new ParseError(`/challenge/allow/${otherMove}`, 'a puzzle allows only "drop" and "kill"');
+  if (script.some(({ verb }) => verb === 'say' || verb === 'ask'))
+    throw new ParseError('/script', 'a puzzle has no "say" or "ask" step; use its "summary"');
+  validateNodeNames(rawChecklist, 'checklist', '/challenge/checklist', cluster);
+  texts.begin(script.length, '/challenge/checklist');
+  const checklist = rawChecklist.map(({ text, when }) => ({
+    text,
+    when: convertCondition(when, texts),
+  }));
+  // The goal shares the items' objects, because a `sent` condition finds its counter by identity.
+  return { goal: { all: checklist.map(({ when }) => when) }, checklist, ...rest };
+}
+
+function parseExercise(
+  goal: RawCondition,
+  { timers, solution, decoys, ...rest }: OtherKeys,
   cluster: ClusterSettings,
   texts: ValueResolver,
   scriptLength: number,

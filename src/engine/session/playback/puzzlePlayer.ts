@@ -1,12 +1,13 @@
 import type { ClusterEvent } from '#protocols/api/world';
-import type { PhraseOrString } from '#protocols/shared/phrase';
+import { joinPhrases, type PhraseOrString } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
 import { type Branch, createBranch } from '../../history/branch';
 import type { LessonPosition } from '../../history/slides';
-import { findStopToPlay } from '../../narration/stops/rest';
-import { type Fault, type FirstMessage, findPuzzle } from '../../scenario/course/puzzles';
+import { findStopToPlay, getStopsUntilRest } from '../../narration/stops/rest';
+import type { Fault, FirstMessage } from '../../scenario/course/puzzles';
 import { isPuzzle } from '../../scenario/exercise/isPuzzle';
-import type { Run } from '../../scenario/run';
+import type { Run, Snapshot } from '../../scenario/run';
+import type { CurrentBranchReader } from '../state/currentBranchReader';
 import { advanceTo } from './moves';
 import type { SessionCore } from './sessionCore';
 import type { PerformAction, UserActions } from './userActions';
@@ -30,10 +31,7 @@ export function createPuzzlePlayer(
   const { store, branch } = core;
 
   function showResult(): void {
-    const { scenario, scenarioId } = store.getState();
-    // A file's run may be too long to simulate within one frame.
-    const isBundled = isPuzzle(scenario) && findPuzzle(scenarioId) !== undefined;
-    if (!isBundled || !core.beginMove()) return;
+    if (!isPuzzle(store.getState().scenario) || !core.beginMove()) return;
     playToRest(branch());
     core.publishMove();
     core.rest('REST');
@@ -51,6 +49,11 @@ export function createPuzzlePlayer(
       branch().seek(branch().length);
       const isPerformed = actions.perform(action, description, eventIndex);
       showResultOf(eventIndex);
+      const isLastEvent = branch().length === eventIndex + 1;
+      if (isPerformed && action?.type === 'crash' && isLastEvent) {
+        const advice = 'Nothing happens after that. Click its line to crash it earlier.';
+        core.showToast(joinPhrases([description, advice], ' '), true);
+      }
       return isPerformed;
     },
     setFaults(faults, description) {
@@ -62,10 +65,30 @@ export function createPuzzlePlayer(
   };
 }
 
+/** A result is simulated within one frame, and the run of a user's file may never rest. */
+const MAX_EVENTS = 1000;
+
 function playToRest(branch: Branch): void {
   branch.seek(branch.length);
-  for (let stop = findStopToPlay(branch); stop; stop = findStopToPlay(branch))
+  let stop = findStopToPlay(branch);
+  while (stop && stop.step.eventIndex <= MAX_EVENTS) {
     advanceTo(branch, stop.step.eventIndex);
+    stop = findStopToPlay(branch);
+  }
+}
+
+/**
+ * Where a puzzle's branch will rest; null if it has got there. It may end earlier after a fault that
+ * was made with Details open.
+ */
+export function findComingRest(record: CurrentBranchReader, length: number): Snapshot | null {
+  if (length >= MAX_EVENTS) return null;
+  let rest: Snapshot | null = null;
+  for (const { step } of getStopsUntilRest({ ...record, eventIndex: length, length })) {
+    if (step.eventIndex > MAX_EVENTS) break;
+    rest = step.after;
+  }
+  return rest;
 }
 
 /** The events of a run with these faults, in this order, up to its rest. */

@@ -22,9 +22,10 @@ const DROP_AND_CRASH_CLICKS: ClickActions = {
   atMoment(record, server, eventIndex) {
     // The left half of a crash's mark lies before the crash.
     const isAtOrAfterCrash = eventIndex >= (findEventBeforeCrash(record, server) ?? Infinity);
-    return isAtOrAfterCrash
-      ? takeBackCrash(server)
-      : SANDBOX_CLICKS.atMoment(record, server, eventIndex);
+    if (isAtOrAfterCrash) return takeBackCrash(server);
+    // The script may have crashed or suspended the server, and reviving it is no move.
+    const isUp = record.snapshotAt(eventIndex)?.world.nodes[server - 1]?.status === 'up';
+    return isUp ? SANDBOX_CLICKS.atMoment(record, server, eventIndex) : null;
   },
 };
 
@@ -62,7 +63,10 @@ function takeBackCrash(server: Address): ClickAction {
   const name = formatAddress(server);
   return {
     label: `keep ${name} running`,
-    perform: ({ actions, record }) =>
-      actions.perform(null, `${name} no longer crashes.`, findEventBeforeCrash(record, server)),
+    perform({ actions, record, notices }) {
+      const eventIndex = findEventBeforeCrash(record, server);
+      if (eventIndex === undefined) notices.showToast(`${name}’s crash is part of the puzzle.`);
+      else actions.perform(null, `${name} no longer crashes.`, eventIndex);
+    },
   };
 }

@@ -6,7 +6,7 @@ import { usePageSession } from '../hooks/useSession';
 import { usePuzzleList } from './usePuzzleList';
 
 /** The list of puzzles, where there is no sidebar for it. */
-export function PuzzleMenu({ openId }: { readonly openId: string }): ReactNode {
+export function PuzzleMenu({ openId }: { readonly openId: string | null }): ReactNode {
   const { scenarios, screens, layout } = usePageSession();
   const puzzles = usePuzzleList();
   // An embed may not replace its run.
@@ -16,7 +16,7 @@ export function PuzzleMenu({ openId }: { readonly openId: string }): ReactNode {
     <Menu
       trigger={
         <button type="button" className="button button-plain">
-          Puzzle {open?.number} <ChevronDown size={14} aria-hidden="true" />
+          {open ? `Puzzle ${open.number}` : 'Puzzles'} <ChevronDown size={14} aria-hidden="true" />
         </button>
       }
     >

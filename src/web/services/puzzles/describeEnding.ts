@@ -8,10 +8,10 @@ import { formatServers } from '#protocols/shared/ruleText';
 import type { Vote } from '#protocols/shared/vote';
 import { type Address, formatAddress } from '#simulator/address';
 
-/** How far the tests have searched the last puzzle. They check these numbers. */
+/** How far the tests have searched *Break Paxos*. They check these numbers. */
 export const SEARCH = { maxDrops: 4, runCount: 2442 };
 
-/** Why a run of the last puzzle has chosen only one value. */
+/** Why a run of *Break Paxos* has chosen only one value. */
 export interface Ending {
   readonly text: PhraseOrString;
   /** The server in both majorities. Null unless a later ballot adopted a value that was already chosen. */

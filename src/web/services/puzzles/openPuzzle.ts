@@ -1,20 +1,30 @@
 import type { RunTrace } from '#engine/history/runTrace';
 import { findPuzzle, type Puzzle } from '#engine/scenario/course/puzzles';
 import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
-import type { Challenge } from '#engine/scenario/format/index';
+import type { Challenge, Scenario } from '#engine/scenario/format/index';
+import { type CheckedItem, checkItems } from '#engine/scenario/puzzle/checklist';
 import type { UntimedClusterEvent } from '#engine/scenario/sharing/deviations';
-import type { UserActions } from '#engine/session/playback/userActions';
+import { findComingRest } from '#engine/session/playback/puzzlePlayer';
 import type { Session } from '#engine/session/session';
-import { getGridColumns, type LayoutStore, type PageLayout } from '../layout';
+import { getGridColumns, type PageLayout } from '../layout';
+import { describeEnding, type Ending } from './describeEnding';
 
 /** The puzzle that is being played, and how the current run stands in it. */
-export interface OpenPuzzle extends Puzzle {
-  /** Its first sentence is the goal, and the rest the situation. */
-  readonly summary: string;
+export interface OpenPuzzle {
+  /** A user's own file is not in the series, so it has no id, lesson or prepared run. */
+  readonly id: string | null;
+  readonly lesson: Puzzle['lesson'] | null;
+  readonly faults: Puzzle['faults'];
+  readonly scenario: Scenario;
   readonly challenge: Challenge;
   readonly faultCount: number;
-  /** The goal holds after some event of the run, wherever the cursor is. */
+  /** As they stand where the run rests, wherever the cursor is. */
+  readonly items: readonly CheckedItem[];
   readonly isSolved: boolean;
+  /** The series knows that it has no solution. A user's file without a par may well have one. */
+  readonly isImpossible: boolean;
+  /** Why this run has not solved the impossible puzzle. */
+  readonly ending: Ending | null;
 }
 
 /** The puzzle is read on every change of the session's state, and a trace stands for one branch. */
@@ -25,13 +35,12 @@ export function getOpenPuzzle(
   { store, record }: Pick<Session, 'store' | 'record'>,
   layout: PageLayout,
 ): OpenPuzzle | null {
-  const puzzle = findPuzzle(store.getState().scenarioId);
-  if (!puzzle || !showsPuzzles(layout)) return null;
-  const { scenario } = record.getCurrentRun().run;
-  // While another run is being opened, the state still has the id of the last one.
-  if (!isPuzzle(scenario) || scenario !== store.getState().scenario) return null;
+  const { scenario, scenarioId } = store.getState();
+  if (!isPuzzle(scenario) || !showsPuzzles(layout)) return null;
+  // While another run is being opened, the state still has the last one's scenario.
+  if (scenario !== record.getCurrentRun().run.scenario) return null;
   const trace = record.getTrace();
-  if (!KNOWN.has(trace)) KNOWN.set(trace, judge(puzzle, scenario.challenge as Challenge, record));
+  if (!KNOWN.has(trace)) KNOWN.set(trace, judge(findPuzzle(scenarioId), record));
   return KNOWN.get(trace) ?? null;
 }
 
@@ -40,45 +49,36 @@ function showsPuzzles(layout: PageLayout): boolean {
   return isPlainSandbox || layout.view === 'stage';
 }
 
-function judge(puzzle: Puzzle, challenge: Challenge, record: Session['record']): OpenPuzzle | null {
+function judge(listed: Puzzle | undefined, record: Session['record']): OpenPuzzle | null {
   const { run, path } = record.getCurrentRun();
+  const { scenario } = run;
+  const challenge = scenario.challenge as Challenge;
   if (!path.deviations.every(({ happening }) => isAllowed(challenge, happening))) return null;
-  let isSolved = false;
-  for (const { eventIndex, after } of record.stepsAfter(0)) {
-    if (eventIndex > path.length) break;
-    isSolved ||= run.isGoalReached(after);
-  }
-  const { summary = '' } = run.scenario;
-  return { ...puzzle, summary, challenge, faultCount: path.deviations.length, isSolved };
-}
-
-function isAllowed({ allow }: Challenge, action: UntimedClusterEvent): boolean {
-  if (action.type === 'drop') return allow.includes('drop');
-  return action.type === 'crash' && action.storage === undefined && allow.includes('kill');
-}
-
-/** The session's actions, which go straight to their result for as long as a puzzle is played. */
-export function withPuzzleRules(session: Session, layout: LayoutStore): UserActions {
-  const { actions, puzzlePlayer, notices } = session;
-  const getPuzzle = (): OpenPuzzle | null => getOpenPuzzle(session, layout.getState());
-  const thenShowResult = (change: () => void) => (): void => {
-    change();
-    if (getPuzzle()) puzzlePlayer.showResult();
+  // A link's run has no last snapshot while it is being replayed.
+  const last = record.snapshotAt(path.length);
+  const rest = last ? (findComingRest(record, path.length) ?? last) : run.initial;
+  const items = checkItems(run, rest);
+  const isImpossible = listed !== undefined && challenge.par === undefined;
+  const finished = {
+    snapshot: last ?? run.initial,
+    trace: record.getTrace(),
+    eventAt: record.eventAt,
   };
   return {
-    ...actions,
-    perform(action, description, eventIndex) {
-      const puzzle = getPuzzle();
-      if (puzzle && (action === null || isAllowed(puzzle.challenge, action)))
-        return puzzlePlayer.perform(action, description, eventIndex);
-      const isPerformed = actions.perform(action, description, eventIndex);
-      if (puzzle && !getPuzzle())
-        notices.showToast(
-          'That is no move of the puzzle, so this is an ordinary run until you undo it.',
-        );
-      return isPerformed;
-    },
-    undo: thenShowResult(actions.undo),
-    redo: thenShowResult(actions.redo),
+    id: listed?.id ?? null,
+    lesson: listed?.lesson ?? null,
+    faults: listed?.faults ?? [],
+    scenario,
+    challenge,
+    faultCount: path.deviations.length,
+    items,
+    isSolved: items.every(({ isMet }) => isMet),
+    isImpossible,
+    ending: isImpossible ? describeEnding(finished) : null,
   };
+}
+
+export function isAllowed({ allow }: Challenge, action: UntimedClusterEvent): boolean {
+  if (action.type === 'drop') return allow.includes('drop');
+  return action.type === 'crash' && action.storage === undefined && allow.includes('kill');
 }

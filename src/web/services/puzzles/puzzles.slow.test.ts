@@ -1,64 +1,122 @@
 import { describe, expect, test } from 'vitest';
 import { createBranch } from '#engine/history/branch';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
+import { checkItems } from '#engine/scenario/puzzle/checklist';
+import { describeFaults } from '#engine/scenario/puzzle/describeFaults';
+import { getTimeBounds, searchPuzzle } from '#engine/scenario/puzzle/searchPuzzle';
 import { createRun } from '#engine/scenario/run';
 import { replayRunPath, runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { compareBallots } from '#protocols/shared/ballot';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { msToMicros } from '#simulator/time';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { searchPuzzle } from '#testing/engine/scenario/puzzleSearch.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { sampleCases, scaleMinimum, TEST_SCALE } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { DEFAULT_LAYOUT } from '../layout';
 import { describeEnding, SEARCH } from './describeEnding';
+import { judgeWords } from './itemWords.testkit';
 import { getOpenPuzzle } from './openPuzzle';
 
-const LAST = PUZZLES.at(-1);
 /** Beside the sidebar of a window of 1280×650. */
-const LOW_PICTURE = { width: 1012, height: 330, em: 14 };
+const LOW_PICTURE = { width: 1012, height: 305, em: 14 };
+const SOLVABLE = PUZZLES.filter(({ id }) => id !== 'puzzles/break-paxos');
 
-describe.each(PUZZLES.slice(0, -1))('$id', ({ id }) => {
-  test('has no solution under par, and the page accepts those at par and draws their drops', async () => {
+/*
+ * The bounds are those of `paxoscope puzzle`: faults until 1000 ms after the script, or 100 ms with a
+ * leader, and a horizon 2000 ms later. No run under par may be a solution, at any scale.
+ */
+/** The most runs with par faults, and with one more, whose words and verdict are compared at the horizon. */
+const JUDGED_RUNS = 800;
+/** Of those, the page plays the solutions at par, this many longer ones and as many misses. */
+const PLAYED_RUNS = 30;
+
+/** An evenly spread share of the items, about `count` of them at full scale. */
+const sample = (items, count) => sampleCases(items, Math.min(1, count / items.length) * TEST_SCALE);
+
+function search(scenario, maxFaults) {
+  const run = createRun(scenario, { lenient: true });
+  const bounds = getTimeBounds(run);
+  return { run, bounds, runs: [...searchPuzzle(run, maxFaults, bounds)] };
+}
+
+const toPath = (faults) => ({ deviations: faults, length: (faults.at(-1)?.eventIndex ?? -1) + 1 });
+
+describe.each(SOLVABLE)('$id', ({ id }) => {
+  test('has no solution under par, and up to one fault over par its words, the page and the search agree', async () => {
     const scenario = loadBundled(id);
     const { par } = scenario.challenge;
-    const solutions = [...searchPuzzle(scenario, par)].filter(({ isSolved }) => isSolved);
-    expect(new Set(solutions.map(({ path }) => path.deviations.length))).toEqual(new Set([par]));
+    // A smaller scale goes over par in fewer puzzles, since even listing those runs takes seconds.
+    const goesOverPar = sampleCases(SOLVABLE).some((one) => one.id === id);
+    const { run, bounds, runs } = search(scenario, goesOverPar ? par + 1 : par);
+    const withFaults = (count) => runs.filter(({ faults }) => faults.length === count);
+    const underPar = runs.filter(({ faults }) => faults.length < par);
+    const isSolution = ({ playToHorizon }) => run.isGoalReached(playToHorizon());
+    expect(underPar.filter(isSolution)).toEqual([]);
+
+    const judged = [
+      ...sampleCases(underPar),
+      ...sample(withFaults(par), JUDGED_RUNS),
+      ...sample(withFaults(par + 1), JUDGED_RUNS),
+    ].map(({ faults }) => {
+      const branch = playOut(scenario, toPath(faults), bounds);
+      const met = checkItems(run, branch.snapshot).map(({ isMet }) => isMet);
+      expect(judgeWords(branch), JSON.stringify(faults)).toEqual(met);
+      return { faults, met, isSolved: met.every(Boolean) };
+    });
+    const solved = judged.filter(({ isSolved }) => isSolved);
+    const unsolved = judged.filter(({ isSolved }) => !isSolved);
 
     const { session } = createTestSession(scenario);
-    for (const { path } of sampleCases(solutions)) {
+    for (const { faults, met, isSolved } of [
+      ...solved.filter(({ faults }) => faults.length === par),
+      ...sample(
+        solved.filter(({ faults }) => faults.length > par),
+        PLAYED_RUNS,
+      ),
+      ...sample(unsolved, PLAYED_RUNS),
+    ]) {
+      const name = describeFaults(run, faults).join('; ');
+      const path = toPath(faults);
       await session.openRunPath(scenario, id, path, path.length, null);
       session.puzzlePlayer.showResult();
-      const puzzle = getOpenPuzzle(session, { ...DEFAULT_LAYOUT, view: 'sandbox' });
-      expect(puzzle).toMatchObject({ isSolved: true, faultCount: par });
+      const { items, faultCount } = getOpenPuzzle(session, { ...DEFAULT_LAYOUT, view: 'sandbox' });
+      expect([faultCount, items.map(({ isMet }) => isMet)], name).toEqual([faults.length, met]);
+      if (!isSolved || faults.length > par) continue;
       const drawn = layOutSandboxTimeline(session, LOW_PICTURE).arrows.map(({ arrow }) => arrow.id);
-      const dropped = path.deviations.flatMap(({ happening }) => happening.wire ?? []);
-      expect(drawn).toEqual(expect.arrayContaining(dropped));
+      const dropped = faults.flatMap(({ happening }) => happening.wire ?? []);
+      expect(drawn, name).toEqual(expect.arrayContaining(dropped));
     }
   });
 });
 
-test(`no run of the last puzzle with up to ${SEARCH.maxDrops} drops solves it, and each gets a true ending`, () => {
-  const scenario = loadBundled(LAST.id);
-  const runs = [...searchPuzzle(scenario, SEARCH.maxDrops)];
+test(`no run of Break Paxos with up to ${SEARCH.maxDrops} drops solves it, and each gets a true ending`, () => {
+  const scenario = loadBundled('puzzles/break-paxos');
+  const { run, bounds, runs } = search(scenario, SEARCH.maxDrops);
   expect(runs.length).toBe(SEARCH.runCount);
+  const ends = runs.map(({ playToHorizon }) => playToHorizon());
   // Every run was followed until nothing was left to happen.
-  expect(runs.filter(({ isSolved, isIdle }) => isSolved || !isIdle)).toEqual([]);
+  expect(ends.filter((end) => run.isGoalReached(end) || run.next(end) !== null)).toEqual([]);
 
-  const kinds = sampleCases(runs).map(({ path }) => checkEnding(playOut(scenario, path)));
+  const kinds = sampleCases(runs).map(({ faults }) => {
+    const branch = playOut(scenario, toPath(faults), bounds);
+    const met = checkItems(run, branch.snapshot).map(({ isMet }) => isMet);
+    expect(judgeWords(branch)).toEqual(met);
+    return checkEnding(branch);
+  });
   expect(kinds.filter((kind) => kind === 'overlap').length).toBeGreaterThan(scaleMinimum(500));
   if (TEST_SCALE === 1) expect(new Set(kinds).size).toBe(4);
-}, 120_000);
+});
 
-function playOut(scenario, path) {
+function playOut(scenario, path, { horizonMs }) {
   const branch = createBranch(createRun(scenario, { lenient: true }));
   const apply = (_, event) => {
     branch.apply(event);
     return branch.snapshot;
   };
   runGeneratorToEnd(replayRunPath(branch.run, path, apply));
-  while (branch.forward());
+  while ((branch.upcoming()?.at ?? Infinity) <= msToMicros(horizonMs)) branch.forward();
   return branch;
 }
 

@@ -4,75 +4,93 @@ import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
 import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import { getCaption } from '#engine/session/views/caption';
-import { formatAddress } from '#simulator/address';
+import { renderPhrase } from '#protocols/shared/phrase';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { createTestSession } from '#testing/engine/session/session.testkit';
-import { getPuzzleClicks, listTakeBacks } from '../clicks/puzzleClicks';
-import { createLayoutStore } from '../layout';
-import { getOpenPuzzle, withPuzzleRules } from './openPuzzle';
+import { listTakeBacks } from '../clicks/puzzleClicks';
+import { crashAfter, drop, openPuzzle } from './puzzles.testkit';
 
-function openPuzzle(name) {
-  const id = `puzzles/${name}`;
-  const scenario = loadBundled(id);
-  const { session: plain, state } = createTestSession(scenario);
-  const layout = createLayoutStore({ view: 'sandbox' });
-  const session = { ...plain, actions: withPuzzleRules(plain, layout) };
-  session.open(scenario, id);
-  const clicks = getPuzzleClicks(scenario.challenge);
-  const find = ({ kind, from, to }, isLatest) =>
-    state().trace.messages[isLatest ? 'findLast' : 'find'](
-      (one) =>
-        one.message.kind === kind &&
-        formatAddress(one.from) === from &&
-        formatAddress(one.to) === to,
-    );
-
-  /** Clicks an arrow, or a lane just after an arrow's tip. */
-  function click(fault) {
-    const message = find(fault.drop ?? fault.crashAfter, fault.isLatest);
-    const action = fault.drop
-      ? clicks.atPastMessage(session.record, message)
-      : clicks.atMoment(session.record, message.to, message.endEventIndex);
-    action.perform(session);
-  }
-
-  const puzzle = () => getOpenPuzzle(session, layout.getState());
-  return { session, state, layout, clicks, click, puzzle };
-}
-
-const drop = (kind, from, to) => ({ drop: { kind, from, to } });
-const crashAfter = (kind, from, to) => ({ crashAfter: { kind, from, to } });
 const getFaults = (name) => PUZZLES.find(({ id }) => id === `puzzles/${name}`).faults;
 
-/** What a newcomer might try, and how the caption says that Paxos coped. */
+/** What a newcomer might try, how the caption says that Paxos coped, and what the checklist finds. */
 const MISSES = {
-  'ask-twice': [[drop('prepare', 'S1', 'S2')], /S1 and S3 were still a majority/],
-  'second-ballot': [[drop('accept', 'S1', 'S2')], /S1 and S3 were still a majority/],
-  'chosen-unknown': [[drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')], /tried again/],
-  'no-op': [[crashAfter('promise', 'S3', 'S1')], /wanted a no-op, but had to adopt/],
-  'logged-twice': [[crashAfter('request', 'C1', 'S1')], /no-op filled the hole/],
-  min: [[{ ...drop('promise', 'S3', 'S1'), isLatest: true }], /still a majority/],
-  adopt: [[drop('decided', 'S1', 'S3')], /had to adopt apple.*both ballots/],
-  pear: [[drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')], /had to adopt apple/],
-  'append-thrice': [[drop('reply', 'S1', 'C1')], /applied a\+=x twice/],
-  'two-values': [[drop('accept', 'S1', 'S3')], /learned from S1 that apple/],
-  'break-paxos': [[drop('decided', 'S1', 'S3')], /had to adopt apple/],
+  'ask-twice': [
+    [drop('prepare', 'S1', 'S2')],
+    /S1 and S3 were still a majority/,
+    ['1 request message was sent'],
+  ],
+  'second-ballot': [
+    [drop('accept', 'S1', 'S2')],
+    /S1 and S3 were still a majority/,
+    ['S1’s last ballot is 1.S1'],
+  ],
+  'chosen-unknown': [
+    [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')],
+    /tried again/,
+    ['only S1 accepted it in 1.S1'],
+  ],
+  adopt: [
+    [drop('decided', 'S1', 'S3')],
+    /had to adopt apple.*both ballots/,
+    ['S1, S2 and S3 accepted it in 1.S1'],
+  ],
+  pear: [
+    [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')],
+    /had to adopt apple/,
+    ['S1, S2 and S3 accepted it in 1.S3', 'S3 proposed apple'],
+  ],
+  'two-values': [
+    [drop('accept', 'S1', 'S3')],
+    /learned from S1 that apple/,
+    ['apple is chosen instead'],
+  ],
+  'break-paxos': [[drop('decided', 'S1', 'S3')], /had to adopt apple/, ['apple is chosen instead']],
+  'no-op': [
+    [crashAfter('promise', 'S3', 'S1')],
+    /wanted a no-op, but had to adopt/,
+    ['only a=x is chosen'],
+  ],
+  'logged-twice': [
+    [crashAfter('request', 'C1', 'S1')],
+    /no-op filled the hole/,
+    ['it is chosen in 1 instance'],
+  ],
+  'append-thrice': [[drop('reply', 'S1', 'C1')], /applied a\+=x twice/, ['S3’s store reads xx']],
+  'stale-read': [[drop('decided', 'S1', 'S2')], /S1|S2/, ['S1 answered x']],
+  min: [
+    [{ ...drop('promise', 'S3', 'S1'), isLatest: true }],
+    /still a majority/,
+    ['S1’s Min is 1'],
+  ],
+  'two-leaders': [[drop('p1a', 'S2', 'S1')], /pear/, ['S1 only learned pear']],
+  'finish-slot': [[drop('heartbeat', 'S1', 'S3')], /S3/, ['S3 only learned apple']],
+  'leader-no-op': [
+    [drop('p2a', 'S1', 'S2'), drop('p2a', 'S1', 'S3')],
+    /caught up/,
+    ['apple is chosen instead'],
+  ],
+  'lost-vote': [
+    [drop('accept', 'S1', 'S3'), drop('accepted', 'S2', 'S1')],
+    /apple/,
+    ['apple is chosen instead'],
+  ],
 };
 
 test.each(Object.entries(MISSES))(
   '%s: clicks miss, and then solve it at par',
-  (name, [miss, caption]) => {
-    const { session, state, click, puzzle } = openPuzzle(name);
+  (name, [miss, caption, findings]) => {
+    const { session, game, state, clickInOrder, puzzle } = openPuzzle(name);
     expect(puzzle()).toMatchObject({ faultCount: 0, isSolved: false });
-    miss.forEach(click);
+    clickInOrder(miss);
     expect(puzzle()).toMatchObject({ faultCount: miss.length, isSolved: false });
     expect(getCaption(state(), session.record)).toMatch(caption);
+    const found = puzzle().items.flatMap(({ finding }) => (finding ? renderPhrase(finding) : []));
+    expect(found).toEqual(findings);
 
-    session.puzzlePlayer.setFaults([], '');
+    game.tryAgain();
     expect(puzzle().faultCount).toBe(0);
     const { faults, challenge } = puzzle();
-    faults.forEach(click);
+    clickInOrder(faults);
     const hasSolution = challenge.par !== undefined;
     expect(puzzle()).toMatchObject({
       faultCount: challenge.par ?? faults.length,
@@ -82,7 +100,7 @@ test.each(Object.entries(MISSES))(
 
     // The last hint shows the very run that these clicks make.
     const clicked = session.record.getCurrentRun().path;
-    session.puzzlePlayer.setFaults(faults, '');
+    game.showPreparedRun();
     expect(session.record.getCurrentRun().path).toEqual(clicked);
   },
 );
@@ -141,4 +159,51 @@ test('Details, or an action that the puzzle does not allow, makes it an ordinary
   expect(puzzle().faultCount).toBe(0);
   layout.setState({ view: 'bench' });
   expect(puzzle()).toBeNull();
+});
+
+test.each(['no-op', 'leader-no-op'])(
+  'Try again in %s takes back a crash after the last event',
+  (name) => {
+    const { session, game, state, clicks, puzzle } = openPuzzle(name);
+    const { length } = state();
+    for (const server of [1, 2, 1]) {
+      clicks.atServer(state().snapshot, server).perform(session);
+      expect(puzzle().faultCount).toBe(1);
+      game.tryAgain();
+      expect([puzzle().faultCount, state().length]).toEqual([0, length]);
+    }
+  },
+);
+
+test('a crash that comes too late to matter says so', () => {
+  const { session, state, clicks } = openPuzzle('no-op');
+  clicks.atServer(state().snapshot, 1).perform(session);
+  expect(renderPhrase(state().toast.text)).toMatch(/Click its line to crash it earlier/);
+});
+
+test.each([
+  [
+    'logged-twice',
+    [crashAfter('request', 'C1', 'S1'), { ...drop('prepare', 'S2', 'S3'), isLatest: true }],
+    true,
+  ],
+  // S1's Min stays at 0 for a while, and moves before the run rests.
+  [
+    'min',
+    ['promise', 'accepted', 'ack'].map((kind) => ({ ...drop(kind, 'S3', 'S1'), isLatest: true })),
+    false,
+  ],
+])('%s is judged as its words and its picture say', (name, faults, isSolved) => {
+  const { clickInOrder, puzzle } = openPuzzle(name);
+  clickInOrder(faults);
+  expect(puzzle()).toMatchObject({ faultCount: faults.length, isSolved });
+});
+
+test('a fault that was made with Details open is judged where its run will rest', () => {
+  const { session, state, layout, puzzle } = openPuzzle('ask-twice');
+  const reply = state().trace.messages.find(({ message }) => message.kind === 'reply');
+  layout.setState({ view: 'bench' });
+  session.actions.perform({ type: 'drop', wire: reply.id }, '', reply.endEventIndex - 1);
+  layout.setState({ view: 'sandbox' });
+  expect(puzzle().isSolved).toBe(true);
 });

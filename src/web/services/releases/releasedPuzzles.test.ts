@@ -7,6 +7,8 @@ import storedPuzzle from '../../../../fixtures/releases/bece63d1/open-puzzle.jso
 import puzzleLinks from '../../../../fixtures/releases/bece63d1/puzzles.json';
 import { getOpenPuzzle } from '../puzzles/openPuzzle';
 import { findFirstUnsolvedPuzzle } from '../puzzles/solvedPuzzles';
+import homework from './homeworkWithoutSlides.json';
+import homeworkLink from './homeworkWithoutSlides.txt?raw';
 
 const getPuzzle = ({ session }) => getOpenPuzzle(session, session.layout.getState());
 
@@ -18,6 +20,20 @@ test.each(puzzleLinks)('a link keeps its faults and its verdict in $id', async (
     faultCount: link.faults,
     isSolved: link.isSolved,
   });
+});
+
+test('an exercise without slides or slide buttons is still an exercise', async () => {
+  const { session } = await openTestPage('view=stage');
+  await session.scenarios.openText(JSON.stringify(homework));
+  expect(getPuzzle({ session })).toBeNull();
+  session.playback.goToEnd();
+  expect(session.exercise.getAttempt()?.exercise.challenge.par).toBe(3);
+});
+
+test('a link to such an exercise leads to its task', async () => {
+  const { session } = await openTestPage(homeworkLink.trim().slice(1));
+  session.lessonPlayer.next();
+  expect(session.exercise.getAttempt()?.exercise.challenge.par).toBe(3);
 });
 
 test('a tab keeps its open puzzle, and the browser its solved ones', async () => {

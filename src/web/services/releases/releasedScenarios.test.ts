@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createRun } from '#engine/scenario/run';
 import {
-  digestRun,
   digestScenario,
   digestSnapshot,
+  hasReleasedRun,
   shortenDigest,
 } from '#engine/scenario/sharing/digests';
 import { runToVerdict } from '#engine/scenario/verdict';
@@ -46,7 +46,7 @@ const RELEASED = listReleases('digests.json').flatMap((release) =>
 test('every released digest loads the run that it named', { tags: ['slow'] }, async () => {
   const stranded = [];
   for (const { release, id, digest, run } of distinct(RELEASED, (one) => [one.id, one.digest]))
-    if (digestRun(await load(id, digest)) !== run) stranded.push(`${id} of ${release}`);
+    if (!hasReleasedRun(await load(id, digest), digest, run)) stranded.push(`${id} of ${release}`);
   expect(stranded, 'see "Changing a released scenario" in CONTRIBUTING.md').toEqual([]);
 });
 
@@ -58,7 +58,7 @@ test('the archive has only changed runs, each under its released digest', {
     const digest = shortenDigest(digestScenario(scenario));
     expect(`${digest}.json`).toBe(file);
     const { id, run } = RELEASED.find((one) => one.digest === digest);
-    expect(digestRun(await load(id)), file).not.toBe(run);
+    expect(hasReleasedRun(await load(id), digest, run), file).toBe(false);
   }
 });
 

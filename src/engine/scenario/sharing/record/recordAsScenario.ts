@@ -1,3 +1,4 @@
+import { isPuzzle } from '../../exercise/isPuzzle';
 import { decodeScenario, type Scenario, type ScenarioPlayback, type Step } from '../../format';
 import { encodeScenario } from '../../format/encode';
 import { MAX_TITLE_LENGTH } from '../../format/limits';
@@ -46,8 +47,10 @@ export function* recordAsScenario(
       // An exercise starts where its script ends, so only a recording of exactly that keeps it.
       const isScript =
         !isPastScript && path.deviations.length === 0 && run.isFinished(value.snapshot);
+      // A recording may gain slides, which a puzzle cannot have.
+      const keepsChallenge = isScript && !isPuzzle(run.scenario);
       return finished(
-        isScript ? run.scenario : withoutChallenge,
+        keepsChallenge ? run.scenario : withoutChallenge,
         writer.end(value),
         value,
         options,

@@ -3,6 +3,7 @@ import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import type { Scenario } from '#engine/scenario/format/index';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
+import type { MessageCategory } from '#protocols/shared/viewModels';
 import type { TimelineArrow } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
@@ -11,10 +12,21 @@ import type { Emphasis } from './arrows/timelineStyle';
 
 /**
  * A puzzle with two proposers is won by clicks on both of their rounds. Bands would squeeze the
- * first round, and the usual focus would leave the loser's pale and without labels.
+ * first round, and the usual focus would leave the loser's pale and without labels. A puzzle with
+ * clients has bands, unless it asks for this.
  */
 export const isDrawnWhole = (scenario: Scenario): boolean =>
-  isPuzzle(scenario) && scenario.cluster.clerks === 0;
+  isPuzzle(scenario) &&
+  (scenario.cluster.clerks === 0 || scenario.playback?.growingTimeline === true);
+
+/** Answers that matter only if they complete a majority, or make their receiver send something else. */
+const COUNTED_REPLIES: readonly MessageCategory[] = [
+  'promise',
+  'accepted',
+  'ack',
+  'heartbeat-reply',
+  'pre-vote-reply',
+];
 
 /** Every message of a short run, without bands. Only replies that came too late to matter are pale. */
 export function buildWholeRunTimeline(
@@ -27,7 +39,7 @@ export function buildWholeRunTimeline(
   function getEmphasis(traced: TracedMessage): Emphasis {
     const { id, message } = traced;
     const { fate, endEventIndex } = messages[id - 1] ?? traced;
-    const isReply = !['prepare', 'accept', 'decided'].includes(getMessageCategory(message));
+    const isReply = COUNTED_REPLIES.includes(getMessageCategory(message));
     if (!isReply || fate !== 'received') return 'strong';
     const completesMajority = endEventIndex !== null && sendingEvents.has(endEventIndex);
     if (!completesMajority) return 'pale';
@@ -42,7 +54,11 @@ export function buildWholeRunTimeline(
     keptStep: 1,
     messageCount: messages.length + 1,
     getEmphasis,
-    style: { ...options.style, chosenSlots: 'all', noteKinds: ['chosen', 'proposal'] },
+    style: {
+      ...options.style,
+      chosenSlots: 'all',
+      noteKinds: ['chosen', 'proposal', 'crash', 'status'],
+    },
   });
   // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
   const harm = model.markers.filter(({ kind }) => kind !== 'rule');

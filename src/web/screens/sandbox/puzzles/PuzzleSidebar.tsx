@@ -6,8 +6,11 @@ import { PuzzleLink } from '../../../services/puzzles/PuzzleLink';
 import { usePuzzleList } from '../../../services/puzzles/usePuzzleList';
 import './puzzleSidebar.css';
 
+/** In a low window the list scrolls, and the open puzzle must not lie outside it. */
+const reveal = (item: HTMLElement | null): void => void item?.scrollIntoView({ block: 'nearest' });
+
 /** The list of puzzles, in the controls' place. */
-export function PuzzleSidebar({ openId }: { readonly openId: string }): ReactElement {
+export function PuzzleSidebar({ openId }: { readonly openId: string | null }): ReactElement {
   const { showSandbox } = useSessionPart('screens');
   const puzzles = usePuzzleList();
   return (
@@ -15,7 +18,7 @@ export function PuzzleSidebar({ openId }: { readonly openId: string }): ReactEle
       <h2>{PUZZLES_TITLE}</h2>
       <ol aria-label="Puzzles">
         {puzzles.map((puzzle, index) => (
-          <li key={puzzle.id}>
+          <li key={puzzle.id} ref={puzzle.id === openId ? reveal : undefined}>
             {puzzle.group !== puzzles[index - 1]?.group && (
               <p className="sidebar-title">{puzzle.group}</p>
             )}

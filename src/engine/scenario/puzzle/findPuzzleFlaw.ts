@@ -1,0 +1,17 @@
+import { isPuzzle } from '../exercise/isPuzzle';
+import type { Scenario } from '../format';
+import { createRun, type ScenarioError } from '../run';
+import { getTimeBounds, searchPuzzle } from './searchPuzzle';
+
+export const SOLVED_WITHOUT_FAULT: ScenarioError = {
+  pointer: '/challenge/checklist',
+  reason: 'the puzzle is solved without a fault',
+};
+
+/** Checks a puzzle for its author, without a search. Returns null if it is sound, or if there is none. */
+export function findPuzzleFlaw(scenario: Scenario): ScenarioError | null {
+  if (!isPuzzle(scenario)) return null;
+  const run = createRun(scenario, { lenient: true });
+  const [untouched] = searchPuzzle(run, 0, getTimeBounds(run));
+  return untouched && run.isGoalReached(untouched.playToHorizon()) ? SOLVED_WITHOUT_FAULT : null;
+}

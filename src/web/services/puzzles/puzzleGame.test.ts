@@ -1,0 +1,69 @@
+// @vitest-environment happy-dom
+
+import { beforeEach, expect, test } from 'vitest';
+import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { drop, openPuzzle } from './puzzles.testkit';
+
+beforeEach(() => localStorage.clear());
+
+const getTicks = () => localStorage.getItem('paxoscope.puzzles') ?? '';
+
+/** The frames of the longest replay, which takes two seconds. */
+const REPLAY_FRAMES = 42;
+const SOLUTION = drop('reply', 'S1', 'C1');
+
+test('the verdict and the tick wait until the picture has replayed the move', () => {
+  const { game, click, frames } = openPuzzle('ask-twice');
+  click(SOLUTION);
+  frames(2);
+  expect(game.store.getState()).toMatchObject({
+    puzzle: { isSolved: true },
+    beforeReplay: { isSolved: false },
+  });
+  expect(getTicks()).toBe('');
+  frames(REPLAY_FRAMES);
+  expect(game.store.getState().beforeReplay).toBeNull();
+  expect(getTicks()).toBe('puzzles/ask-twice');
+});
+
+test('leaving during the replay keeps the tick, and each puzzle keeps its own hints', () => {
+  const { session, game, click, puzzle } = openPuzzle('ask-twice');
+  const { scenario, id } = puzzle();
+  game.showHint();
+  click(SOLUTION);
+  session.open(loadBundled('puzzles/pear'), 'puzzles/pear');
+  expect(getTicks()).toBe('puzzles/ask-twice');
+  expect(game.store.getState()).toMatchObject({
+    puzzle: { id: 'puzzles/pear' },
+    beforeReplay: null,
+    help: { hintCount: 0, tries: [] },
+  });
+  session.open(scenario, id);
+  expect(game.store.getState().help.hintCount).toBe(1);
+});
+
+test('a shown solution earns no tick, nor does adding to it, Undo or Redo', () => {
+  const { session, game, click, frames, puzzle } = openPuzzle('ask-twice');
+  game.showPreparedRun();
+  click(drop('prepare', 'S1', 'S2'));
+  session.actions.undo();
+  session.actions.undo();
+  session.actions.redo();
+  frames(REPLAY_FRAMES);
+  expect(puzzle().isSolved).toBe(true);
+  expect(getTicks()).toBe('');
+});
+
+test('Break Paxos is ticked after six different tries, and repeating one counts once', () => {
+  const { game, click, frames } = openPuzzle('break-paxos');
+  const tries = ['prepare', 'accept', 'decided'].flatMap((kind) =>
+    ['S2', 'S3'].map((to) => drop(kind, 'S1', to)),
+  );
+  for (const fault of [tries[0], tries[0], ...tries]) {
+    expect(getTicks()).toBe('');
+    click(fault);
+    frames(REPLAY_FRAMES);
+    game.tryAgain();
+  }
+  expect(getTicks()).toBe('puzzles/break-paxos');
+});

@@ -1,0 +1,50 @@
+import { onTestFinished } from 'vitest';
+import { formatAddress } from '#simulator/address';
+import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { createTestSession } from '#testing/engine/session/session.testkit';
+import { getPuzzleClicks } from '../clicks/puzzleClicks';
+import { createLayoutStore } from '../layout';
+import { createPuzzleGame } from './puzzleGame';
+import { forgetSolvedPuzzles } from './solvedPuzzles';
+
+export const drop = (kind, from, to) => ({ drop: { kind, from, to } });
+export const crashAfter = (kind, from, to) => ({ crashAfter: { kind, from, to } });
+
+/** A bundled puzzle in the sandbox, with motion on. */
+export function openPuzzle(name) {
+  onTestFinished(forgetSolvedPuzzles);
+  const id = `puzzles/${name}`;
+  const scenario = loadBundled(id);
+  const { session: plain, state, frames } = createTestSession(scenario);
+  const layout = createLayoutStore({ view: 'sandbox' });
+  const game = createPuzzleGame(plain, layout);
+  const session = { ...plain, actions: game.actions };
+  session.open(scenario, id);
+  const clicks = getPuzzleClicks(scenario.challenge);
+  const find = ({ kind, from, to }, isLatest, afterEvent) =>
+    state().trace.messages[isLatest ? 'findLast' : 'find'](
+      (one) =>
+        one.endEventIndex > afterEvent &&
+        one.message.kind === kind &&
+        formatAddress(one.from) === from &&
+        formatAddress(one.to) === to,
+    );
+
+  /** Clicks an arrow, or a lane just after an arrow's tip. */
+  function click(fault, afterEvent = 0) {
+    const message = find(fault.drop ?? fault.crashAfter, fault.isLatest, afterEvent);
+    const action = fault.drop
+      ? clicks.atPastMessage(session.record, message)
+      : clicks.atMoment(session.record, message.to, message.endEventIndex);
+    action.perform(session);
+  }
+
+  /** Each fault means the first such message after the fault before it, as in a prepared run. */
+  function clickInOrder(faults) {
+    for (const fault of faults)
+      click(fault, session.record.getCurrentRun().path.deviations.at(-1)?.eventIndex);
+  }
+
+  const puzzle = () => game.store.getState().puzzle;
+  return { session, game, state, frames, layout, clicks, click, clickInOrder, puzzle };
+}
