@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit';
 import { expectAccessible } from '../support/axe';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
@@ -129,7 +130,7 @@ test('the whole series is played with clicks, and the user’s own run is still 
   await drop('accept', 'S1', 'S2')(page);
   await expect(bar).toContainText('Not solved');
   await expect(bar).toContainText('Now: 1 request message was sent');
-  await expect(page.locator('.narration')).toContainText('still a majority');
+  await expect(page.locator('.narration')).toContainText(says.stillMajority());
   await scope.button('Hint').click();
   await expect(bar).toContainText('Hint: C1 sends its request again');
   await scope.button('Undo').click();

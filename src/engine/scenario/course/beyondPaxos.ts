@@ -48,7 +48,7 @@ const SAME_HISTORY: SlideText = {
   values: ['W', 'X', 'Y'],
   text: 'The same messages in **Raft**, which calls a ballot a **term**. S2 lacks **X**, so it refuses **Y**: a Raft log never has a gap.',
   notes:
-    'A Raft follower takes an entry only if it has the one before it, so the leader has to send X again first. W is on a majority in both logs: Paxos calls it chosen, and Raft committed.\n\nSee Ongaro and Ousterhout, 2014, section 5.3.',
+    'A Raft follower takes an entry only if it has the one before it, so the leader has to send X again first. A majority took W from the current leader: Paxos calls it chosen, and Raft committed.\n\nSee Ongaro and Ousterhout, 2014, section 5.3.',
 };
 
 const SAME_ELECTION: SlideText = {
@@ -87,7 +87,7 @@ const RAFT: SlideText = {
 - It fills gaps with no-ops.
 
 ## Raft
-- Only an up-to-date server can lead: a later last term wins, and length only breaks ties.
+- Only an up-to-date server can lead: logs are compared by the term of their last entry, and then by length.
 - The new leader already has every chosen, or committed, command.
 - Its log has no gaps.`,
   notes:
@@ -128,7 +128,7 @@ const BYZANTINE_QUORUMS: SlideText = {
   values: ['apple', 'banana'],
   text: '**PBFT** survives one liar with four servers and quorums of three. Two quorums share two servers, and the honest one votes only once.',
   notes:
-    'For f liars, Practical Byzantine Fault Tolerance needs 3f + 1 servers and quorums of 2f + 1. Paxos needs only 2f + 1 servers for f crashes. PBFT’s servers also compare what the leader told them.\n\nWith unbounded delays, no algorithm can do with fewer servers. PBFT also authenticates messages. See Castro and Liskov, 1999.',
+    'For f liars, Practical Byzantine Fault Tolerance needs 3f + 1 servers and quorums of 2f + 1. Here the liar led S1 and S3 to different values. Banana’s quorum lacks the vote of the honest S4.\n\nPaxos needs only 2f + 1 servers for f crashes. PBFT’s servers also compare what the leader told them. With unbounded delays, no algorithm can do with fewer servers. PBFT also authenticates messages. See Castro and Liskov, 1999.',
 };
 
 export const BEYOND_PAXOS: CoursePart = {

@@ -1,3 +1,4 @@
+import { says } from '#testing/captions.testkit';
 import { expect, test } from 'vitest';
 import { isOwnRun } from '#engine/history/slides';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
@@ -16,12 +17,12 @@ const getFaults = (name) => PUZZLES.find(({ id }) => id === `puzzles/${name}`).f
 const MISSES = {
   'ask-twice': [
     [drop('prepare', 'S1', 'S2')],
-    /S1 and S3 were still a majority/,
+    says.stillMajority({ servers: 'S1 and S3' }),
     ['1 request message was sent'],
   ],
   'second-ballot': [
     [drop('accept', 'S1', 'S2')],
-    /S1 and S3 were still a majority/,
+    says.stillMajority({ servers: 'S1 and S3' }),
     ['S1’s last ballot is 1.S1'],
   ],
   'chosen-unknown': [
@@ -59,7 +60,7 @@ const MISSES = {
   'stale-read': [[drop('decided', 'S1', 'S2')], /S1|S2/, ['S1 answered x']],
   min: [
     [{ ...drop('promise', 'S3', 'S1'), isLatest: true }],
-    /still a majority/,
+    says.stillMajority(),
     ['S1’s Min is 1'],
   ],
   'two-leaders': [[drop('p1a', 'S2', 'S1')], /pear/, ['S1 only learned pear']],

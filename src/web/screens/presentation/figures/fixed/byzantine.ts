@@ -19,7 +19,7 @@ const CARDS: readonly FixedCard[] = [
     tag: 'honest',
     rows: [
       { name: 'votes for', words: [APPLE] },
-      { name: 'refuses', words: [BANANA] },
+      { name: 'refuses', words: ['banana'] },
     ],
   },
 ];
