@@ -26,14 +26,7 @@ export const HISTORY_IN_RAFT = buildLog({
 /** The election of `course/14-lagging-candidate`, by Raft's rules. */
 export const SAME_ELECTION = buildTimeline(
   [
-    {
-      from: 3,
-      to: 2,
-      steps: [1, 2],
-      category: 'prepare',
-      words: ['vote for me?'],
-      detail: ['my log is empty'],
-    },
+    { from: 3, to: 2, steps: [1, 2], category: 'prepare', words: ['vote'], detail: ['for me?'] },
     { from: 2, to: 3, steps: [2, 3], category: 'reject', words: ['no:', 'I have', W] },
   ],
   [{ lane: 1, step: 0, words: ['crashed'], tone: 'fault', isCrash: true }],
