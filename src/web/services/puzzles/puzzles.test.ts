@@ -1,4 +1,3 @@
-import { says } from '#testing/captions.testkit';
 import { expect, test } from 'vitest';
 import { isOwnRun } from '#engine/history/slides';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
@@ -6,6 +5,7 @@ import { PUZZLES } from '#engine/scenario/course/puzzles';
 import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import { getCaption } from '#engine/session/views/caption';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { says } from '#testing/captions.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { listTakeBacks } from '../clicks/puzzleClicks';
