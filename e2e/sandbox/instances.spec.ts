@@ -69,7 +69,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
     .toEqual(
       [
         /^Instance 0: .* decided at S1, S2 and S3$/,
-        /^Instance 1, unfinished: .* proposed by S1, promised by S1$/,
+        /^Instance 1, unfinished: .* proposed by S1, promised by S1, S2 and S3$/,
         /^S1 crashed$/,
         /^Instance 2: .* proposed by S2, decided at S2 and S3$/,
         /^Instance 1: no-op, proposed by S2/,
