@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
+import { NO_EDGE_CHOICES } from '#engine/session/state/edgeChoices';
 import { startAutosave } from './autosave';
 
 /** Autosave over a bare store, so that a test can change one field at a time. */
@@ -16,6 +17,7 @@ function start(initial = {}) {
     captionTopic: 'event',
     undoable: 1,
     redoable: 1,
+    edgeChoices: NO_EDGE_CHOICES,
     ...initial,
   }));
   const other = createStore(() => ({}));
