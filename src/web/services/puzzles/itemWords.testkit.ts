@@ -102,7 +102,7 @@ const MEANINGS = {
   'S2 proposes pear in slot 1': proposes(2, 'pear', 1),
   'S1 proposes apple there too': proposes(1, 'apple', 1),
   'S1 decides apple': ({ decisions }) => decisions.has('S1 apple'),
-  'S3 proposes apple again': (run) => proposes(1, 'apple')(run) && proposes(3, 'apple')(run),
+  'S3 proposes apple too': (run) => proposes(1, 'apple')(run) && proposes(3, 'apple')(run),
   'A no-op is chosen in slot 1': isChosen({ value: 'no-op', slot: 1 }),
   'pear is chosen in slot 2': isChosen({ value: 'pear', slot: 2 }),
 };

@@ -43,9 +43,9 @@ const MISSES = {
   'two-values': [
     [drop('accept', 'S1', 'S3')],
     /learned from S1 that apple/,
-    ['apple is chosen instead'],
+    ['only apple is chosen'],
   ],
-  'break-paxos': [[drop('decided', 'S1', 'S3')], /had to adopt apple/, ['apple is chosen instead']],
+  'break-paxos': [[drop('decided', 'S1', 'S3')], /had to adopt apple/, ['only apple is chosen']],
   'no-op': [
     [crashAfter('promise', 'S3', 'S1')],
     /wanted a no-op, but had to adopt/,
@@ -68,12 +68,12 @@ const MISSES = {
   'leader-no-op': [
     [drop('p2a', 'S1', 'S2'), drop('p2a', 'S1', 'S3')],
     /caught up/,
-    ['apple is chosen instead'],
+    ['only apple is chosen'],
   ],
   'lost-vote': [
     [drop('accept', 'S1', 'S3'), drop('accepted', 'S2', 'S1')],
     /apple/,
-    ['apple is chosen instead'],
+    ['only apple is chosen'],
   ],
 };
 
