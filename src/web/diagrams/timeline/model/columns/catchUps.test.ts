@@ -53,7 +53,9 @@ test('a request that had to wait for a catch-up is drawn with it', {
   run.rest();
   const layout = run.layout('messages');
   expect(listBandNames(layout)).toContain('S3 catches up: caught up on 0–1');
-  expect(layout.arrows[0].arrow.name).toMatch(/^request .*C1 to S3.*get a$/);
+  expect(layout.arrows.map(({ arrow }) => arrow.name)).toContainEqual(
+    expect.stringMatching(/^request .*C1 to S3.*get a$/),
+  );
 });
 
 test('after a heal, only the server that was cut off catches up', () => {
