@@ -4,7 +4,7 @@ import { expect, test } from '../support/test';
 import { Visitor } from '../support/visitor';
 
 const SIX_REQUESTS = ['a=1', 'b=2', 'a+=x', 'c=3', 'get a', 'b=7'];
-/** Its log has about half of the picture, which holds those six. */
+/** Half of its picture holds those six. */
 const LOW_WIDE_WINDOW = { width: 1460, height: 650 };
 
 async function send(scope: Paxoscope, request: string): Promise<void> {
@@ -13,6 +13,13 @@ async function send(scope: Paxoscope, request: string): Promise<void> {
   if (value) await scope.page.getByRole('textbox', { name: 'Value' }).fill(value);
   const write = request.includes('+') ? 'Append' : 'Put';
   await scope.button(value ? write : 'Get').click();
+}
+
+/** A free run gives the log a third of the picture, and four presses make that about half. */
+async function widenLog({ page }: Paxoscope): Promise<void> {
+  const edge = page.getByRole('separator', { name: 'Log width' });
+  for (let count = 0; count < 4; count++) await edge.press('ArrowLeft');
+  await edge.blur();
 }
 
 /** What a row draws. The bar and the line are read from where they end among the cells. */
@@ -62,6 +69,7 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   const footer = page.locator('.log-footer');
 
   for (const request of SIX_REQUESTS) await play(request);
+  await widenLog(user);
   const afterSix = { applied: ['b=7'], done: 5, min: 5, store: ['1x', '7', '3'] };
   for (const server of [1, 2, 3])
     await expectRow(server, { ...afterSix, forgotten: SIX_REQUESTS.slice(0, 5) });
@@ -120,6 +128,7 @@ test.describe('at rest', () => {
       const scope = new Paxoscope(page);
       await page.goto(`./#view=sandbox&protocol=${protocol}`);
       await sendAll(scope, SIX_REQUESTS);
+      await widenLog(scope);
       const values = page.locator('.log-cell[data-server="2"] .log-value');
       for (const [width, height, count] of [
         // PMMC forgets nothing here, so none of its columns is narrow.
