@@ -190,6 +190,7 @@ test.describe('at rest', () => {
     const requests = ['name=alice', 'city=paris', 'lang=go'];
     await page.goto('./#view=sandbox');
     await sendAll(scope, requests);
+    await widenLog(scope);
     await expect(page.locator('.log-cell[data-server="1"] .log-value')).toHaveText(requests);
     expect((await readRow(scope, 1)).store).toEqual(['alice', 'paris', 'go']);
     await expectLegible(scope);
@@ -203,6 +204,7 @@ test.describe('at rest', () => {
       scope,
       [...'123456789'].map((value) => `a=${value}`),
     );
+    await widenLog(scope);
     const values = page.locator('.log-cell[data-server="1"] .log-value');
     await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
     await expectLegible(scope);
