@@ -16,9 +16,9 @@ async function send(scope: Paxoscope, request: string): Promise<void> {
 }
 
 /** A free run gives the log a third of the picture, and four presses make that about half. */
-async function widenLog({ page }: Paxoscope): Promise<void> {
+async function widenLog({ page }: Paxoscope, presses = 4): Promise<void> {
   const edge = page.getByRole('separator', { name: 'Log width' });
-  for (let count = 0; count < 4; count++) await edge.press('ArrowLeft');
+  for (let count = 0; count < presses; count++) await edge.press('ArrowLeft');
   await edge.blur();
 }
 
@@ -204,7 +204,7 @@ test.describe('at rest', () => {
       scope,
       [...'123456789'].map((value) => `a=${value}`),
     );
-    await widenLog(scope);
+    await widenLog(scope, 5);
     const values = page.locator('.log-cell[data-server="1"] .log-value');
     await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
     await expectLegible(scope);
