@@ -16,9 +16,9 @@ async function send(scope: Paxoscope, request: string): Promise<void> {
 }
 
 /** A free run gives the log a third of the picture, and four presses make that about half. */
-async function widenLog({ page }: Paxoscope, presses = 4): Promise<void> {
+async function widenLog({ page }: Paxoscope): Promise<void> {
   const edge = page.getByRole('separator', { name: 'Log width' });
-  for (let count = 0; count < presses; count++) await edge.press('ArrowLeft');
+  for (let count = 0; count < 4; count++) await edge.press('ArrowLeft');
   await edge.blur();
 }
 
@@ -204,12 +204,12 @@ test.describe('at rest', () => {
       scope,
       [...'123456789'].map((value) => `a=${value}`),
     );
-    await widenLog(scope, 5);
+    await widenLog(scope);
     const values = page.locator('.log-cell[data-server="1"] .log-value');
     await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
     await expectLegible(scope);
     await scope.button('Show 4 more instances').click();
-    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6']);
+    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6', 'a=7']);
     await scope.button('Newest').click();
     await expect(scope.button('Show 4 more instances')).toBeVisible();
   });
