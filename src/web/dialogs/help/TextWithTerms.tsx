@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { findTerms, type TermMatch } from '#engine/scenario/course/findTerms';
 import { isInside, useWindowKeys } from '../../design-system/useWindowKeys';
 import { RichText } from '../../services/components/RichText';
+import { getLeadingPunctuation } from '../../services/components/ValueText';
 import { TermDefinition } from './TermDefinition';
 import { useDefinitions } from './useDefinitions';
 
@@ -39,8 +40,7 @@ export function TextWithTerms({ text, isAboutRun = true, values }: TextWithTerms
     for (const match of matches) {
       if (match.start < offset || match.end > offset + span.length) continue;
       const isOpen = open?.match === match;
-      // A line must not break between the button and its punctuation.
-      const punctuation = /^[.,;:?!)]*/.exec(span.slice(match.end - offset))?.[0] ?? '';
+      const punctuation = getLeadingPunctuation(span.slice(match.end - offset));
       parts.push(
         <span key={`before ${match.start}`}>{text.slice(done, match.start)}</span>,
         <span key={match.start} style={{ whiteSpace: 'nowrap' }}>

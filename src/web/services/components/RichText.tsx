@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react';
-import { findBadgeForWord } from '#engine/narration/facts/valueBadges';
+import { findBadgeForWord, type ValueBadge } from '#engine/narration/facts/valueBadges';
 import { isolateNames, isRightToLeft } from '#lib/textDirection';
 import { ValueChip } from '../../design-system/ValueChip';
 import { useSession } from '../hooks/useSession';
-import { StyledValueBadge } from './InlineValueBadge';
-import { ValueText } from './ValueText';
+import { getLeadingPunctuation, ValueText } from './ValueText';
 
 interface RichTextProps {
   readonly text: string;
@@ -23,18 +22,35 @@ interface RichTextProps {
 export function RichText({ text, isAboutRun = true, values, renderSpan }: RichTextProps) {
   const scenario = useSession((state) => state.scenario);
   const isRtl = isRightToLeft(text);
-  const spans = parseRichText(text).map(({ mark, content: word, offset }) => {
+  const parsed = parseRichText(text);
+  const badges = parsed.map(({ mark, content: word }): ValueBadge | null => {
+    if (mark === '') return null;
+    if (!values) return findBadgeForWord(scenario, word);
+    return values.includes(word) ? { text: word, styleIndex: values.indexOf(word) } : null;
+  });
+  const getPunctuationAfter = (i: number): string => {
+    const next = parsed[i + 1];
+    return badges[i] && next?.mark === '' ? getLeadingPunctuation(next.content) : '';
+  };
+  const spans = parsed.map(({ mark, content: whole, offset }, i) => {
+    const badge = badges[i];
+    if (badge)
+      return (
+        <span key={offset} style={{ whiteSpace: 'nowrap' }}>
+          <ValueChip {...badge} />
+          {getPunctuationAfter(i)}
+        </span>
+      );
+    const takenByChip = getPunctuationAfter(i - 1).length;
+    const word = whole.slice(takenByChip);
+    const start = offset + mark.length + takenByChip;
     const renderProse = (span: string, at: number): ReactNode =>
-      isRtl ? isolateNames(span) : (renderSpan?.(span, offset + mark.length + at) ?? span);
+      isRtl ? isolateNames(span) : (renderSpan?.(span, start + at) ?? span);
     const content = isAboutRun ? (
       <ValueText text={word} renderSpan={renderProse} />
     ) : (
       renderProse(word, 0)
     );
-    if (mark !== '' && values?.includes(word))
-      return <ValueChip key={offset} text={word} styleIndex={values.indexOf(word)} />;
-    const badge = mark === '' || values ? null : findBadgeForWord(scenario, word);
-    if (badge) return <StyledValueBadge key={offset} face={badge} />;
     if (mark === '**') return <strong key={offset}>{content}</strong>;
     if (mark === '*') return <em key={offset}>{content}</em>;
     if (mark === '`')

@@ -11,6 +11,10 @@ interface ValueTextProps {
   renderSpan?(span: string, offset: number): ReactNode;
 }
 
+/** A line must not break between a chip or a button and the punctuation that follows it. */
+export const getLeadingPunctuation = (rest: string): string =>
+  /^(?:’s\b|[.,;:?!)])*/.exec(rest)?.[0] ?? '';
+
 /** Plain text in which the run's values are chips. */
 export function ValueText({
   text,
@@ -21,8 +25,7 @@ export function ValueText({
   let done = 0;
   const parts = findValueMentions(scenario, text, values).map(({ badge, start, end }) => {
     const before = renderSpan(text.slice(done, start), done);
-    // A line must not break between the chip and its punctuation.
-    const punctuation = /^(?:’s\b|[.,;:?!)])*/.exec(text.slice(end))?.[0] ?? '';
+    const punctuation = getLeadingPunctuation(text.slice(end));
     done = end + punctuation.length;
     return (
       <Fragment key={start}>
