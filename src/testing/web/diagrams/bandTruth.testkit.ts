@@ -103,11 +103,11 @@ function isTrue(source, band) {
   if (!values.every((text) => known.includes(text))) return false;
   const earlier = getSlotFacts(records.snapshotAt(Math.max(0, band.firstStep - 1)).facts, slot);
   const wasAsked = earlier.asked.some(({ value }) => toText(value) === values[0]);
-  if (/ now /.test(title) && wasAsked) return false;
-  const hasAdopted = asked.some(
+  const hasProposed = asked.some(
     (one) => one.ballot.server === server && toText(one.value) === values.at(-1),
   );
-  if (title.includes('adopts') && !hasAdopted) return false;
+  if (/ now /.test(title) && wasAsked) return false;
+  if (/ (now|adopts) /.test(title) && !hasProposed) return false;
   const isOwn = ({ ballot }) => ballot.server === server;
   const choice = chosen.slice(getSlotFacts(before.facts, slot).chosen.length).find(isOwn);
   const resentChoice = getSlotFacts(before.facts, slot).chosen.find(({ ballot }) =>

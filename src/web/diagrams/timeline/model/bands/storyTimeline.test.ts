@@ -126,6 +126,20 @@ test('a hole is unfinished, is waited for, and is filled', async () => {
   expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'retry', 'decided']));
 });
 
+test('a value that is new to its slot is only wanted until it is proposed', async () => {
+  const run = openBareRun({ protocol: 'basic' });
+  const start = (node, value) =>
+    run.act({ type: 'call', node, request: { type: 'start', seq: 0, value } });
+  start(1, 'fig');
+  stepUntilSent(run, /promise/);
+  run.act({ type: 'crash', node: 1 });
+  run.wait(50);
+  start(3, 'pear');
+  expect(listBandNames(await draw(run)).at(-1)).toMatch(/^instance 0 wants pear/);
+  stepUntilSent(run, /^accept$/);
+  expect(listBandNames(await draw(run)).at(-1)).toMatch(/^instance 0 now pear/);
+});
+
 test('an adoption is in its title, and the promise that forced it is bold', async () => {
   const layout = await draw(crashProposerAfter(/accepted/));
   expect(listBandNames(layout)[0]).toBe('instance 0 a=v0: ★ chosen, nobody knows');
