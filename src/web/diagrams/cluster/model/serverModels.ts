@@ -328,7 +328,11 @@ function getProcessRows(
       parts:
         more.length > 0
           ? [strong(`${shown ? '+ ' : ''}${more.length + 1} commanders`)]
-          : [strong('commander,'), strong(`${terms.position} ${other.slot}`)],
+          : [
+              strong('commander,'),
+              strong(`${terms.position} ${other.slot}`),
+              formatValue(other.value),
+            ],
       priority: PRIORITY.commander - 0.1,
       tone: 'phase-2',
       box: 'other commanders',
