@@ -5,7 +5,7 @@ const put = (value: string, styleIndex: number) => ({ text: `k=${value}`, styleI
 const OLD_SLOTS = ['a', 'b', 'c'].map(put).map(applied);
 const NEXT = put('d', 3);
 const SNAPSHOT = { text: 'snapshot', styleIndex: 4 };
-const SAVED: FixedCell = { kind: 'applied', value: SNAPSHOT, status: 'store k: c' };
+const SAVED: FixedCell = { kind: 'applied', value: SNAPSHOT, status: 'k is c' };
 const DOWN = { cells: [], isCrashed: true };
 
 export const FULL_LOG = buildLog({
