@@ -1,11 +1,7 @@
-import { type ReactElement, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
-import { createPortal } from 'react-dom';
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Scenario } from '#engine/scenario/format/index';
-import { BREAKPOINTS } from '../../design-system/breakpoints';
-import { useMediaQuery } from '../../design-system/useMediaQuery';
 import { forgetLinkedLesson } from '../../services/course/linkedLesson';
 import { findExercisePath } from '../../services/drafts/recordDraft';
-import { useEmbeddedIn } from '../../services/hooks/useEmbeddedIn';
 import { useLessonDraft } from '../../services/hooks/useLessonDraft';
 import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { LessonOutline } from './LessonOutline';
@@ -21,31 +17,14 @@ export function EditorLayout({ menu }: { readonly menu: ReactNode }): ReactEleme
     return length === 0 && scenario.script.length === 0;
   });
   const draft = useLessonDraft();
-  const hasRoomForSidebar = useMediaQuery(`screen and ${BREAKPOINTS.laptop}`);
-  const hasSidebar = useEmbeddedIn() === null && hasRoomForSidebar;
-  const [app, setApp] = useState<Element | null>(null);
-  const findApp = useCallback(
-    (editor: HTMLElement | null) => setApp(editor?.closest('.app') ?? null),
-    [],
-  );
   // Whoever presents a lesson from here is its author, and no longer the reader of its link.
   useEffect(forgetLinkedLesson, []);
   useStepByEvents();
   useLoadAllSlides();
-  const outline = <LessonOutline draft={draft} menu={menu} />;
-  // The editor is part of the sheet, and a sidebar has to stand beside that.
-  const sidebar =
-    app &&
-    createPortal(
-      <aside className="editor-sidebar" aria-label="Outline">
-        {outline}
-      </aside>,
-      app,
-    );
   return (
-    <section ref={findApp} className="editor" aria-label="Lesson" data-sidebar={hasSidebar}>
+    <section className="editor" aria-label="Lesson">
       <SlideEditor draft={draft} isActing={isActing} setActing={setActing} />
-      {hasSidebar ? sidebar : outline}
+      <LessonOutline draft={draft} menu={menu} />
     </section>
   );
 }
