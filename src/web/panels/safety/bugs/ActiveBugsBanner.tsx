@@ -1,7 +1,6 @@
 import { Bug, X } from 'lucide-react';
 import { getBugTitles } from '#engine/narration/sentences/bugLabels';
 import { toPhrase } from '#protocols/shared/phrase';
-import { Subscripts } from '../../../design-system/Subscripts';
 import { usePageSession, useSession } from '../../../services/hooks/useSession';
 import { usePhraseFormatter } from '../../../services/hooks/useVocabulary';
 import { showDetailsTab } from '../../../services/layout';
@@ -50,9 +49,7 @@ export function ActiveBugsBanner() {
       <ul className="active-bugs-list" aria-label="Enabled bugs">
         {broken.map((id, i) => (
           <li key={id}>
-            <span title={titles[i]}>
-              <Subscripts text={titles[i] ?? id} />
-            </span>
+            <span title={titles[i]}>{titles[i] ?? id}</span>
             <button
               type="button"
               aria-label={`Disable: ${titles[i]}`}

@@ -36,7 +36,7 @@ export const BugCard = memo(function BugCard({
           <Switch.Thumb className="switch-thumb" />
         </Switch.Root>
         <label htmlFor={`${id}-switch`} className="bug-list-title" title={toTooltip(card.summary)}>
-          <Subscripts text={card.title} />
+          {card.title}
         </label>
         <button
           type="button"
