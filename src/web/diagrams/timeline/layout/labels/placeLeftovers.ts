@@ -7,6 +7,7 @@ import { getArrowCandidates, type StepScale } from './labelCandidates';
 import { getArrowRequest, type LabelRequest } from './labelRequests';
 import {
   findPosition,
+  MISLEADING_COST,
   type Obstacles,
   type PlacedArrow,
   type PlacedLabel,
@@ -48,9 +49,12 @@ export function placeLeftovers(
     const others = labels.filter((one) => one !== placed);
     const obstacles = { ...area, labels: others };
     const forms = listForms(request, lanes);
+    // It is better for a label to lie on arrows than to seem to name another message.
+    const isMisleading = placed !== undefined && placed.cost >= MISLEADING_COST;
     const position =
-      findNearby(forms, lanes, xOf, obstacles) ??
-      findAtSender(forms, lanes, xOf, obstacles, placed !== undefined);
+      findNearby(forms, lanes, xOf, obstacles, STRONG_ARROW_COST) ??
+      findAtSender(forms, lanes, xOf, obstacles, placed !== undefined) ??
+      (isMisleading ? findNearby(forms, lanes, xOf, obstacles, MISLEADING_COST) : null);
     if (position) labels = [...others, position];
   }
   return labels;
@@ -101,6 +105,7 @@ function findNearby(
   lanes: LaneLayout,
   xOf: StepScale,
   area: Obstacles,
+  limit: number,
 ): PlacedLabel | null {
   const isAtDot = forms.some(({ note }) => note && !note.span);
   for (const [form, [dx, dy]] of cross(forms, isAtDot ? NOTE_SHIFTS : SHIFTS)) {
@@ -108,12 +113,7 @@ function findNearby(
       .getCandidates(xOf)
       .map((box) => ({ ...box, x: box.x + dx, y: box.y + dy }))
       .filter(({ y, height }) => lanes.ys.every((laneY) => laneY <= y || laneY >= y + height));
-    const position = findPosition(
-      { ...form, getCandidates: () => boxes },
-      xOf,
-      area,
-      STRONG_ARROW_COST,
-    );
+    const position = findPosition({ ...form, getCandidates: () => boxes }, xOf, area, limit);
     if (position) return { ...position, request: form };
   }
   return null;

@@ -191,7 +191,7 @@ const AT_END_COST = 0.2;
 /** A message's label that is nearer than this to another arrow or label could be taken for that one's. */
 const NEIGHBOUR_DISTANCE = 3;
 const NEIGHBOUR_COST = 0.1;
-const MISLEADING_COST = 10;
+export const MISLEADING_COST = 10;
 
 /** What it costs that a label lies on an arrow; 0 if it does not. */
 export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: PlacedArrow): number {
