@@ -24,8 +24,8 @@ export interface BandSlots {
   readonly ofClosedBands: readonly number[];
 }
 
-/** How many closed bands fit into a free run's timeline, by what the open band holds. */
-const MAX_CLOSED_BANDS = { twoPhases: 2, other: 3 };
+/** The most closed bands that fit into a free run's timeline on a laptop, by what the open band holds. */
+const MAX_CLOSED_BANDS = { twoPhases: 3, other: 4 };
 /** A band's title gives more slots than this as a range, which names none of them singly. */
 const MAX_OTHER_SLOTS = 2;
 
@@ -77,8 +77,8 @@ function selectLatest(
   const maxCount = MAX_CLOSED_BANDS[hasTwoPhases ? 'twoPhases' : 'other'];
   const { firstStep } = bands[0] ?? open;
   const [faultStep = firstStep] = listActionsBetween(trace, firstStep, eventIndex);
-  // The bands before the first fault are drawn only beside a short story, which has no block.
-  const isShort = allSeries.length < maxCount && allSeries.every((series) => series.length === 1);
+  // The bands before the first fault are drawn only beside a short story.
+  const isShort = allSeries.length < maxCount;
   const latest = allSeries
     .filter((series) => isShort || series.some(({ lastStep }) => lastStep >= faultStep))
     .slice(-maxCount);
