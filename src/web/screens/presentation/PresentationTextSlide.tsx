@@ -91,11 +91,6 @@ function RelatedScenarios({ lesson }: { readonly lesson: NumberedLesson }) {
           Practice: {practice.title}
         </button>
       )}
-      {lesson.offersBeTheNetwork && (
-        <button type="button" className="button" onClick={beTheNetwork}>
-          {BE_THE_NETWORK_TITLE}
-        </button>
-      )}
       {related.map((entry) => (
         <button
           key={entry.id}
@@ -106,6 +101,11 @@ function RelatedScenarios({ lesson }: { readonly lesson: NumberedLesson }) {
           {getRelatedLinkText(entry)}
         </button>
       ))}
+      {lesson.offersBeTheNetwork && (
+        <button type="button" className="button" onClick={beTheNetwork}>
+          {BE_THE_NETWORK_TITLE}
+        </button>
+      )}
     </nav>
   );
 }
