@@ -142,7 +142,7 @@ async function checkEverySlide(page: Page, tour: typeof CURRENT): Promise<void> 
     if (hasOutline) await expect(outline.locator('[aria-current]')).toHaveAccessibleName(chapter);
     else
       await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-        `${drawn.chapter} of ${tour.chapters.length} · ${chapter}`,
+        `Chapter ${drawn.chapter} · ${chapter}`,
       );
     await test.step(text, () => expectDrawn(page, drawn, isPhone));
     // Where a phone shows the machines in place of the log, the timeline has more room.

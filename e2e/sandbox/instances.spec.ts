@@ -167,6 +167,7 @@ test('each of four clicks takes the whole screen to an instance of an outage, an
   }
   await expect(sandbox.pictureChoice('Instances')).toBeChecked();
   await sandbox.pictureChoice('Messages').click();
+  await sandbox.widenLog();
   const number = log.getByRole('columnheader', { name: /^Instance 15\b/ });
   await number.dblclick();
   await expect(sandbox.narration).toContainText(says.wasChosen({ place: 'instance 15' }));

@@ -58,9 +58,10 @@ test('a clicked instance stays under the pointer, during an outage and after it'
   page,
 }) => {
   const scope = new Paxoscope(page);
-  // The log has half of this picture, and so shows the instances that are clicked.
+  // With half of this picture, the log shows the instances that are clicked.
   await page.setViewportSize({ width: 1460, height: 720 });
   await page.goto('./#view=sandbox');
+  await scope.widenLog();
   async function put(count) {
     for (let i = 0; i < count; i++) {
       await scope.button('Put').click();

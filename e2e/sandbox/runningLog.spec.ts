@@ -15,13 +15,6 @@ async function send(scope: Paxoscope, request: string): Promise<void> {
   await scope.button(value ? write : 'Get').click();
 }
 
-/** A free run gives the log a third of the picture, and four presses make that about half. */
-async function widenLog({ page }: Paxoscope): Promise<void> {
-  const edge = page.getByRole('separator', { name: 'Log width' });
-  for (let count = 0; count < 4; count++) await edge.press('ArrowLeft');
-  await edge.blur();
-}
-
 /** What a row draws. The bar and the line are read from where they end among the cells. */
 function readRow({ page }: Paxoscope, server: number) {
   return page
@@ -69,7 +62,7 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   const footer = page.locator('.log-footer');
 
   for (const request of SIX_REQUESTS) await play(request);
-  await widenLog(user);
+  await user.widenLog();
   const afterSix = { applied: ['b=7'], done: 5, min: 5, store: ['1x', '7', '3'] };
   for (const server of [1, 2, 3])
     await expectRow(server, { ...afterSix, forgotten: SIX_REQUESTS.slice(0, 5) });
@@ -128,7 +121,7 @@ test.describe('at rest', () => {
       const scope = new Paxoscope(page);
       await page.goto(`./#view=sandbox&protocol=${protocol}`);
       await sendAll(scope, SIX_REQUESTS);
-      await widenLog(scope);
+      await scope.widenLog();
       const values = page.locator('.log-cell[data-server="2"] .log-value');
       for (const [width, height, count] of [
         // PMMC forgets nothing here, so none of its columns is narrow.
@@ -190,7 +183,7 @@ test.describe('at rest', () => {
     const requests = ['name=alice', 'city=paris', 'lang=go'];
     await page.goto('./#view=sandbox');
     await sendAll(scope, requests);
-    await widenLog(scope);
+    await scope.widenLog();
     await expect(page.locator('.log-cell[data-server="1"] .log-value')).toHaveText(requests);
     expect((await readRow(scope, 1)).store).toEqual(['alice', 'paris', 'go']);
     await expectLegible(scope);
@@ -204,7 +197,7 @@ test.describe('at rest', () => {
       scope,
       [...'123456789'].map((value) => `a=${value}`),
     );
-    await widenLog(scope);
+    await scope.widenLog();
     const values = page.locator('.log-cell[data-server="1"] .log-value');
     await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
     await expectLegible(scope);

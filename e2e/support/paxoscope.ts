@@ -168,6 +168,13 @@ export class Paxoscope {
     await this.arrived();
   }
 
+  /** A free run gives the log a third of the picture, and four presses make that about half. */
+  async widenLog(): Promise<void> {
+    const edge = this.page.getByRole('separator', { name: 'Log width' });
+    for (let count = 0; count < 4; count++) await edge.press('ArrowLeft');
+    await edge.blur();
+  }
+
   /** Waits for a long seek, which advances one chunk per frame and can be stopped until it ends. */
   async arrived(): Promise<void> {
     // The progress toast stays hidden for its first moments.
