@@ -49,12 +49,13 @@ export function placeLeftovers(
     const others = labels.filter((one) => one !== placed);
     const obstacles = { ...area, labels: others };
     const forms = listForms(request, lanes);
-    // It is better for a label to lie on arrows than to seem to name another message.
+    // It is better for a label to lie on arrows than to seem to name another message, but it keeps its words.
+    const wholeForm = forms.slice(0, 1);
     const isMisleading = placed !== undefined && placed.cost >= MISLEADING_COST;
     const position =
       findNearby(forms, lanes, xOf, obstacles, STRONG_ARROW_COST) ??
       findAtSender(forms, lanes, xOf, obstacles, placed !== undefined) ??
-      (isMisleading ? findNearby(forms, lanes, xOf, obstacles, MISLEADING_COST) : null);
+      (isMisleading ? findNearby(wholeForm, lanes, xOf, obstacles, MISLEADING_COST) : null);
     if (position) labels = [...others, position];
   }
   return labels;
