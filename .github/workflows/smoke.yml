@@ -34,3 +34,15 @@ jobs:
       - run: npm run test:e2e -- --grep "@fast|@ci"
       # These compare run hashes, and install the package from a tarball.
       - run: npm run test:e2e -- determinism.spec.ts package.spec.ts --grep-invert "a git address"
+
+  newest-node:
+    name: Fast tests on the newest Node
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: latest
+          cache: npm
+      - run: npm ci && npm test
