@@ -34,20 +34,26 @@ async function follow(name: string, patterns = '', acceptors = '') {
   const path = join(folder, name);
   const { session: page } = await openTestPage('');
   const server = { isUp: true };
+  const dueBetweenPolls = [];
+  const betweenPolls = (action) =>
+    new Promise((resolve) => dueBetweenPolls.push(resolve)).then(action);
   const done = followFiles(page, {
     list: async () => (server.isUp ? listWatchedFiles([path]) : null),
     read: async (index) => new Blob([readFileSync((await listWatchedFiles([path]))[index].name)]),
     readPatterns: async () => new Blob([patterns]),
     readAcceptors: async () => acceptors,
     now: () => 0,
-    sleep: () => setImmediate(),
+    sleep() {
+      for (const resume of dueBetweenPolls.splice(0)) resume();
+      return setImmediate();
+    },
   });
   onTestFinished(() => page.imported.setState(null, true));
   async function shows(expected: object) {
     await vi.waitFor(() => expect(page.imported.getState()).toMatchObject(expected), 60_000);
     return page.imported.getState();
   }
-  return { path, page, server, done, shows };
+  return { path, page, server, done, shows, betweenPolls };
 }
 
 const runs = (...verdicts: object[]) => ({ log: { verdict: { runs: verdicts } } });
@@ -90,7 +96,7 @@ test('without a violation, the first failed test is shown unless another test is
 });
 
 test('a file that is rewritten or replaced is checked anew', async () => {
-  const { path, shows } = await follow('paxos.jsonl');
+  const { path, shows, betweenPolls } = await follow('paxos.jsonl');
   writeFileSync(path, wrong);
   const first = await shows(runs({ verdict: 'violation' }));
   writeFileSync(path, '');
@@ -98,7 +104,8 @@ test('a file that is rewritten or replaced is checked anew', async () => {
   writeFileSync(path, right);
   const second = await shows(runs({ verdict: 'ok' }));
   writeFileSync(`${path}.new`, wrong);
-  renameSync(`${path}.new`, path);
+  // Windows cannot replace an open file, so the rename happens while the follower has none open.
+  await betweenPolls(() => renameSync(`${path}.new`, path));
   const third = await shows(runs({ verdict: 'violation' }));
   expect(new Set([first.id, second.id, third.id]).size).toBe(3);
 });
