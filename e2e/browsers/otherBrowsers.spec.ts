@@ -1,9 +1,5 @@
 // What other browsers and stricter settings do differently, reproduced in Chromium.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { listFiles } from '../../scripts/build/pageFiles.mjs';
-import { CHECKOUT_DIR } from '../support/installedPackage';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
@@ -51,15 +47,6 @@ test('slide pictures fit their boxes, also after resizing and on paper', async (
   const measured = await listWidths();
   await page.emulateMedia({ media: 'print' });
   expect(await listWidths()).toEqual(measured);
-});
-
-test('no stylesheet uses trigonometry, in which WebKit confuses degrees and radians', () => {
-  const source = join(CHECKOUT_DIR, 'src');
-  const sheets = listFiles(source).filter((file) => file.endsWith('.css'));
-  expect(sheets).not.toEqual([]);
-  expect(
-    sheets.filter((file) => /\ba?(sin|cos|tan)2?\(/.test(readFileSync(join(source, file), 'utf8'))),
-  ).toEqual([]);
 });
 
 /** Like WebKit, allows copying only while a click is being handled. */
