@@ -18,6 +18,7 @@ const fromDafb3ba7 = (name: string): string => `fixtures/releases/dafb3ba7/comma
 const from4c2039ca = (name: string): string => `fixtures/releases/4c2039ca/commands/${name}`;
 const from2b37f154 = (name: string): string => `fixtures/releases/2b37f154/commands/${name}`;
 const fromBece63d1 = (name: string): string => `fixtures/releases/bece63d1/commands/${name}`;
+const from34461c14 = (name: string): string => `fixtures/releases/34461c14/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -129,6 +130,13 @@ test.each([
   ['scenario', from0d532ec0('slide-keys-8'), [from0d532ec0('slide-keys-8.json')], 0],
   ['scenario', from4c2039ca('slide-keys-11'), [from4c2039ca('slide-keys-11.json')], 0],
   ['scenario', from2b37f154('slide-keys-13'), [from2b37f154('slide-keys-13.json')], 0],
+  [
+    'scenario',
+    from34461c14('network-recording-15'),
+    [from34461c14('network-recording-15.json')],
+    0,
+  ],
+  ['puzzle', from34461c14('own-puzzle-15'), [from34461c14('own-puzzle-15.json')], 0],
   ['scenario', fromBece63d1('monitor-14'), [fromBece63d1('monitor-14.json')], 0],
   ['scenario', fromBece63d1('own-puzzle-14'), [fromBece63d1('own-puzzle-14.json')], 0],
   [

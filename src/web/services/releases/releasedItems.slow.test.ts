@@ -3,6 +3,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { findProblem } from '#coursework/practice/problems';
 import { formatTable } from '#coursework/practice/table';
+import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { findLesson } from '#engine/scenario/course/course';
 import { createExercise } from '#engine/scenario/exercise/exercise';
 import { gradeSubmission } from '#engine/scenario/exercise/grade';
@@ -40,6 +41,10 @@ import slideKeys from '../../../../fixtures/releases/53b30a10/commands/slide-key
 import items53b30a10 from '../../../../fixtures/releases/53b30a10/items.json';
 import pictureKeys from '../../../../fixtures/releases/09795bbe/commands/slide-keys-7.json';
 import fullUndoHistory from '../../../../fixtures/releases/09795bbe/undo-history.json';
+import lastLessons from '../../../../fixtures/releases/34461c14/local-storage.json';
+import draggedEdge from '../../../../fixtures/releases/34461c14/log-edge.json';
+import network from '../../../../fixtures/releases/34461c14/network.json';
+import sharedLesson from '../../../../fixtures/releases/34461c14/shared-lesson.json';
 import earnedTicks from '../../../../fixtures/releases/bece63d1/local-storage.json';
 import busyTab from '../../../../fixtures/releases/d9b1070a/keep-sending-tab.json';
 import lesson8Links from '../../../../fixtures/releases/d9b1070a/lesson-links.json';
@@ -672,10 +677,34 @@ describe('local storage', () => {
     },
   );
 
-  test.each(earnedTicks.places)(
-    'from bece63d1 keeps the place and the ticks in $scenario',
-    async ({ scenario, slide, ticked }) => {
-      const { session } = await openWithStorage('view=home', earnedTicks.localStorage);
+  test('from 34461c14 restores Be the network with its waiting messages', async () => {
+    const { state } = await openWithStorage('', network.localStorage);
+    expect(state()).toMatchObject({ eventIndex: network.event, problem: null });
+    expect(isBeTheNetwork(state().scenario)).toBe(true);
+    expect(state().snapshot.world.wires).toHaveLength(network.waiting.length);
+  });
+
+  test('from 34461c14 restores the edge of the log', async () => {
+    const { state } = await openWithStorage('', draggedEdge.localStorage);
+    expect(state()).toMatchObject({ eventIndex: draggedEdge.event, problem: null });
+    expect(Math.round(100 * state().edgeChoices.draggedShare)).toBe(draggedEdge.logWidth);
+  });
+
+  test('from 34461c14 opens a draft with its slides', async () => {
+    const { draftHash, localStorage: stored, captions } = sharedLesson;
+    const { draft, record } = (await openWithStorage(draftHash.slice(1), stored)).session;
+    const slides = getDraftSlides(draft.getState(), record.getCaptionedBranch());
+    expect(slides.map(({ text }) => text.replaceAll('**', ''))).toEqual(captions);
+  });
+
+  test.each(
+    [earnedTicks, lastLessons].flatMap(({ places, localStorage: stored }) =>
+      places.map((place) => ({ ...place, stored })),
+    ),
+  )(
+    'keeps the place and the earned ticks in $scenario',
+    async ({ scenario, slide, ticked, stored }) => {
+      const { session } = await openWithStorage('view=home', stored);
       const lesson = findLesson(scenario);
       const saved = parseProgress();
       const place = lesson ? findPlaceInLesson(lesson, saved) : findPlaceInTour(saved);

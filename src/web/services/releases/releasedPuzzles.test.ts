@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { reopenTab } from '#testing/web/startup/tab.testkit';
+import checklistLinks from '../../../../fixtures/releases/34461c14/puzzles.json';
 import storedPuzzle from '../../../../fixtures/releases/bece63d1/open-puzzle.json';
 import puzzleLinks from '../../../../fixtures/releases/bece63d1/puzzles.json';
 import { getOpenPuzzle } from '../puzzles/openPuzzle';
@@ -12,15 +13,18 @@ import homeworkLink from './homeworkWithoutSlides.txt?raw';
 
 const getPuzzle = ({ session }) => getOpenPuzzle(session, session.layout.getState());
 
-test.each(puzzleLinks)('a link keeps its faults and its verdict in $id', async (link) => {
-  const page = await openTestPage(link.hash.slice(1));
-  expect(page.state()).toMatchObject({ eventIndex: link.event, problem: null, toast: null });
-  expect(getPuzzle(page)).toMatchObject({
-    id: link.id,
-    faultCount: link.faults,
-    isSolved: link.isSolved,
-  });
-});
+test.each([...puzzleLinks, ...checklistLinks])(
+  'a link keeps its faults and its verdict in $id',
+  async (link) => {
+    const page = await openTestPage(link.hash.slice(1));
+    expect(page.state()).toMatchObject({ eventIndex: link.event, problem: null, toast: null });
+    expect(getPuzzle(page)).toMatchObject({
+      id: link.id,
+      faultCount: link.faults,
+      isSolved: link.isSolved,
+    });
+  },
+);
 
 test('an exercise without slides or slide buttons is still an exercise', async () => {
   const { session } = await openTestPage('view=stage');

@@ -21,6 +21,8 @@ import resumeLinks from '../../../../fixtures/releases/4c2039ca/resume-links.jso
 import from53b30a10 from '../../../../fixtures/releases/53b30a10/links.json';
 import from09795bbe from '../../../../fixtures/releases/09795bbe/links.json';
 import pictureLinks from '../../../../fixtures/releases/09795bbe/picture-links.json';
+import garbageCollection from '../../../../fixtures/releases/34461c14/garbage-collection.json';
+import from34461c14 from '../../../../fixtures/releases/34461c14/links.json';
 import fromBece63d1 from '../../../../fixtures/releases/bece63d1/links.json';
 import fromD9b1070a from '../../../../fixtures/releases/d9b1070a/links.json';
 import fromD78ffbb9 from '../../../../fixtures/releases/d78ffbb9/links.json';
@@ -46,6 +48,7 @@ const released = [
   ...fromDcdeb41b,
   ...from2b37f154,
   ...fromBece63d1,
+  ...from34461c14,
 ];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
@@ -164,6 +167,16 @@ test.each(experimentLinks)(
       return `S${node.address}, key/value store: ${entries.join(', ') || 'empty'}`;
     });
     expect(shown).toEqual(stores);
+  },
+);
+
+test.each(garbageCollection)(
+  'a link keeps the stop of garbage collection at event $event, and its caption',
+  { tags: ['slow'] },
+  async ({ hash, event, caption }) => {
+    const { session, state } = await openTestPage(hash.slice(1));
+    expect(state()).toMatchObject({ eventIndex: event, problem: null });
+    expect(getCaption(state(), session.record).replaceAll('**', '')).toBe(caption);
   },
 );
 
