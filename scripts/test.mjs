@@ -6,6 +6,7 @@ import { giveUp } from '../bin/giveUp.mjs';
 import { isInteractive } from './browser/apt.mjs';
 import { freePort } from './test/freePort.mjs';
 import { captureNode, runNode, toolScript } from './test/runNode.mjs';
+import { findCommitSampleNumber, parseSampleNumber } from './test/sample.mjs';
 import {
   formatCosts,
   formatTally,
@@ -38,12 +39,17 @@ const parts = choose(PARTS, PARTS);
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
+const sampleNumber = chooseSampleNumber();
+
 // The build and the static checks run beside the unit tests, because none keeps every core busy.
 const browserSetUp = parts.includes('browser') ? await startBrowserSetUp() : [];
 /** @type {Tally[]} */
 const results = [];
 for (const tier of tiers) {
   process.env.TEST_SCALE = String(tier.scale);
+  process.env.TEST_SAMPLE = tier.isSampled ? String(sampleNumber) : '';
+  if (tier.isSampled)
+    console.log(`── Sample ${sampleNumber}; TEST_SAMPLE=${sampleNumber} repeats it`);
   const checks = staticChecks(parts.includes('checks') ? tier.checks : []);
   if (parts.includes('unit')) results.push(await unitTests(tier.vitest));
   for (const { result, report } of await checks) {
@@ -67,6 +73,18 @@ console.log(`\n${formatTally(total)}`);
 function choose(options, defaults) {
   const named = options.filter((option) => words.includes(option));
   return named.length > 0 ? named : defaults;
+}
+
+/**
+ * The number in `TEST_SAMPLE`, or else the commit's.
+ * @returns {number}
+ */
+function chooseSampleNumber() {
+  try {
+    return parseSampleNumber() ?? findCommitSampleNumber('.');
+  } catch (error) {
+    return giveUp(/** @type {Error} */ (error).message, 2);
+  }
 }
 
 /** On a terminal, finding a browser may ask a question, so it is awaited. Elsewhere it runs in the background. */

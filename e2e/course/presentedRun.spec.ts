@@ -142,9 +142,9 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
 const LONG_RUN = JSON.parse(readFileSync('fixtures/releases/0aefccf7/links.json', 'utf8')).at(-1);
 
 for (const view of ['stage', 'sandbox', 'bench'])
-  test(`a run that takes many frames to replay opens whole by link, reload and Back: ${view}`, async ({
-    page,
-  }) => {
+  test(`a run that takes many frames to replay opens whole by link, reload and Back: ${view}`, {
+    tag: '@ci',
+  }, async ({ page }) => {
     const talk = new Lecturer(page);
     const expectWhole = () => expect(talk.position).toHaveValue(String(LONG_RUN.event));
     await page.goto(`./#${LONG_RUN.link.replace('stage', view)}`);

@@ -1,7 +1,8 @@
 // Chooses the browser tests of `.ci/run` by a rule, so that no list of titles has to be kept.
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
-import { groups, sort } from 'd3-array';
+import { sort } from 'd3-array';
+import { parseSampleNumber, takeTenth } from './sample.mjs';
 
 /** @typedef {import('@playwright/test/reporter').TestCase} TestCase */
 /** @typedef {import('@playwright/test/reporter').Suite} Suite */
@@ -10,15 +11,14 @@ import { groups, sort } from 'd3-array';
 /** A test with this tag is in every sample. */
 const ALWAYS_TAG = '@ci';
 
-/** Further cases of a loop cost as much as another test, and show less. */
-const MAX_CASES_OF_LOOP = 2;
-
-/** A Playwright reporter that excludes all but the share `TEST_SCALE` of each file. */
+/** A Playwright reporter that excludes the tests outside the sample `TEST_SAMPLE`, if that is set. */
 export default class BrowserSample {
   /** @param {{ suite: Suite, testRun: TestRun }} run */
   async preprocess({ suite, testRun }) {
+    const sampleNumber = parseSampleNumber();
+    if (sampleNumber === undefined) return;
     const tests = suite.allTests();
-    const sample = new Set(sampleTests(tests, Number(process.env.TEST_SCALE ?? 1)));
+    const sample = new Set(sampleTests(tests, sampleNumber));
     for (const test of tests) if (!sample.has(test)) testRun.exclude(test);
   }
 
@@ -28,39 +28,16 @@ export default class BrowserSample {
 }
 
 /**
- * Each file gives its tagged tests, and then others until it has given its share, rounded up.
+ * The tagged tests, and a tenth of the others from all files together. Those are ordered by a hash of
+ * their titles, so that each tenth mixes the files and a new test hardly changes it.
  * @param {TestCase[]} tests
- * @param {number} scale
+ * @param {number} sampleNumber
  * @returns {TestCase[]}
  */
-export function sampleTests(tests, scale) {
-  if (scale === 1) return tests;
-  return groups(tests, ({ location }) => location.file).flatMap(([, inFile]) => {
-    const tagged = inFile.filter(({ tags }) => tags.includes(ALWAYS_TAG));
-    const others = inFile.filter((test) => !tagged.includes(test));
-    const missingCount = Math.max(0, Math.ceil(inFile.length * scale) - tagged.length);
-    return [...tagged, ...rankTests(others, tagged).slice(0, missingCount)];
-  });
-}
-
-/**
- * Tests are ranked by a hash of their titles, so that adding one hardly changes the sample. A loop
- * gets its second case only after every other declaration has had its first.
- * @param {TestCase[]} tests
- * @param {TestCase[]} taken these count as cases of their loops
- * @returns {TestCase[]}
- */
-function rankTests(tests, taken) {
-  const declarations = groups(
-    [...taken, ...sort(tests, hashTitle)],
-    ({ location }) => location.line,
-  );
-  const turns = declarations.flatMap(([, cases]) =>
-    cases.slice(0, MAX_CASES_OF_LOOP).map((test, turn) => ({ test, turn })),
-  );
-  return sort(turns, ({ turn }) => turn)
-    .map(({ test }) => test)
-    .filter((test) => !taken.includes(test));
+export function sampleTests(tests, sampleNumber) {
+  const tagged = tests.filter(({ tags }) => tags.includes(ALWAYS_TAG));
+  const others = tests.filter((test) => !tagged.includes(test));
+  return [...tagged, ...takeTenth(sort(others, hashTitle), sampleNumber)];
 }
 
 /**

@@ -1,47 +1,38 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { sampleTests } from './browserSample.mjs';
+import { SAMPLE_COUNT } from './sample.mjs';
 
-const declare = (file, line, title, tags = []) => ({
-  location: { file, line },
-  titlePath: () => [file, title],
-  tags,
-});
+const declare = (file, title, tags = []) => ({ titlePath: () => [file, title], tags });
 const declareMany = (file, count, tags = []) =>
-  range(count).map((line) => declare(file, line, `test ${line}`, tags));
+  range(count).map((index) => declare(file, `test ${index}`, tags));
+const listSamples = (tests) => range(SAMPLE_COUNT).map((number) => sampleTests(tests, number));
 
-test('every file gives its share, and at least one test', () => {
-  const tests = [...declareMany('a', 1), ...declareMany('b', 13)];
-  const files = sampleTests(tests, 1 / 6).map(({ location }) => location.file);
-  expect(files).toEqual(['a', 'b', 'b', 'b']);
-  expect(new Set(sampleTests(tests, 1))).toEqual(new Set(tests));
+test('the ten samples together take every test, and none is empty', () => {
+  for (const count of range(1, 40)) {
+    const tests = declareMany('a', count);
+    const samples = listSamples(tests);
+    expect(new Set(samples.flat())).toEqual(new Set(tests));
+    expect(samples).not.toContainEqual([]);
+  }
 });
 
-test('tagged tests always run, and count towards the share', () => {
+test('a sample is a tenth of all files together', () => {
+  const tests = range(50).flatMap((file) => declareMany(`file ${file}`, 2));
+  for (const sample of listSamples(tests)) expect(sample).toHaveLength(10);
+});
+
+test('tagged tests are in every sample', () => {
   const tagged = declareMany('a', 3, ['@ci']);
-  expect(sampleTests([...declareMany('a', 9), ...tagged], 1 / 6)).toEqual(tagged);
-});
-
-test('a loop does not crowd out the other tests of its file', () => {
-  const loop = range(60).map((index) => declare('a', 99, `case ${index}`));
-  const lines = sampleTests([...loop, ...declareMany('a', 2)], 1 / 6).map(
-    ({ location }) => location.line,
-  );
-  expect(lines.sort()).toEqual([0, 1, 99, 99]);
-  expect(sampleTests(loop, 1)).toEqual(loop);
-});
-
-test('a tagged case takes the place of another case of its loop', () => {
-  const loop = range(60).map((index) =>
-    declare('a', 99, `case ${index}`, index === 7 ? ['@ci'] : []),
-  );
-  expect(sampleTests(loop, 1 / 6)).toHaveLength(2);
-  expect(sampleTests(loop, 1 / 6)).toContain(loop[7]);
+  for (const sample of listSamples([...declareMany('b', 20), ...tagged])) {
+    expect(sample).toEqual(expect.arrayContaining(tagged));
+    expect(sample).toHaveLength(5);
+  }
 });
 
 test('a new test displaces at most one, whatever the order of the file', () => {
   const tests = declareMany('a', 59);
-  const after = sampleTests([declare('a', 99, 'new'), ...tests.toReversed()], 1 / 6);
-  const displaced = sampleTests(tests, 1 / 6).filter((one) => !after.includes(one));
-  expect(displaced.length).toBeLessThanOrEqual(1);
+  const after = listSamples([declare('a', 'new'), ...tests.toReversed()]);
+  for (const [number, before] of listSamples(tests).entries())
+    expect(before.filter((one) => !after[number].includes(one)).length).toBeLessThanOrEqual(1);
 });

@@ -15,7 +15,8 @@ import { FOR_SHORT_TESTS } from './v8Flags.mjs';
 
 /**
  * @typedef {object} Tier
- * @property {number} scale the share of each sweep, and of each file of browser tests
+ * @property {number} scale the share of each sweep's seeds, which are always the first ones
+ * @property {boolean} isSampled whether it takes a rotating tenth of the listed cases and of the browser tests
  * @property {StaticCheck[]} checks
  * @property {UnitRun} vitest
  * @property {string[]} playwright
@@ -47,6 +48,7 @@ const SLOW_UNIT_TESTS = {
 export const TIERS = {
   fast: {
     scale: 1,
+    isSampled: false,
     checks: TYPES_AND_LINT,
     vitest: {
       title: 'Unit tests',
@@ -59,12 +61,14 @@ export const TIERS = {
   },
   sample: {
     scale: 1 / 6,
+    isSampled: true,
     checks: DEAD_CODE,
     vitest: { ...SLOW_UNIT_TESTS, tags: { slow: true, soak: false } },
     playwright: ['--grep-invert', 'mainJob.spec.ts.*@fast|@soak'],
   },
   slow: {
     scale: 1,
+    isSampled: false,
     checks: DEAD_CODE,
     vitest: SLOW_UNIT_TESTS,
     playwright: ['--grep-invert', 'mainJob.spec.ts.*@fast'],

@@ -11,7 +11,7 @@ import {
   visitStops,
 } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
-import { sampleCases, scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
+import { IS_FULL_DEPTH, sampleCases, scaleCount } from '#testing/lib/scale.testkit';
 import { checkPhases } from '#testing/web/diagrams/roundPhases.testkit';
 import { checkRoundLabels } from '#testing/web/diagrams/singleRound.testkit';
 import { placeStars } from '../../../web/diagrams/timeline/layout/phases/placeStars';
@@ -130,7 +130,8 @@ describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protoc
       });
 
     test('every drop', { tags: ['slow'] }, () => {
-      expect(sum(sampleCases(list('drop')), checkClick)).toBeGreaterThan(scaleMinimum(peers));
+      const count = sum(sampleCases(list('drop')), checkClick);
+      if (IS_FULL_DEPTH) expect(count).toBeGreaterThan(peers);
     });
 
     test('every crash', { tags: ['slow'] }, () => {

@@ -4,7 +4,7 @@ import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { isHeartbeat } from '#engine/snapshot/messageTitles';
 import { LESSON_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
-import { sampleCases } from '#testing/lib/scale.testkit';
+import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
 import { SLIDE_CLICKS } from './clickActions';
 
 /** A drop of the latest message, and a crash of a server that changes from slide to slide. */
@@ -54,8 +54,9 @@ function* tryEverySlide(id) {
 
 test('from every slide, a drop and a crash end with an outcome and return to the lesson', () => {
   const whatIfs = sampleCases(LESSON_IDS).flatMap((id) => [...tryEverySlide(id)]);
-  expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
   const long = whatIfs.filter(({ presses }) => presses > 12);
-  expect(long.length / whatIfs.length).toBeLessThan(0.02);
   expect(long.filter(({ presses }) => presses > 18)).toEqual([]);
+  if (!IS_FULL_DEPTH) return;
+  expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
+  expect(long.length / whatIfs.length).toBeLessThan(0.02);
 }, 600_000);

@@ -12,7 +12,7 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import { msToMicros } from '#simulator/time';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { sampleCases, scaleMinimum, TEST_SCALE } from '#testing/lib/scale.testkit';
+import { IS_FULL_DEPTH, sampleCases, spreadCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { DEFAULT_LAYOUT } from '../layout';
 import { describeEnding, SEARCH } from './describeEnding';
@@ -32,8 +32,8 @@ const JUDGED_RUNS = 800;
 /** Of those, the page plays the solutions at par, this many longer ones and as many misses. */
 const PLAYED_RUNS = 30;
 
-/** An evenly spread share of the items, about `count` of them at full scale. */
-const sample = (items, count) => sampleCases(items, Math.min(1, count / items.length) * TEST_SCALE);
+/** An evenly spread share of the items, at most `count` of them at full depth. */
+const sample = (items, count) => sampleCases(spreadCases(items, count));
 
 function search(scenario, maxFaults) {
   const run = createRun(scenario, { lenient: true });
@@ -47,7 +47,7 @@ describe.each(SOLVABLE)('$id', ({ id }) => {
   test('has no solution under par, and up to one fault over par its words, the page and the search agree', async () => {
     const scenario = loadBundled(id);
     const { par } = scenario.challenge;
-    // A smaller scale goes over par in fewer puzzles, since even listing those runs takes seconds.
+    // A sample goes over par in fewer puzzles, since even listing those runs takes seconds.
     const goesOverPar = sampleCases(SOLVABLE).some((one) => one.id === id);
     const { run, bounds, runs } = search(scenario, goesOverPar ? par + 1 : par);
     const withFaults = (count) => runs.filter(({ faults }) => faults.length === count);
@@ -105,8 +105,9 @@ test(`no run of Break Paxos with up to ${SEARCH.maxDrops} drops solves it, and e
     expect(judgeWords(branch)).toEqual(met);
     return checkEnding(branch);
   });
-  expect(kinds.filter((kind) => kind === 'overlap').length).toBeGreaterThan(scaleMinimum(500));
-  if (TEST_SCALE === 1) expect(new Set(kinds).size).toBe(4);
+  if (!IS_FULL_DEPTH) return;
+  expect(kinds.filter((kind) => kind === 'overlap').length).toBeGreaterThan(500);
+  expect(new Set(kinds).size).toBe(4);
 });
 
 function playOut(scenario, path, { horizonMs }) {

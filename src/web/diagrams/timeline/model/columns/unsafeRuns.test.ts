@@ -38,8 +38,8 @@ function playLesson(id, onSlide = (_source) => {}) {
 }
 
 describe('both column pictures are true on every slide', () => {
-  for (const [index, id] of sampleCases(BUG_LESSONS).entries())
-    test(`of ${id}`, { tags: index % 20 === 0 ? [] : ['slow'] }, () => {
+  for (const id of sampleCases(BUG_LESSONS))
+    test(`of ${id}`, { tags: BUG_LESSONS.indexOf(id) % 20 === 0 ? [] : ['slow'] }, () => {
       expect(playLesson(id, checkPictures).eventIndex).toBeGreaterThan(0);
     });
 });
