@@ -15,18 +15,18 @@ import type { TimelinePicture } from './pictures';
 
 import { listMessagesSentAt } from './traceSelections';
 
-/** The picture that suits a run at its cursor. */
+/** The timeline picture that best shows a run at its current event. */
 export interface PictureChoice {
   readonly picture: TimelinePicture;
   /** For *Ballots*, the slot for which servers have competed. */
   readonly contestedSlot: number | null;
-  /** The event of the latest request that began with nothing else running. */
+  /** The event index of the latest request that began while no proposal was running. */
   readonly since: number;
 }
 
 type Verdict = Omit<PictureChoice, 'since'>;
 
-/** The choice is read on every change of the session's state, and a snapshot determines it. */
+/** The picture chosen for each snapshot, cached because every change of state reads it. */
 const CHOICES = new WeakMap<Position['snapshot'], PictureChoice>();
 const INSTANCES: Verdict = { picture: 'instances', contestedSlot: null };
 const MESSAGES: Verdict = { picture: 'messages', contestedSlot: null };
@@ -54,7 +54,7 @@ function scanSlotEvents(position: Position): PictureChoice {
   let changedAt = -1;
   /** The proposals in slots that no server has decided yet. */
   let undecided: ProposalEvent[] = [];
-  /** Those of them whose proposer has not crashed since. */
+  /** The undecided proposals whose proposer has not crashed since. */
   let running: ProposalEvent[] = [];
   /** The proposals since the latest request, decided or not. */
   let latest: ProposalEvent[] = [];
@@ -73,7 +73,10 @@ function scanSlotEvents(position: Position): PictureChoice {
     changedAt = at;
   }
 
-  /** A minority goes on proposing for ever, which must not keep a client's next request out of the picture. */
+  /**
+   * At a client's request, stops counting the proposals of cut-off servers. Those never end, so the
+   * picture would never turn to the new request.
+   */
   function forgetStrandedProposals({ call, eventIndex: at }: TracedRequest): void {
     const { servers } = getStanding(position, at);
     if (call) running = running.filter(({ server }) => !servers[server - 1]?.isCutOff);
@@ -92,7 +95,10 @@ function scanSlotEvents(position: Position): PictureChoice {
     if (count > requestCount) latest = [];
     requestCount = count;
   }
-  /** After a fault, a new leader takes over from the old one, and does not compete with it. */
+  /**
+   * Chooses the picture for a new proposal, given the earlier ones. After a fault, an old leader's
+   * proposals count only while they still compete with the new leader's.
+   */
   function judge(proposal: ProposalEvent): Verdict {
     const isTakeover = hasHadFault && getProtocol(position.snapshot.protocol).hasLeader;
     const counts = (other: ProposalEvent): boolean =>
@@ -156,7 +162,10 @@ function scanSlotEvents(position: Position): PictureChoice {
   return { ...(choice === MESSAGES && isIgnored ? INSTANCES : choice), since };
 }
 
-/** A client that a fault has kept waiting takes its request to another server, which starts no contest. */
+/**
+ * Whether a proposal repeats a client's undecided request after a fault, in a protocol without a
+ * leader. Such a retry is not a competing proposal.
+ */
 function isRetryAfterFault(
   { trace, snapshot }: Position,
   { value, eventIndex }: ProposalEvent,
@@ -170,7 +179,10 @@ function isRetryAfterFault(
   );
 }
 
-/** An old leader competes for a slot while it asks for another value there, or if its accept is still in flight at the election. */
+/**
+ * Whether an old leader's proposal competes with a new one for the same slot: the old leader still
+ * leads with another value, or it has crashed but its accept was in flight at the election.
+ */
 function stillCompetes({ trace }: Position, old: ProposalEvent, proposal: ProposalEvent): boolean {
   if (old.slot !== proposal.slot || proposal.value === NO_OP) return false;
   const standing = proposal.after.servers[old.server - 1];

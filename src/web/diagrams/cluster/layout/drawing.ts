@@ -11,14 +11,14 @@ export interface Drawing extends RouteRoom {
   readonly options: ClusterOptions;
   /** The boxes of the servers, in their order, and then those of the clients. */
   readonly nodes: readonly CenteredBox[];
-  /** The same boxes, by the id of a server or client. */
+  /** The box of each server and client, by its id. */
   readonly boxes: ReadonlyMap<number, CenteredBox>;
   /** The cards of a ring of up to three servers, or else none. */
   readonly triangle: readonly CenteredBox[];
   readonly partition: Partition | null;
-  /** The edges of the majorities, in the order of the model. */
+  /** The outlines around the majorities, in the order of the model. */
   readonly outlines: readonly Path[];
-  /** The outlines and the partition's line. */
+  /** The lines that labels should avoid: the majorities' outlines and the partition's line. */
   readonly edges: readonly Path[];
   /** The room that each text takes, including the notes and pills. */
   readonly labels: readonly CenteredBox[];
@@ -31,14 +31,16 @@ export interface Arrow {
   /** The sender's and the receiver's boxes. */
   readonly ends: readonly [CenteredBox, CenteredBox];
   readonly preferredSide: number;
-  /** It ends at a partition's line. Beyond it, it would seem to have got through. */
+  /**
+   * Whether the arrow ends at a partition's line, because the partition has stopped its message.
+   */
   readonly isBlocked: boolean;
   readonly path: Path;
   readonly pill?: Pill;
 }
 
 export interface PillForm {
-  /** The lines that have room. The others show on hover or focus. */
+  /** How many of the label's lines have room. The others show on hover or focus. */
   readonly visibleLines: number;
   /** The message's lines, joined or wrapped. */
   readonly lines: readonly TextLine[];
@@ -50,9 +52,9 @@ export interface Pill extends PillForm {
   readonly label: CenteredBox;
   /** The pill's position along the path, from 0 to 1. */
   readonly rest: number;
-  /** The route that its arrow has to take. */
+  /** The path that the arrow must take for its label to stand here. */
   readonly path: Path;
-  /** It is plain text along its arrow. */
+  /** Whether the label is plain text along its arrow, instead of a filled pill. */
   readonly isPlain?: boolean;
 }
 
@@ -60,9 +62,9 @@ export interface PlacedNote {
   readonly kind: 'cut' | 'smaller-side' | 'larger-side' | 'quorum' | 'chosen';
   readonly lines: readonly TextLine[];
   readonly box: CenteredBox;
-  /** A line passes behind it, so it needs a ground of its own. */
+  /** Whether a line passes behind the note, which then needs a background. */
   readonly isCrossed?: boolean;
-  /** The colour of its quorum. */
+  /** The colour of the majority that the note describes. */
   readonly styleIndex?: QuorumModel['styleIndex'];
 }
 
@@ -81,20 +83,20 @@ export const getBoxes = (
   ids: readonly number[],
 ): readonly CenteredBox[] => ids.flatMap((id) => boxes.get(id) ?? []);
 
-/** In the order of the messages. One to or from a hidden client has no arrow. */
+/** The arrows of these messages, in the same order. A hidden client's messages have none. */
 export const getArrows = (
   { arrows }: Drawing,
   messages: readonly MessageModel[],
 ): readonly Arrow[] =>
   messages.flatMap((message) => arrows.find((arrow) => arrow.message === message) ?? []);
 
-/** @param note null if it has found no place */
+/** Adds a note to the drawing. A note that has found no place is null, and adds nothing. */
 export function addNote(drawing: Drawing, note: PlacedNote | null): Drawing {
   if (!note) return drawing;
   return { ...drawing, labels: [...drawing.labels, note.box], notes: [...drawing.notes, note] };
 }
 
-/** The arrow moves to the route on which its pill has found room. */
+/** Gives an arrow its label, and moves it to the path on which the label has found room. */
 export function addPill(drawing: Drawing, arrow: Arrow, pill: Pill): Drawing {
   const labelled = { ...arrow, path: pill.path, pill };
   return {

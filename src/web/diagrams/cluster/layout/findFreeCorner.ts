@@ -3,7 +3,10 @@ import { type CenteredBox, centeredBoxesOverlap, fitBox, pathCrossesBox } from '
 import type { Scene } from './layoutScene';
 import type { NodeLayout } from './nodeLayout';
 
-/** As shares of the picture's width and height, best first. A ring leaves its top corners free. */
+/**
+ * The places to try for a line of text, as shares of the picture's width and height. The top
+ * corners come first, since a ring of servers leaves them free.
+ */
 const PLACES = [
   { x: 1, y: 0 },
   { x: 0, y: 0 },

@@ -23,27 +23,30 @@ import {
 import { getObstacleCost, listArrowRoutes } from './routeArrows';
 import { getLabelSize, getNoteSize, wrapLine } from './textLayout';
 
-/** Positions along an arrow, best first. */
+/** The positions to try for a label, as fractions of its arrow's length, best first. */
 export const POSITIONS = [0.5, 0.44, 0.56, 0.37, 0.63, 0.3, 0.7, 0.2, 0.8];
-/** From the arrow to the pill's middle, as a share of the distance at which they just touch. */
+/**
+ * The offsets to try between an arrow and its label's centre, with their costs. At a share of 0 the
+ * label is centred on the arrow, and at 1 it stands beside it.
+ */
 const OFFSETS = [
   { share: 0, cost: 0 },
   { share: 0.3, cost: 1 },
   { share: 0.55, cost: 2.5 },
   { share: 1, cost: 5 },
 ].flatMap(({ share, cost }) => [...new Set([share, -share])].map((one) => ({ share: one, cost })));
-/** Where its arrow is too short, a pill may stand this far from it. */
+/** The directions and gaps to try for a label that stands apart, because its arrow is too short. */
 const DETACHED = [0, 1, -1].flatMap((x) =>
   [1, -1].flatMap((y) => [0.5, 1.2, 2].map((gap) => ({ x, y, gap }))),
 );
 const GAP = 0.25;
-/** Leaves room for the dot between an arrow and a pill beside it. */
+/** The gap between an arrow and a label beside it, which leaves room for the message's dot. */
 const BESIDE_GAP = 0.45;
-/** Plain text clears its arrow's head. */
+/** The gap between an arrow and a plain label above it, which clears the arrowhead. */
 const PLAIN_GAP = 0.51;
 const MAX_INLINE_WIDTH = { withFate: 17, other: 7.5 };
 const WRAP_WIDTHS = [7, 4];
-/** An arrow should show this much of itself beside its pill. */
+/** The length of an arrow that its label should leave uncovered. */
 const VISIBLE_LENGTH = 6;
 const COST = {
   offCenter: 6,
@@ -129,7 +132,10 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
   return null;
 }
 
-/** The cheapest pill that covers no node, text or arrowhead. Null if each costs `maxCost` or more. */
+/**
+ * Finds the best form and place for a message's label that covers no node, text or arrowhead. Null
+ * if each costs `maxCost` or more.
+ */
 export function findPill(
   arrow: Arrow,
   drawing: Drawing,

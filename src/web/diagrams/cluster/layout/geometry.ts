@@ -11,9 +11,9 @@ import {
 
 // All lengths in the cluster diagram are in em.
 
-/** A card, disc or label. Arrows aim at centres and rings are made of them, so `x` and `y` are its centre. */
+/** The box of a card, disc or label in the cluster diagram. `x` and `y` are its centre. */
 export interface CenteredBox extends Point, Size {
-  /** It holds a disc, at whose edge arrows end. */
+  /** Whether the box holds a disc, at whose edge arrows end. */
   readonly isRound?: boolean;
   /** The part of a card that is always there. Routes aim at it, so that they stay as the card grows. */
   readonly core?: CenteredBox;
@@ -43,8 +43,8 @@ export function getDirection(a: Point, b: Point): Point {
 const ORIGIN: Point = { x: 0, y: 0 };
 
 /**
- * Two boxes overlap if the offset between their centres lies in a box of their joint size. Unlike
- * a comparison of their edges, this rounds alike on both sides of a symmetric picture.
+ * Whether two boxes overlap, or are closer than `gap`. It compares their centres, since comparing
+ * edges would round differently on the two sides of a symmetric picture.
  */
 export function centeredBoxesOverlap(a: CenteredBox, b: CenteredBox, gap = 0): boolean {
   const offset = { x: Math.abs(a.x - b.x), y: Math.abs(a.y - b.y), width: 0, height: 0 };
@@ -52,7 +52,7 @@ export function centeredBoxesOverlap(a: CenteredBox, b: CenteredBox, gap = 0): b
   return boxesOverlap(offset, getBoxAround(ORIGIN, jointSize), gap);
 }
 
-/** From a box to the nearest of the others. */
+/** The distance from a box's edge to the nearest of the other boxes. */
 export function getGap(box: CenteredBox, others: readonly CenteredBox[]): number {
   let squared = Number.POSITIVE_INFINITY;
   for (const { x, y, width, height } of others) {
@@ -114,7 +114,10 @@ export function getEdgePoint(
   return movePoint(start, direction, reach);
 }
 
-/** Its sign says on which side of the line from `a` to `b` the point lies, and its size how far. */
+/**
+ * The signed area of the triangle of `a`, `b` and a point, doubled. Its sign says on which side of
+ * the line from `a` to `b` the point lies.
+ */
 const getSide = (a: Point, b: Point, { x, y }: Point): number =>
   (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x);
 
@@ -139,7 +142,10 @@ export const isLevel = (a: Point, b: Point): boolean => Math.abs(a.y - b.y) < 0.
 export const getPathLength = (path: Path): number =>
   path.reduce((length, point, i) => length + distance(path[i - 1] ?? point, point), 0);
 
-/** Like `centeredBoxesOverlap`, it measures from the box's centre. */
+/**
+ * Whether a path crosses a box. It measures from the box's centre, so that mirrored paths round
+ * alike.
+ */
 export function pathCrossesBox(path: Path, centered: CenteredBox): boolean {
   const { x, y } = centered;
   const box = getBoxAround(ORIGIN, centered);

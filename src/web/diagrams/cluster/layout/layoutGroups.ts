@@ -22,17 +22,20 @@ const MAX_CARD_GAP = 1.6;
 const MIN_CARD_WIDTH = 7.5;
 
 interface Spacing {
-  /** In columns: the widths of cards without and with boxes, and the least gap between columns. */
+  /** The width of a card without `hasBoxes`, when the groups stand in columns. */
   readonly plain: number;
   readonly boxed: number;
   readonly columnGap: number;
-  /** In rows: the least card width, the limits on lines to try, and the least gap between rows. */
+  /** The least width of a card, when the groups stand in rows. */
   readonly rowCardWidth: number;
   readonly rowLines: readonly number[];
   readonly rowGap: number;
 }
 
-/** The first has room for any card's text, and for a label on a straight arrow. */
+/**
+ * The sizes and gaps to try, roomiest first. The first fits any card's text, and a label on a
+ * straight arrow.
+ */
 const SPACINGS: readonly [Spacing, ...Spacing[]] = [
   { plain: 11.4, boxed: 15.9, columnGap: 10, rowCardWidth: 11.4, rowLines: [9], rowGap: 5 },
   { plain: 11.4, boxed: 14.4, columnGap: 7, rowCardWidth: 7, rowLines: [9, 5, 4, 3.5], rowGap: 4 },
@@ -51,7 +54,10 @@ interface Arrangement extends Pick<NodeLayout, 'clients'> {
   readonly fits: boolean;
 }
 
-/** Columns from left to right or, in a tall area, rows. Shrinks the text only as a last resort. */
+/**
+ * Places the servers in a group for each role: in columns from left to right or, in a tall area, in
+ * rows. Shrinks the text only as a last resort.
+ */
 export function layoutGroups(
   size: Size,
   groups: readonly ServerGroup[],
@@ -98,7 +104,7 @@ const getTitleSize = (title: string): Size => ({
   height: TITLE_HEIGHT - 0.5,
 });
 
-/** The clients stand below the first column. */
+/** Places each group of servers in a column, with the clients below the first. */
 function arrangeColumns(
   bounds: Size,
   groups: readonly ServerGroup[],
@@ -143,7 +149,7 @@ function arrangeColumns(
   };
 }
 
-/** The clients stand above the first row. */
+/** Places each group of servers in a row, with the clients above the first. */
 function arrangeRows(
   bounds: Size,
   groups: readonly ServerGroup[],

@@ -24,50 +24,59 @@ import { seatClients } from './seatClients';
 import { type CardShape, createCardShape, PADDINGS } from './textLayout';
 
 const MIN_CARD_GAP = 0.5;
-/** Text grows only while the links stay this long. */
+/** The length that the links between cards should keep when the text grows or the ring is full. */
 const COMFORTABLE_LINK_LENGTH = 3;
 /** The share of a slide's area that cards may cover. */
 const MAX_COVERAGE = 0.41;
 /** In a large area, the diagram grows until the cards cover this share. */
 const ZOOMED_COVERAGE = 0.27;
-/** It also keeps this width beside two cards, for the label of a message between them. */
+/** The width that stays free beside two cards, for the label of a message between them. */
 const LABEL_ROOM = 13.5;
-/** A slide stays this many cards wide, so that further height goes to the arrows. */
+/**
+ * The least width of a slide's picture, counted in cards. It limits the zoom, so that further
+ * height goes to the arrows.
+ */
 const MIN_CARDS_ACROSS = 3.5;
 const CARD_WIDTH = 13.4;
-/** Has room to say what a tally counts, be it promises or votes. */
+/** The width of a card that has room to say whether it counts promises or votes. */
 const TALLY_CARD_WIDTH = 14.3;
-/** Also has room for a longer value in the heading. */
+/** The width of a card that also has room for a longer value in its heading. */
 const WIDE_CARD_WIDTH = 15;
-/** For a card with a single row. */
+/** The width of a card with a single row. */
 const SHORT_CARD_WIDTH = 11.6;
 const MIN_WIDE_ZOOM = 1.1;
-/** The text of a slide grows at least this much if it fits, and no larger than the caption. */
+/** The limits of a slide's zoom. At the greatest, the diagram's text is as large as the caption. */
 const SLIDE_ZOOM = { min: 1.112, max: 1.5 };
 const MAX_ASPECT_RATIO = 3.4;
-/** Cards get padding while this much stays between them. Most messages among more than three cross the middle. */
+/**
+ * The gap that must stay between padded cards, for up to three servers and for more. More need
+ * less, because most of their messages cross the ring's middle.
+ */
 const PADDED_LINK_LENGTH = { few: 4.4, many: 2 };
-/** What the margin around the ring gains with full padding. */
+/** How much the margin around the ring grows when the cards have full padding. */
 const PADDED_MARGIN = 0.6;
 /** In the sandbox, text grows once the picture is larger than this. */
 const SANDBOX_SIZE = { width: 51.9, height: 26 };
-/** Discs have their text beside the ring, so it grows later. */
+/** The width of the picture from which the text grows when the servers are discs. */
 const DISCS_WIDTH = 55;
-/** Between the cards of the sandbox's triangle. Further room becomes its margin. */
+/** The greatest gaps between the sandbox's three cards. Further room becomes a margin. */
 const TRIANGLE_GAP = { width: 19.6, height: 11.2 };
-/** Between the rows of cards, for a client and a partition's line. */
+/** The least gap between the two rows of three cards, for a client and a partition's line. */
 const MIN_TRIANGLE_HEIGHT = 7;
-/** The padding of the sandbox's cards, by the height that is left beyond that. */
+/** The paddings to try for the sandbox's cards, each with the spare height that it requires. */
 const SANDBOX_PADDINGS = [
   { padding: 1.4, spareHeight: 9 },
   { padding: 1, spareHeight: 4 },
   { padding: 0.5, spareHeight: Number.NEGATIVE_INFINITY },
 ];
-/** The many messages among more than three servers need most of the sandbox's picture. */
+/**
+ * The greatest share of the sandbox's picture that more than three cards may cover. Their messages
+ * need the rest.
+ */
 const MAX_SANDBOX_COVERAGE = 0.21;
-/** Between two cards of the sandbox that stand side by side, for a short pill. */
+/** The least gap between two of the sandbox's cards side by side, for a short label. */
 const MIN_SANDBOX_GAP = 7;
-/** It matches clusterDiagram.css. The title does not grow with the diagram, like that of the log beside it. */
+/** The height of the cluster's title, as in clusterDiagram.css. It does not grow with the zoom. */
 const TITLE_HEIGHT = 2.3;
 
 export function layoutNodes(size: Size, counts: NodeCounts, density: Density): NodeLayout {
@@ -96,7 +105,10 @@ function addTitle({ zoom, bounds, servers, lines, clients, groups }: NodeLayout)
   };
 }
 
-/** Padding takes only the room that is left once the rows and the size of the text are settled. */
+/**
+ * Gives the cards the first of the paddings that leaves room for messages, without changing their
+ * rows or the size of the text.
+ */
 function addPadding(
   size: Size,
   counts: NodeCounts,
@@ -119,7 +131,9 @@ function addPadding(
   return padded.find(leavesRoom) ?? tight;
 }
 
-/** Whole cards where they fit without shrinking the text, and otherwise discs. */
+/**
+ * Places the sandbox's servers on a ring: as cards if they fit at full size, otherwise as discs.
+ */
 function layoutSandboxRing(size: Size, counts: NodeCounts): NodeLayout {
   const growth = Math.min(size.width / SANDBOX_SIZE.width, size.height / SANDBOX_SIZE.height);
   const zoom = clamp(growth, 1, MAX_ZOOM);
@@ -164,7 +178,10 @@ function drawTogether(cards: readonly CardBox[]): readonly CardBox[] {
   return placeOnRing(cards.length, ring, createCardShape(card.width, card.lines, card.padding));
 }
 
-/** Uses the most detailed card that leaves room for messages. Shrinks the text only as a last resort. */
+/**
+ * Places a slide's servers on a ring, with the most detailed card that leaves room for messages.
+ * Shrinks the text only as a last resort.
+ */
 function layoutSlideRing(size: Size, counts: NodeCounts): NodeLayout {
   const { servers, cardLines } = counts;
   const full = createCardShape(CARD_WIDTH, cardLines);

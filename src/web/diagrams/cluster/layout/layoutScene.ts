@@ -16,15 +16,15 @@ import { trimCard } from './textLayout';
 export interface Scene {
   readonly servers: readonly CardBox[];
   readonly clients: readonly PlacedClient[];
-  /** In the order of the servers. Empty if they are cards. */
+  /** The text at each server's disc, in the servers' order. Empty if the servers are cards. */
   readonly discTexts: readonly DiscText[];
   readonly links: readonly PlacedLink[];
   readonly clientLinks: readonly Path[];
-  /** Drawn instead of the cut links. */
+  /** The line between a partition's two sides, which is drawn instead of the cut links. */
   readonly partition: Partition | null;
-  /** With their SVG paths. */
+  /** The majorities, each with the SVG path of the shape around its members. */
   readonly quorums: readonly (QuorumModel & { readonly path: string })[];
-  /** Sorted by id, so that elements keep their order and their focus. */
+  /** The placed messages, sorted by id so that their elements keep their order and their focus. */
   readonly messages: readonly PlacedMessage[];
   readonly notes: readonly PlacedNote[];
 }
@@ -55,7 +55,10 @@ function lacksCitedPill({ messages }: Scene): boolean {
   );
 }
 
-/** Each pass avoids what the earlier ones have placed, so the most important comes first. */
+/**
+ * Places the nodes, notes, arrows and links in passes. Each pass avoids what the earlier ones have
+ * placed, so the most important comes first.
+ */
 function placeAll(model: ClusterModel, layout: NodeLayout, options: ClusterOptions): Scene {
   const { drawing: withNodes, ...nodes } = placeNodes(model, layout, options);
   // What is chosen comes before the messages, so that it keeps its place. A title says it instead.
@@ -78,7 +81,10 @@ interface PlacedNodes
   readonly drawing: Drawing;
 }
 
-/** The servers and clients with their texts, and the grounds on which they stand. No message moves these. */
+/**
+ * Places the servers and clients with their texts, the majorities' shapes and the partition's line.
+ * No message moves these.
+ */
 function placeNodes(model: ClusterModel, layout: NodeLayout, options: ClusterOptions): PlacedNodes {
   const servers = layout.servers.map((box, i) => trimCard(box, model.servers[i] as ServerModel));
   const clients = placeClients(model, layout);

@@ -3,7 +3,7 @@ import type { ServerGroup } from '../types';
 import type { CenteredBox } from './geometry';
 import type { CardShape } from './textLayout';
 
-/** What decides where the nodes stand. It is constant in a run. */
+/** What decides where the servers and clients stand. It is constant in a run. */
 export interface NodeCounts {
   readonly servers: number;
   readonly clients: number;
@@ -18,13 +18,13 @@ export type CardBox = CenteredBox & CardShape;
 
 /** One client, or a range of clients if there are too many to draw singly. */
 export interface ClientBox extends CenteredBox {
-  /** 0-based and inclusive. */
+  /** The index of the first client in the box, counted from 0. `last` is inclusive. */
   readonly first: number;
   readonly last: number;
 }
 
 export interface LineBox extends CenteredBox {
-  /** It stands left of its disc at -1, right of it at 1, and above or below it at 0. */
+  /** Where the text stands: -1 left of its disc, 1 right of it, and 0 above or below it. */
   readonly side: number;
 }
 
@@ -34,10 +34,10 @@ export interface GroupBox extends CenteredBox {
 }
 
 export interface NodeLayout {
-  /** Scales the font, and with it the whole diagram. */
+  /** The factor that scales the font, and with it the whole diagram. */
   readonly zoom: number;
   readonly bounds: Size;
-  /** In the order of the model. */
+  /** The servers' boxes, in the order of the model. */
   readonly servers: readonly CardBox[];
   /** Where each server has its line of text, if the servers are discs instead of cards. */
   readonly lines?: readonly LineBox[];
@@ -47,14 +47,14 @@ export interface NodeLayout {
   readonly groups: readonly GroupBox[];
 }
 
-/** Leaves room for outlines. */
+/** The margin around the ring of servers, which leaves room for outlines. */
 export const MARGIN = 0.85;
 /** The shortest link that can show an arrow. */
 export const MIN_LINK_LENGTH = 1.6;
 export const MAX_ZOOM = 1.9;
 export const MIN_ZOOM = 0.3;
 export const CLIENT: Size = { width: 2.9, height: 2 };
-/** It holds "C1 waits for a=x". */
+/** The size of a client's box when it says what it waits for, such as "C1 waits for a=x". */
 export const WAITING_CLIENT: Size = { ...CLIENT, width: 11.6 };
 export const CLIENT_ROW_HEIGHT = 4.6;
 const CLIENT_RANGE_WIDTH = 5.6;
@@ -75,7 +75,10 @@ export function placeClientsInRow(count: number, width: number, y: number): read
   }));
 }
 
-/** A ring stretched to touch all four sides of the area. The first server is at the top, but two stand side by side. */
+/**
+ * Places cards on a ring that is stretched to touch all four sides of the area. The first is at the
+ * top, but two stand side by side.
+ */
 export function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
   const { width, height } = card;
   const start = count === 2 ? Math.PI : -Math.PI / 2;

@@ -20,7 +20,7 @@ export interface Partition {
   readonly line: Path;
   /** The polygon on which the smaller side stands. */
   readonly ground: Path;
-  /** Indexes into the model's servers, the smaller side first. */
+  /** The servers on each side, as indexes into the model's servers. The smaller side is first. */
   readonly sides: Sides<number>;
 }
 
@@ -35,16 +35,19 @@ interface HalfPlane {
 const NO_CLIENTS: Sides<Point> = [[], []];
 const DIRECTIONS = 72;
 const MIN_GAP = 0.4;
-/** A level or upright line is calmer, and is worth this much of the gap between the sides. */
+/** The bonus for a horizontal or vertical partition line, in em of the gap between the sides. */
 const STRAIGHT_BONUS = 4;
-/** Between the line and a client that it has to pass. */
+/** The least gap between a partition's line and a client. */
 const CLIENT_GAP = 0.5;
-/** Between the line and a server, for an arrow that ends at the line. */
+/** The least gap between a partition's line and a server, for an arrow that ends at the line. */
 const STUB_ROOM = 1.3;
-/** In a narrow picture a client says less, and takes about this share of the width. */
+/** The greatest share of the picture's width that a client's box is assumed to take. */
 const MAX_CLIENT_SHARE = 0.24;
 
-/** Null unless the cuts split the servers in two, and a line can pass between them. */
+/**
+ * Finds the line between the two sides of a network partition. Null unless the cut links split the
+ * servers in two, and a line can pass between them.
+ */
 export function getPartition(
   model: Pick<ClusterModel, 'servers' | 'clients' | 'cuts'>,
   layout: NodeLayout,
@@ -90,7 +93,10 @@ const getCorners = (side: readonly number[], { servers, lines = [] }: NodeLayout
 const getPicture = ({ bounds }: NodeLayout): Path =>
   getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
 
-/** Where no straight line passes, each part of the larger side gets its own, and the two meet. */
+/**
+ * The polygon around a partition's smaller side, bounded by a line with one bend. Null if no such
+ * line passes between the sides.
+ */
 function findBentGround(
   [smaller, larger]: Sides<number>,
   clients: Sides<Point>,
@@ -120,8 +126,8 @@ function findBentGround(
 }
 
 /**
- * As a last resort, the line bends as often as it must: once for each server or client of the
- * larger side that is in its way, and once for each working link.
+ * The polygon around a partition's smaller side, bounded by a line that bends once for each server,
+ * client or working link of the larger side in its way. It is the last resort.
  */
 function findWrappedGround(
   [smaller, larger]: Sides<number>,
@@ -150,7 +156,10 @@ export function canSplitStraight(side: readonly number[], layout: NodeLayout): b
   return listCorridorsBetween([side, others], layout).length > 0;
 }
 
-/** A client belongs to the only side that it can reach, or else to that of the server near which it stands. */
+/**
+ * The corners of the clients' boxes on each side of a partition. A client belongs to the only side
+ * that it can reach, or else to that of the server near which it stands.
+ */
 function getClientCorners(
   { servers, clients, cuts }: Pick<ClusterModel, 'servers' | 'clients' | 'cuts'>,
   sides: Sides<number>,
@@ -172,7 +181,10 @@ function getClientCorners(
   return corners;
 }
 
-/** A slanted line that grazes a disc would leave no room for the arrows that end at it. */
+/**
+ * The straight strips of free room between two sets of servers. Among discs, a slanted strip must
+ * also have room for the arrows that end at the partition's line.
+ */
 function listCorridorsBetween(
   [smaller, larger]: Sides<number>,
   layout: NodeLayout,
@@ -212,7 +224,10 @@ function listCorridors(inside: Path, outside: Path): readonly Corridor[] {
   });
 }
 
-/** Its edge runs midway between the servers, or as near to that as the clients allow. */
+/**
+ * The half-plane for a partition's smaller side, in the best of the corridors. Its edge runs midway
+ * between the servers, or as near to that as the clients allow.
+ */
 function findHalfPlane(
   corridors: readonly Corridor[],
   clients: Sides<Point> = NO_CLIENTS,
@@ -261,7 +276,10 @@ function clip(polygon: Path, { normal, limit }: HalfPlane): Path {
   });
 }
 
-/** In a narrow ring, the line has a step in the middle. */
+/**
+ * The polygon around a partition's smaller side, bounded by a horizontal line with a step in the
+ * middle. It suits a narrow ring.
+ */
 function findSteppedGround(
   [smaller]: Sides<number>,
   { bounds, servers, lines = [] }: NodeLayout,
@@ -288,7 +306,10 @@ function findSteppedGround(
   );
 }
 
-/** The part of a ground's outline that is not the picture's edge, nor behind its title. Null if it has several. */
+/**
+ * A partition's line: the part of its polygon's outline that is neither the picture's edge nor
+ * behind the title. Null if that part is in several pieces.
+ */
 function getInnerEdge(whole: Path, { bounds, title }: NodeLayout): Path | null {
   const top = title?.height ?? 0;
   const ground = title ? clip(whole, { normal: { x: 0, y: -1 }, limit: -top }) : whole;

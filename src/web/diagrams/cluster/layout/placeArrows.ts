@@ -12,14 +12,14 @@ const isPale = ({ isFaint, isMinor }: MessageModel): boolean => Boolean(isFaint 
 
 interface PlacedArrows {
   readonly drawing: Drawing;
-  /** The pale messages, in the order in which they may get a pill. */
+  /** The faint and minor messages, in the order in which they may get a label. */
   readonly pale: readonly MessageModel[];
 }
 
 /**
- * Adds an arrow for every message, and the pills of those that are not pale. Pale messages get
- * their routes after the pills, so that they move none. The exceptions go first: one that ends at
- * the partition's line, which has no other route, and one whose head a pill would hide.
+ * Adds an arrow for every message, and a label for those that are not pale. Pale messages are
+ * routed last, so that they move no label. Two kinds go first: those that end at a partition's
+ * line, and those whose arrowhead a label would hide.
  */
 export function placeArrows(model: ClusterModel, drawing: Drawing): PlacedArrows {
   const pale = model.messages.filter(isPale);

@@ -21,12 +21,12 @@ export interface PlacedLink {
   readonly ends: readonly [number, number];
   readonly path: Path;
   readonly isCut: boolean;
-  /** One that is not drawn still has its menu. */
+  /** Whether the link's line is drawn. A link that is not drawn still has its menu. */
   readonly isDrawn: boolean;
 }
 
 const MAX_CUT_LABELS = 8;
-/** Between a line and the centre of its label. */
+/** The distance between a line and the centre of its label. */
 const BESIDE_LINE = 1.2;
 
 export const isCut = ({ cuts }: ClusterModel, from: number, to: number): boolean =>
@@ -72,7 +72,9 @@ export function placeLinks(model: ClusterModel, drawing: Drawing): readonly Plac
   });
 }
 
-/** From each waiting client to the server that it has asked, where nothing is in the way. */
+/**
+ * The lines from each waiting client to the server that it has asked, where nothing is in the way.
+ */
 export function placeClientLinks({ clients }: ClusterModel, drawing: Drawing): readonly Path[] {
   const { boxes } = drawing;
   return clients.flatMap(({ id, server }) => {
@@ -120,7 +122,10 @@ function findCutNote(
   return findNote('cut', [{ text, kind: 'strong' }], places, drawing);
 }
 
-/** Counts the acceptors on one side of a partition's line, as near to its left end as there is room. */
+/**
+ * Places the note that counts the acceptors on one side of a partition, such as "cut off: 2 of 5",
+ * as near to the line's left end as there is room.
+ */
 function findSideNote(
   { servers }: ClusterModel,
   { line, ground, sides }: Partition,

@@ -18,25 +18,37 @@ export interface PlacedMessage
   extends Omit<Arrow, 'pill'>,
     Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines' | 'isPlain'> {}
 
-/** The side of the place to click for a message without a pill. It shrinks to keep off another's middle. */
+/**
+ * The size of the square to click on a message without a label. It shrinks to keep off the centre
+ * of another such square.
+ */
 const HANDLE = { usual: 1.8, least: 0.8, clearance: 0.15 };
-/** A handle or a dot that would be hidden at the usual positions may go anywhere on its arrow. */
+/**
+ * Closely spaced positions along an arrow, for a dot or click target that the usual ones would
+ * hide.
+ */
 const ALL_POSITIONS = range(0.06, 0.95, 0.02);
 const DOT_CLEARANCE = 0.4;
 const MAX_MESSAGES_ALL_LABELLED = 4;
-/** What a pill may cost. A needed one may be shortened or bend its arrow, and a repeat must fit as it is. */
+/**
+ * The highest cost at which a message still gets a label, by how much the label matters. A needed
+ * one may be shortened or bend its arrow, and a repeated one must fit as it is.
+ */
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
-/** A pill leaves the first message of its group only for a place that is this much better. */
+/** How much cheaper a label must be on a later message of its group to move there. */
 const MIN_GAIN = 2;
 const FIRST_TRIED_MEMBERS = 4;
 
-/** Text is level, so a pill reads best on the arrow that spans the most width between crossings. */
+/**
+ * An arrow's horizontal extent, divided among the pieces into which other arrows cut it. A label
+ * reads best on the arrow where this is greatest.
+ */
 function getClearWidth({ path }: Arrow, arrows: readonly Arrow[]): number {
   const crossings = arrows.filter((other) => other.path !== path && findCrossing(path, other.path));
   return Math.abs(getPointOnPath(path, 1).x - getPointOnPath(path, 0).x) / (crossings.length + 1);
 }
 
-/** Gives one message of each group a pill. */
+/** Labels one message of each group, such as a broadcast, where there is room. */
 export function placePills(messages: readonly MessageModel[], start: Drawing): Drawing {
   const { options } = start;
   const arrows = getArrows(start, messages);
@@ -60,7 +72,7 @@ export function placePills(messages: readonly MessageModel[], start: Drawing): D
   return drawing;
 }
 
-/** With few messages, the others of a group get a pill too, where there is room. */
+/** Labels the remaining messages too, if there are few and they have room. */
 export function repeatPills(messages: readonly MessageModel[], start: Drawing): Drawing {
   const arrows = getArrows(start, messages);
   if (arrows.length > MAX_MESSAGES_ALL_LABELLED) return start;
@@ -69,7 +81,10 @@ export function repeatPills(messages: readonly MessageModel[], start: Drawing): 
     .reduce((drawing, arrow) => labelOneOf([arrow], drawing, MAX_COST.repeat), start);
 }
 
-/** The partition's line says what became of a copy, and the rest of its broadcast what it was. */
+/**
+ * Leaves out the arrows that a partition has stopped, if another message of the same broadcast gets
+ * through. They need no label of their own.
+ */
 function withoutBlockedCopies(arrows: readonly Arrow[]): readonly Arrow[] {
   const getBroadcast = ({ message }: Arrow): string =>
     `${message.from} ${toPlainText(message.lines.slice(0, 1))}`;
@@ -86,14 +101,19 @@ const listCopies = ({ message: cited }: Arrow, members: readonly Arrow[]): reado
       !message.isCited && message.from === cited.from && message.state === cited.state,
   );
 
-/** What the pill of a group that the caption does not cite may cost. The first group has rank 0. */
+/**
+ * The highest cost at which a group of messages that the caption does not cite still gets a label.
+ * The first group has rank 0.
+ */
 function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Drawing): number {
   if (!options.insistsOnPills) return rank === 0 ? MAX_COST.context : MAX_COST.optional;
   const isContext = members.every(({ message }) => message.isFaint);
   return isContext ? MAX_COST.context : MAX_COST.needed;
 }
 
-/** Adds a pill to the member on which it costs least, unless it costs `maxCost` or more on each. */
+/**
+ * Labels the one arrow of a group on which that costs least, unless each costs `maxCost` or more.
+ */
 function labelOneOf(
   members: readonly Arrow[],
   drawing: Drawing,
@@ -120,7 +140,10 @@ function labelOneOf(
   return drawing;
 }
 
-/** A message without a pill gets its handle where the arrow is least crowded. */
+/**
+ * The messages as they are drawn. One without a label gets a square to click, where its arrow is
+ * least crowded.
+ */
 export function placeMessages(drawing: Drawing): PlacedMessage[] {
   const covers = [...drawing.nodes, ...drawing.labels];
   const handles: CenteredBox[] = [];
@@ -139,7 +162,10 @@ export function placeMessages(drawing: Drawing): PlacedMessage[] {
   });
 }
 
-/** Beside its pill, a message is a dot or a cross, which moves along its arrow rather than lie on a text. */
+/**
+ * Where a message's dot or cross lies along its arrow, from 0 to 1: at its label, or else at the
+ * nearest position that no text or node covers.
+ */
 function findDotPosition({ path, label, rest }: Pill, covers: readonly CenteredBox[]): number {
   const isClear = (t: number): boolean =>
     !covers.some(
@@ -157,7 +183,9 @@ const getHandle = ({ x, y }: Point, side: number): CenteredBox => ({
   height: side,
 });
 
-/** The side of the largest square around a point that keeps off the middles of the handles. */
+/**
+ * The side of the largest square around a point that covers the centre of no other click target.
+ */
 function getHandleRoom({ x, y }: Point, handles: readonly CenteredBox[]): number {
   const nearest = min(handles, (one) => Math.max(Math.abs(one.x - x), Math.abs(one.y - y)));
   return 2 * ((nearest ?? Infinity) - HANDLE.clearance);

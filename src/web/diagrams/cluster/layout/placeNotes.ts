@@ -16,14 +16,20 @@ import {
 } from './geometry';
 import { getNoteSize, wrapLine } from './textLayout';
 
-/** What it costs, as a distance in em, to give a label another line or to lay it over a line. */
+/** The cost of each line of a note, counted like a distance in em. */
 const WRAP_COST = 2.5;
 const CROSSING_COST = 18;
-/** For a label that is not nearer, by the margin, to one of its cards than to any other. */
+/**
+ * How much nearer a note must be to one of its own cards than to any other node, to avoid
+ * `STRAY_COST`.
+ */
 const STRAY_MARGIN = 1.5;
 const STRAY_COST = 50;
 const OFF_GROUND_COST = 7;
-/** Beside its ground, a label prefers the side on which no other node is this near. */
+/**
+ * The distance within which an unrelated node adds to the cost of a note outside its majority's
+ * shape.
+ */
 const STRANGER_REACH = 10;
 const EDGE_GAP = 0.3;
 
@@ -39,8 +45,8 @@ const listPaths = ({ edges, arrows }: Drawing): readonly Path[] => [
 ];
 
 /**
- * Finds a place for a label between the cards that it is about, on one line or wrapped.
- * It keeps off the lines and the `reserved` room if it can, and prefers to stand on its `ground`.
+ * Finds a place for a note among the cards that it is about, on one line or wrapped. It keeps off
+ * the lines and the `reserved` boxes if it can, and prefers to stand inside the polygon `ground`.
  */
 export function placeAmong(
   label: TextLine,
@@ -67,7 +73,10 @@ interface NoteSearch
 }
 
 const MAX_CACHED_SEARCHES = 8;
-/** A search tries thousands of places, and most steps of a run would repeat the last one. */
+/**
+ * Finds a note's place, with a cache. A search tries thousands of places, and most steps of a run
+ * would repeat the last search.
+ */
 const searchOnce = memoize((json) => searchForPlace(JSON.parse(json)), MAX_CACHED_SEARCHES);
 
 function searchForPlace(search: NoteSearch): NotePlace | null {

@@ -8,14 +8,17 @@ import { placeAmong } from './placeNotes';
 import { TRIANGLE_SIDES } from './routeArrows';
 import { getStraightRoute } from './routes';
 
-/** The middle of a route, where a message's pill usually stands. */
+/** The room kept free at the middle of an arrow's path, where its label usually stands. */
 const PILL_ROOM = { width: 9, height: 2.6 };
-/** Around the rest of a route, where a note would read as its arrow's label. */
+/** The room kept free along the rest of an arrow's path, where a note would read as its label. */
 const ROUTE_ROOM = { width: 3, height: 4 };
 
 const getPillRoom = (route: Path): CenteredBox => ({ ...getPointOnPath(route, 0.5), ...PILL_ROOM });
 
-/** These notes outlast the messages, so they keep off the routes that later messages will take. */
+/**
+ * Places the notes that say which value is chosen. They outlast the messages, so they keep off the
+ * paths that later arrows will take.
+ */
 export function placeChosenNotes(choices: readonly ChosenModel[], start: Drawing): Drawing {
   const routes = listUsualRoutes(start);
   const reserved = routes.flatMap((route) => [
@@ -45,7 +48,10 @@ export const placeQuorumNotes = (quorums: readonly QuorumModel[], start: Drawing
     start,
   );
 
-/** The note counts the members where it is clear which ground it belongs to, and otherwise names them. */
+/**
+ * Places the note of a majority. It counts the members if it clearly belongs to their shape, and
+ * otherwise names them.
+ */
 function findQuorumNote(quorum: QuorumModel, ground: Path, drawing: Drawing): PlacedNote | null {
   const { options, outlines, edges, arrows } = drawing;
   const cards = getBoxes(drawing, quorum.servers);

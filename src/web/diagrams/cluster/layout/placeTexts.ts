@@ -16,7 +16,7 @@ import { type ClientBox, type LineBox, MARGIN, type NodeLayout } from './nodeLay
 import { fitRow, getLineWidth, ICON_WIDTH, LINE_HEIGHT, PART_GAP } from './textLayout';
 
 export interface PlacedClient {
-  /** Several share a pill if there are too many to draw singly. */
+  /** The clients in this box. Several share one if there are too many to draw singly. */
   readonly members: readonly ClientModel[];
   readonly box: CenteredBox;
   readonly parts: TextLine;
@@ -25,15 +25,18 @@ export interface PlacedClient {
 
 export interface DiscText {
   readonly box: LineBox;
-  /** Beside a disc they form a column, and above or below it a line. */
+  /**
+   * What the server's text says. The rows form a column beside a disc, and a line above or below
+   * it.
+   */
   readonly rows: readonly CardRow[];
 }
 
 const CLIENT_PADDING = 1.4;
-/** Between a client and a server, for the request's arrow. */
+/** The least gap between a client and a server, for the request's arrow. */
 export const REQUEST_ROOM = 2.4;
 const GAP = 0.3;
-/** These match serverDisc.css. */
+/** The gaps between the rows of a disc's text, as in serverDisc.css. */
 const ROW_GAP = { column: 0.15, line: 1 };
 const MAX_DISC_ROWS = { subject: 4, proposer: 3, other: 1 };
 export const MAX_DISC_TEXT_HEIGHT = MAX_DISC_ROWS.subject * (LINE_HEIGHT + ROW_GAP.column);
@@ -80,7 +83,10 @@ export function placeClients(model: ClusterModel, layout: NodeLayout): readonly 
   });
 }
 
-/** Each disc has one line, and proposers and the caption's server more. Empty if the servers are cards. */
+/**
+ * Places the text at each server's disc: one row, or more for proposers and the caption's server.
+ * Empty if the servers are cards.
+ */
 export function placeDiscTexts(
   model: ClusterModel,
   { lines = [], bounds, servers }: NodeLayout,
@@ -149,7 +155,7 @@ export function placeDiscTexts(
   return texts;
 }
 
-/** Beside a disc, the edge that faces it stays in place. */
+/** The box that a disc's text takes. Beside a disc, the edge that faces the disc stays in place. */
 function getTextBox(rows: readonly CardRow[], home: LineBox): LineBox {
   const widths = rows.map(({ parts }) => getLineWidth(parts));
   const gaps = Math.max(0, rows.length - 1);

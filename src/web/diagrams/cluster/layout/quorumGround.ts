@@ -14,7 +14,10 @@ import {
 /** How far a quorum's edge is from its members. */
 export const QUORUM_MARGIN = 0.6;
 
-/** Cards that differ only by a foot count as equally high, so that the ground's edge does not slant. */
+/**
+ * Extends the cards of each row down to the height of its tallest, so that the shape around a
+ * majority has no slanted edge.
+ */
 export function levelFeet(cards: readonly CenteredBox[]): readonly CenteredBox[] {
   return cards.map((card) => {
     const { core } = card;
@@ -30,8 +33,8 @@ export function getOutline(boxes: readonly CenteredBox[]): readonly Point[] {
 }
 
 /**
- * The members' convex hull, bent inwards around the corners of other servers. Where that does not
- * clear them, the members' boxes joined by lines.
+ * The SVG path of the shape around a majority: its members' convex hull, bent inwards around other
+ * servers. Where that does not clear them, it is the members' boxes joined by lines.
  */
 export function getQuorumPath(
   members: readonly CenteredBox[],

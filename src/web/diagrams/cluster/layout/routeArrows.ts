@@ -16,16 +16,22 @@ import {
 } from './geometry';
 import { getCore, getStraightRoute, listRoutes, type Route, type RouteRoom } from './routes';
 
-/** A slide gives the outer route of a triangle, which is longer, to its main message. */
+/**
+ * The offsets of the two arrows between two of a slide's three cards, positive outwards. The main
+ * message gets the outer one, which is longer.
+ */
 export const TRIANGLE_SIDES = [0.5, -0.2] as const;
-/** In the sandbox each direction of a slanted link has a fixed route, so that a reply pushes no arrow aside. */
+/**
+ * The offsets of a slanted link's two directions in the sandbox, positive outwards. They are fixed,
+ * so that a reply pushes no arrow aside.
+ */
 export const SANDBOX_SIDES = [0.3, -0.36] as const;
-/** A level link reads from top to bottom. */
+/** The offsets of two arrows on a horizontal link, with the earlier message above the later. */
 const LEVEL_SIDES = { earlier: -0.55, later: 0.48 } as const;
 const DISC_SIDES = [0.3, -0.3] as const;
 const TWO_WAY_SIDES = [0.4, -0.4] as const;
 const MIN_LENGTH = 3;
-/** Arrows whose ends are closer than this look like one. */
+/** The distance below which two arrows' ends look like one. */
 const MIN_SEPARATION = 0.6;
 const COST = {
   hiddenHead: 1000,
@@ -42,7 +48,7 @@ const COST = {
 interface Routing {
   /** The picture's messages that are not pale, oldest first in the sandbox. */
   readonly strong: readonly MessageModel[];
-  /** Whether the partition has stopped it. */
+  /** Whether a partition has stopped this message. */
   isStopped(message: MessageModel): boolean;
 }
 
@@ -152,7 +158,10 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
   return cost + worstMeeting;
 }
 
-/** An arrow that has landed has no dot to tell it from the arrow of a pill that it passes behind. */
+/**
+ * The cost of a message's arrow passing behind another's label. It is highest for a delivered
+ * message, which has no dot to show that the label is not its own.
+ */
 function getLabelCost({ isMinor, state }: MessageModel): number {
   if (isMinor) return COST.crossing;
   return state === 'delivered' ? COST.landedBehindLabel : COST.behindLabel;

@@ -17,20 +17,20 @@ type Segment = readonly [Point, Point];
 
 export interface Route {
   readonly path: Path;
-  /** How much worse it is than the preferred route. Costs are comparable to a detour of that many em. */
+  /** How much worse this route is than the preferred one, counted like a detour in em. */
   readonly cost: number;
 }
 
 export interface RouteRoom {
   readonly bounds: Size;
-  /** The servers stand in a group for each role, and not in a ring. */
+  /** Whether the servers stand in a group for each role, instead of in a ring. */
   readonly hasRoleGroups: boolean;
 }
 
-/** Between a node and an arrow's ends. It clears the outline of an emphasized card. */
+/** The gap between a node and an arrow's end. It clears the outline of an emphasized card. */
 const ARROW_GAP = 0.3;
 const CORNER_MARGIN = 0.6;
-/** Where straight routes run, from one side of their nodes at -1 to the other at 1. */
+/** The offsets to try for a straight arrow, from -1 at one side of its nodes to 1 at the other. */
 const SIDES = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
 const SIDE_COST = 4;
 /** Where routes meet the facing edges of two cards, from their tops at -1 to their bottoms at 1. */
@@ -38,7 +38,7 @@ const FACING_SIDES = [0, -0.7, 0.7];
 const MIN_FACING_GAP = 4;
 const FACING_COST = 8;
 const CURVE_COST = 10;
-/** Where a curve has its apex, along and beside the link. */
+/** The curves to try, cheapest first, each with the place of its apex along and beside the link. */
 const BENDS = cross(
   [0.5, 0.2, 0.8],
   [2, 3.5, 5, 6.5, 8, 10, 12, 15].flatMap((bend) => [bend, -bend]),
@@ -85,7 +85,10 @@ function getOutwards(a: Point, b: Point, bounds: Size): Point {
   return { x: -dy * sign, y: dx * sign };
 }
 
-/** @param side from -1 at the nodes' inner side to 1 at their outer side */
+/**
+ * A straight path between two nodes. `side` shifts it, from -1 at their inner side to 1 at their
+ * outer side.
+ */
 export function getStraightRoute(
   from: CenteredBox,
   to: CenteredBox,
@@ -101,7 +104,7 @@ export function getStraightRoute(
   return join(from, to, [getAnchor(getCore(from)), getAnchor(getCore(to))], ARROW_GAP);
 }
 
-/** All routes, the cheapest first. Most searches end after a few, so they are made on demand. */
+/** Yields the possible paths between two nodes, cheapest first. Most searches end after a few. */
 export function* listRoutes(
   from: CenteredBox,
   to: CenteredBox,
@@ -129,7 +132,10 @@ export function* listRoutes(
   }
 }
 
-/** In a narrow ring, the way across leads between two other cards, near the middle of the diagram. */
+/**
+ * A vertical path between two cards, as near to the diagram's middle as they allow. In a narrow
+ * ring, it passes between the other cards. Null if the cards are not above one another.
+ */
 function getVerticalRoute(from: CenteredBox, to: CenteredBox, bounds: Size): Path | null {
   const reach = from.width / 2 - CORNER_MARGIN;
   const min = Math.max(from.x, to.x) - reach;
@@ -143,7 +149,10 @@ function getVerticalRoute(from: CenteredBox, to: CenteredBox, bounds: Size): Pat
   ];
 }
 
-/** Between two columns of cards, a slanted route cuts the neighbours' corners unless it joins the facing edges. */
+/**
+ * The straight paths between the facing edges of two cards in different columns. Other slanted
+ * paths would cut their neighbours' corners.
+ */
 function listFacingRoutes(from: CenteredBox, to: CenteredBox): readonly Path[] {
   const gap = Math.abs(to.x - from.x) - (from.width + to.width) / 2;
   if (from.isRound || to.isRound || gap < MIN_FACING_GAP) return [];

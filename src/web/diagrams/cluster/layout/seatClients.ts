@@ -15,31 +15,36 @@ import { MAX_DISC_TEXT_HEIGHT, REQUEST_ROOM } from './placeTexts';
 import { SANDBOX_SIDES } from './routeArrows';
 import { getLinkLine, getStraightRoute } from './routes';
 
-/** More clients stand in a row. */
+/** The most clients that stand near their own servers. More stand in a row. */
 const MAX_SEATS = 2;
 const GRID_STEP = 0.5;
 const CLEARANCE = 0.5;
 const ROUTE_CLEARANCE = 0.2;
-/** Leaves a route room for its pills. */
+/** The gap that a client should keep from an arrow's path, for that arrow's label. */
 const PILL_CLEARANCE = 1;
 const WIRE_LENGTH = 5;
-/** Below the first server, for the level line of a partition that cuts it off. */
+/**
+ * The height below the first server that is needed for the line of a partition that cuts it off.
+ */
 const LINE_ROOM = 2;
-/** Each is worth that many em of a wire that is too long or too short. */
+/** The costs of a client's place, counted like an error in em in the length of its link. */
 const COST = {
   offAxis: 0.3,
   acrossLine: 8,
   blockedWire: 6,
   nearRoute: 2,
   crowding: 3,
-  /** The top corners have the most room for a partition's line to bend around the first client. */
+  /**
+   * The cost of the first client standing below its server. The top corners have more room for a
+   * partition's line to bend around it.
+   */
   firstBelow: 4,
   nearStranger: 0.25,
 } as const;
 
 /**
- * The clients keep their places in the layout unless there is a seat for each.
- * @param homes for each client, an index into the servers
+ * Moves each client to a place near its server, unless one of them finds none. `homes` has each
+ * client's server, as an index.
  */
 export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeLayout {
   if (homes.length === 0 || homes.length > MAX_SEATS) return layout;
@@ -69,7 +74,7 @@ export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeL
   return { ...layout, clients };
 }
 
-/** The free seats, the best first. */
+/** The free places for a client of the server `home`, best first. */
 function listSeats(
   home: CenteredBox,
   { bounds, servers, lines = [] }: NodeLayout,
@@ -129,6 +134,9 @@ function listSeats(
   return sort(seats.filter(isFree), (seat) => Math.round(100 * getCost(seat)));
 }
 
-/** The grid passes through `origin`, so that a wire can be exactly level or upright. */
+/**
+ * The grid coordinates on one axis at which a client may stand. They include `origin`, so that its
+ * link can be exactly horizontal or vertical.
+ */
 const listSteps = (origin: number, margin: number, length: number): readonly number[] =>
   range(origin % GRID_STEP, length - margin, GRID_STEP).filter((step) => step >= margin);

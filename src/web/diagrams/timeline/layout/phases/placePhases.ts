@@ -27,10 +27,10 @@ import { getBracketBox, getPhaseName, type PlacedBracket, placeBrackets } from '
 import { type PlacedHeading, placeHeadings } from './placeHeadings';
 
 export interface PlacedPhase extends PhaseExtent, PlacedHeading {
-  /** Precedes the tally in a picture that is too low for brackets. */
+  /** The phase's name, written before its vote count in a picture that is too low for brackets. */
   readonly tallyName: Label;
   readonly hasBriefTally: boolean;
-  /** Has room for the longest result, so that the dots stay in place as they fill. */
+  /** The box of the phase's vote count. It fits the longest result, so that its dots never move. */
   readonly tally: Box;
 }
 
@@ -40,12 +40,12 @@ export interface PlacedRound {
 }
 
 export const TALLY_GAP = 0.15;
-/** Two tallies that stood closer together would be read as one. */
+/** The least gap between two phases' vote counts, which would otherwise be read as one. */
 const GAP = 0.8;
 /** The least room between the last lane and the tallies, which are otherwise read as its labels. */
 const MIN_TALLY_DISTANCE = 1.6;
 const MAX_BOTTOM_PADDING = 0.9;
-/** A heading moves down from the top edge as far as it stays this far above the first lane. */
+/** The greatest distance between the picture's top edge and the row of headings. */
 const MAX_HEADING_TOP = 0.45;
 const HEADING_CLEARANCE = 0.6;
 const ROUNDING = 0.01;
@@ -55,7 +55,9 @@ interface TallyForm {
   readonly isBrief: boolean;
 }
 
-/** A result's words matter more than the phase's name. */
+/**
+ * The ways to write a phase's vote count, longest first. The name goes before the result shortens.
+ */
 const TALLY_FORMS: readonly TallyForm[] = [
   { isNamed: true, isBrief: false },
   { isNamed: false, isBrief: false },
@@ -74,7 +76,10 @@ function getTallyWidth(phase: TimelinePhase, { isNamed, isBrief }: TallyForm): n
   return nameWidth + tally.size * DOT_SPACING + TALLY_GAP + Math.max(...results.map(getLabelWidth));
 }
 
-/** A phase lasts from its broadcast until its last reply, or until the next phase begins. */
+/**
+ * The horizontal extent of each phase: from its broadcast until its last reply, or until the next
+ * phase begins.
+ */
 function getExtents(
   phases: readonly TimelinePhase[],
   arrows: readonly TimelineArrow[],
@@ -90,7 +95,10 @@ function getExtents(
   return extents.map((one, i) => ({ ...one, x2: Math.min(one.x2, extents[i + 1]?.x1 ?? one.x2) }));
 }
 
-/** Centres each text on its phase, and moves neighbours apart. Null if one would leave its phase. */
+/**
+ * The left edges of a row of texts, each centred on its phase and moved apart from its neighbours.
+ * Null if one would leave its phase.
+ */
 function placeRow(
   widths: readonly number[],
   extents: readonly Extent[],
@@ -117,7 +125,9 @@ function placeRow(
   return lefts;
 }
 
-/** A row of texts in the first form that fits. */
+/**
+ * Places one text for each phase in a row, in the first of the forms that fits. Null if none does.
+ */
 function placeBoxes<Form>(
   forms: readonly Form[],
   getWidths: (form: Form) => readonly number[],
@@ -135,9 +145,9 @@ function placeBoxes<Form>(
 }
 
 /**
- * The tallies stand where the plan puts them. A result may be longer for a while than the planned
- * one, such as "chosen, nobody knows", and moves them only if it has no room there.
- * @param current each planned phase as it is now
+ * Places the phases' vote counts where they will stand in the finished round. A result that is
+ * longer for a while, such as "chosen, nobody knows", moves them only if it has no room there.
+ * `current` has each planned phase as it is now.
  */
 function placeTallies(
   forms: readonly TallyForm[],
@@ -182,9 +192,9 @@ type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 const NO_PHASES: PlacedRound = { phases: [], brackets: [] };
 
 /**
- * The phases that have begun, or none if the round has no room for all its tallies. A round with
- * a plan is judged by that, so nothing comes and goes or moves while it plays.
- * @param title of the round's band
+ * Places the brackets, headings and vote counts of the phases that have begun, or nothing if the
+ * counts do not all fit. The finished round decides the places where it is known, so that nothing
+ * moves while it plays. `title` is the box of the round's title.
  */
 export function placePhases(
   { model, plannedArrows, xOf }: ArrowsFit,
@@ -233,7 +243,7 @@ export const findChoosingPhase = (
     ? phases.find(({ tally }) => tally.value && tally.steps[tally.majority - 1] === note.at.step)
     : undefined;
 
-/** A heading replaces the label of its broadcast, unless that says more. */
+/** Whether a label can be left out because a phase's heading already says all that it would. */
 function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePhase[]): boolean {
   const { kind, arrow, note, rows } = request;
   if (phases.some(({ keepsLabels }) => keepsLabels)) return false;
@@ -246,7 +256,10 @@ function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePha
   return isBroadcast && !saysMore && valueCount <= 1;
 }
 
-/** A cited accept that says more than its heading, such as "own vote", need not repeat its name and ballot. */
+/**
+ * Removes the name and ballot from the label of a message that the caption cites, if its phase's
+ * heading has them. What is left is a value and a remark such as "own vote".
+ */
 function omitHeadingWords(
   request: LabelRequest,
   phases: readonly TimelinePhase[],
@@ -262,7 +275,10 @@ function omitHeadingWords(
   return hasHeading && hasOneValue ? getArrowRequest(arrow, [rest], lanes, 'inline') : request;
 }
 
-/** The labels without what the phases say. Where a tally says "chosen", the lane has only a disc with a star. */
+/**
+ * Removes from the labels what the phases' headings and vote counts already say, such as "★
+ * chosen".
+ */
 export function omitRepeatedLabels(
   fit: Pick<Fit, 'requests' | 'reserved'>,
   phases: readonly TimelinePhase[],
