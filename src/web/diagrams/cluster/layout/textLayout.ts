@@ -15,11 +15,11 @@ const CARD_PADDING = 1.3;
 /** What a box around rows adds to their width, in em. */
 const BOX_PADDING = 0.8;
 const DOT_WIDTH = 0.74;
-/** The server's name, and an icon beside it. */
+/** The width of a server's name on its card. */
 const NAME_WIDTH = 1.4;
 export const ICON_WIDTH = 1.1;
 const TIMEOUT = 'timeout';
-/** Sets the slot apart from what the server is doing, so that "leads" is not read as being about it. */
+/** Extra room after the slot in a card's heading, so that "leads" is not read as being about it. */
 const SLOT_GAP = 0.1;
 
 function getPartWidth({ text, kind }: TextPart): number {
@@ -54,16 +54,16 @@ export function wrapLine(line: TextLine, available: number): readonly TextLine[]
 }
 
 export interface CardShape extends Size {
-  /** The lines below the heading. */
+  /** The number of text lines below the card's heading. */
   readonly lines: number;
-  /** From 0 for the tightest card to 1 or more for a spacious one. */
+  /** How much padding the card has, from 0 for the tightest to 1 or more for a spacious one. */
   readonly padding: number;
-  /** It is only as high as its rows need, so that they line up with those of its neighbours. */
+  /** Whether the card is cut to the height of its rows, which then line up with its neighbours'. */
   readonly isTrimmed?: boolean;
 }
 
 export const PADDINGS = [1, 0.75, 0.5, 0.25];
-/** What full padding adds to the head and to each line. */
+/** The height that full padding adds to a card's heading and to each of its lines. */
 const LINE_PADDING = 0.35;
 
 export const createCardShape = (width: number, lines: number, padding = 0): CardShape => ({
@@ -73,9 +73,9 @@ export const createCardShape = (width: number, lines: number, padding = 0): Card
   height: (lines + 1) * (LINE_HEIGHT + padding * LINE_PADDING) + 1.05,
 });
 
-/** A promise and a vote. */
+/** The lines that every card keeps: one for a promise and one for a vote. */
 const CORE_LINES = 2;
-/** What a foot takes beyond its line. */
+/** The height that a card's foot takes in addition to its line of text. */
 const FOOT_PADDING = 0.28;
 
 /** Cuts off the lines that a card does not use. Its head stays in place. */
@@ -100,15 +100,15 @@ export const getCardLines = (height: number): number =>
 export interface CardContent {
   readonly tags: readonly string[];
   readonly slotLabel: string | null;
-  /** The slot stands beside the server's name, and otherwise at the heading's end. */
+  /** Whether the slot stands beside the server's name, instead of at the heading's end. */
   readonly isSlotFirst: boolean;
   readonly intent: TextLine | null;
   readonly hasCrown: boolean;
-  /** The server's icon takes only room that nothing else needs. */
+  /** Whether the heading has room left for the server's icon. */
   readonly hasIcon: boolean;
-  /** Stands beside the timer's icon if there is room. */
+  /** The word beside the timer's icon. Null without a timeout, or without room. */
   readonly timerLabel: string | null;
-  /** Stands in the heading if there is no line for it. */
+  /** The vote count to show in the heading, if the card has no line for it. */
   readonly tally: CardRow | null;
   readonly rows: readonly CardRow[];
   readonly usedLines: number;
@@ -118,13 +118,16 @@ const withoutComma = (text: string): string => text.replace(/,$/, '');
 
 const isTally = ({ parts }: Pick<CardRow, 'parts'>): boolean => parts[0]?.kind === 'dots';
 
-/** Only values can be truncated, so a row with any other part wider than the card never fits. */
+/**
+ * The number of lines that a row of a card wraps to. It is infinite if a part other than a value,
+ * which can be truncated, is wider than the card.
+ */
 const countRowLines = (parts: TextLine, available: number): number =>
   parts.some((part) => part.kind !== 'value' && getPartWidth(part) > available)
     ? Number.POSITIVE_INFINITY
     : countLines(parts.map(getPartWidth), available, PART_GAP);
 
-/** From the longest to the shortest. */
+/** The shortened forms of a card's row, from the longest to the shortest. */
 function getShortForms(parts: TextLine): readonly TextLine[] {
   const data = parts.filter(({ kind }) => kind !== 'term');
   const value = data.filter(({ kind }) => kind === 'value');
@@ -246,7 +249,7 @@ export function fitCardContent(
 
 const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);
 
-/** From the longest to the shortest, in which the value is plain text. */
+/** The ways to write what a server is trying to do, longest first. The last is plain text. */
 function listIntentForms(intent: TextLine | undefined): readonly TextLine[] {
   if (!intent) return [];
   const required = getRequired(intent);

@@ -15,7 +15,7 @@ import {
 } from './selectColumns';
 
 export interface WindowOptions {
-  /** Until the user scrolls, a long log folds what lies between its kept columns. */
+  /** Whether a long log hides the columns between its `keptColumns` until the user scrolls. */
   readonly folds?: boolean | undefined;
   /** Columns to have in view until the user scrolls, the most important first. */
   readonly keptColumns?: readonly number[] | undefined;
@@ -36,21 +36,24 @@ export interface Anchor {
 export interface ColumnWindow {
   readonly tracks: readonly Track[];
   readonly cellWidth: number;
-  /** How many columns can be reached, and how many of them a log that is not folded shows. */
+  /** The number of columns that scrolling can reach. `visible` of them fit in view. */
   readonly total: number;
   readonly visible: number;
-  /** The first of those, and what it would be if the user had not scrolled. */
+  /** The first column in view. `defaultStart` is the first if the user has not scrolled. */
   readonly start: number;
   readonly defaultStart: number;
-  /** The log can still be drawn as the anchor remembers it. */
+  /** Whether the log can still be drawn as it was when the user went to the anchor's column. */
   readonly fitsAnchor: boolean;
   readonly isScrolledAway: boolean;
 }
 
-/** A hole means something only beside the slot that waits for it. */
+/** How many of the kept columns must be in view: a hole, and the slot that waits for it. */
 const ESSENTIAL_COLUMNS = 2;
 
-/** @param hasSpareColumn an empty column after the last can be reached, if need be by scrolling */
+/**
+ * Chooses the log's columns in view. With `hasSpareColumn`, an empty column after the last can be
+ * reached, if need be by scrolling.
+ */
 export function selectWindow(
   model: LogGridModel,
   layout: LogLayout,

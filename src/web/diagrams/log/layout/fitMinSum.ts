@@ -9,37 +9,40 @@ import type { LogNote, MinSum, MinTerm } from '../types';
 import type { LogPanels } from './layoutPanels';
 
 export interface SumForm {
-  /** Precedes the terms. */
+  /** The words before the servers' Done values, such as "S1 knows Done". */
   readonly lead: string;
-  /** These stand between Min's name and its value, and after the value. */
+  /** The words between Min's name and its value, such as "= lowest + 1 =". */
   readonly formula: string;
   readonly ending: string;
   readonly lineCount: 1 | 2;
   readonly isBoxed: boolean;
 }
 
-/** In em, as in logPanels.css. */
+/** The size of the box around the explanation of Min, in em, as in logPanels.css. */
 const BOX = { height: 3.7, padding: 0.5 };
 const TERM_ROOM = 0.85;
-/** Most of the sum is lighter than the text that the estimate is for. */
+/** The factor that corrects the estimated width of Min's explanation, whose type is lighter. */
 const REGULAR_SHARE = 0.95;
 
 export const formatDone = ({ done }: MinTerm): string => String(done ?? 'none');
 
-/** The height below the title. */
+/** The height available for the explanation of Min, between the log's title and its headings. */
 export const getSumRoom = ({ titleTop, headTop }: LogPanels): number =>
   titleTop === undefined ? 0 : headTop - titleTop - LINE;
 
-/** Spare height is shared among the gaps around the sum's lines. */
+/** The gap around each line of Min's explanation, which shares out the spare height. */
 export const getSumSpacing = (panels: LogPanels): number =>
   clamp((getSumRoom(panels) - BOX.height) / 7, 0, 0.5);
 
-/** All digits count alike, so that the wording holds still while the numbers change. */
+/**
+ * Estimates a text's width with all digits equally wide, so that the chosen wording stays while the
+ * numbers change.
+ */
 const measure = (text: string): number => REGULAR_SHARE * getTextWidth(text.replaceAll('1', '0'));
 
 type Wording = Pick<SumForm, 'lead' | 'formula' | 'ending'>;
 
-/** The fullest first. Each says Done in one of its two lines. */
+/** The ways to word how Min follows from the servers' Done values, longest first. */
 function listWordings(minSum: MinSum): readonly Wording[] {
   const { server, progressName, terms, rule, consequence } = minSum;
   const lead = `${server} knows ${progressName}`;
@@ -62,7 +65,7 @@ function listWordings(minSum: MinSum): readonly Wording[] {
   ];
 }
 
-/** The fullest form that fits; undefined if none does. */
+/** The fullest form of Min's explanation that fits above the log. Undefined if none does. */
 export function fitMinSum(minSum: MinSum, panels: LogPanels): SumForm | undefined {
   const { minName, terms, min } = minSum;
   const height = getSumRoom(panels);
@@ -80,7 +83,7 @@ export function fitMinSum(minSum: MinSum, panels: LogPanels): SumForm | undefine
   });
 }
 
-/** The sum as a sentence, for a log with no room above its grid and for screen readers. */
+/** Explains Min in a sentence, for a log with no room above its grid and for screen readers. */
 export function toSumNote(minSum: MinSum): LogNote {
   const { server, progressName, minName, terms, rule, min, consequence } = minSum;
   const known = groups(terms, formatDone).map(([done, alike]) => {

@@ -1,7 +1,7 @@
 import { countLines, getTextWidth } from '../../textWidth';
 import type { LogNote } from '../types';
 
-/** A note is lighter than the text that the estimate is for. */
+/** The factor that corrects the estimated width of a note, whose type is lighter. */
 const NOTE_SHARE = 0.97;
 
 const getWidth = (text: string): number => NOTE_SHARE * getTextWidth(text);
@@ -27,17 +27,17 @@ export function fitNotes(
 
 export interface FittedNotes {
   readonly texts: readonly string[];
-  /** Set if they are wider than the log, and so take some of the line of the timeline's key. */
+  /** Set if the notes are wider than the log, and so reach beside or over the timeline's legend. */
   readonly reach?: 'beside key' | 'over key' | undefined;
 }
 
-/** Between two notes, and for the chip that precedes one, in em. */
+/** The gap between two notes, in em. */
 const NOTE_GAP = 0.8;
 const CHIP_WIDTH = 3.5;
 
 /**
- * The notes for the line under the panels. They are shortened before they displace the timeline's key.
- * @param neededCount so many are shown even then
+ * Fits the log's notes on the line under the panels, which they share with the timeline's legend.
+ * The first `neededCount` are shown even if, once shortened, they cover the legend.
  */
 export function fitNotesOnLine(
   notes: readonly LogNote[],

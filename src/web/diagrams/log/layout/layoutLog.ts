@@ -26,27 +26,27 @@ export interface LogOptions extends WindowOptions {
   readonly density: LogDensity;
   /** Puts the rows where a timeline has its lanes. The timeline then names the servers. */
   readonly rows?: SharedRows | undefined;
-  /** It stands on panels even without a timeline beside it, if it has the height. */
+  /** Whether to draw the log on panels even without a timeline beside it, if it has the height. */
   readonly wantsPanels?: boolean;
   readonly maxColumns?: number;
   readonly isPhone?: boolean;
-  /** It takes clicks, so it has a column to propose in, and buttons that scroll it. */
+  /** Whether the log takes clicks, and so has a column to propose in and buttons that scroll it. */
   readonly isInteractive?: boolean;
 }
 
 /** A cell with the room for which `fitCell` words it. */
 export interface PlacedCell extends CellRoom {
   readonly cell: LogCell;
-  /** It is the first cell that its server has kept. */
+  /** Whether this is the first cell that its server has not forgotten. */
   readonly isBoundary: boolean;
-  /** It is in the narrow empty column, which is there only to propose in. */
+  /** Whether the cell is in the narrow empty column, which is there only to propose in. */
   readonly isSpare: boolean;
 }
 
 /** The notes under the log, with the wording of those that have room. */
 export interface Footer extends FittedNotes {
   readonly notes: readonly LogNote[];
-  /** Keeps its end free for a button, in em. */
+  /** The width kept free for a button at the footer's end, in em. */
   readonly buttonRoom?: number;
 }
 
@@ -56,21 +56,28 @@ export interface LogPicture extends LabelSource {
   readonly window: ColumnWindow;
   readonly labels: LogLabels;
   readonly members: Members | undefined;
-  /** By row and track. A fold has no cell. */
+  /**
+   * The cells, by row and then by column in view. A column that stands for hidden slots has none.
+   */
   readonly cells: readonly (readonly (PlacedCell | undefined)[])[];
-  /** Undefined if there is no sum above the grid. */
+  /** How Min is explained above the grid. Undefined if it is not explained there. */
   readonly sumForm: SumForm | undefined;
   readonly footer: Footer;
   readonly hasTitle: boolean;
   readonly hasNewestButton: boolean;
 }
 
-/** What the button Newest takes of the notes' width, in em. */
+/** The width that the Newest button takes from the notes, in em. */
 const BUTTON_ROOM = 6;
-/** Widths are estimates, and in a panel a line too many would lie on the last row's labels. In em. */
+/**
+ * The width to spare when notes wrap inside a panel, in em. Widths are estimates, and an extra line
+ * would cover the last row's labels.
+ */
 const WRAP_MARGIN = 1;
 
-/** @param box in em. With an infinite height, the log takes what it needs. */
+/**
+ * Lays out the whole log in a box measured in em. With an infinite height, it takes what it needs.
+ */
 export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): LogPicture {
   const { density, maxColumns, isPhone = false, isInteractive = false } = options;
   const panels = layoutPanels(model, box, options);
@@ -127,7 +134,9 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
   };
 }
 
-/** Undefined for a grid that stands bare. */
+/**
+ * Lays out the panels behind the log and the store. Undefined if the grid is drawn without them.
+ */
 function layoutPanels(model: LogGridModel, box: Size, options: LogOptions): LogPanels | undefined {
   const { rows, density, maxColumns, wantsPanels, isPhone } = options;
   if (rows) return layoutPanelsBesideLanes(model, { width: box.width, density, maxColumns }, rows);
@@ -168,7 +177,10 @@ function placeCells(
   );
 }
 
-/** The hatching is named by a label, else by its cells, and in rows too low for either by a note. */
+/**
+ * A note that explains the hatching of forgotten cells, if neither a label nor the cells have room
+ * to.
+ */
 function listKeys(
   { forgottenTerm }: LogGridModel,
   labels: LogLabels,
@@ -182,8 +194,9 @@ function listKeys(
 }
 
 /**
- * A hole or a wrong store is more urgent than the sum, which in turn says more than any other note on
- * Min. A sum without room is left to screen readers, and displaces the key only while Min is the topic.
+ * Builds the footer with the sentence that explains Min, after urgent notes such as a hole and
+ * before other notes on Min. Without room, the sentence is only for screen readers. It covers the
+ * timeline's legend only while Min is the topic.
  */
 function addSumNote(
   { notes, isMinInFocus }: LogGridModel,
@@ -202,7 +215,10 @@ function addSumNote(
   return hasRoom ? withSum : { ...withoutSum, notes: [...notes, sumNote] };
 }
 
-/** The notes share a line with the timeline's key, or lie inside the log's panel, or under a bare grid. */
+/**
+ * Fits the log's notes into their place: the line of the timeline's legend, the inside of the log's
+ * panel, or the room under a grid without panels.
+ */
 function fitFooter(
   notes: readonly LogNote[],
   { model, layout }: LabelSource,

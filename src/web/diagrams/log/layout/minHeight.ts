@@ -2,7 +2,7 @@ import { LINE } from '../sizes';
 import type { LogGridModel } from '../types';
 import { layoutLogGrid } from './layout';
 
-/** The log is this much narrower than its stack, in em, which can decide whether its fields go below the cells. */
+/** How much narrower a slide's log is than the box around it, in em. */
 const FRAME_WIDTH = 0.5;
 
 /** The height at which a slide's log of this width has room for every server and note. */

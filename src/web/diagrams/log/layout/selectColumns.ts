@@ -11,12 +11,15 @@ import { FOLD_WIDTH, getForgottenWidth, NARROW_CELL_WIDTH, SPARE_WIDTH } from '.
 import type { LogGridModel } from '../types';
 import type { LogLayout } from './layout';
 
-/** A column in view, or a fold. It stands for the columns from `first` to `last`. */
+/**
+ * A column in view. It shows one of the log's columns or, as a fold, stands for the hidden ones
+ * from `first` to `last`.
+ */
 export interface Track {
   readonly first: number;
   readonly last: number;
   readonly isFold: boolean;
-  /** In em. */
+  /** The column's width, in em. */
   readonly width: number;
 }
 
@@ -29,7 +32,7 @@ interface Extent extends Pick<LogGridModel, 'columnCount' | 'forgottenCount'> {
 
 /** A new log shows this many columns. */
 const FIRST_COLUMNS = 3;
-/** A folded log narrows its cells to show this many, or it would not be seen to grow. */
+/** The number of cells that a long log narrows its cells to show, so that it is seen to grow. */
 const LONG_LOG_COLUMNS = 5;
 
 const getSpareWidth = ({ spareWidth = SPARE_WIDTH }: Room): number => spareWidth;
@@ -44,7 +47,7 @@ const toTrack = (column: number, width: number): Track => ({
 export const hasColumn = (tracks: readonly Track[], column: number): boolean =>
   tracks.some(({ first, isFold }) => first === column && !isFold);
 
-/** An empty column that is too narrow to look like a cell is there only to propose in. */
+/** Whether a column is the narrow empty one at the log's end, which is there only to propose in. */
 export const isSpare = (
   { first, width }: Pick<Track, 'first' | 'width'>,
   { columnCount }: Extent,
@@ -74,7 +77,10 @@ export function addEmptyColumns(
   return needsNarrow ? [...full, toTrack(next + count, width)] : full;
 }
 
-/** Every stretch that is left out gets a fold, apart from the oldest forgotten columns. */
+/**
+ * The columns in view for these slots. Each run of hidden slots becomes one narrow column, apart
+ * from the oldest forgotten ones.
+ */
 function listTracks(columns: readonly number[], extent: Extent, room: Room): readonly Track[] {
   const tracks: Track[] = [];
   const narrow = columns.filter((column) => column < (extent.narrowCount ?? 0));
@@ -95,8 +101,8 @@ function listTracks(columns: readonly number[], extent: Extent, room: Room): rea
 }
 
 /**
- * Narrows the cells if that saves a kept column from being folded, as long as their values still fit.
- * @param kept the most important first
+ * The width of the log's cells, narrowed if that keeps more columns in view and their values still
+ * fit. `kept` has the columns to keep, the most important first.
  */
 export function fitCellWidth(
   model: Extent & Pick<LogGridModel, 'valueWidth'>,
@@ -124,8 +130,8 @@ export function fitCellWidth(
 }
 
 /**
- * Shows the kept columns, and then as many of the newest as fit.
- * @param kept the most important first
+ * Chooses the columns of a long log: those in `kept`, the most important first, and then as many of
+ * the newest as fit.
  */
 export function foldLog(extent: Extent, kept: readonly number[], room: Room): readonly Track[] {
   const { columnCount } = extent;
@@ -158,9 +164,9 @@ export function foldLog(extent: Extent, kept: readonly number[], room: Room): re
 }
 
 /**
- * Going back to a column shortens the log, and the room that this frees must not move the column from
- * under the pointer. So the tracks before it stay as they were drawn, for as long as it is the newest.
- * @returns null if the log has to be folded anew
+ * Keeps the columns up to `column` as they were drawn, for as long as it is the newest. Going back
+ * to a column shortens the log, which must not move it from under the pointer. Null if the columns
+ * have to be chosen anew.
  */
 export function holdColumn(
   column: number,
@@ -184,7 +190,10 @@ export function getDefaultStart(total: number, visible: number, focus: number | 
   return focus === null || focus >= last ? last : Math.max(0, focus - (visible > 2 ? 1 : 0));
 }
 
-/** The last start that shows each column that fits together with those listed before it. */
+/**
+ * The latest first column at which a view of `visible` columns shows these, as far as they fit. The
+ * earlier in the list take precedence.
+ */
 export function getStartShowing(columns: readonly number[], visible: number): number {
   const shown: number[] = [];
   for (const column of columns)

@@ -7,9 +7,12 @@ export interface SlotScale {
   /** The first column in view, and the one after the last. */
   readonly start: number;
   readonly end: number;
-  /** The middle of the gap before a column. A folded column lies within its fold, and any other one at the view's edge. */
+  /**
+   * The x position of the middle of the gap before a column. A hidden column lies within the column
+   * that stands for it, or else at the view's edge.
+   */
   getEdge(column: number): number;
-  /** A length as a share of the row, which holds when a scrollbar narrows the row. */
+  /** Converts a length to CSS: a share of the row, unless the row's width is fixed. */
   toCss(length: number): string;
   /** The box from the edge before `first` to the edge after `last`, less the inset on each side. */
   getSpan(
@@ -19,7 +22,10 @@ export interface SlotScale {
   ): { readonly left: string; readonly width: string };
 }
 
-/** @param hasFixedWidth no scrollbar can narrow the row, so lengths stay in em, and hold while the log widens */
+/**
+ * Creates the scale from the log's columns to x positions. With `hasFixedWidth`, no scrollbar can
+ * narrow the row, so its CSS lengths are in em, and hold while the log widens.
+ */
 export function createSlotScale(
   { nameWidth, gap, gridWidth }: Pick<LogLayout, 'nameWidth' | 'gap' | 'gridWidth'>,
   tracks: readonly Track[],

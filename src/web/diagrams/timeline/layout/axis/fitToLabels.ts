@@ -28,11 +28,14 @@ import { getPhaseRoom } from '../phases/phaseRoom';
 import { type Packing, packTimeline } from './packSteps';
 
 export interface Room {
-  /** In em. */
+  /** The width for the arrows, in em. */
   readonly width: number;
   readonly zoom: number;
   readonly maxStretch: number;
-  /** The width is what closed bands have left of a wider plot, so the labels keep their usual forms. */
+  /**
+   * Whether the width is what earlier rounds leave of a wider plot. The labels then keep their
+   * usual forms instead of the narrow one.
+   */
   readonly isBesideBands?: boolean;
 }
 
@@ -44,19 +47,24 @@ interface Attempt extends Packing {
 
 interface Choice {
   readonly detail: Detail;
-  /** The focus alone with that detail, if it is known to fit. */
+  /** The layout of just the steps in focus with that detail, if it is known to fit. */
   readonly focus?: Attempt | undefined;
 }
 
-/** Labels are stacked rather than leave the past less than this share of the width. */
+/**
+ * The share of the width that the steps before the focus should keep. Labels take two rows rather
+ * than leave them less.
+ */
 const PAST_SHARE = 0.3;
-/** In less room, as on a phone, every phase's name has a clear place only in the narrow form. */
+/** The width below which, as on a phone, a round that names its phases gets narrow labels. */
 const MIN_FULL_ROUND_WIDTH = 29;
-/** The latest labels stay, even if the beginning of the focus then has to go. */
+/** How many of the latest labels are kept, even if the first steps in focus are then cut off. */
 const MIN_LABELS = 3;
-/** More room for a label is of no use to what is already this much too wide. */
+/**
+ * The multiple of the available width beyond which a layout is not widened further for its labels.
+ */
 const MAX_WIDENED = 1.08;
-/** Arrows are drawn this much closer together before any of the focus is cut off. */
+/** The factor by which arrows may be squeezed together before any step in focus is cut off. */
 const MAX_SQUEEZE = 1.35;
 
 /**
@@ -146,7 +154,10 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   };
 }
 
-/** A squeezed arrow is steeper, so the label on the right of the last one no longer fits under its slope. */
+/**
+ * How far labels reach beyond the last step, counting the full width of one on the right of the
+ * last arrow. A squeezed arrow is too steep for that label to fit under it.
+ */
 function getFullOverhang({ labels, xs, end, overhang }: Packing): number {
   const trailing = labels.filter(({ request, box }) => {
     const isRightOfArrow = request.kind === 'arrow' && box.align === 0 && !box.isAtEnd;
@@ -155,7 +166,9 @@ function getFullOverhang({ labels, xs, end, overhang }: Packing): number {
   return Math.max(overhang, ...trailing.map(({ box }) => box.width));
 }
 
-/** The most detail with which the focus fits. */
+/**
+ * Finds the longest form of labels, and then the most labels, with which the steps in focus fit.
+ */
 function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
   room: number,

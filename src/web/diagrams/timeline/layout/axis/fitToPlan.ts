@@ -16,13 +16,21 @@ import { getLabelRequests } from '../labels/labelRequests';
 import { fitToLabels, type Room } from './fitToLabels';
 import type { LayoutOptions } from './layoutOptions';
 
-/** The width in em of a message or timer that has no place in the plan. */
+/**
+ * The width in em of a message or timer that the plan, the picture that the run will grow into,
+ * lacks.
+ */
 const UNPLANNED_WIDTH = 3;
 
-/** A plan is fitted once for each size of the picture. */
+/**
+ * The layouts of each plan, the picture that a run will grow into, cached by the picture's size.
+ */
 const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
 
-/** Puts each step where it will be in the model's plan, or fits the model itself if it is not in that view yet. */
+/**
+ * Puts each step where it will stand in the model's plan, the picture that the run will grow into.
+ * Without a plan that has places for it, it fits the model by itself.
+ */
 export function fitToPlan(
   whole: TimelineModel,
   lanes: LaneLayout,
@@ -34,7 +42,10 @@ export function fitToPlan(
   return followPlan(whole, plan, lanes, room.width);
 }
 
-/** A cited message that the plan lacks would be squeezed between two others, or cut off. */
+/**
+ * Whether the planned picture reaches back to the current step, and has every message that the
+ * caption cites.
+ */
 function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineModel): boolean {
   if (getMoments(plan).length < 2 || currentStep < plan.firstStep) return false;
   return arrows.every(
@@ -42,7 +53,9 @@ function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineMod
   );
 }
 
-/** Puts each step where it is in a plan that has been fitted. */
+/**
+ * Puts each step where it stands in `plan`, the layout of the picture that the run will grow into.
+ */
 export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
   const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));

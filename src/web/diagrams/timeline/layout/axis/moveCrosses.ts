@@ -16,16 +16,19 @@ import { type PlacedArrow, placeArrow } from '../labels/placement';
 
 /** From the middle of a cross to an arrow, in em. */
 const CLEARANCE = 0.9;
-/** Where a cross cannot be clear of all arrows, it is rather close to a pale one. */
+/** The weight of a cross's distance from pale arrows, relative to its distance from strong ones. */
 const PALE_WEIGHT = 0.1;
 const STRIDE = 0.2;
 const MAX_MOVE = 10;
-/** The nearest come first, and of two equally near the left one. */
+/** The sideways moves to try for a cross: the smallest first, and left before right. */
 const MOVES = range(0, MAX_MOVE, STRIDE).flatMap((distance) => [-distance, distance]);
-/** A run with more losses in view is about its network, and not about one message. */
+/**
+ * The most dropped messages in view whose crosses are still moved. With more, no single one
+ * matters.
+ */
 const MAX_MOVED = 12;
 
-/** Returns the scale with the steps of the crosses moved. */
+/** Moves the crosses of dropped messages sideways, off other arrows. Returns the adjusted scale. */
 export function moveCrosses(
   { model, xOf, plannedArrows = [] }: Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>,
   lanes: LaneLayout,

@@ -31,41 +31,43 @@ import {
 
 const MIN_STEP_GAP = 0.3;
 const MIN_GAP_ON_LANE = 0.8;
-/** A band shows that a server was down, even if nothing happened meanwhile. */
+/** The least width of a server's downtime, so that it shows even if nothing happened meanwhile. */
 const MIN_OUTAGE_WIDTH = 1.2;
-/** The share of those gaps that a step gets if only pale arrows begin or end there. */
+/** The share of the least gaps that a step gets if only pale arrows begin or end there. */
 const PALE_GAP_SHARE = 0.4;
 const MIN_ARROW_WIDTH = { past: 1, unlabelled: 1.5, labelled: 2.2 };
-/** An arrow is at least this share of its label's width, which leaves room for it beside the next. */
+/** The least width of an arrow, as a share of its label's width. */
 const MIN_SHARE_OF_LABEL = 0.5;
-/** A step moves right until its labels find room, and a little further to keep them off arrows. */
+/**
+ * How much further a step may move right to keep its labels off arrows, once they have all found
+ * room.
+ */
 const MAX_SHIFT_FOR_ARROWS = 3;
-/** The distances that it tries. Without them, low pictures and phones lose labels that their captions name. */
+/** The distances by which a step tries moving right to make room for its labels. */
 const SHIFTS = [0.6, 1.2, 2, 3, 4, 5, 6.5, 8, 11, 15, 22];
 
 export interface Packing {
   readonly xs: ReadonlyMap<number, number>;
   readonly labels: readonly PlacedLabel[];
-  /** The labels that lie on an arrow in focus, and the labels of messages that lie on any. */
+  /** The labels that lie on an arrow in focus, and the messages' labels that lie on any arrow. */
   readonly covering: readonly (Pick<PlacedLabel, 'request' | 'box'> & { covered: TimelineArrow })[];
   /** The position of the last step, and how far labels extend beyond it. */
   readonly end: number;
   readonly overhang: number;
 }
 
-/** How much wider than a shorter wait a longer one has to be, at most. */
+/** The greatest ratio of widths that is enforced between a longer wait and a shorter one. */
 const MAX_WAIT_RATIO = 1.6;
 
-/** How often a label that still lies on an arrow gets more room, and what share of its width. */
+/** How many times the layout is repeated with more room for the labels that still lie on arrows. */
 const MAX_WIDENINGS = 3;
 const WIDENING_SHARE = 0.5;
 
 /**
- * Gives each step a position. It does so again if a label lies on an arrow, or if a wait would look
- * shorter than one that takes less time.
- * @param maxWidth what is already wider than this is not widened further
- * @param mustFit what is wider than this will be discarded, so it may be left unfinished
- * @param arrowWidths the least widths of some arrows, by their ids
+ * Gives each step an x position. It repeats that if a label lies on an arrow, or if a wait would
+ * look shorter than one that takes less time. A layout wider than `maxWidth` is not widened
+ * further, and one wider than `mustFit` may be left unfinished. `arrowWidths` has the least widths
+ * of some arrows, by id.
  */
 export function packTimeline(
   model: TimelineModel,
@@ -129,7 +131,7 @@ interface StepContent {
   /** The lanes on which something happens. */
   readonly touched: number[];
   readonly gapShare: number;
-  /** The room that it keeps free before itself. */
+  /** The width that the step keeps free before itself. */
   readonly minLead: number;
   readonly minSpans: readonly MinSpan[];
 }
@@ -178,7 +180,10 @@ function getStepContents(
   return [...byStep.values()];
 }
 
-/** The room for a broadcast's label comes before its first arrival, so that its arrows stay together. */
+/**
+ * The step that has to make room for a label. For a broadcast it is the first arrival, so that its
+ * arrows stay together.
+ */
 function getRoomStep({ arrow, step }: LabelRequest, { arrows }: TimelineModel): number {
   const copies = arrows.filter(
     ({ sent, end, status, category }) =>
@@ -206,9 +211,12 @@ interface Pass extends Packing {
 interface PassOptions {
   readonly gaps: ReadonlyMap<number, number>;
   readonly minWidths?: ReadonlyMap<TimelineWait, number>;
-  /** A pass that differs only in its gaps. The steps before the first difference stay as they are. */
+  /**
+   * An earlier pass that differs only in its gaps, whose steps are reused up to the first
+   * difference.
+   */
   readonly previous?: Pass;
-  /** Stops beyond this position. */
+  /** The x position beyond which the pass stops. */
   readonly limit?: number;
 }
 
@@ -266,7 +274,10 @@ function packSteps(
     for (const { from, width } of minSpans) leftmost = Math.max(leftmost, xOf(from) + width);
     leftmost += gap + minLead;
 
-    /** @param needsClean gives up as soon as the result cannot be clean */
+    /**
+     * Lays the step out `shift` further right. With `needsClean`, it gives up as soon as a label or
+     * an arrow's tip is crossed.
+     */
     const tryAt = (shift: number, needsClean: boolean) => {
       xs.set(step, leftmost + shift);
       const added = ending.map(({ arrow }) => placeArrow(arrow, xOf, lanes));

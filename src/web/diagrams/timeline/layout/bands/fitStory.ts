@@ -23,7 +23,9 @@ export interface FittedBand extends PackedBand {
 }
 
 export interface StoryFit {
-  /** The model has what all bands in view draw, and the labels are those of the open band. */
+  /**
+   * The layout of the arrows. Its model covers all bands in view, and its labels only the open one.
+   */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
   /** Where the open band begins and ends. */
@@ -31,11 +33,14 @@ export interface StoryFit {
   readonly right: number;
 }
 
-/** A band's edge lies so far before its first step, and so after the crosses of the step before. */
+/**
+ * How far a band's edge lies before its first step, in steps. It is after the crosses of the step
+ * before.
+ */
 const EDGE_STEP = 0.25;
 /** The room for a fault of the open band that came before its first arrow in view. */
 const MARK_WIDTH = 1.5;
-/** Keeps the last label off the edge of a band that has the width to spare. */
+/** The padding at the right of the open band, which keeps its last label off the edge. */
 const END_PADDING = 0.4;
 const MIN_PADDED_WIDTH = 27;
 

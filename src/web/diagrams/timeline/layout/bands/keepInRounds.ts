@@ -13,7 +13,7 @@ import { findPosition, type Obstacles, type PlacedLabel } from '../labels/placem
 import type { Extent } from '../phases/extents';
 import type { PlacedBand } from './placeBands';
 
-/** In em, between a label that has been moved and the edge of its round. */
+/** The gap between a label that has been moved and the edge of its round, in em. */
 const MARGIN = 0.15;
 
 /** The rounds that a label's arrow, note or timer lies in. A slow message may span several. */
@@ -34,7 +34,7 @@ function findOwnRounds(
 
 const isWithin = ({ x, width }: Box, { x1, x2 }: Extent): boolean => x >= x1 && x + width <= x2;
 
-/** The slide needs such a label even where its round is too narrow for it. */
+/** Whether a slide needs this label even where its round is too narrow for it. */
 const isNeeded = ({ importance, arrow }: LabelRequest): boolean =>
   importance === 'evidence' || importance === 'essential' || arrow?.focus === 'pointed';
 

@@ -34,7 +34,10 @@ export interface PlacedBand {
   readonly isOpen: boolean;
   readonly ground: Box;
   readonly title: PlacedText;
-  /** Null if the band has none yet, or if its tallies tell it. */
+  /**
+   * The result under the band, such as "★ chosen". Null if it has none yet, or if its vote counts
+   * say it.
+   */
   readonly result: PlacedText | null;
 }
 
@@ -69,7 +72,10 @@ export function placeBands(
   };
 }
 
-/** The panels cover the key's line if the tallies and results have to stand there. */
+/**
+ * The height of the bands' backgrounds. They cover the legend's line if the results have to stand
+ * there.
+ */
 export function getPanelHeight(lanes: LaneLayout): number {
   const isInside = getResultY(lanes) + LINE_HEIGHT <= lanes.bottom;
   return isInside ? lanes.bottom : lanes.bottom + LINE_HEIGHT - 0.1;
@@ -121,7 +127,10 @@ export function placeBand(
   };
 }
 
-/** A label stays in its band if it finds a clear place there, and may otherwise reach into a neighbour. */
+/**
+ * Places the labels of the closed bands. Each stays in its band if it finds a clear place there,
+ * and may otherwise reach into a neighbour.
+ */
 export function placeClosedLabels(
   closed: readonly FittedBand[],
   model: TimelineModel,
@@ -171,7 +180,10 @@ export function placeClosedLabels(
   return labels.slice(area.labels.length);
 }
 
-/** A partition's label stands among the messages that it has cut off. It moves towards a lane rather than hide a cross. */
+/**
+ * Places a marker's label, such as a partition's, so that it hides no dropped message's cross. It
+ * may move towards a lane for that.
+ */
 function placeClearOfCrosses(
   request: LabelRequest,
   xOf: StepScale,
@@ -200,7 +212,10 @@ const getCrossBox = ({ x2, y2 }: PlacedArrow): Box => ({
   height: CROSS_SIZE,
 });
 
-/** A note, or a label beyond an end of its arrow, can move along the lane, and so stay in its band. */
+/**
+ * Moves a label's possible positions left to end before `edge`. Only a note, or a label at an end
+ * of its arrow, can move along its lane like this.
+ */
 function endBefore(edge: number, request: LabelRequest): LabelRequest {
   const margin = request.note ? TEXT_MARGIN / 2 : BAND_GAP;
   return {
@@ -223,7 +238,7 @@ export const getBoxLeftOf = (x: number, { bottom }: LaneLayout): Box => ({
   height: bottom,
 });
 
-/** The band on its way from where it was drawn before. */
+/** Moves a band and its texts to new edges, for one frame of its sliding animation. */
 export function moveBand(placed: PlacedBand, x1: number, x2: number): PlacedBand {
   const { ground, title, result } = placed;
   const middleShift = (x1 + x2) / 2 - (ground.x + ground.width / 2);

@@ -23,7 +23,10 @@ import { listRoundsInView, type RoundInView } from './roundSpans';
 type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 type PlacedRounds = PlacedRound & { readonly bands: readonly PlacedBand[] };
 
-/** In em. A band begins at most this far before its first arrow, and leaves the rest to the labels of the one before. */
+/**
+ * The greatest distance between a round's left edge and its first arrow, in em. The rest of the gap
+ * is left to the labels of the round before.
+ */
 const MAX_LEAD = 0.9;
 
 export function placeRounds(fit: ArrowsFit, lanes: LaneLayout, width: number): PlacedRounds {
@@ -76,7 +79,10 @@ function repeatsStar(
   return result.length === 1 && stars.some(({ at }) => at.step >= firstStep && at.step <= lastStep);
 }
 
-/** The end of an earlier round may be too narrow for any text. */
+/**
+ * Removes a band's title or result if it is wider than the band, as when only a round's end is in
+ * view.
+ */
 function omitWideTexts(placed: PlacedBand): PlacedBand {
   const { ground, title, result } = placed;
   const noTitle = { rows: [], box: { ...title.box, x: ground.x, width: 0 } };

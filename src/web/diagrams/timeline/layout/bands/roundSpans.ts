@@ -9,12 +9,12 @@ import { getMoments } from '../geometry/window';
 
 export interface RoundInView {
   readonly band: TimelineBand;
-  /** The first step that is drawn of it, and the drawn step before that. */
+  /** The round's first drawn step. `previousStep` is the drawn step before that. */
   readonly step: number;
   readonly previousStep: number;
 }
 
-/** All lengths are in em. This one is between the arrows of two rounds. */
+/** The least gap between the arrows of two rounds, in em. */
 const ROUND_GAP = 1;
 const TEXT_PADDING = 1.2;
 const PHASE_WIDTH = 6;
@@ -52,7 +52,10 @@ export function getTitleSpans(model: TimelineModel): readonly MinSpan[] {
   });
 }
 
-/** A request and its reply each get half of their phase, so that the arrows stay evenly spaced. */
+/**
+ * The least widths of the arrows in a slide's phases. A request and its reply each get half of
+ * their phase, so that they stay evenly spaced.
+ */
 export function getPhaseSpans(model: TimelineModel): readonly MinSpan[] {
   const { phases = [], arrows } = model;
   const lastStart = max(phases, ({ firstStep }) => firstStep) ?? Infinity;
@@ -65,7 +68,10 @@ export function getPhaseSpans(model: TimelineModel): readonly MinSpan[] {
   return [...getWaitingSpans(model), ...forArrows];
 }
 
-/** The brackets lie directly above the first client's lane, so they begin after its "waiting". */
+/**
+ * The least width between the first client's "waiting" note and the first phase, whose bracket
+ * would otherwise cover the note.
+ */
 function getWaitingSpans({ phases = [], notes, lanes }: TimelineModel): readonly MinSpan[] {
   const [first] = phases;
   const note = notes.find(({ lane, span }) => lane === lanes[0]?.id && span?.kind === 'calling');

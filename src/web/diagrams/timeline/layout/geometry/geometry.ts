@@ -18,7 +18,7 @@ export const LABEL_PADDING = 0.15;
 export const PART_GAP = 0.3;
 const BADGE_PADDING = 0.4;
 export const AXIS_HEIGHT = 1.25;
-/** Clients' lanes are this close together, which holds one line of text. */
+/** The distance between two clients' lanes, which fits one line of text. */
 const CLIENT_GAP = 1.75;
 const MAX_LANE_GAP = 10;
 /** Room for a note above the first lane and below the last. */
@@ -41,13 +41,15 @@ export interface LaneScale {
 }
 
 export interface LaneLayout extends LaneScale {
-  /** From top to bottom. */
+  /** The y position of each lane, from top to bottom. */
   readonly ys: readonly number[];
   /** The middle of the axis's text. */
   readonly axisY: number;
 }
 
-/** The size at which the smallest text suits the diagram, and the height that each lane adds. */
+/**
+ * The size of a plot without lanes that suits the smallest text. Each lane adds `BASE_LANE_HEIGHT`.
+ */
 const BASE_SIZE = { width: 48, height: 3 };
 const BASE_LANE_HEIGHT = 3.8;
 
@@ -60,15 +62,15 @@ function getTextScale({ width, height }: Size, laneCount: number, max: number): 
 }
 
 const NAME_SCALE = 1.15;
-/** A picture of this width can spare the room for larger discs. A slide's large text makes them large enough. */
+/** The width from which a picture outside slides gives the servers' discs a wider margin. */
 const WIDE_PLOT = 60;
 const NAME_MARGIN = { narrow: 0.8, wide: 1.1 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
 
 /**
- * The size of the text in px, and the widths of the names and of the plot beside them.
- * @param box in px, with the smallest allowed size of text
- * @param pictureWidth in em, with the log, so that the discs keep their size as the log grows
+ * The size of the timeline's text in px, and the widths of the lanes' names and of the plot in em.
+ * `box` is in px, with the smallest allowed text size as its `em`. `pictureWidth` is in em and
+ * includes the log, so that the discs keep their size as the log grows.
  */
 export function measurePlot(
   box: Size & { readonly em: number },
@@ -90,7 +92,7 @@ export function measurePlot(
   };
 }
 
-/** From the first client's lane to the last one's. */
+/** The distance from the first client's lane to the last client's. */
 export const getClientsHeight = (clientCount: number, gap: number): number =>
   Math.max(0, clientCount - 1) * Math.min(CLIENT_GAP, gap);
 
@@ -120,7 +122,7 @@ export function createLaneScale(
   return { gap, bottom, yOf: (lane) => ys.get(lane) ?? 0 };
 }
 
-/** Puts a lane through the middle of each band. */
+/** Converts a d3 band scale to lanes, with one through the middle of each of its bands. */
 export const toLaneScale = (bands: ScaleBand<number>, height: number): LaneScale => ({
   gap: bands.step(),
   bottom: height - AXIS_HEIGHT,
@@ -135,7 +137,7 @@ export function layoutLanes(
   return { ...scale, ys: lanes.map(({ id }) => scale.yOf(id)), axisY: height - AXIS_HEIGHT / 2 };
 }
 
-/** A dropped message stops just short of its receiver, so that the receiver is still evident. */
+/** The line of a message's arrow. A dropped one stops just short of its receiver's lane. */
 export function getArrowSegment(
   { from, to, status }: TimelineArrow,
   x1: number,
@@ -151,7 +153,9 @@ export function getArrowSegment(
 /** The height of the arc of a message to oneself. */
 export const getLoopHeight = ({ gap }: LaneLayout): number => Math.min(1.1, gap * 0.35);
 
-/** A layout measures thousands of distances, and `Math.hypot` is several times slower. */
+/**
+ * The length of a vector. `Math.hypot` is several times slower, and a layout measures thousands.
+ */
 const getLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
 
 export function getPointDistance({ x1, y1, x2, y2 }: Segment, { x, y }: Point): number {

@@ -14,16 +14,18 @@ export interface Hop {
 
 /** What moves the messages of a timeline: the run's clock, or a transition to the model's last step. */
 export interface TimelineMotion {
-  /** Stays the same object throughout a transition. Null without one. */
+  /**
+   * The parts of the running transition, as the same array throughout. Null without a transition.
+   */
   readonly hops: readonly Hop[] | null;
   readonly hop: Hop | null;
   /** Virtual milliseconds per real millisecond, or 0 while the clock stands still. */
   readonly speed: number;
-  /** From 0 to 1 within the hop. */
+  /** The progress within the current hop, from 0 to 1. */
   getProgress(): number;
   /** The virtual time in milliseconds. */
   getTime(): number;
-  /** Calls back on every frame in which either has changed. */
+  /** Calls back on every frame in which the progress or the time has changed. */
   subscribe(onFrame: () => void): () => void;
 }
 
@@ -35,7 +37,9 @@ export function getShownStep(hop: Hop | null): number {
 
 export type TravelState = 'unsent' | 'travelling' | 'ended';
 
-/** A lost message ends at no event of its own. Its fractional step belongs to the event before. */
+/**
+ * The event at which a message ends. A lost message's fractional step counts as the event before.
+ */
 const getEndStep = ({ end }: Journey): number => Math.floor(end.step);
 
 const isLostAtOnce = (journey: Journey): boolean =>
@@ -56,7 +60,10 @@ export function getTravelState(journey: Journey, hop: Hop | null): TravelState {
   return isInFlight ? 'travelling' : 'ended';
 }
 
-/** A token reaches the share `target` of its way while a clock goes from `start` to `end`. */
+/**
+ * A stretch of a message's motion: it reaches the fraction `target` of its arrow while a clock goes
+ * from `start` to `end`.
+ */
 export interface Leg {
   readonly start: number;
   readonly end: number;
@@ -64,9 +71,9 @@ export interface Leg {
 }
 
 /**
- * The way that a message goes in one hop, in the hop's progress.
- * @param rest the share of the way at which it waits between hops
- * @param isMerged several hops share this one, so a reply has to wait for its request
+ * How a message moves during one hop of a transition, timed by the hop's progress. `rest` is the
+ * fraction of its arrow at which it waits between hops. With `isMerged`, the hop stands for
+ * several, so a reply has to wait for its request.
  */
 export function getHopLeg(journey: Journey, hop: Hop, rest: number, isMerged: boolean): Leg {
   if (!endsIn(journey, hop)) return { start: 0, end: 1, target: rest };
@@ -81,8 +88,8 @@ export function getHopLeg(journey: Journey, hop: Hop, rest: number, isMerged: bo
 }
 
 /**
- * Moves a token on from wherever it is, so that it never jumps when its leg changes.
- * @param before the clock's reading when the token was at `share`
+ * Advances a moving message from the fraction `share` of its arrow, which it had at the time
+ * `before`. It continues from there, so that it never jumps when its leg changes.
  */
 export function advanceShare(share: number, leg: Leg, before: number, now: number): number {
   const start = Math.max(leg.start, before);

@@ -13,7 +13,9 @@ const SPAN_TONES: Readonly<Record<TimelineSpan['kind'], Tone>> = {
   'expired-lease': 'warning',
 };
 
-/** Says what a span is, unless an event in view does. */
+/**
+ * The note that names a state on a lane, such as "crashed", unless an event in view already does.
+ */
 function getSpanNote(span: TimelineSpan, firstStep: number): readonly TimelineNote[] {
   const { lane, kind, from, to, label } = span;
   const isCut = from.step < firstStep;
@@ -102,7 +104,7 @@ export function getAllMoments({
   return moments;
 }
 
-/** One for each step in view, in order. */
+/** The moments of the steps in view, one for each step, in order. */
 export function getMoments(model: TimelineModel): Moment[] {
   const byStep = new Map<number, Moment>();
   for (const moment of getAllMoments(model))

@@ -17,13 +17,22 @@ interface PhaseRoom {
   listPackedLabels(requests: readonly LabelRequest[]): readonly LabelRequest[];
 }
 
-/** A phase is a broadcast and a reply, which together need the width of its name and its tally. In em. */
+/**
+ * The range of widths for a phase's broadcast or reply, in em. The two together must fit the
+ * phase's name and vote count.
+ */
 const ARROW_WIDTH = { least: 2.6, most: 4.6 };
-/** A round's request, decision and answer take about the room of so many arrows. */
+/** The width of a round's client request, decision and answer, counted in phase arrows. */
 const OTHER_ARROWS = 3.5;
-/** A decision has no reply, and needs only the width of the word "Learn". */
+/**
+ * The width of a decision's arrow, relative to a phase's arrow. It has to fit only the word
+ * "Learn".
+ */
 const DECISION_SHARE = 0.7;
-/** Between closer lanes, labels stand side by side, and need all the width that there is. */
+/**
+ * The least gap between lanes at which the phases' arrows get equal widths. Between closer lanes,
+ * labels need that width.
+ */
 const MIN_GAP_FOR_EVEN_WIDTHS = 3;
 const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
 
@@ -99,7 +108,7 @@ function requestHeading(
   ];
 }
 
-/** No label may count on the place of the band's title, or of the star. */
+/** Reserves the places of the band's title and of the star for a chosen value, as empty labels. */
 function requestFixedMarks(
   model: TimelineModel,
   phases: readonly TimelinePhase[],
