@@ -29,23 +29,28 @@ import { type LostProposal, listLostProposals } from './lostProposals';
 interface Period {
   readonly start: number;
   readonly end: number;
-  /** It has messages in flight, so it goes on beyond the cursor. */
+  /** Whether the activity has messages in flight, and so goes on beyond the cursor. */
   readonly isRunning?: boolean;
 }
 
 export interface AttemptActivity extends Period {
   readonly kind: 'attempt';
   readonly attempt: Attempt;
-  /** The further tries that lacked a majority as this one did. They are counted, and not drawn. */
+  /** The later attempts that also lacked a majority. They are counted, and not drawn. */
   readonly repeats: readonly Attempt[];
-  /** Its slot was left open for lack of a majority, and it has finished it or may still do so. */
+  /**
+   * Whether an earlier attempt at this slot lacked a majority, and this one has finished it or
+   * still may.
+   */
   readonly isAfterRepair?: boolean;
 }
 
 export interface CatchUpActivity extends Period {
   readonly kind: 'catchUp';
   readonly lag: Lag;
-  /** Empty while the server is back, but has learned nothing yet. */
+  /**
+   * The missed slots that the server has learned. Empty if it is back, but has learned none yet.
+   */
   readonly learned: readonly LearnedSlot[];
   /** The server's own rounds in slots that it has missed. */
   readonly rounds: readonly Attempt[];
@@ -64,15 +69,15 @@ interface LostProposalActivity extends Period {
 
 export type Activity = AttemptActivity | CatchUpActivity | RequestActivity | LostProposalActivity;
 
-/** Bounds the work in a story of any length. */
+/** The most attempts that are divided into bands, which bounds the work in a long run. */
 const MAX_ATTEMPTS = 300;
-/** This many simultaneous rounds in decided slots only repeat what the log shows. */
+/** The number of simultaneous rounds in decided slots from which they get no bands of their own. */
 const MIN_REPEATING_ROUNDS = 3;
-/** Bounds the search for a resend after a repair. */
+/** The most events after a repair that are searched for an attempt's resend. */
 const MAX_EVENTS_TO_RESEND = 400;
 const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
 
-/** One activity may begin with the event that ends another. */
+/** Whether `a` begins while `b` lasts. Beginning with the event that ends `b` does not count. */
 const beginsDuring = (a: Period, b: Period): boolean =>
   a.start >= b.start && (a.start < b.end || b.isRunning === true);
 
@@ -87,7 +92,7 @@ export const isMessageOf = ({ slot, ballot }: Attempt, message: ClusterMessage):
   getMessageSlot(message) === slot &&
   PHASE_MESSAGES.includes(getMessageCategory(message));
 
-/** The first event from which no more attempts follow than a story can hold. */
+/** The event at which the latest `MAX_ATTEMPTS` attempts begin, or 0 if the run has fewer. */
 export function findOldestFollowedEvent({ trace, eventIndex }: Position): number {
   const latest = sliceBetween(
     trace.attempts,
@@ -170,7 +175,10 @@ function markIfAfterRepair(
   return isAfterRepair ? { ...activity, isAfterRepair } : activity;
 }
 
-/** Without a majority, servers try for ever. A band for each try would keep the picture sliding, so the first stands for all. */
+/**
+ * Merges consecutive attempts that lack a majority into the first, as its `repeats`. Servers try
+ * for ever then, and a band for each try would keep the picture sliding.
+ */
 function countRepeats(
   position: Position,
   activities: readonly AttemptActivity[],
@@ -191,7 +199,10 @@ function countRepeats(
   return kept;
 }
 
-/** A catch-up shares the band of an election that it overlaps, but what follows that election gets its own. */
+/**
+ * Splits a catch-up at the end of an election that it overlaps. The first part shares the
+ * election's band, and the rest gets its own.
+ */
 function splitAtElection(
   catchUp: CatchUpActivity,
   attempts: readonly AttemptActivity[],
@@ -208,8 +219,8 @@ function splitAtElection(
 }
 
 /**
- * An attempt that has lacked a majority stays ended, and its first resend after the repair begins
- * another. As one attempt it would overlap, and so swallow, all that happened in between.
+ * Splits an attempt that lacked a majority in two, at its first resend after the repair. As one
+ * activity it would overlap, and so absorb, all that happened in between.
  */
 function splitAtRepair(
   position: Position,
@@ -253,7 +264,10 @@ function splitAtRepair(
 const getLastLanding = ({ startedAt, proposedAt, landings }: Attempt): number =>
   Math.max(Number.isFinite(proposedAt) ? proposedAt : startedAt, ...landings);
 
-/** An attempt lasts until its proposer has a majority, or else until its first messages land. */
+/**
+ * The activity of an attempt, which lasts until its proposer has a majority, or else until its
+ * first messages arrive.
+ */
 function toActivity(
   { trace, snapshot: { world }, eventIndex }: Position,
   attempt: Attempt,
@@ -272,7 +286,10 @@ function toActivity(
   return { kind: 'attempt', attempt, repeats: [], start, end, isRunning };
 }
 
-/** A server may time out on a slot just before its decision arrives as usual. */
+/**
+ * Whether an attempt was needless: its server timed out on a slot just before the decision arrived
+ * as usual.
+ */
 function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
   if (!attempt.isRedundant || !attempt.followsTimeout || hasSucceeded(attempt)) return false;
   return !lags.some(
@@ -285,7 +302,10 @@ const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
   !hasSucceeded(attempt) &&
   getStanding({ trace }, attempt.startedAt).servers[attempt.server - 1]?.isCutOff === true;
 
-/** A server that is cut off campaigns or proposes for as long as the partition lasts. One failed round shows that. */
+/**
+ * Whether a cut-off server's attempt is only a further try, which gets no band. Such a server tries
+ * for as long as the partition lasts, and one failed round shows that.
+ */
 function isFurtherTry(
   trace: RunTrace,
   { attempt }: AttemptActivity,
@@ -300,8 +320,8 @@ function isFurtherTry(
 }
 
 /**
- * A few slots that a server asks for one by one are told by those rounds, and a decision that is
- * simply sent again belongs to the band in which it arrives. All else that it learns is a catch-up.
+ * The catch-ups in which a server learns the slots that it missed. They exclude a few slots that it
+ * asks for one by one, whose rounds get bands, and a decision that is simply sent again.
  */
 function listCatchUpActivities(
   { trace, eventIndex }: Position,

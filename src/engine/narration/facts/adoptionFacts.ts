@@ -12,7 +12,10 @@ export const isAdopted = ({ explanations }: ClusterOutcome, slot: number): boole
     ({ because }) => getAdoptedBallot(because) && Number(because.seq ?? because.slot) === slot,
   );
 
-/** Null if the server that has just been elected neither adopts a vote nor fills a hole. */
+/**
+ * The votes that a newly elected leader adopts in this step, and the holes that it fills. Null if
+ * there are none.
+ */
 export function findTakeover(outcome: ClusterOutcome): AdoptionFact | null {
   const accepts = outcome.posted
     .map(({ wire }) => describeMessage(wire.message))
@@ -29,7 +32,10 @@ export function findTakeover(outcome: ClusterOutcome): AdoptionFact | null {
   return { kind: 'takeover', leader: outcome.node ?? 0, adopted, filled };
 }
 
-/** Null unless phase 2 began at this event, and its proposer had heard of votes for different values. */
+/**
+ * The fact that a proposer began phase 2 at this event with the highest of several votes for
+ * different values. Null otherwise.
+ */
 export function findHighestVote(source: RunSource, eventIndex: number): AdoptionFact | null {
   const ballot = findLatestContest(source)?.ballots.find(
     ({ proposal }) => proposal?.eventIndex === eventIndex,

@@ -13,7 +13,10 @@ import { getHighestSlot } from '../../snapshot/logCells';
 import { getLeaders } from '../../snapshot/requestOutlook';
 import type { RunSource } from './recentEvents';
 
-/** A preempted leader steps down a moment after its successor is elected, so the higher ballot counts. */
+/**
+ * The leader that can reach a majority. Of two, it is the one with the higher ballot, since a
+ * preempted leader steps down a moment late.
+ */
 export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
   const connected = listConnected(snapshot);
   const leaders = getLeaders(snapshot.world).filter((server) => connected.includes(server));

@@ -10,29 +10,37 @@ import { countSlotEvents, type Position } from '../../history/traceQueries';
 import { listConnected } from '../../snapshot/connectedServers';
 import { findLostSlot } from '../../snapshot/missingSlots';
 
-/** A server's lag, and what has come of it. */
+/** The decided slots that a server has missed, and how far it has come in learning them. */
 export interface CatchUp {
   readonly server: Address;
-  /** The server has come back, or the network has changed, while it was behind. */
+  /** Whether the server has come back, or the network has changed, while it was behind. */
   readonly followsRepair: boolean;
-  /** The latest such event, or else the one at which it fell behind. */
+  /**
+   * The event of the latest repair while the server was behind, or else the one at which it fell
+   * behind.
+   */
   readonly since: number;
-  /** In ascending order. */
+  /** The slots that the server has missed, in ascending order. */
   readonly missed: readonly number[];
-  /** Its decisions in those slots so far. */
+  /** The missed slots that the server has learned so far. */
   readonly decisions: readonly LearnedSlot[];
-  /** The event at which it had them all; null while it lacks any. */
+  /** The event at which the server had learned every missed slot. Null while it lacks any. */
   readonly until: number | null;
-  /** A slot that it can no longer learn, because the others have forgotten it. */
+  /** A slot that the server can no longer learn, because the others have forgotten it. */
   readonly lostSlot: number | null;
 }
 
 const MAX_SHORT_CATCH_UP = 3;
 
-/** A long catch-up is one column, one stop and one caption. */
+/**
+ * Whether a catch-up on this many slots is long, and so gets one column, one stop and one caption.
+ */
 export const isLongCatchUp = (slotCount: number): boolean => slotCount > MAX_SHORT_CATCH_UP;
 
-/** The lag that a decision makes up for. Null if the server has learned it as usual, however much has happened meanwhile. */
+/**
+ * The period of being behind in which the server had missed this decision's slot. Null if it
+ * learned the slot as usual.
+ */
 export function findLagOf(
   trace: RunTrace,
   { server, slot, eventIndex }: DecisionEvent,
@@ -44,7 +52,7 @@ export function findLagOf(
 export const listOpenLags = ({ trace, eventIndex }: Omit<Position, 'snapshot'>): readonly Lag[] =>
   listLagsBetween(trace, eventIndex, eventIndex).filter(({ closedAt }) => closedAt === null);
 
-/** The pace and the caption ask on every frame, and a snapshot determines the answer. */
+/** The catch-ups at each snapshot, cached because playback and the caption ask on every frame. */
 const CATCH_UPS = new WeakMap<Position['snapshot'], readonly CatchUp[]>();
 
 /** The latest catch-up of each replica that can reach a majority, whether it is over or not. */
@@ -67,7 +75,9 @@ export const awaitsLongCatchUp = (position: Position): boolean =>
 
 /** How a server got the slots that it had missed. */
 export interface CatchUpSource {
-  /** It has received their decisions, or decided them in rounds of its own, or done some of each. */
+  /**
+   * Whether the server received the decisions, decided in rounds of its own, or did some of each.
+   */
   readonly kind: 'decisions' | 'rounds' | 'mixed';
   /** The one other server whose decisions or promises brought all the values, if there is one. */
   readonly server: Address | null;

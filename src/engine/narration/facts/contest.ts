@@ -22,10 +22,10 @@ import { listMessagesSentAt } from './traceSelections';
 /** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
 export interface Contest {
   readonly slot: number;
-  /** The first and the last event at which a prepare or an accept for the slot was sent or arrived. */
+  /** The first event at which a prepare or an accept for the slot was sent. */
   readonly firstEvent: number;
   readonly lastEvent: number;
-  /** In the order in which they began. */
+  /** The slot's ballots, in the order in which they began. */
   readonly ballots: readonly ContestBallot[];
   /** The first choice of each value. Only a bug makes that more than one. */
   readonly choices: readonly ChosenValue[];
@@ -37,11 +37,14 @@ export interface ContestBallot {
   /** The ballot's server, unless a bug lets servers share ballots. */
   readonly proposer: Address;
   readonly startedAt: number;
-  /** What its proposer set out to propose. Null for a leader, whose phase 1 is not about one value. */
+  /**
+   * The value that the proposer set out to propose. Null for a leader, whose phase 1 is not about
+   * one value.
+   */
   readonly ownValue: Value | null;
-  /** Its prepares and accepts, and the replies to them. */
+  /** The ballot's prepares and accepts, and the replies to them. */
   readonly messages: readonly TracedMessage[];
-  /** Null until phase 2. */
+  /** What the ballot proposed in phase 2. Null until then. */
   readonly proposal: ContestProposal | null;
   /** The event at which its proposer learned the decision and so left out phase 2; otherwise null. */
   readonly abandonedAt: number | null;
@@ -51,15 +54,18 @@ export interface ContestBallot {
 
 interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
   readonly eventIndex: number;
-  /** The highest vote that phase 1 found, and the highest one for another value. */
+  /** The highest vote that phase 1 found. `beaten` is the highest one for another value. */
   readonly highest: Vote | null;
   readonly beaten: Vote | null;
 }
 
-/** Bounds the work for a duel that never ends. */
+/**
+ * The greatest age, in events, of a slot's competing ballots that are still examined. A duel may
+ * never end.
+ */
 const MAX_CONTEST_EVENTS = 3000;
 const MAX_EVENTS_SINCE_REQUEST = 300;
-/** Only so many of the latest slots can be what a run is about. */
+/** How many of the latest slots are searched for competing ballots. */
 const MAX_RECENT_SLOTS = 6;
 
 /** Prepares and accepts by their slot. A leader's prepares are for all slots. */
@@ -77,7 +83,10 @@ const indexRestarts = createAppendOnlyIndex(({ kind, server }: NotableEvent) =>
   kind === 'restart' ? server : null,
 );
 
-/** The same for the requests that one server sends in one ballot, without a restart between them. */
+/**
+ * A key that is equal for the prepares and accepts that one server sends in one ballot, without a
+ * restart between them.
+ */
 function getBallotKey(
   { trace }: RunSource,
   { message, from, sentEventIndex }: TracedMessage,
@@ -104,12 +113,12 @@ export function listDecisions(
   return all.filter((notable) => notable.eventIndex <= eventIndex);
 }
 
-/** The result depends only on a snapshot's past, so it can be cached by snapshot. */
+/** The latest contest at each snapshot, cached because it depends only on that snapshot's past. */
 const LATEST_CONTESTS = new WeakMap<Snapshot, Contest | null>();
 
 /**
- * The contest that the run is about, if any. It stays the subject while its loser tries another
- * slot, so that the picture does not change back and forth.
+ * The competing ballots that the run is currently about, if any. They stay the subject while the
+ * loser tries another slot, so that the picture does not change back and forth.
  */
 export function findLatestContest(source: RunSource): Contest | null {
   if (!LATEST_CONTESTS.has(source.snapshot))
@@ -137,7 +146,10 @@ function searchRecentSlots(source: RunSource): Contest | null {
 
 type ExplainedSlot = Pick<RunSource, 'snapshot' | 'eventIndex'> & Pick<Contest, 'slot' | 'ballots'>;
 
-/** At each step, the caption, the choice of picture and the picture itself ask about the same slot. */
+/**
+ * The ballots of the slot that was explained last, cached because the caption and the picture ask
+ * about the same slot at each step.
+ */
 const LAST_EXPLAINED = new WeakMap<RunSource['trace'], ExplainedSlot>();
 
 function explainBallotsOnce(
@@ -155,7 +167,10 @@ function explainBallotsOnce(
   return ballots;
 }
 
-/** Null if fewer than `minBallots` were active while the slot was in play. */
+/**
+ * How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority
+ * knew its decision.
+ */
 export function findContest(source: RunSource, slot: number, minBallots = 2): Contest | null {
   const { records, eventIndex, snapshot } = source;
   const own = listRequests(source, slot);
@@ -249,8 +264,8 @@ const hasArrived = ({ eventIndex }: RunSource, message: TracedMessage): boolean 
   getMessageFateAt(message, eventIndex) === 'received';
 
 /**
- * @param requests the ballot's prepares and accepts
- * @param all those of every ballot
+ * Describes what one ballot did in a slot. `requests` are its own prepares and accepts, and `all`
+ * those of every ballot.
  */
 function explainBallot(
   source: RunSource,
@@ -278,7 +293,10 @@ function explainBallot(
   };
 }
 
-/** Where the proposer learned the decision, if this was its latest ballot then. A leader goes on for other slots. */
+/**
+ * The event at which a proposer learned the slot's decision, if this prepare's ballot was its
+ * latest then. Always null for a leader, which goes on for other slots.
+ */
 function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage): number | null {
   if (getProtocol(source.snapshot.protocol).hasLeader) return null;
   const decision = listDecisions(source, slot).find(({ server }) => server === prepare.from);
@@ -301,10 +319,16 @@ export function findReply(source: RunSource, request: TracedMessage): TracedMess
   );
 }
 
-/** By a ballot's first prepare. Reading an old event may replay it, so that is done once. */
+/**
+ * The value that each ballot's proposer wanted, cached by its first prepare because reading an old
+ * event may replay it.
+ */
 const OWN_VALUES = new WeakMap<TracedMessage, Value | null>();
 
-/** Only a proposer's first ballot states its value, so a retry has that of the ballot before. */
+/**
+ * The value that a prepare's sender set out to propose, or null for a leader. Only a proposer's
+ * first ballot records it, so a retry takes it from the ballot before.
+ */
 function findOwnValue(source: RunSource, slot: number, prepare: TracedMessage): Value | null {
   if (getProtocol(source.snapshot.protocol).hasLeader) return null;
   if (OWN_VALUES.has(prepare)) return OWN_VALUES.get(prepare) ?? null;

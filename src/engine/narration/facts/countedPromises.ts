@@ -3,16 +3,15 @@
 /** The events that end a ballot's phase 1. Each is null if it has not happened. */
 export interface Phase1End {
   readonly proposedAt: number | null;
-  /** Its proposer learned the decision. */
+  /** The event at which the proposer learned the decision. */
   readonly abandonedAt: number | null;
-  /** Its proposer began its next ballot. */
+  /** The event at which the proposer began its next ballot. */
   readonly supersededAt: number | null;
 }
 
 /**
- * A proposer counts promises only until it has a majority, starts phase 2 or gives up.
- * @param received at most one for each acceptor
- * @returns those that were counted, in the order of their arrival
+ * The promises that a proposer counted, in order of arrival. It counts only until it has a
+ * majority, starts phase 2 or gives up. `received` has at most one for each acceptor.
  */
 export function selectCountedPromises<T>(
   received: readonly T[],

@@ -18,7 +18,7 @@ export function wasDelayed(
     .some((event) => event?.type === 'deliver' || (event?.type === 'hold' && event.wire === id));
 }
 
-/** More would hide the round that they cross. */
+/** The most held or released messages that are drawn. More would hide the round that they cross. */
 const MAX_DELAYED = 4;
 
 /** The ids of the latest messages that are held, and of those that these actions have released, with their replies. */

@@ -39,16 +39,16 @@ import { isRoutine } from './traceSelections';
 export interface Band {
   readonly firstStep: number;
   readonly lastStep: number;
-  /** It gives the band its title, tint and result. */
+  /** The activity that gives the band its title, tint and result. */
   readonly subject: Activity;
   /** The activities that overlap the subject. */
   readonly others: readonly Activity[];
 }
 
 export interface Story {
-  /** Empty until something has been requested or attempted. */
+  /** The bands, oldest first. Empty until something has been requested or attempted. */
   readonly bands: readonly Band[];
-  /** The story began before its first band. */
+  /** Whether the events before the first band were cut off, because there were too many. */
   readonly isCut: boolean;
 }
 
@@ -57,15 +57,16 @@ interface Group {
   readonly others: Activity[];
 }
 
-/** Bounds the search for the messages that were in flight at an event. */
+/** The most messages that are checked for having been in flight at a fault. */
 const MAX_IN_FLIGHT = 60;
 
-/** The timeline, its plan and the log all ask on every frame, and a snapshot determines the answer. */
+/** The bands at each snapshot, cached because the timeline and the log ask on every frame. */
 const STORIES = new WeakMap<Snapshot, Map<string, Story>>();
 
 /**
- * @param currentSlot the slot that the caption is about
- * @param citedStep the story reaches back to this event, even if another has begun since
+ * Divides the run since its last healthy request into bands, one for each round, election or
+ * catch-up. `currentSlot` is the caption's slot. The bands reach back at least to the event
+ * `citedStep`.
  */
 export function divideIntoBands(
   position: Position,
@@ -120,8 +121,8 @@ export function isRecovering(
 }
 
 /**
- * The last event before another band opens than the one that is open at `step`, or else the cursor.
- * @param openedAt the first step of that band, as it is drawn at `step`
+ * The last event at which the band that is open at `step` is still the latest, or else the cursor.
+ * `openedAt` is that band's first step, as it is drawn at `step`.
  */
 export function findBandEnd(
   position: Position,
@@ -174,7 +175,10 @@ function divide(position: Position, currentSlot: number | null, keptStep: number
   };
 }
 
-/** In a stream of requests, the story begins with the band of the current slot. */
+/**
+ * Drops the bands before that of the current slot, apart from those since `keptStep`. In an endless
+ * stream of requests, earlier bands explain nothing.
+ */
 function keepCurrent(
   bands: readonly Band[],
   currentSlot: number | null,
@@ -187,7 +191,10 @@ function keepCurrent(
   return bands.filter(({ lastStep }) => lastStep >= firstStep);
 }
 
-/** Of overlapping activities, the one that meets the earliest of these conditions is the subject. */
+/**
+ * An activity's rank among those that overlap it. The one with the lowest rank gives their band its
+ * title.
+ */
 function getRank(activity: Activity, currentSlot: number | null): number {
   const attempt = activity.kind === 'attempt' ? activity.attempt : null;
   const isWinner = attempt !== null && hasSucceeded(attempt);
@@ -206,7 +213,10 @@ function getRank(activity: Activity, currentSlot: number | null): number {
   ].indexOf(true);
 }
 
-/** Candidates time out at nearly the same moment, and one that directly precedes the winner is part of its election. */
+/**
+ * Whether an activity is a failed election directly before a successful one, and so shares its
+ * band. Candidates time out at nearly the same moment.
+ */
 function isOutrun(activity: Activity, next: Activity | undefined, trace: RunTrace): boolean {
   if (activity.kind !== 'attempt' || next?.kind !== 'attempt') return false;
   const areElections = isElection(activity) && isElection(next);
@@ -216,7 +226,10 @@ function isOutrun(activity: Activity, next: Activity | undefined, trace: RunTrac
   );
 }
 
-/** A candidate that times out just after a higher ballot has won cannot succeed, and must not close the winner's band. */
+/**
+ * The winner's band, for a candidate that times out just after a higher ballot has won. Its failed
+ * election must not close that band.
+ */
 function findBandOfLoser(
   trace: RunTrace,
   groups: readonly Group[],
@@ -238,7 +251,10 @@ function findBandOfLoser(
     : undefined;
 }
 
-/** Only what overlaps a subject joins it. Otherwise the rounds of several clients would chain into one endless band. */
+/**
+ * Groups the activities into bands, each around one main activity. Only what overlaps that one
+ * joins it, or the rounds of several clients would chain into one endless band.
+ */
 function groupOverlapping(
   trace: RunTrace,
   activities: readonly Activity[],
@@ -263,7 +279,10 @@ function groupOverlapping(
   return sort(groups.map(preferWholeRound), ({ subject }) => subject.start);
 }
 
-/** A catch-up that is a single decision must not name a band that is filled by another slot's round. */
+/**
+ * Makes a round the main activity of its band, in place of a catch-up that is only a single
+ * decision.
+ */
 function preferWholeRound(group: Group): Group {
   const { subject, others } = group;
   const isSingleDecision =
@@ -279,7 +298,10 @@ function preferWholeRound(group: Group): Group {
   return { subject: round, others: [subject, ...others.filter((one) => one !== round)] };
 }
 
-/** A request, or the return of a server that is behind, opens its band before anything has come of it. */
+/**
+ * The activities that open a band before anything has come of them: a new request, or the return of
+ * a server that is behind.
+ */
 function listAwaited({ trace, eventIndex }: Position, since: number): readonly Activity[] {
   const request = listBetween(trace.requests, since, eventIndex, 1)[0];
   if (request) return [{ kind: 'request', request, start: request.eventIndex, end: eventIndex }];
@@ -294,7 +316,10 @@ function listAwaited({ trace, eventIndex }: Position, since: number): readonly A
   });
 }
 
-/** A band begins with what led to it: a request, or a fault or repair that came after the previous band was over. */
+/**
+ * The first step of a band, which includes what led to it: a request, or a fault or repair after
+ * the previous band was over.
+ */
 function findFirstStep(trace: RunTrace, { subject, others }: Group, previous: Activity): number {
   const earliest = previous.end + 1;
   const triggerIds = subject.kind === 'attempt' ? subject.attempt.triggerIds : [];
@@ -310,7 +335,10 @@ function findFirstStep(trace: RunTrace, { subject, others }: Group, previous: Ac
   return Math.min(subject.start, ...causes.filter((at) => at >= earliest));
 }
 
-/** A fault hits a round that has messages in flight, and an unfinished one whose proposer it stops. */
+/**
+ * Whether a fault affects an attempt: that has messages in flight, or is unfinished and the fault
+ * stops its proposer.
+ */
 function hits(trace: RunTrace, fault: FaultOrRepair, activity: Activity): boolean {
   if (activity.kind !== 'attempt' || fault.kind === 'restart' || fault.kind === 'resume')
     return false;

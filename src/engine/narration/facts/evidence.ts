@@ -4,10 +4,10 @@ import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Address } from '#simulator/address';
 
 export interface Evidence {
-  /** Null if the sentence is about a client, a majority or the whole cluster. */
+  /** The server that the sentence is about. Null for a client, a majority or the whole cluster. */
   readonly server: Address | null;
   readonly slot: number | null;
-  /** These are drawn and labelled, whatever else has to give way. */
+  /** The messages that the sentence rests on. They are always drawn and labelled. */
   readonly citations: readonly Citation[];
   /** The state that the sentence is about: the server's cells or its Min, or a fault that stops the cluster. */
   readonly state?: 'cells' | 'min' | 'obstacle' | undefined;
@@ -16,7 +16,9 @@ export interface Evidence {
 /** A message, or the copies of a broadcast, which share a label. */
 export interface Citation {
   readonly ids: readonly number[];
-  /** What the sentence takes from it, if its usual label may leave that out. */
+  /**
+   * The detail of the message that the sentence mentions, and that its label must therefore show.
+   */
   readonly fact?: 'ballot' | 'higherBallot' | 'done' | 'noVote' | undefined;
   /** The slot in which a promise that covers all slots has no vote. */
   readonly slot?: number | null;
@@ -28,7 +30,7 @@ export interface Statement {
   readonly evidence: Evidence;
 }
 
-/** More labels than this would leave the picture without a focus. */
+/** The most messages that a caption cites. More labels would leave the picture without a focus. */
 export const MAX_CITATIONS = 2;
 
 export const NO_EVIDENCE: Evidence = { server: null, slot: null, citations: [] };
@@ -42,7 +44,9 @@ interface Message {
   readonly id: number;
 }
 
-/** Empty if there is no such message, as when a server has asked its own acceptor. */
+/**
+ * The citation of one message. Empty if there is none, as when a server has asked its own acceptor.
+ */
 export const citeMessage = (
   message: Message | undefined,
   fact?: Citation['fact'],
@@ -51,7 +55,9 @@ export const citeMessage = (
 export const citeCopies = (copies: readonly Message[]): readonly Citation[] =>
   copies.length > 0 ? [{ ids: copies.map(({ id }) => id) }] : [];
 
-/** Of two statements in one caption, the first gives the server and the slot. */
+/**
+ * Combines the evidence of two statements in one caption. The first gives the server and the slot.
+ */
 export function joinEvidence(first: Evidence, second: Evidence): Evidence {
   const known = first.citations.flatMap(({ ids }) => ids);
   const further = second.citations.filter(({ ids }) => !ids.some((id) => known.includes(id)));

@@ -5,9 +5,12 @@ import { createRun } from '../../scenario/run';
 import { choosePicture } from './choosePicture';
 import type { TimelinePicture } from './pictures';
 
-/** The picture is read on every change of the session's state. */
+/** Each experiment's picture, cached because every change of the session's state reads it. */
 const PICTURES = new WeakMap<Scenario, TimelinePicture>();
-/** A file may call any script an experiment, however long it is. */
+/**
+ * The most events that are simulated to choose an experiment's picture. A file may call any script
+ * an experiment.
+ */
 const MAX_EVENTS = 2000;
 
 /** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else *Messages*, in which its rounds can be seen to travel. */

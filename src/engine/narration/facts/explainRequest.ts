@@ -33,11 +33,11 @@ export interface Request {
   readonly answer: RecentMessage | undefined;
 }
 
-/** The way of a request's value from its client and back. */
+/** A request with the rounds and messages that took it from its client to an answer. */
 export interface RequestRoute extends Request {
   /** The slot that was worked on last: a hole before the value's slot, or else that slot. */
   readonly slot: number | null;
-  /** Where the value was first chosen. */
+  /** Where the request's value was first chosen. */
   readonly choice: Choice | null;
   /** What filled the hole, if the request had to wait for one. */
   readonly filling: Choice | null;
@@ -50,7 +50,7 @@ export interface RequestRoute extends Request {
   readonly endedAt: number;
 }
 
-/** More concurrent requests than this do not fit in a picture. */
+/** The most concurrent requests that fit in a picture. */
 const MAX_REQUESTS = 3;
 
 /** The latest request, and those of other clients that overlap it. */
@@ -196,7 +196,10 @@ const selectAnnouncements = (
   ...decisions.flatMap((notable) => getCause(recent, notable.eventIndex) ?? []),
 ];
 
-/** A second round shares the picture with the first, so the copies that did not count stay pale. */
+/**
+ * Whether a message of a round is essential to it: not an accepted message, nor a prepare or accept
+ * without a counted reply. The others stay pale when two rounds share the picture.
+ */
 function isBackbone(one: RecentMessage, round: Messages): boolean {
   const { category } = one.view;
   if (one.fate !== 'received') return true;
@@ -255,7 +258,9 @@ function findHole(
   return filling.find(({ view }) => view.slots?.[0] === filling.at(-1)?.view.slots?.[0]);
 }
 
-/** How the request reached its proposer. Until it has, any of its latest copies may be the one. */
+/**
+ * The messages by which a request reached its proposer. Until it has, they are its latest copies.
+ */
 function selectDelivery(request: Request, progress: Messages, recent: Messages): Messages {
   const { attempts, first, value, replies, answer } = request;
   const opening = progress.find(({ view }) => view.slots !== null);

@@ -29,15 +29,15 @@ import { type Adoption, type Choice, findAdoptions } from './valueRoute';
 /** What a run is about at its cursor. The caption and all diagrams of the sandbox and Home read this. */
 export interface RunExplanation {
   readonly slot: number | null;
-  /** The event with which it began. */
+  /** The first event of what is explained. */
   readonly firstStep: number;
-  /** The faults and repairs that bear on it. */
+  /** The faults and repairs that bear on what is explained. */
   readonly actions: readonly Action[];
   /** The requests that ran at the same time, with the last to end first. Empty once the run has moved on. */
   readonly requests: readonly RequestRoute[];
-  /** The one of them that the first action hit, or else the last to end. */
+  /** The request that the first fault hit, or else the last to end. */
   readonly request: RequestRoute | undefined;
-  /** Where their values were first chosen, and what filled their holes. */
+  /** Where the requests' values were first chosen, and what filled the holes before them. */
   readonly choices: readonly Choice[];
   readonly adoption: Adoption | null;
   /** Where a server decided, became leader or stepped down since `firstStep`. */
@@ -46,23 +46,23 @@ export interface RunExplanation {
   readonly catchUp: readonly NotableEvent[];
   /** The ids of the messages that mattered. */
   readonly messages: ReadonlySet<number>;
-  /** Those of them that the explanation cannot do without. */
+  /** The ids of the messages that the explanation cannot do without. */
   readonly evidence: ReadonlySet<number>;
 }
 
 /** A run together with its explanation. */
 export type ExplainedRun = RunSource & RunExplanation;
 
-/** A longer catch-up is shown by its end. */
+/** The most messages that are shown of a catch-up. A longer one is shown by its end. */
 const MAX_CATCH_UP_MESSAGES = 4;
 
-/** The result depends only on a snapshot's past, so it can be cached by snapshot. */
+/** The explanation of each snapshot, cached because it depends only on that snapshot's past. */
 const EXPLANATIONS = new WeakMap<Snapshot, RunExplanation>();
 
 /**
- * Explains the latest request or proposal, with the faults that it met. Once that has ended, a new
- * fault or repair and the election or catch-up that follows it are the subject.
- * @param slot looks only at the rounds of this slot
+ * Explains the latest request or proposal, with the faults that it met. Once that has ended, it
+ * explains a new fault or repair and the election or catch-up that follows. With a `slot`, it looks
+ * only at that slot's rounds.
  */
 export function explainRun(source: RunSource, slot: number | null = null): RunExplanation {
   if (slot !== null) return explain(getRecentEvents(source, slot), false);
@@ -200,7 +200,10 @@ export function isHit(
   );
 }
 
-/** Beside another request, a request's finished phases would make a tangle. */
+/**
+ * A request's messages without its finished phases, apart from the accepts that chose its value.
+ * Beside another request, all of them would make a tangle.
+ */
 function abridge({ messages, choice, filling }: RequestRoute): readonly TracedMessage[] {
   if (!choice) return messages;
   const votes = [...choice.accepts, ...(filling?.accepts ?? [])];
@@ -221,7 +224,7 @@ function selectActions(all: readonly Action[], start: number, end: number): read
   return later.filter(({ eventIndex }) => eventIndex > (previous?.eventIndex ?? end));
 }
 
-/** Phase 1 of the highest ballot with which a server has campaigned since that event. */
+/** Phase 1 of the highest ballot with which a server has campaigned since the event `after`. */
 function selectElection(recent: Messages, after: number): Messages {
   const winner = findHighest(groupRounds(recent.filter(({ view }) => view.coversAllSlots)));
   const [first] = winner?.messages ?? [];
@@ -263,7 +266,10 @@ function selectCatchUp(
   ];
 }
 
-/** The prepare that the promise answered and the accepts that followed, unless a request has them. */
+/**
+ * The messages of a round that adopted a value: the prepare that found the vote, and the accepts.
+ * Empty if a request's messages already include them.
+ */
 function selectAdoptionRound(
   recent: RecentEvents,
   { promise, accepts }: Adoption,
@@ -277,7 +283,10 @@ function selectAdoptionRound(
   return [...(prepare ? [prepare] : []), ...accepts.filter(({ fate }) => fate !== 'crashed')];
 }
 
-/** For rounds whose request is no longer recent, such as those of dueling proposers. */
+/**
+ * The messages of the latest round, for when its request is no longer recent, as in a duel of
+ * proposers.
+ */
 function selectLatestRound(recent: Messages): Messages {
   const slot = recent.findLast(({ view }) => view.slots)?.view.slots?.[0] ?? -1;
   const about = recent.filter(({ message }) => isMessageAboutSlot(message, slot));

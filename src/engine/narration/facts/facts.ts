@@ -18,7 +18,9 @@ export interface MinView {
   readonly holders: readonly Address[];
 }
 
-/** The observer cannot forget these slots while the holders are out of reach. */
+/**
+ * The fact that a server cannot forget these slots while the servers in `holders` are out of reach.
+ */
 export interface SlotsHeld {
   readonly kind: 'slotsHeld';
   readonly observer: Address;
@@ -26,10 +28,10 @@ export interface SlotsHeld {
   readonly holders: readonly Address[];
 }
 
-/** How the observer works out its Min. */
+/** The numbers from which one server, the observer, works out its Min. */
 export interface MinFormula extends MinView {
   readonly kind: 'minFormula';
-  /** This is null until the observer has heard a Done from every server. */
+  /** The lowest Done that the observer has heard. Null until it has heard one from every server. */
   readonly lowestHeard: number | null;
 }
 
@@ -43,7 +45,7 @@ export type HolderFact =
       readonly heard: number | null;
     };
 
-/** Nothing more can be forgotten without these servers. */
+/** The fact that nothing more can be garbage-collected without these servers. */
 interface CollectionHeld {
   readonly kind: 'collectionHeld';
   readonly holders: readonly Address[];
@@ -64,9 +66,14 @@ export interface Forgetting {
   readonly servers: readonly Address[];
   readonly from: number;
   readonly min: number;
-  /** A routine forgetting needs no cause. */
+  /**
+   * Whether this is the run's first move of Min or a leap over several slots, whose cause is then
+   * told.
+   */
   readonly isNotable: boolean;
-  /** Null unless one message has brought the very Done that the new Min follows from. */
+  /**
+   * The message that brought the Done from which the new Min follows. Null if no single one did.
+   */
   readonly carrier: DoneCarrier | null;
 }
 
@@ -92,13 +99,13 @@ export type SlotFact =
   | { readonly kind: 'fillingHole'; readonly slot: number }
   /** These replicas can apply nothing more until the hole is filled. */
   | { readonly kind: 'holeAwaited'; readonly servers: readonly Address[]; readonly slot: number }
-  /** This is the brief form of `holeAwaited`. */
+  /** The brief form of `holeAwaited`: nothing more can be applied until this slot is decided. */
   | { readonly kind: 'applyingBlocked'; readonly slot: number };
 
 export type AdoptionFact =
   /** The proposer is now sending accepts for a value that an earlier ballot got accepted. */
   | ({ readonly kind: 'adopting'; readonly proposer: Address } & SlotValue)
-  /** It has heard of votes for different values. */
+  /** The proposer has heard of votes for different values, and takes that of the highest ballot. */
   | {
       readonly kind: 'highestVote';
       readonly proposer: Address;

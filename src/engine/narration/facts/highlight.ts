@@ -37,7 +37,10 @@ export const NO_HIGHLIGHT: Highlight = {
 /** Looks up an event of the current branch. */
 export type EventLookup = (eventIndex: number) => ClusterEvent | undefined;
 
-/** @param violations the violations at the cursor; selecting a property highlights its proof */
+/**
+ * What to highlight for a selected target. For a safety property that is its proof, from the
+ * `violations` at the cursor.
+ */
 export function getHighlight(
   target: SelectionTarget | null,
   trace: RunTrace,
@@ -84,7 +87,7 @@ function messageHighlight(
 }
 
 const bySlot = createAppendOnlyIndex(({ message }: TracedMessage) => getMessageSlot(message));
-/** A promise to a leader covers every slot. */
+/** Indexes the promises that cover every slot, by the leader that they go to. */
 const promisesTo = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
   getMessageCategory(message) === 'promise' && getMessageSlot(message) === null ? to : null,
 );
@@ -184,7 +187,10 @@ function directCauses(
   return trigger ? [trigger, ...quorum] : quorum;
 }
 
-/** The whole quorum counts as a cause, not only its last reply. */
+/**
+ * The replies of the majority that let a server send this message. All count as its causes, not
+ * only the last.
+ */
 function quorumBehind(result: TracedMessage, trace: RunTrace): TracedMessage[] {
   const kind = describeMessage(result.message).quorumReplyKind;
   if (!kind) return [];

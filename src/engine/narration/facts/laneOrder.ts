@@ -7,9 +7,9 @@ import type { Address } from '#simulator/address';
  */
 export interface LaneOrder {
   addMark(server: Address, position: number): void;
-  /** A reader takes a fault, a repair or an election as a moment on all lanes, whichever server it concerns. */
+  /** Records a fault, a repair or an election at this column. It counts on every server's lane. */
   addTurningPoint(position: number): void;
-  /** Whether a turning point stands to the right of this position. */
+  /** Whether a fault, a repair or an election stands to the right of this column. */
   isClosed(position: number): boolean;
   /** Whether the server's lane still reads in its true order with its next mark at this position. */
   allows(server: Address, position: number): boolean;

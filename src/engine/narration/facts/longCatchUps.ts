@@ -10,7 +10,7 @@ import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory';
 export const isInLongCatchUp = (trace: RunTrace, decision: DecisionEvent): boolean =>
   isLongCatchUp(findLagOf(trace, decision)?.missed.length ?? 0);
 
-/** The pieces of a long catch-up are never shared between servers. */
+/** The server that catches up in this entry. In a long catch-up, an entry has only one. */
 const getLearner = ({ decisions }: CatchUpEntry): Address => (decisions[0] as DecisionEvent).server;
 
 /**
@@ -51,7 +51,10 @@ function movePosition(position: number, kept: readonly number[]): number {
   return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
 }
 
-/** The pieces of a long catch-up belong together, unless a fault or election lies between them. */
+/**
+ * Groups the entries that are pieces of one server's long catch-up. A fault or an election ends a
+ * group.
+ */
 function groupPieces(entries: readonly HistoryEntry[], trace: RunTrace): readonly CatchUpEntry[][] {
   const groups: CatchUpEntry[][] = [];
   const open = new Map<Address, CatchUpEntry[]>();

@@ -12,11 +12,14 @@ export interface LostProposal {
   readonly slot: number;
   /** The first copies of the client's request and the replicas' proposals to the leader. */
   readonly messageIds: readonly number[];
-  /** The event at which the last of them arrived or was lost. */
+  /** The event at which the last of the proposal's messages arrived or was lost. */
   readonly endedAt: number;
 }
 
-/** Those after which the run went on with something else. One that is simply tried again belongs to that attempt. */
+/**
+ * The PMMC proposals that reached no leader, and after which the run went on with something else.
+ * One that is simply tried again is not listed.
+ */
 export function listLostProposals(position: Position, since: number): readonly LostProposal[] {
   const { trace, eventIndex, snapshot } = position;
   if (getProtocol(snapshot.protocol).commandRole !== 'replica') return [];

@@ -27,8 +27,8 @@ const getMinAfter = ({ after, outcome }: BranchStep): number =>
   getLogProgress(after, outcome.node ?? 0).firstKept;
 
 /**
- * The move of Min that is news: the run's first, or a leap.
- * @param steps in each of these steps of one instant, a server has moved its Min
+ * The move of Min that is worth explaining: the run's first, or a leap over several slots. `steps`
+ * are simultaneous steps, in each of which a server has moved its Min.
  */
 export function findNotableMove(steps: readonly BranchStep[]): MinMove | undefined {
   const moves = steps.map((step) => ({
@@ -42,7 +42,10 @@ export function findNotableMove(steps: readonly BranchStep[]): MinMove | undefin
   return isFirstOfRun ? moves[0] : findMinLeap(moves);
 }
 
-/** @param moves in each of these steps of one instant, a server has moved its Min */
+/**
+ * Which servers have forgotten which slots, and why. `moves` are simultaneous steps, in each of
+ * which a server has moved its Min.
+ */
 export function findForgetting(moves: readonly BranchStep[]): Forgetting {
   const min = Math.max(...moves.map(getMinAfter));
   const lastMoves = moves.filter((step) => getMinAfter(step) === min);
@@ -75,7 +78,10 @@ function findDoneCarrier({ outcome, before }: BranchStep, min: number): DoneCarr
   };
 }
 
-/** Null if a leader has cleared nothing yet, or has done so on its predecessor's word. */
+/**
+ * Why a server's Min is no higher. Null if a leader has cleared nothing yet, or has done so on its
+ * predecessor's word.
+ */
 export function findMinReason(
   snapshot: Snapshot,
   view: MinView,
@@ -106,7 +112,7 @@ export function findMinFormula({ protocol }: Snapshot, standing: MinStanding): M
   return { kind: 'minFormula', observer, min, holders, lowestHeard };
 }
 
-/** Returns null unless a fault makes this server hold Min back. */
+/** Why this server holds Min back. Null unless a fault is the cause. */
 export function findHolderFact(
   snapshot: Snapshot,
   standing: MinStanding,
@@ -122,7 +128,10 @@ export function findHolderFact(
   return { kind: 'holderUnheard', observer, heard: holder.heard };
 }
 
-/** Null unless the observer is done with slots that it has to keep for a server that is out of reach. */
+/**
+ * The slots that a server is done with but must keep for another that is out of reach. Null if
+ * there are none.
+ */
 export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsHeld | null {
   const holders = listHolders(standing, 'fault');
   const { observer } = standing;
@@ -133,7 +142,10 @@ export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsH
     : null;
 }
 
-/** Null unless a running acceptor keeps a slot only because it has heard less than another. */
+/**
+ * Why a running acceptor keeps a slot that others have forgotten. Null unless that is only because
+ * it has heard less.
+ */
 export function findLowerMin(snapshot: Snapshot, settings: ClusterSettings): MinReason | null {
   const { world, protocol } = snapshot;
   const getMin = (server: Address): number => getLogProgress(snapshot, server).firstKept;

@@ -31,8 +31,8 @@ export function findMinLeap(moves: readonly MinMove[]): MinMove | undefined {
 }
 
 /**
- * Looks between two events for a leap that follows a server's lag. A further move of the same
- * server joins that leap, so the result is its last move.
+ * Finds, between two events, where Min leaps over several slots after a server was behind. If the
+ * same server moves its Min again, the result is its last move.
  */
 export function findLeapAfterLag(
   source: RunSource,

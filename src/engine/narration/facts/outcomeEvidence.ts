@@ -12,21 +12,24 @@ export const getAnswerEvidence = ({ answer, choice }: RequestRoute): Evidence =>
   citations: citeMessage(answer),
 });
 
-/** It cites the accept that completed the majority. */
+/** The evidence that a value was chosen: the accept that completed the majority. */
 export const getChoiceEvidence = ({ ballot, slot, accepts }: Choice): Evidence => ({
   server: ballot.server,
   slot,
   citations: citeMessage(accepts.at(-1)),
 });
 
-/** No promise reports a proposer's own vote, so its accept has to show that. */
+/**
+ * The evidence that a value was adopted: the promise that reported it or, for the proposer's own
+ * vote, its accept.
+ */
 export const getAdoptionEvidence = ({ proposer, slot, promise, accepts }: Adoption): Evidence => ({
   server: proposer,
   slot,
   citations: citeMessage(promise ?? accepts.find(({ hadEffect }) => hadEffect)),
 });
 
-/** It cites the promise that completed the majority. */
+/** The evidence that a leader was elected: the promise that completed its majority. */
 export const getTakeoverEvidence = (
   source: RunSource,
   { leader, eventIndex }: Takeover,

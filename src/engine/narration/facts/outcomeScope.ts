@@ -16,20 +16,20 @@ import { getRecentEvents } from './recentEvents';
 import { type Adoption, findAdoptions } from './valueRoute';
 
 /**
- * The end of a run that an outcome is about: the latest requests or, if the user has acted since
- * they ended, what came of that. It then has no requests.
+ * The part of a run that its closing caption is about: the latest requests or, if the user has
+ * acted since they ended, what came of that action.
  */
 export interface OutcomeScope extends ExplainedRun {
   readonly run: Run;
-  /** Its first event. */
+  /** The first event that the outcome is about. */
   readonly since: number;
   readonly events: readonly SlotEvent[];
-  /** Where each of its slots was first decided. */
+  /** The first decision of each slot since the event `since`. */
   readonly decisions: readonly DecisionEvent[];
-  /** Those that were completed in it. */
+  /** The catch-ups that were completed since the event `since`. */
   readonly catchUps: readonly CatchUp[];
   readonly takeover: Takeover | null;
-  /** No sentence may then rely on the protocol's rules. */
+  /** Whether a bug is enabled, so that no sentence may rely on the protocol's rules. */
   readonly hasBug: boolean;
 }
 
@@ -78,13 +78,19 @@ function findStart(source: ExplainedRun): number {
   return isProposal || isRace ? Math.min(firstStep, since) : firstStep;
 }
 
-/** A request's last messages are still in flight when it ends. To lose one of them is part of its story. */
+/**
+ * Whether a request had ended before an action. Dropping one of its last messages, which are still
+ * in flight when it ends, does not count as afterwards.
+ */
 export function isOverBefore(request: RequestRoute, action: Action): boolean {
   const losesItsMessage = action.event.type === 'drop' && isHit(request, action);
   return request.endedAt < action.eventIndex && !losesItsMessage;
 }
 
-/** A new leader, and a server that catches up, also adopt in slots that were decided long ago. That is no news. */
+/**
+ * The first successful adoption of a value since an event that is worth telling. Those in slots
+ * decided long ago, as by a new leader, are not.
+ */
 function findAdoption(source: ExplainedRun, since: number): Adoption | null {
   const { requests, snapshot } = source;
   function isNews(adoption: Adoption): boolean {
@@ -107,7 +113,10 @@ function isAwaitedBy(request: RequestRoute, { slot, value, eventIndex }: Adoptio
   return isItsSubject && eventIndex <= request.endedAt;
 }
 
-/** Whether the user has asked the proposer, since that event, for a value in the slot in which it adopts one. */
+/**
+ * Whether the user has asked the proposer, since the event `since`, to propose in the slot in which
+ * it adopts a value.
+ */
 function answersProposal(
   { trace, records }: ExplainedRun,
   adoption: Adoption,
@@ -120,7 +129,10 @@ function answersProposal(
   });
 }
 
-/** An election that a fault has caused is news until its winner has served a request. */
+/**
+ * The election that a fault has caused, for as long as it is news: until its winner has served a
+ * request.
+ */
 function findTakeover(
   source: ExplainedRun,
   recent: readonly SlotEvent[],

@@ -16,13 +16,19 @@ export function parsePictureName(text: string): PictureName | null {
 /** The round of a column that the user has clicked. */
 export interface OpenedRound {
   readonly slot: number;
-  /** Its last event. */
+  /** The round's last event. */
   readonly lastStep: number;
-  /** The user has chosen a picture since the click, which draws the round in place of its arrows. */
+  /**
+   * Set if the user has chosen a picture since the click, which then draws the round instead of its
+   * arrows.
+   */
   readonly isRedrawn?: true;
 }
 
-/** After a step, the arrows of an opened column stay in view, and show the latest round. */
+/**
+ * The round whose arrows are shown: that of a clicked column or, once the user steps on, the
+ * latest.
+ */
 export type ShownRound = OpenedRound | 'latest';
 
 /** How the user has chosen to see a run. */

@@ -6,9 +6,9 @@ import type { TracedMessage } from '../../history/runTrace';
 /** A message as it stands at the cursor. One on its way to a crashed server already counts as lost. */
 export interface RecentMessage extends Omit<TracedMessage, 'endEventIndex'> {
   readonly view: MessageView;
-  /** Infinite while it is in flight. */
+  /** The event at which the message arrived or was lost. Infinite while it is in flight. */
   readonly endEventIndex: number;
-  /** On receiving it, the receiver sent a message, decided or became leader. */
+  /** Whether the message made its receiver send a message, decide or become leader. */
   readonly hadEffect: boolean;
 }
 
@@ -32,7 +32,10 @@ export interface Round {
 export const ofCategory = (messages: Messages, category: MessageCategory): Messages =>
   messages.filter(({ view }) => view.category === category);
 
-/** Not true of a message to a crashed or unreachable server, whose lane already says so. */
+/**
+ * Whether a message was dropped or lost by the network. One to a crashed or unreachable server is
+ * not.
+ */
 export const isDropped = ({ fate }: RecentMessage): boolean =>
   fate === 'dropped' || fate === 'lost';
 
@@ -48,7 +51,7 @@ export function prefer<T>(messages: readonly T[], test: (message: T) => boolean)
   return preferred.length > 0 ? preferred : messages;
 }
 
-/** In the order in which they began. */
+/** Groups messages into rounds by their ballot, in the order in which the rounds began. */
 export function groupRounds(all: Messages): readonly Round[] {
   return groups(all, ({ view }) => formatBallot(view.ballot)).flatMap(([, messages]) => {
     const ballot = messages[0]?.view.ballot;
@@ -88,9 +91,9 @@ function selectPhase({ requests, replies, completedAt }: Phase): Messages {
 }
 
 /**
- * What a round asked for, and the rejection or losses that stopped it. Empty if it has met neither
- * and has nothing in flight.
- * @param winner its rival's proposer. The third parties decide a race, so their messages are preferred.
+ * The messages of a failed round: its requests, and the rejection or losses that stopped it. Empty
+ * if it has met neither and has nothing in flight. Messages that do not involve `winner`, the rival
+ * proposer, are preferred, since third parties decide a race.
  */
 export function selectFailure({ phase1, phase2, messages }: Round, winner: number): Messages {
   const viaOthers = (some: Messages): Messages =>

@@ -13,9 +13,8 @@ import type { EventLookup } from './highlight';
 import type { PictureName } from './pictures';
 
 /**
- * The slot that the cluster, the state machines and the log show: the selected one, otherwise the one
- * that the caption and the timeline's picture are about.
- * @param getCitedSlot gives the slot of the caption's evidence
+ * The slot that the cluster, the state machines and the log show: the selected one, otherwise the
+ * one that the caption cites or the timeline's picture is about.
  */
 export function getShownSlot(
   selection: SelectionTarget | null,
@@ -66,7 +65,7 @@ function messageInstance(trace: RunTrace, id: number): number | null {
   return traced ? getMessageSlot(traced.message) : null;
 }
 
-/** A lesson's captions rely on the newest slot being shown. */
+/** The newest slot in which a server is proposing, which a lesson's captions expect to be shown. */
 function getNewestActiveSlot(snapshot: Snapshot): number | null {
   const highest = getHighestSlot(snapshot);
   for (let seq = highest; seq >= 0 && seq > highest - 50; seq--)

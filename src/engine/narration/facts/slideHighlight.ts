@@ -17,8 +17,8 @@ export interface SlideHighlight {
 }
 
 /**
- * Returns null if the slide highlights nothing, in which case nothing is dimmed.
- * @param traced the messages of the branch, among which `sent` targets are looked up
+ * The servers, messages and slot that a slide points at. Null if there are none, so that nothing is
+ * dimmed. `sent` targets are looked up in `traced`, the branch's messages.
  */
 export function resolveSlideHighlight(
   snapshot: Snapshot,

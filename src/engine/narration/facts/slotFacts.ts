@@ -9,7 +9,7 @@ import type { Snapshot } from '../../scenario/run';
 import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers';
 import type { ExplainedRun } from './explainRun';
 
-/** Bounds the work for a decision far beyond the log's end. */
+/** The most slots before a decided one that are searched for holes. */
 const MAX_SLOTS_BACK = 1000;
 const MAX_RECENT_MESSAGES = 300;
 
@@ -35,7 +35,7 @@ export const isForgottenByAll = (snapshot: Snapshot, slot: number): boolean =>
 export const getDecidedValue = ({ facts }: Snapshot, slot: number): Value | undefined =>
   getSlotFacts(facts, slot).learned[0]?.value;
 
-/** A bug can apply an operation twice, or not at all. */
+/** Whether a server has applied this slot, and no bug could have applied it twice or skipped it. */
 export function isAppliedOnce(snapshot: Snapshot, slot: number): boolean {
   const { broken = [], nodes } = snapshot.world;
   const isPassed = nodes.some(
@@ -44,7 +44,10 @@ export function isAppliedOnce(snapshot: Snapshot, slot: number): boolean {
   return isPassed && broken.length === 0;
 }
 
-/** In PMMC, a replica's proposal may lose before any leader has taken it up, so the messages count too. */
+/**
+ * Whether a value was proposed in a slot. That includes a PMMC replica's proposal that no leader
+ * took up.
+ */
 export function wasProposedIn(
   { snapshot, trace }: ExplainedRun,
   slot: number,

@@ -45,7 +45,7 @@ export interface DecidedEntry {
   readonly slot: number;
   readonly value: Value;
   readonly proposer: Address;
-  /** Undefined if it is older than the history. */
+  /** The proposal that led to the decision. Undefined if it is older than the history. */
   readonly proposal: ProposalEvent | undefined;
   readonly decisions: DecisionEvent[];
 }
@@ -62,11 +62,16 @@ export interface CatchUpEntry {
 export interface UnfinishedEntry {
   readonly kind: 'unfinished';
   readonly proposal: ProposalEvent;
-  /** Infinite while it is running. */
+  /**
+   * The event of the fault or decision that overtook the proposal. Infinite while it is running.
+   */
   readonly overtakenAt: number;
   /** The entry shows how far the proposal had come by this event. */
   lastEvent: number;
-  /** Its proposer has finished it after all, so the entry of that decision tells the rest. */
+  /**
+   * Whether the proposer has finished the proposal after all. The entry of that decision tells the
+   * rest.
+   */
   hasSucceeded?: boolean;
 }
 
@@ -78,7 +83,9 @@ export interface RefusedEntry {
   readonly slot: number;
   readonly value: Value;
   readonly eventIndex: number;
-  /** A lost proposal is known to be so only once its slot is decided. */
+  /**
+   * The event from which the refusal is known. For a lost proposal, that is its slot's decision.
+   */
   readonly refusedAt: number;
 }
 
@@ -94,7 +101,10 @@ export interface SlotHistory {
   readonly changes: readonly StandingChange[];
 }
 
-/** A position is the index of an entry, or lies halfway to the next if the change has no entry. */
+/**
+ * A change in the servers' status or progress. Its `position` is the index of its entry, or lies
+ * halfway between two if it has none.
+ */
 export interface StandingChange {
   readonly position: number;
   readonly after: ClusterStanding;
@@ -103,11 +113,11 @@ export interface StandingChange {
 export interface HistoryOptions {
   /** At least so many entries are listed, if the run has them. */
   readonly minEntries: number;
-  /** These events are drawn in another way. */
+  /** Whether an event is left out of the history, because it is drawn in another way. */
   isLeftOut?(event: SlotEvent): boolean;
 }
 
-/** Bounds the work for a long stretch without a new decision, such as a catch-up. */
+/** The most events that are read for each entry, which bounds the work for a long catch-up. */
 const MAX_EVENTS_PER_ENTRY = 30;
 
 const indexReplicaProposals = createAppendOnlyIndex(({ message }: TracedMessage) =>
@@ -148,7 +158,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   const proposals: ProposalEvent[] = [];
   /** The proposals that have neither succeeded nor been given an entry. */
   let running: ProposalEvent[] = [];
-  /** These entries still take the messages that were in flight when they were overtaken. */
+  /** The entries of overtaken proposals whose messages in flight still count towards them. */
   let settling: UnfinishedEntry[] = [];
   const lanes = createLaneOrder();
 
@@ -216,7 +226,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     });
   }
 
-  /** In PMMC, the first to decide is a replica that a leader has told. */
+  /**
+   * The server whose ballot led to a decision. It may not be the first to decide, which in PMMC is
+   * a replica that a leader has told.
+   */
   function findProposer({ server, slot, value, causeId }: DecisionEvent): Address {
     const cause = causeId === null ? undefined : trace.messages[causeId - 1];
     const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
@@ -262,8 +275,8 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   }
 
   /**
-   * Servers that catch up at the same time take turns, so a decision may join any of the catch-ups
-   * at the end of the list: its server's own, or else one that has its slot. Returns -1 if none fits.
+   * The index of the catch-up entry, among those at the end of the list, that a decision can join:
+   * its server's own, or else one that has its slot. Returns -1 if none fits.
    */
   function findCatchUpToJoin(decision: DecisionEvent, lostValue: Value | undefined): number {
     const first = entries.findLastIndex(({ kind }) => kind !== 'catchUp') + 1;
@@ -278,7 +291,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     return fits ? first + latest.indexOf(entry) : -1;
   }
 
-  /** One heading must describe all the servers of an entry. */
+  /**
+   * Whether another server's decision may join a catch-up entry, whose one heading must describe
+   * them all.
+   */
   function mayShare(
     entry: CatchUpEntry,
     decision: DecisionEvent,
@@ -305,7 +321,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   }
 
   return {
-    /** Returns the event's position. */
+    /**
+     * Adds an event to the history. Returns the index of its entry, or a position between two if it
+     * has none.
+     */
     add(event: SlotEvent): number {
       if (event.kind === 'decision') {
         const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);

@@ -22,18 +22,22 @@ export interface BallotPromise {
   readonly acceptor: Address;
   /** The vote in this slot that the promise reports. */
   readonly vote: Vote | null;
-  /** A `counted` promise has reached the proposer, and a `late` one did so after phase 1 ended. */
+  /**
+   * What became of the promise. A `counted` one reached the proposer in time, and a `late` one
+   * after phase 1 ended.
+   */
   readonly fate: 'counted' | 'late' | 'inFlight' | 'dropped';
 }
 
 export interface BallotProposal {
   readonly value: Value;
-  /** Every acceptor that ever voted for it in this ballot. */
+  /** Every acceptor that ever voted for this value in this ballot. */
   readonly voters: readonly Address[];
   readonly isChosen: boolean;
   /**
-   * `free`: no counted promise reports a vote. `forced`: it is the value of `highestReport`.
-   * `againstRule`: it is another value, or too few promises were counted. That takes a bug.
+   * Why the ballot proposes this value. `free`: no counted promise reports a vote. `forced`: it is
+   * the value of `highestReport`. `againstRule`: it is another value, or too few promises were
+   * counted, which takes a bug.
    */
   readonly basis: 'free' | 'forced' | 'againstRule';
 }
@@ -41,11 +45,11 @@ export interface BallotProposal {
 export interface SlotBallot {
   readonly ballot: Ballot;
   readonly proposer: Address;
-  /** One for each acceptor that promised, counted ones first and in order of arrival. */
+  /** The promise of each acceptor that made one, counted ones first and in order of arrival. */
   readonly promises: readonly BallotPromise[];
   /** The highest vote that a counted promise reports. */
   readonly highestReport: Vote | null;
-  /** Empty until phase 2. Only a bug gives a ballot two. */
+  /** The values that the ballot has proposed: none until phase 2, and two only with a bug. */
   readonly proposals: readonly BallotProposal[];
 }
 
@@ -54,20 +58,29 @@ export interface SlotVotes {
   readonly slot: number;
   readonly acceptors: readonly Address[];
   readonly majority: number;
-  /** Ascending. A leader's phase 1 covers every slot, so its ballot is listed in each. */
+  /**
+   * The slot's ballots, ascending. A leader's phase 1 covers every slot, so its ballot is listed in
+   * each.
+   */
   readonly ballots: readonly SlotBallot[];
 }
 
-/** The session's state has these fields. */
+/** A run at one of its events, as the session's state provides it. */
 export interface RunPosition {
   readonly snapshot: Snapshot;
   readonly trace: Pick<RunTrace, 'messages' | 'notables'>;
   readonly eventIndex: number;
-  /** Without it, a proposer's own report comes from its voting history, which a bug can belie. */
+  /**
+   * The snapshot at an earlier event. Without it, a proposer's own last vote is inferred from the
+   * history variables, which a bug can make wrong.
+   */
   snapshotAt?(eventIndex: number): Snapshot | undefined;
 }
 
-/** A promise that has reached the proposer is `late` until it is found to have been counted. */
+/**
+ * A promise with the event of its arrival. One that has arrived is `late` until it is found to have
+ * been counted.
+ */
 interface Arrival extends BallotPromise {
   readonly arrivedAt: number;
 }
@@ -179,7 +192,10 @@ function findPhase1End(
 
 const FATES: readonly BallotPromise['fate'][] = ['late', 'inFlight', 'dropped'];
 
-/** Of an acceptor's resent or duplicated promises, the one that got furthest first. */
+/**
+ * One promise of this ballot for each acceptor, including the proposer's own. Of resends and
+ * duplicates, the first that got furthest counts.
+ */
 function listArrivals(
   { ballot, prepares, promises, accepts }: BallotMessages,
   facts: SlotFacts,

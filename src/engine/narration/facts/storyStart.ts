@@ -25,23 +25,35 @@ import {
 import { getCutOffByPartition } from '../../snapshot/cutOff';
 import { getRequestedAt } from './openRound';
 
-/** These bound the work in a run of any length. */
+/**
+ * The most requests that are searched for the start of the bands, which bounds the work in a long
+ * run.
+ */
 const MAX_REQUESTS = 120;
 const MAX_MESSAGES_PER_REQUEST = 200;
-/** This many slots beside their leader's election show that one phase 1 serves them all. */
+/**
+ * The number of slots that are drawn beside the first election, to show that one phase 1 serves
+ * them all.
+ */
 const SLOTS_WITH_ELECTION = 3;
 
-/** One request may bring a server's Done to the proposer, and only the next moves Min. */
+/**
+ * The number of requests that Min needs to move after a recovery: one brings the server's Done to
+ * the proposer, and the next moves Min.
+ */
 const REQUESTS_FOR_MIN = 2;
 
-/** After so many overlapping requests without a fault, the first of them is over. */
+/** The number of overlapping requests without a fault after which the first no longer matters. */
 const STREAM_LENGTH = 5;
 
 interface StoryStart {
   readonly at: number;
-  /** The story began even earlier, but is too long to follow. */
+  /** Whether the start lies even earlier, beyond the requests that were searched. */
   readonly isCut: boolean;
-  /** Requests overlap without end and without a fault, so nothing has led to the latest round. */
+  /**
+   * Whether requests overlap without end and without a fault, so that nothing earlier explains the
+   * latest round.
+   */
   readonly isStream: boolean;
 }
 
@@ -70,7 +82,10 @@ const isHealthy = (trace: RunTrace, at: number): boolean =>
   getStanding({ trace }, at).servers.every((server) => isPresent(server) && !server.holes) &&
   listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
 
-/** Whether a server has recovered from an outage since that event, and the slots that it missed are still kept. */
+/**
+ * Whether a server has recovered from an outage since the event `since`, and the slots that it
+ * missed are still kept.
+ */
 function awaitsMin({ trace, snapshot }: Position, at: number, since: number): boolean {
   const { min } = getStanding({ trace }, at);
   const { hasLeader } = getProtocol(snapshot.protocol);
@@ -114,7 +129,10 @@ function showsFirstElection(trace: RunTrace, { eventIndex }: TracedRequest): boo
   return trace.attempts[0]?.slot === null && isEarly && isUndisturbed;
 }
 
-/** No lane shows a deaf server or a single cut link, so their marks stay in the story while they last. */
+/**
+ * The event since which a deaf server or a single cut link has lasted, or infinity. No lane shows
+ * such a fault, so its mark has to stay in view.
+ */
 function findLastingLinkFault({ trace, eventIndex, snapshot }: Position): number {
   const { cuts, nodes } = snapshot.world;
   const cutCount = getCutOffByPartition(snapshot).length === 0 ? cuts.length : 0;

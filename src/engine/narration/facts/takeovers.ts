@@ -16,9 +16,9 @@ export interface LeaderTakeover {
 
 interface LeaderTerm {
   readonly leader: Address;
-  /** The event index at which its winning phase 1 began. */
+  /** The event index at which the leader's winning phase 1 began. */
   readonly begun: number;
-  /** When it became leader. */
+  /** The time at which the server became leader. */
   readonly at: Micros;
   readonly ballot: Ballot | null;
   /** How the term ended from the leader's own view; null while it believes it leads. */
@@ -74,7 +74,10 @@ export function createTakeoverTracker(): TakeoverTracker {
   };
 }
 
-/** A leader is lost when it crashes or last reaches a majority, whether or not it knows. */
+/**
+ * The time at which a leader was lost: when it crashed or last reached a majority, whether or not
+ * it knew.
+ */
 function getLossTime(
   term: LeaderTerm,
   messages: Messages,
@@ -117,7 +120,10 @@ function lastMajorityContact(
   return Math.max(term.at, latest ?? term.at);
 }
 
-/** A PMMC leader sends no heartbeats. It leads until too many acceptors follow another ballot. */
+/**
+ * The time until which a PMMC leader led. It sends no heartbeats, so that is when too many
+ * acceptors followed another ballot.
+ */
 function lastFollowed(term: LeaderTerm, during: Messages, acceptors: readonly Address[]): Micros {
   const departed = departures(term, during, term.ballot);
   const left = acceptors.flatMap((one) => departed.get(one) ?? []).sort((a, b) => a - b);

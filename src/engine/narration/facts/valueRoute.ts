@@ -20,7 +20,7 @@ export interface Choice extends ChosenValue {
   readonly accepts: Messages;
 }
 
-/** A proposer had to propose the value of another's earlier ballot. */
+/** A case in which a proposer had to propose the value of another server's earlier ballot. */
 export interface Adoption {
   readonly slot: number;
   readonly value: Value;
@@ -31,7 +31,10 @@ export interface Adoption {
   readonly accepts: Messages;
 }
 
-/** Null if nothing is chosen, or if that was too long ago. */
+/**
+ * Where and by which accepts a slot's value was first chosen. Null if none is, or if that was too
+ * long ago.
+ */
 export function findChoice({ snapshot, messages }: RecentEvents, slot: number): Choice | null {
   const [chosen] = getSlotFacts(snapshot.facts, slot).chosen;
   if (!chosen) return null;

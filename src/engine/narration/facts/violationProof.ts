@@ -12,9 +12,9 @@ import { getMessageSlot } from '../../snapshot/messageTitles';
 /** A set of acceptors in a proof, which may be too small to be a quorum. */
 export interface ProofQuorumView {
   readonly key: string;
-  /** "1.S1" */
+  /** The ballot as it is displayed, such as "1.S1". */
   readonly ballot: string;
-  /** "A was accepted by", "was promised by" */
+  /** The words before the acceptors, such as "A was accepted by" or "was promised by". */
   readonly did: string;
   readonly acceptors: readonly Address[];
   readonly isMajority: boolean;
@@ -31,7 +31,9 @@ export interface ProofView {
   readonly calls: ViolationProof['calls'];
 }
 
-/** @param majority the quorum size for the proof's slot */
+/**
+ * Prepares a violation's evidence for display. `majority` is the quorum size in the proof's slot.
+ */
 export function getProofView(
   { proof, step }: Violation,
   trace: RunTrace,

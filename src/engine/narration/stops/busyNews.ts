@@ -13,7 +13,7 @@ import type { CatchUp } from '../facts/catchUps';
 import { isUndecided } from '../facts/slotFacts';
 import type { MilestonePart } from './milestoneParts';
 
-/** Each is told once after a fault or repair. */
+/** A kind of event that is worth a stop under Keep sending, once after each fault or repair. */
 export type News =
   | 'clientRetry'
   | 'serverRetry'
@@ -26,7 +26,9 @@ export type News =
   | `catchUp ${number}`
   | 'min';
 
-/** What a part tells between a fault and its outcome. Null if it is routine. */
+/**
+ * The kind of news in a milestone's part, between a fault and its outcome. Null if it is routine.
+ */
 export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step } = part;
   const node = step.outcome.node ?? 0;
@@ -52,8 +54,9 @@ export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): New
 }
 
 /**
- * What a part tells after the outcome, since some consequences need a further request. Rival clients and a lossy
- * network cause retries, holes and adoptions all the time, so those are routine.
+ * The kind of news in a milestone's part after a fault's outcome, or null. Retries, holes and
+ * adoptions are then mostly routine, since rival clients and a lossy network cause them all the
+ * time.
  */
 export function findLateNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step, fold } = part;
@@ -90,7 +93,10 @@ const isFutile = ({ step: { after, outcome } }: MilestonePart): boolean =>
   findClusterObstacle(after) !== null ||
   getCutOffServers(after, listServers(after)).includes(outcome.node ?? 0);
 
-/** Whether a server's Min jumps into the slots that were missed, or leaves the last of them behind. */
+/**
+ * Whether this move of Min passes several of the slots that a server had missed, or the last of
+ * them, after that server has applied them all.
+ */
 function isFreedBy({ server, missed }: CatchUp, { step, slot: min = 0 }: MilestonePart): boolean {
   // An earlier stop would hold up the store that is still filling.
   const applied = getLogProgress(step.after, server).applied ?? -1;

@@ -21,13 +21,15 @@ interface Arrival {
   readonly eventIndex: number;
 }
 
-/** The category of the replies that a proposer counts before each of these parts. */
+/**
+ * For each kind of milestone that needs a majority, the category of the replies that are counted.
+ */
 const COUNTED_REPLIES: Partial<Record<MilestoneKind, string>> = {
   accept: 'promise',
   elected: 'promise',
   decided: 'accepted',
 };
-/** Bounds the memory of a long run without requests. */
+/** The most replies that are remembered, which bounds the memory of a long run without requests. */
 const MAX_ARRIVALS = 100;
 
 /** Whether two replies give one proposer the same answer on one ballot and slot, whoever has sent them. */
@@ -40,7 +42,10 @@ export const isSameReply = (
   getMessageSlot(a.message) === getMessageSlot(b.message) &&
   isSameBallot(getMessageBallot(a.message), getMessageBallot(b.message));
 
-/** Must be given each group of steps with its parts, in order. Returns the parts, with their `copiedReply`. */
+/**
+ * Creates a function that sets `copiedReply` on each milestone part whose phase received a
+ * duplicated reply. It must be given every group of simultaneous steps, in order.
+ */
 export function createCopyFinder(): (
   group: readonly BranchStep[],
   parts: readonly MilestonePart[],

@@ -5,12 +5,21 @@ import { hasBusyClient } from '../../history/visibleChanges';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 const PHASES: readonly MilestoneKind[] = ['prepare', 'accept', 'chosen', 'decided'];
-/** An experiment's last caption tells what its clients got. */
+/**
+ * The milestones of a client's answer. An experiment omits them, since its last caption gives the
+ * answers.
+ */
 const ANSWERS: readonly MilestoneKind[] = ['reply', 'answered'];
-/** These say nothing on which value a slot gets: a client's retry, who learns the value, and garbage collection. */
+/**
+ * The milestones that say nothing on which value a slot gets: a client's retry, who learns the
+ * value, and garbage collection.
+ */
 const SIDE_EFFECTS: readonly MilestoneKind[] = ['request', 'decided', 'min'];
 
-/** Those parts of one group of steps that are worth a stop. A script's caption keeps them all as its evidence. */
+/**
+ * Removes the milestone parts that are beside an experiment's point. All stay if one is a script's
+ * caption, which needs them as its evidence.
+ */
 export function selectPartsOnTopic(parts: readonly MilestonePart[]): readonly MilestonePart[] {
   const hasCaption = parts.some(({ kind }) => kind === 'caption');
   return hasCaption ? parts : parts.filter((part) => !isOffTopic(part));

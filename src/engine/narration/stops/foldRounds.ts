@@ -16,33 +16,49 @@ type Parts = readonly MilestonePart[];
 interface OpenFold {
   readonly firstEvent: number;
   lags: readonly Backlog[];
-  /** When a server last learned one of the slots. */
+  /** The time at which a server last learned one of the missed slots. */
   advancedAt: Micros;
-  /** A stop in the middle would hold up the catch-up, so an election is told at its end. */
+  /**
+   * An election during the catch-up. It is told at the end, since a stop would interrupt the
+   * catch-up.
+   */
   election: MilestonePart | undefined;
 }
 
 interface FoldedCatchUp {
   readonly parts: Parts;
-  /** Its retries are not futile, however many they are. */
+  /** Whether these steps are part of a long catch-up, whose retries never count as futile. */
   readonly isCatchingUp: boolean;
 }
 
-/** A catch-up that stalls for longer is over, so that it cannot hide what happens afterwards. */
+/**
+ * The time without progress after which a catch-up counts as over, so that it hides nothing later.
+ */
 const MAX_STALL = msToMicros(1000);
-/** Bounds what one press of Next phase has to simulate. A longer catch-up gets another stop. */
+/**
+ * The most events in one stop's catch-up, which bounds what a press of Next phase has to simulate.
+ */
 const MAX_CATCH_UP_EVENTS = 6000;
 const INTERRUPTIONS: readonly MilestoneKind[] = ['action', 'violation', 'caption'];
 
-/** Must be given each group of steps with its parts, in order. */
+/**
+ * Creates a function that replaces the many milestones of a long catch-up by one at its start. It
+ * must be given every group of simultaneous steps with its parts, in order.
+ */
 export function createCatchUpFolder(): (
   group: readonly BranchStep[],
   parts: Parts,
 ) => FoldedCatchUp {
   let current: OpenFold | null = null;
-  /** A scan that begins in the middle of a catch-up must not take that for its start. */
+  /**
+   * Whether the scan has passed an action or the run's start. Until then, it may have begun in the
+   * middle of a catch-up.
+   */
   let hasSeenStart = false;
-  /** Attempts that have led nowhere must not begin one catch-up after another, or the run would never rest. */
+  /**
+   * Whether the last catch-up stalled. Further attempts then begin none, or the run would never
+   * rest.
+   */
   let hasStalled = false;
 
   function advance(fold: OpenFold, group: readonly BranchStep[]): void {
@@ -93,7 +109,10 @@ export function createCatchUpFolder(): (
   };
 }
 
-/** In PMMC, a candidate may be preempted as it is elected. */
+/**
+ * The last election among these parts whose winner leads afterwards. In PMMC, a candidate may be
+ * preempted as it is elected.
+ */
 const findElection = (parts: Parts): MilestonePart | undefined =>
   parts.findLast(
     ({ kind, step: { after, outcome } }) =>
@@ -112,7 +131,10 @@ const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
   outcome.node === server &&
   outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'decide');
 
-/** Empty unless the part's server learns, or asks for, one of many missed slots. The servers that came back with it share its stop. */
+/**
+ * The servers that have missed many slots, with those slots, if the part's own server is among
+ * them. They all share its stop.
+ */
 function listLongLags({ backlogs = [], step }: MilestonePart): readonly Backlog[] {
   const long = backlogs.filter(({ missing }) => isLongCatchUp(missing.length));
   return long.some(({ server }) => server === step.outcome.node) ? long : [];

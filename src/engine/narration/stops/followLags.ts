@@ -22,17 +22,24 @@ export interface Backlog {
   readonly missing: readonly number[];
 }
 
-/** How the lags stand just before one step. */
+/** Which decided slots each server has missed, just before one step. */
 export interface StepLags {
   lacks(server: Address, slot: number): boolean;
-  /** Those of the servers that nothing keeps from catching up. */
+  /** The missed slots of each connected server that can still learn them. */
   listBacklogs(): readonly Backlog[];
 }
 
-/** Only a recent loss or proposal can still open a lag. */
+/**
+ * How many earlier messages and slot events are read. Only a recent one can still leave a server
+ * behind.
+ */
 const MAX_EARLIER = 200;
 
-/** Must be given consecutive steps, the first of which follows an event of the trace. Each result holds until the next call. */
+/**
+ * Creates a function that says which slots each server has missed before a step. It must be given
+ * consecutive steps, of which the first follows an event of the trace. Each result holds until the
+ * next call.
+ */
 export function followLags(trace: RunTrace): (step: BranchStep) => StepLags {
   let tracer: LagTracer | undefined;
   let previous: BranchStep | undefined;

@@ -24,7 +24,9 @@ import { getLeaders } from '../../snapshot/requestOutlook';
 import type { CopiedReply } from './copiedReplies';
 import type { Backlog, StepLags } from './followLags';
 
-/** In order of importance: a caption that is too long leaves out the later ones. */
+/**
+ * The kinds of event that get a caption, most important first. A long caption omits the later ones.
+ */
 export const MILESTONE_KINDS = [
   'violation', // A safety property fails.
   'action', // The user or a script does something, such as a request or a crash.
@@ -51,11 +53,11 @@ export type MilestoneKind = (typeof MILESTONE_KINDS)[number];
 export interface MilestonePart {
   readonly kind: MilestoneKind;
   readonly step: BranchStep;
-  /** For `min`, the new first slot. */
+  /** The slot that the part is about. For `min`, it is the new Min. */
   readonly slot?: number | undefined;
   /** The message that was sent, for the kinds that are about one. */
   readonly sent?: Envelope<ClusterMessage> | undefined;
-  /** For a part that learns or asks for a slot that its server has missed: who is behind just before it. */
+  /** The servers that are behind just before this part, if it learns or asks for a missed slot. */
   readonly backlogs?: readonly Backlog[];
   /** For a part that completes a phase: a reply that it has counted, and the network's copy of it. */
   readonly copiedReply?: CopiedReply;
@@ -84,13 +86,18 @@ export function findParts(step: BranchStep, lags: StepLags): readonly MilestoneP
   );
 }
 
-/** Whether the step leads to a caption of a script that stops nowhere else. */
+/**
+ * Whether the step comes before the last caption of an experiment that stops only at its captions.
+ */
 export function leadsToOnlyStop({ experiment, before }: BranchStep): boolean {
   if (!experiment?.stopsOnlyAtCaptions || experiment.conclusion === undefined) return false;
   return before.cue.saying !== experiment.conclusion;
 }
 
-/** If nothing can travel before the script's next caption, a stop would tell the same twice over a still picture. */
+/**
+ * Whether a step gets no stop because an experiment's next caption follows before any message
+ * moves, and would say the same.
+ */
 function isLeftToScript(step: BranchStep): boolean {
   const { cue, world } = step.after;
   if (showsNewCaption(step) || !step.experiment?.stepsBeforeCaption.has(cue.step)) return false;

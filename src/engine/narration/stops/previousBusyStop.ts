@@ -6,7 +6,10 @@ import { findLastAction } from '../facts/busyRunQueries';
 import { getRequestedAt } from '../facts/openRound';
 import { type BusyState, findBusyStop, isPhaseStop, passStop, ROUTINE_STATE } from './busyStops';
 
-/** Bounds the work of one press. It covers a recovery and the requests that bring its late news. */
+/**
+ * The most events that one press of Previous reads again. That covers a recovery from a fault, and
+ * the requests after it.
+ */
 const MAX_EARLIER_EVENTS = 500;
 
 export interface BusyPlace {
@@ -15,8 +18,8 @@ export interface BusyPlace {
 }
 
 /**
- * Null if there is no earlier stop.
- * @param isAtOutcome an outcome may share its event with the stop before it
+ * The stop of Keep sending before the cursor, or null. With `isAtOutcome`, it may be at the
+ * cursor's own event, since an outcome can share that with the stop before it.
  */
 export function findPreviousBusyStop(branch: Branch, isAtOutcome: boolean): BusyPlace | null {
   const getSnapshot = (eventIndex: number): Snapshot => branch.snapshotAt(eventIndex) as Snapshot;
@@ -37,7 +40,10 @@ export function findPreviousBusyStop(branch: Branch, isAtOutcome: boolean): Busy
   return previous;
 }
 
-/** Just before a request or a fault, since nothing needs to be known about what was played up to those. */
+/**
+ * The event from which to read the run again: just before an earlier request or fault, since the
+ * stops after those do not depend on what came before.
+ */
 function findStart({ trace, eventIndex: cursor }: Branch): number {
   const eventIndex = Math.max(0, cursor - MAX_EARLIER_EVENTS);
   const begunAt = Math.max(

@@ -21,7 +21,7 @@ export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
   for (const stop of getStops(cursor)) if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
 }
 
-/** Null at rest. */
+/** The next stop that Play goes to. Null if the run is at rest. */
 export function findStopToPlay(cursor: RunCursor): Stop | null {
   const [stop] = getStopsUntilRest(cursor);
   return stop ?? null;

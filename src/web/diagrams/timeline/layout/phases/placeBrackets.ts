@@ -14,23 +14,25 @@ import type { StepScale } from '../labels/labelCandidates';
 import type { Extent, PhaseExtent } from './extents';
 
 export interface PlacedBracket extends Extent {
-  /** The step at which its phase begins. */
+  /** The step at which the bracket's phase begins. */
   readonly firstStep: number;
   readonly name: Label;
-  /** Of the name. The bracket's line runs below it. */
+  /** The box of the phase's name. The bracket's line runs below it. */
   readonly box: Box;
 }
 
 interface Bracket extends Extent {
   readonly firstStep: number;
-  /** Its first part is enough where room is short. */
+  /**
+   * The phase's name, such as "Phase 1 prepare". Only its first part is shown where room is short.
+   */
   readonly name: Label;
 }
 
-/** All lengths are in em. This one is from a name down to the tips of its bracket. */
+/** The distance from a phase's name down to the tips of its bracket, in em. */
 export const BRACKET_HEIGHT = 0.55;
 const LANE_DISTANCE = { least: 0.2, most: 1 };
-/** A server's lane has its labels under the brackets. */
+/** The height left for labels between the brackets and the first lane, if that is a server's. */
 const LABEL_ROOM = 1.5;
 const NAME_GAP = 0.4;
 
@@ -38,7 +40,10 @@ export const getPhaseName = ({ kind }: TimelinePhase): Label => [
   { text: kind === 'prepare' ? 'Phase 1' : 'Phase 2' },
 ];
 
-/** The decisions that the proposer has sent after its last phase, if they are drawn. */
+/**
+ * The "Learn" bracket, over the decisions that the proposer sends after phase 2. Empty if none is
+ * drawn.
+ */
 function findLearning(
   { arrows }: TimelineModel,
   last: PhaseExtent | undefined,
@@ -59,8 +64,8 @@ function findLearning(
 }
 
 /**
+ * Places a named bracket above each phase of a round, below `top`, where the round's title ends.
  * Returns none if the picture is too low for them, or a phase too narrow for its name.
- * @param top where the band's title ends
  */
 export function placeBrackets(
   round: TimelineModel,
@@ -96,7 +101,7 @@ export function placeBrackets(
   return placed.length >= phases.length ? placed : [];
 }
 
-/** What no label may cover. */
+/** The box around a bracket and its name, which no label may cover. */
 export function getBracketBox({ x1, x2, box }: PlacedBracket): Box {
   const x = Math.min(x1, box.x);
   const width = Math.max(x2, box.x + box.width) - x;

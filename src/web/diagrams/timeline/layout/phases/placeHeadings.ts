@@ -16,7 +16,7 @@ import { placeArrow } from '../labels/placement';
 import type { Extent, PhaseExtent } from './extents';
 import { placeStub } from './placeStubs';
 
-/** From the widest to the narrowest. */
+/** The wordings of a phase's heading, from the widest to the narrowest. */
 const HEADING_FORMS = ['heading', 'plainHeading', 'briefHeading'] as const;
 
 export interface PlacedHeading {
@@ -33,17 +33,17 @@ interface Surroundings {
   readonly lanes: LaneLayout;
   readonly xOf: StepScale;
   readonly room: Extent;
-  /** The title, brackets and tallies. */
+  /** The boxes of the texts to avoid: the round's title, its brackets and its vote counts. */
   readonly texts: readonly Box[];
 }
 
-/** All lengths are in em. */
+/** The greatest distance between a phase's heading and its lane, in em. */
 const LANE_DISTANCE = 0.3;
 const TEXT_DISTANCE = 0.4;
-/** From the start of the arrows to the start of their label. */
+/** The offsets to try from the start of a broadcast's arrows to the start of its heading. */
 const SHIFTS = [0.35, -0.6, 1, -1.5, 1.8, 2.6, -2.5, -4];
 
-/** What speaks against a place. */
+/** The costs by which the possible places of a phase's heading are compared. */
 const COSTS = {
   perEmAway: 0.05,
   innerSide: 0.25,
@@ -55,7 +55,7 @@ const COSTS = {
   onText: 100,
 };
 
-/** Above and below a lane, the side with fewer arrows first. */
+/** The y positions for a heading above and below a lane, the side with fewer arrows first. */
 export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [number, number] {
   const distance = clamp((lanes.gap - LINE_HEIGHT) / 4, 0, LANE_DISTANCE);
   const laneY = lanes.yOf(lane);
@@ -64,7 +64,10 @@ export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [numb
   return laneY === lanes.ys.at(-1) ? [below, above] : [above, below];
 }
 
-/** @param round its plan, if it has one, so that no label has to make way for a later arrow */
+/**
+ * Places the label of each phase's broadcast at its sender. `round` should be the finished round
+ * where that is known, so that no label has to make way for a later arrow.
+ */
 export function placeHeadings(
   round: TimelineModel,
   extents: readonly PhaseExtent[],

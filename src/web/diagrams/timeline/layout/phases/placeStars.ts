@@ -19,7 +19,7 @@ interface PlacedRound {
   readonly xOf: StepScale;
 }
 
-/** In em. */
+/** The radius of the star's disc, in em. */
 export const STAR_RADIUS = 0.68;
 
 export function placeStars({ model, phases, lanes, xOf }: PlacedRound): readonly PlacedStar[] {
