@@ -11,9 +11,7 @@ function atEndOf(id) {
   const { scenario } = decodeScenario(readFileSync(`public/scenarios/${id}.json`, 'utf8'));
   const { session } = createTestSession(scenario);
   const fakeExplorer = createFakeExplorer();
-  const exploring = createExploreController(session, fakeExplorer.explorer, {
-    hasLesson: () => false,
-  });
+  const exploring = createExploreController(session, fakeExplorer.explorer);
   session.playback.goToEnd();
   const verdict = () => {
     const { finding, question } = exploring.store.getState();

@@ -236,7 +236,7 @@ describe('an event that is impossible in this cluster is rejected with its locat
 });
 
 describe('no link is created for:', () => {
-  const refusal = async (path: Partial<InteractiveRun['course']>, title = 'A test') => {
+  const refusal = async (path: Partial<InteractiveRun['path']>, title = 'A test') => {
     const lecture = playInteractiveRun({ ...scenario([]), title }, []);
     const shared = toSharedRun(lecture, 0);
     return encodeSharedRun({ ...shared, path: { ...shared.path, ...path } }, testSelectionSchema);

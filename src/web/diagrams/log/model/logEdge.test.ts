@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { cross, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { decodeScenario } from '#engine/scenario/format/index';
 import {
   createExperimentScenario,
   getExperiments,
@@ -12,6 +14,7 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { NO_OP } from '#protocols/shared/value';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
+import { createTestSession } from '#testing/engine/session/session.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import {
   layOutSandboxLog,
@@ -165,6 +168,16 @@ test('a dragged edge stays until it is reset, and Details keeps its own', () => 
   expect(measure(run, true)).toEqual([21, 32, 37, 38, 55]);
   run.session.chooseEdge({ draggedShare: null });
   expect(measure(run)).toEqual(WIDE);
+});
+
+test('a request in a puzzle never narrows its log, which opens wider than a free run’s', () => {
+  const { scenario } = decodeScenario(readFileSync('public/scenarios/puzzles/no-op.json', 'utf8'));
+  const { session } = createTestSession(scenario);
+  const run = { state: session.store.getState };
+  const edge = measure(run);
+  expect(getWider(edge, USUAL)).not.toEqual(USUAL);
+  session.chooseEdge({ hasSentRequest: true });
+  expect(measure(run)).toEqual(getWider(edge, USUAL));
 });
 
 test('under Keep sending, the edge stays through a no-op', SLOW, () => {

@@ -8,7 +8,7 @@ import {
 } from './speakerConnection';
 import type { MessageFromPresentation, PresentationStatus } from './speakerMessages';
 
-const lecture = (title: string): LoadedPlaylist => ({ title, beats: [] });
+const lecture = (title: string): LoadedPlaylist => ({ title, slides: [] });
 const standing = (at: number): PresentationStatus => ({
   at,
   asked: null,
