@@ -29,6 +29,9 @@ const pages = [
   'ARCHITECTURE.md',
   'CONTRIBUTING.md',
   'benchmarks/README.md',
+  'src/engine/README.md',
+  'src/web/README.md',
+  'src/web/diagrams/README.md',
   ...chapters.map(inDocs),
 ];
 
