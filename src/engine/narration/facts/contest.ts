@@ -46,9 +46,11 @@ export interface ContestBallot {
   readonly messages: readonly TracedMessage[];
   /** What the ballot proposed in phase 2. Null until then. */
   readonly proposal: ContestProposal | null;
-  /** The event at which its proposer learned the decision and so left out phase 2; otherwise null. */
+  /**
+   * The event at which the ballot's proposer learned the decision and so left out phase 2, or null.
+   */
   readonly abandonedAt: number | null;
-  /** The event at which its proposer began its next ballot; otherwise null. */
+  /** The event at which the ballot's proposer began its next ballot, or null. */
   readonly supersededAt: number | null;
 }
 

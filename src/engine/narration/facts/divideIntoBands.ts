@@ -41,7 +41,7 @@ export interface Band {
   readonly lastStep: number;
   /** The activity that gives the band its title, tint and result. */
   readonly subject: Activity;
-  /** The activities that overlap the subject. */
+  /** The other activities in the band, which overlap its main one. */
   readonly others: readonly Activity[];
 }
 

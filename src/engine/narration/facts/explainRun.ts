@@ -71,11 +71,13 @@ export function explainRun(source: RunSource, slot: number | null = null): RunEx
   return known;
 }
 
-/** What an explanation is about, apart from the messages that show it. */
+/** The requests, faults and election that a run's explanation is about. */
 interface Subject extends Pick<RunExplanation, 'actions' | 'requests' | 'firstStep'> {
   /** Phase 1 of an election that came after the requests. */
   readonly election: Messages;
-  /** An `aftermath` is a repair or an election after the requests, which are then left out. */
+  /**
+   * What is explained: the latest requests, or the `aftermath`, a repair or an election after them.
+   */
   readonly kind: 'requests' | 'aftermath';
 }
 

@@ -55,7 +55,9 @@ interface CollectionHeld {
 export type MinReason = MinView &
   (
     | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
-    /** The brief form of any reason. */
+    /**
+     * The brief form of any reason: the server waits to hear more from those that hold Min back.
+     */
     | { readonly kind: 'progressAwaited' }
     | { readonly kind: 'newerDoneUnheard'; readonly done: number }
   );

@@ -18,7 +18,7 @@ import { getProofMessages } from './violationProof';
 export interface Highlight {
   readonly messages: ReadonlySet<number>;
   readonly causes: ReadonlySet<number>;
-  /** Keys made by {@link getLogCellKey}. */
+  /** The log cells to highlight, as keys made by {@link getLogCellKey}. */
   readonly cells: ReadonlySet<string>;
   readonly servers: ReadonlySet<Address>;
   readonly instances: ReadonlySet<number>;

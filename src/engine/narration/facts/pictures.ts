@@ -6,7 +6,10 @@ export type PictureName = (typeof PICTURE_NAMES)[number];
 /** The pictures that are drawn on the timeline's lanes. */
 export type TimelinePicture = Exclude<PictureName, 'cluster'>;
 
-/** Accepts any letter case, and `slots`, which is the name of `instances` with a leader. */
+/**
+ * Parses a picture's name in any letter case. `slots` means `instances`, as it is called with a
+ * leader.
+ */
 export function parsePictureName(text: string): PictureName | null {
   const name = text.toLowerCase();
   if (name === 'slots') return 'instances';

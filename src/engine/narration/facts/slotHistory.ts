@@ -66,7 +66,7 @@ export interface UnfinishedEntry {
    * The event of the fault or decision that overtook the proposal. Infinite while it is running.
    */
   readonly overtakenAt: number;
-  /** The entry shows how far the proposal had come by this event. */
+  /** The event up to which the entry shows the proposal's progress. */
   lastEvent: number;
   /**
    * Whether the proposer has finished the proposal after all. The entry of that decision tells the
@@ -111,7 +111,7 @@ export interface StandingChange {
 }
 
 export interface HistoryOptions {
-  /** At least so many entries are listed, if the run has them. */
+  /** The least number of entries to list, if the run has them. */
   readonly minEntries: number;
   /** Whether an event is left out of the history, because it is drawn in another way. */
   isLeftOut?(event: SlotEvent): boolean;

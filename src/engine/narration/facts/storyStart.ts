@@ -97,7 +97,10 @@ function awaitsMin({ trace, snapshot }: Position, at: number, since: number): bo
   });
 }
 
-/** Whether the previous request has left nothing to finish or to show. */
+/**
+ * Whether a request can begin a new picture, because the previous one has left nothing to finish or
+ * to show.
+ */
 function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
   const before = request.eventIndex - 1;
   const { servers } = getStanding({ trace }, before);

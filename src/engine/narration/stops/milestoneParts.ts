@@ -49,13 +49,13 @@ export const MILESTONE_KINDS = [
 
 export type MilestoneKind = (typeof MILESTONE_KINDS)[number];
 
-/** One thing that a step achieved. */
+/** One thing that a step achieved, such as choosing a value. A milestone consists of such parts. */
 export interface MilestonePart {
   readonly kind: MilestoneKind;
   readonly step: BranchStep;
   /** The slot that the part is about. For `min`, it is the new Min. */
   readonly slot?: number | undefined;
-  /** The message that was sent, for the kinds that are about one. */
+  /** The message that was sent, if the part is a request, a prepare, an accept or a reply. */
   readonly sent?: Envelope<ClusterMessage> | undefined;
   /** The servers that are behind just before this part, if it learns or asks for a missed slot. */
   readonly backlogs?: readonly Backlog[];

@@ -50,7 +50,7 @@ export interface PillForm {
 
 export interface Pill extends PillForm {
   readonly label: CenteredBox;
-  /** The pill's position along the path, from 0 to 1. */
+  /** The label's position along its arrow, from 0 to 1. */
   readonly rest: number;
   /** The path that the arrow must take for its label to stand here. */
   readonly path: Path;

@@ -18,7 +18,7 @@ import { MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout';
 
 export interface Partition {
   readonly line: Path;
-  /** The polygon on which the smaller side stands. */
+  /** The polygon that covers the partition's smaller side of the picture. */
   readonly ground: Path;
   /** The servers on each side, as indexes into the model's servers. The smaller side is first. */
   readonly sides: Sides<number>;

@@ -60,7 +60,7 @@ function listHiddenHeads(
     .map(({ message }) => message);
 }
 
-/** Gives pale messages their pills, in the room that everything else has left. */
+/** Labels the faint messages, in the room that everything else has left. */
 export function placeContextPills(pale: readonly MessageModel[], drawing: Drawing): Drawing {
   const { labelsPaleMessages, repeatsPills } = drawing.options;
   if (!labelsPaleMessages) return drawing;

@@ -12,7 +12,7 @@ export const PART_GAP = 0.35;
 const BADGE_PADDING = 0.7;
 const MAX_BADGE_WIDTH = 8;
 const CARD_PADDING = 1.3;
-/** What a box around rows adds to their width, in em. */
+/** The width that a frame around some of a card's rows takes, in em. */
 const BOX_PADDING = 0.8;
 const DOT_WIDTH = 0.74;
 /** The width of a server's name on its card. */

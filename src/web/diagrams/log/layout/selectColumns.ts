@@ -30,7 +30,7 @@ interface Extent extends Pick<LogGridModel, 'columnCount' | 'forgottenCount'> {
   readonly narrowCount?: number;
 }
 
-/** A new log shows this many columns. */
+/** The number of columns that a new log shows, including empty ones. */
 const FIRST_COLUMNS = 3;
 /** The number of cells that a long log narrows its cells to show, so that it is seen to grow. */
 const LONG_LOG_COLUMNS = 5;

@@ -14,7 +14,7 @@ import type { Fit } from '../labels/fit';
 import type { StepScale } from '../labels/labelCandidates';
 import { type PlacedArrow, placeArrow } from '../labels/placement';
 
-/** From the middle of a cross to an arrow, in em. */
+/** The distance that a dropped message's cross should keep from other arrows, in em. */
 const CLEARANCE = 0.9;
 /** The weight of a cross's distance from pale arrows, relative to its distance from strong ones. */
 const PALE_WEIGHT = 0.1;

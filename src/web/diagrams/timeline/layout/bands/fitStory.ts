@@ -38,7 +38,7 @@ export interface StoryFit {
  * before.
  */
 const EDGE_STEP = 0.25;
-/** The room for a fault of the open band that came before its first arrow in view. */
+/** The width kept for the open band's faults that came before its first arrow in view. */
 const MARK_WIDTH = 1.5;
 /** The padding at the right of the open band, which keeps its last label off the edge. */
 const END_PADDING = 0.4;

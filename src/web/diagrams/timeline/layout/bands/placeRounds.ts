@@ -70,7 +70,7 @@ export function placeRounds(fit: ArrowsFit, lanes: LaneLayout, width: number): P
   };
 }
 
-/** Whether the result says no more than the star on a lane. */
+/** Whether a round's result, such as "★ chosen", only repeats a label on one of its lanes. */
 function repeatsStar(
   { result, firstStep, lastStep }: TimelineBand,
   { notes }: TimelineModel,

@@ -45,7 +45,10 @@ const getEndStep = ({ end }: Journey): number => Math.floor(end.step);
 const isLostAtOnce = (journey: Journey): boolean =>
   journey.status === 'dropped' && getEndStep(journey) === journey.sent.step;
 
-/** Whether the message gets to its receiver or its cross in this part of the hop. */
+/**
+ * Whether a message reaches its receiver, or the cross where it is lost, in this half of a
+ * transition's hop.
+ */
 function endsIn(journey: Journey, { kind, from, to }: Hop): boolean {
   const step = getEndStep(journey);
   if (journey.status === 'pending' || step <= from || step > to) return false;

@@ -13,7 +13,10 @@ import { STAR_RADIUS } from './placeStars';
 interface PhaseRoom {
   /** The least widths of the phases' arrows, by their ids. */
   readonly arrowWidths: ReadonlyMap<number, number>;
-  /** The labels to keep room for: the phases' headings, and whatever these do not say. */
+  /**
+   * The labels for which the axis keeps room: the phases' headings, and the labels that do not
+   * repeat them.
+   */
   listPackedLabels(requests: readonly LabelRequest[]): readonly LabelRequest[];
 }
 
