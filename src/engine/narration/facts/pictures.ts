@@ -6,7 +6,10 @@ export type PictureName = (typeof PICTURE_NAMES)[number];
 /** The pictures that are drawn on the timeline's lanes. */
 export type TimelinePicture = Exclude<PictureName, 'cluster'>;
 
-/** Accepts any letter case, and `slots`, which is the name of `instances` with a leader. */
+/**
+ * Parses a picture's name in any letter case. `slots` means `instances`, as it is called with a
+ * leader.
+ */
 export function parsePictureName(text: string): PictureName | null {
   const name = text.toLowerCase();
   if (name === 'slots') return 'instances';
@@ -16,13 +19,19 @@ export function parsePictureName(text: string): PictureName | null {
 /** The round of a column that the user has clicked. */
 export interface OpenedRound {
   readonly slot: number;
-  /** Its last event. */
+  /** The round's last event. */
   readonly lastStep: number;
-  /** The user has chosen a picture since the click, which draws the round in place of its arrows. */
+  /**
+   * Set if the user has chosen a picture since the click, which then draws the round instead of its
+   * arrows.
+   */
   readonly isRedrawn?: true;
 }
 
-/** After a step, the arrows of an opened column stay in view, and show the latest round. */
+/**
+ * The round whose arrows are shown: that of a clicked column or, once the user steps on, the
+ * latest.
+ */
 export type ShownRound = OpenedRound | 'latest';
 
 /** How the user has chosen to see a run. */
