@@ -5,14 +5,19 @@ import { QrCode } from './QrCode';
 
 interface LinkQrCodeProps {
   readonly link: string;
-  /** Shown below the code. */
+  /** Shown only if there is a code. */
   readonly children: ReactNode;
 }
 
 /** A link's QR code, or the reason why it has none. */
 export function LinkQrCode({ link, children }: LinkQrCodeProps): ReactNode {
   const code = useMemo(() => encodeQrCode(link), [link]);
-  if (!code) return <LinkTooLongNote link={link} />;
+  if (!code)
+    return (
+      <div className="share-no-code">
+        <LinkTooLongNote link={link} />
+      </div>
+    );
   return (
     <>
       <QrCode code={code} />

@@ -14,7 +14,8 @@ import {
 
 const catalogue = await (await openTestPage('')).session.scenarios.loadFullCatalogue();
 const idsOf = (sections) => sections.flatMap(({ entries }) => entries.map(({ id }) => id));
-const search = (text: string) => idsOf(searchCatalogue(catalogue, text));
+const searchIn = (entries, text) => idsOf(Object.values(searchCatalogue(entries, text)).flat());
+const search = (text: string) => searchIn(catalogue, text);
 const ALL_IDS = catalogue.map(({ id }) => id).sort();
 
 test('the course lists each lesson once, in order', () => {
@@ -91,8 +92,8 @@ describe('search', () => {
 
   test('finds a term that only a caption uses, by its synonym', () => {
     const entry = { id: 'a', title: 'A', group: '', says: '', terms: 'ballot, majority' };
-    expect(idsOf(searchCatalogue([entry], 'quorum'))).toContain('a');
-    expect(idsOf(searchCatalogue([entry], 'quorum noop'))).not.toContain('a');
+    expect(searchIn([entry], 'quorum')).toContain('a');
+    expect(searchIn([entry], 'quorum noop')).not.toContain('a');
   });
 
   test.each(COURSE_LESSONS)(

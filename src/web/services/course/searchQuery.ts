@@ -7,6 +7,8 @@ import type { CatalogueEntry } from '../scenarios/loadScenario';
 export interface SearchEntry extends CatalogueEntry {
   /** A lesson's text slides and recap. */
   readonly text?: string;
+  /** Words that count as much as those of its title. */
+  readonly topics?: string;
 }
 
 export interface SearchQuery {
@@ -35,12 +37,19 @@ export function parseQuery(text: string): SearchQuery {
   };
 }
 
+/** The score for a part of a query that an entry teaches, or has in its title, summary or topics. */
+const SCORES = { taught: 3, shown: 2 } as const;
+
+/** Whether an entry with this score is about the query, and does not only mention it on a slide. */
+export const isOnTopic = ({ terms, otherWords }: SearchQuery, score: number): boolean =>
+  score >= SCORES.shown * (terms.length + otherWords.length);
+
 /**
  * 0 unless the entry has everything in the query. A lesson that teaches a term beats a mention in
  * the title or summary, which beats one on a slide.
  */
 export function scoreEntry(query: SearchQuery, entry: SearchEntry, heading: string): number {
-  const shown = [entry.title, entry.says, entry.id, heading].join(' ');
+  const shown = [entry.title, entry.says, entry.id, entry.topics, heading].join(' ');
   const all = `${shown} ${entry.terms ?? ''}`.toLowerCase();
   // In a long text, a word would too often be found inside another.
   const text = ` ${entry.text ?? ''}`.toLowerCase().replace(/[\s*`“([]/g, ' ');
@@ -48,12 +57,12 @@ export function scoreEntry(query: SearchQuery, entry: SearchEntry, heading: stri
   const captionTerms = entry.terms?.split(', ') ?? [];
   const scores = [
     ...query.terms.map(({ term, lesson }) => {
-      if (findLesson(entry.id)?.number === lesson) return 3;
-      return shownTerms.includes(term) ? 2 : Number(captionTerms.includes(term));
+      if (findLesson(entry.id)?.number === lesson) return SCORES.taught;
+      return shownTerms.includes(term) ? SCORES.shown : Number(captionTerms.includes(term));
     }),
     ...query.otherWords.map((word) =>
       shown.toLowerCase().includes(word)
-        ? 2
+        ? SCORES.shown
         : Number(all.includes(word) || text.includes(` ${word}`)),
     ),
   ];

@@ -46,9 +46,7 @@ beforeEach(() => {
 afterEach(() => void vi.restoreAllMocks());
 
 async function take(page: HTMLElement, act: (does: () => void) => Promise<void>, name: string) {
-  const button = [...page.querySelectorAll('button')].find((one) =>
-    one.textContent?.includes(name),
-  );
+  const button = page.querySelector<HTMLElement>(`button[aria-label="${name}"]`);
   await act(() => button?.click());
   const statusText = () =>
     page.querySelector('[aria-label="Pictures"] [role="status"]')?.textContent;

@@ -1,0 +1,77 @@
+// @vitest-environment happy-dom
+import { describe, expect, test } from 'vitest';
+import { findLesson } from '#engine/scenario/course/course';
+import { GLOSSARY } from '#engine/scenario/course/glossary';
+import { PUZZLES } from '#engine/scenario/course/puzzles';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { offerExperiments } from '../../services/commands/offeredExperiments';
+import { EXPERIMENT_TOPICS, PUZZLE_TOPICS } from '../../services/course/searchTopics';
+import { isCommand, searchEverything } from './resultGroups';
+
+const { session } = await openTestPage('view=sandbox');
+const { session: withLeader } = await openTestPage('view=sandbox&scenario=multi/kill-the-leader');
+const catalogue = await session.scenarios.loadFullCatalogue();
+
+function nameOf(result) {
+  if (isCommand(result)) return result.label;
+  const lesson = findLesson(result.id);
+  return lesson ? `lesson ${lesson.number}` : result.id;
+}
+
+const search = (query, page = session) =>
+  searchEverything(page, catalogue, query).flatMap(({ entries }) => entries.map(nameOf));
+
+const listExperiments = (page) =>
+  offerExperiments(page, page.store.getState().scenario.cluster).map(({ title }) => title);
+
+test.each([
+  ['partition', ['lesson 2', 'Split the network']],
+  ['parti', ['lesson 2', 'Split the network']],
+  ['min', ['lesson 8', 'Block garbage collection', 'puzzles/min']],
+  ['hole', ['lesson 6']],
+  ['split', ['Split the network']],
+  ['kill', ['Crash server S1']],
+  ['crash s2', ['Crash server S2']],
+  ['make a hole', ['Make a hole']],
+  ['dark', ['Use the dark theme']],
+  ['share', ['Share']],
+])('"%s" begins with %j', (query, first) => {
+  expect(search(query).slice(0, first.length)).toEqual(first);
+});
+
+test.each([
+  ['gc', 'Block garbage collection'],
+  ['quorum', 'Split the network'],
+  ['dueling proposers', 'Race two proposers'],
+  ['split brain', 'puzzles/two-leaders'],
+  ['persistence', 'puzzles/lost-vote'],
+  ['linearizability', 'puzzles/stale-read'],
+])('"%s" finds %s', (query, name) => expect(search(query)).toContain(name));
+
+test('a glossary term leads to the lesson that teaches it', () => {
+  for (const { term, synonyms = [], lesson } of GLOSSARY)
+    for (const name of [term, ...synonyms]) expect(search(name)[0], name).toBe(`lesson ${lesson}`);
+});
+
+test('the groups go from lessons to lab tests', () => {
+  const titles = searchEverything(session, catalogue, 'crash').map(({ title }) => title);
+  expect(titles.join(', ')).toMatch(
+    /^Course, Experiments, Try to break it, Commands, Mentioned in, More scenarios, (Bugs[^,]*, )+MIT/,
+  );
+});
+
+describe('topics', () => {
+  test('exist for every experiment and puzzle, and for nothing else', () => {
+    const experiments = [session, withLeader].flatMap(listExperiments);
+    expect(new Set(Object.keys(EXPERIMENT_TOPICS))).toEqual(new Set(experiments));
+    expect(new Set(Object.keys(PUZZLE_TOPICS))).toEqual(new Set(PUZZLES.map(({ id }) => id)));
+  });
+
+  test.each(Object.entries({ ...EXPERIMENT_TOPICS, ...PUZZLE_TOPICS }))(
+    'each find %s',
+    (name, topics) => {
+      const page = listExperiments(session).includes(name) ? session : withLeader;
+      for (const word of topics.split(' ')) expect(search(word, page), word).toContain(name);
+    },
+  );
+});
