@@ -115,3 +115,53 @@ test('axe finds nothing in the library', async ({ page }) => {
   await expect(chosen(page)).toBeVisible();
   await expectAccessible(page, ['dark', 'projector'], 'dialog');
 });
+
+test('a topic leads to its lesson and its experiment, and Enter takes the first row', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.setViewportSize({ width: 1280, height: 650 });
+  await page.goto('./#view=sandbox');
+  await scope.button('Search').click();
+  const field = sheet(page).getByRole('combobox');
+  const rows = sheet(page).getByRole('option');
+  for (const [query, lesson, experiment] of [
+    ['partition', 2, 'Split the network'],
+    ['min', 8, 'Block garbage collection'],
+    ['hole', 6, 'Make a hole'],
+  ]) {
+    await field.fill(query);
+    await expect(sheet(page).locator('dfn')).toHaveText(query, { ignoreCase: true });
+    await expect(rows.first()).toHaveAccessibleName(new RegExp(`^${lesson}\\. `));
+    await expect(rows.first()).toHaveAttribute('aria-selected', 'true');
+    await expect(rows.filter({ hasText: experiment })).toBeInViewport({ ratio: 1 });
+  }
+  await expectAccessible(page, ['dark', 'projector'], 'dialog');
+  await field.fill('split');
+  await page.keyboard.press('Enter');
+  // A low sidebar has no room for its button.
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect(scope.button('Split the network')).toHaveAttribute('aria-current', 'true');
+});
+
+test('the selected row is in view with its whole summary, and a projector has larger text', async ({
+  page,
+}) => {
+  await page.goto('./#view=sandbox');
+  await new Paxoscope(page).button('Search').click();
+  await page.keyboard.type('lab tests');
+  await expect(chosen(page)).toBeVisible();
+  const isCut = (summary) => summary.scrollWidth > summary.clientWidth;
+  const summaries = await sheet(page).locator('.library-summary').all();
+  const areCut = await Promise.all(summaries.map((summary) => summary.evaluate(isCut)));
+  expect(areCut).toContain(true);
+  for (let row = 0; row < areCut.indexOf(true); row++) await page.keyboard.press('ArrowDown');
+  await expect(chosen(page)).toBeInViewport({ ratio: 1 });
+  expect(await chosen(page).locator('.library-summary').evaluate(isCut)).toBe(false);
+
+  const readSize = () =>
+    chosen(page).evaluate((row) => Number.parseFloat(getComputedStyle(row).fontSize));
+  const usualSize = await readSize();
+  await page.locator('html').evaluate((html) => html.setAttribute('data-theme', 'projector'));
+  expect(await readSize()).toBeGreaterThan(1.2 * usualSize);
+});

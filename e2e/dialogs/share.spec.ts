@@ -1,5 +1,7 @@
+import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { expectAccessible } from '../support/axe';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
@@ -115,4 +117,66 @@ test('one key shows a full-screen QR code, dark on white even in the dark theme'
   await expect(code).toBeHidden();
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('list', { name: 'Slide 2 of' })).toBeVisible();
+});
+
+test.describe('at 1280×720', () => {
+  async function expectToFit(page: Page, buttons: (string | RegExp)[]): Promise<void> {
+    const dialog = page.getByRole('dialog', { name: 'Share' });
+    await expect(dialog.getByRole('textbox', { name: 'HTML to embed' })).toBeVisible();
+    await expectAccessible(page, ['dark', 'projector'], 'dialog');
+    for (const theme of ['projector', 'light']) {
+      await page.locator('html').evaluate((html, name) => (html.dataset.theme = name), theme);
+      await expect(dialog).toBeInViewport({ ratio: 1 });
+      const overflow = await dialog.evaluate((box) => [
+        box.scrollWidth - box.clientWidth,
+        box.scrollHeight - box.clientHeight,
+      ]);
+      expect(overflow, theme).toEqual([0, 0]);
+      const boxes = await Promise.all(
+        buttons.map((name) => dialog.getByRole('button', { name, exact: true }).boundingBox()),
+      );
+      const columns = new Set(boxes.map(({ x, width }) => `${x}, ${width}`));
+      expect(columns.size, `the buttons' columns in the ${theme} theme`).toBe(1);
+    }
+  }
+
+  test('Share needs no scrolling, and has its buttons in one column', async ({ page }) => {
+    await linkOf(page, await interfere(page));
+    await expect(page.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
+    // It has the longest remark.
+    await page.getByRole('combobox', { name: 'Format' }).selectOption('Jepsen history (JSON)');
+    await expectToFit(page, ['Copy link', 'Copy HTML', 'Save file', 'Export']);
+  });
+
+  test('so does a lesson’s, with a range of slides', async ({ page }) => {
+    await page.goto('./#view=stage&scenario=course/06-holes');
+    await new Paxoscope(page).button('Share').click();
+    await page.getByRole('combobox', { name: 'What to embed' }).selectOption('A range of slides');
+    await expectToFit(page, ['Copy link', 'Copy HTML']);
+  });
+
+  test('a link that is too long says so in the QR code’s place', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await scope.openPaused();
+    // Hashes do not compress.
+    const hash = (i) => createHash('sha256').update(String(i)).digest('base64');
+    const script = Array.from({ length: 40 }, (_, i) => ({ note: hash(i) }));
+    await page.locator('input[type="file"]').setInputFiles({
+      name: 'long.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(
+        JSON.stringify({
+          format: 'paxoscope/1',
+          title: 'Long',
+          cluster: { protocol: 'basic', peers: 3 },
+          script,
+        }),
+      ),
+    });
+    await expect(page.getByRole('combobox', { name: 'Scenario' })).toContainText('Long');
+    await linkOf(page, scope);
+    await expect(page.getByText(/^This link has [\d,]+ characters/)).toBeVisible();
+    await expect(scope.button('Fill the screen')).toHaveCount(0);
+    await expectToFit(page, ['Copy link', 'Copy HTML', 'Save file', 'Export']);
+  });
 });

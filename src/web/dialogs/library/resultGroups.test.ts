@@ -48,16 +48,20 @@ test.each([
   ['linearizability', 'puzzles/stale-read'],
 ])('"%s" finds %s', (query, name) => expect(search(query)).toContain(name));
 
-test('a glossary term leads to the lesson that teaches it', () => {
+test('a glossary term leads to the lesson that teaches it', { tags: ['slow'] }, () => {
   for (const { term, synonyms = [], lesson } of GLOSSARY)
     for (const name of [term, ...synonyms]) expect(search(name)[0], name).toBe(`lesson ${lesson}`);
 });
 
 test('the groups go from lessons to lab tests', () => {
-  const titles = searchEverything(session, catalogue, 'crash').map(({ title }) => title);
-  expect(titles.join(', ')).toMatch(
-    /^Course, Experiments, Try to break it, Commands, Mentioned in, More scenarios, (Bugs[^,]*, )+MIT/,
+  const listGroups = (query) =>
+    searchEverything(session, catalogue, query)
+      .map(({ title }) => title)
+      .join('; ');
+  expect(listGroups('crash')).toMatch(
+    /^Course; Experiments; Try to break it; Commands; Mentioned in/,
   );
+  expect(listGroups('majority')).toMatch(/Mentioned in; More scenarios; (Bugs[^;]*; )+MIT/);
 });
 
 describe('topics', () => {
