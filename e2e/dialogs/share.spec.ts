@@ -141,14 +141,17 @@ test.describe('at 1280×720', () => {
   }
 
   test('Share needs no scrolling, and has its buttons in one column', async ({ page }) => {
-    await linkOf(page, await interfere(page));
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await scope.button('Put').click();
+    await linkOf(page, scope);
     await expect(page.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
     // It has the longest remark.
     await page.getByRole('combobox', { name: 'Format' }).selectOption('Jepsen history (JSON)');
     await expectToFit(page, ['Copy link', 'Copy HTML', 'Save file', 'Export']);
   });
 
-  test('so does a lesson’s, with a range of slides', async ({ page }) => {
+  test('a lesson’s Share needs no scrolling, also with a range of slides', async ({ page }) => {
     await page.goto('./#view=stage&scenario=course/06-holes');
     await new Paxoscope(page).button('Share').click();
     await page.getByRole('combobox', { name: 'What to embed' }).selectOption('A range of slides');
@@ -175,8 +178,8 @@ test.describe('at 1280×720', () => {
     });
     await expect(page.getByRole('combobox', { name: 'Scenario' })).toContainText('Long');
     await linkOf(page, scope);
-    await expect(page.getByText(/^This link has [\d,]+ characters/)).toBeVisible();
-    await expect(scope.button('Fill the screen')).toHaveCount(0);
+    await expect(page.getByText(/^This link has [\d\s]+ characters/)).toBeVisible();
+    await expect(scope.button('Enlarge the QR code')).toHaveCount(0);
     await expectToFit(page, ['Copy link', 'Copy HTML', 'Save file', 'Export']);
   });
 });
