@@ -17,6 +17,8 @@ export interface Obstacle {
   readonly text: string;
   /** The user has chosen to wait, so this is a reminder and not the headline. */
   readonly isReminder?: boolean;
+  /** Whether nothing more can be chosen, whoever asks. An outcome then begins with the same sentence. */
+  readonly stopsCluster?: boolean;
   /** Null if no single action ends the condition. */
   readonly remedy: Remedy | null;
   /** A setting cannot change within a run, so this one is offered for a new run. */
@@ -37,7 +39,7 @@ export function describeProgressObstacle(snapshot: Snapshot): string | null {
 /** What keeps anything more from being chosen, whoever asks. */
 export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
   const obstacle = findObstacleClause(snapshot);
-  return obstacle && { remedy: obstacle.remedy, text: `${capitalize(obstacle.text)}.` };
+  return obstacle && { remedy: obstacle.remedy, text: `${capitalize(obstacle.text)}.`, stopsCluster: true };
 }
 
 /** The same, as a clause of a longer caption. */
@@ -142,7 +144,7 @@ function describeSplit(snapshot: Snapshot): string {
     return `${sides} has ${largest} of ${acceptors.length} ${nameAcceptors(world, acceptors)}, and a majority is ${majority}`;
   }
   const faults = [down, describeNetworkFault(world)].filter(Boolean);
-  return `no server can reach the ${majority} needed for a majority: ${faults.join(', and ')}`;
+  return `no server can reach a majority: ${faults.join(', and ')}`;
 }
 
 /** Names those of the proposers that cannot reach a majority. */

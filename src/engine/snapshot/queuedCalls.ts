@@ -1,7 +1,7 @@
 /* A client makes one call at a time, and queues those that it is given meanwhile. */
 
 import { range, sum } from 'd3-array';
-import { getAt } from '#lib/intMap';
+import { getAt, keysFrom } from '#lib/intMap';
 import type { ClusterWorld } from '#protocols/api/world';
 import { encodeOperation, formatOperation } from '#protocols/shared/kv/index';
 
@@ -10,6 +10,13 @@ type Clerk = ClusterWorld['clerks'][number];
 export const getQueueLength = ({ state }: Clerk): number => state?.context.queue.size ?? 0;
 
 export const countQueuedCalls = ({ clerks }: ClusterWorld): number => sum(clerks, getQueueLength);
+
+/** The number of Puts and Appends that the clients have yet to send. */
+export const countQueuedWrites = ({ clerks }: ClusterWorld): number =>
+  sum(clerks, ({ state }) => {
+    const queue = state?.context.queue;
+    return queue ? sum(keysFrom(queue, 0), (id) => Number(getAt(queue, id)?.op !== 'get')) : 0;
+  });
 
 /** The first calls of a client's queue, such as "a=x", in the order in which it will send them. */
 export function formatQueuedCalls(clerk: Clerk, maxCount: number): readonly string[] {

@@ -4,6 +4,7 @@ import type { SlotState } from '#protocols/api/protocol';
 import type { ClusterCall, ClusterMessage } from '#protocols/api/world';
 import { getSlotState, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, formatAddress } from '#simulator/address';
 import type { UntimedEvent } from '#simulator/events';
 import { type Envelope, findServer } from '#simulator/world';
@@ -49,10 +50,14 @@ export interface NextBallot {
   readonly obstacle: string | null;
 }
 
-export function getNextBallot(snapshot: Snapshot, server: Address): NextBallot {
+export function getNextBallot(
+  snapshot: Snapshot,
+  server: Address,
+  vocabulary: VocabularyName = 'papers',
+): NextBallot {
   const { world } = snapshot;
   const state = findServer(world, server)?.state;
-  const obstacle = findObstacle(snapshot, server);
+  const obstacle = findObstacle(snapshot, server, vocabulary);
   if (!state || !isProposingInSlot(state, ONLY_SLOT)) {
     const value = OWN_VALUES[server - 1] as string;
     const request = { type: 'start', seq: ONLY_SLOT, value } as const;
@@ -68,9 +73,15 @@ export function getNextBallot(snapshot: Snapshot, server: Address): NextBallot {
   };
 }
 
-function findObstacle(snapshot: Snapshot, server: Address): string | null {
+/** The state of a server that has decided. Word for word, "has chosen" would say in DSLabs' terms that it picked the value. */
+const HAS_DECIDED: Readonly<Record<VocabularyName, string>> = {
+  papers: 'has decided',
+  dslabs: 'knows the choice',
+};
+
+function findObstacle(snapshot: Snapshot, server: Address, vocabulary: VocabularyName): string | null {
   const status = findServer(snapshot.world, server)?.status;
   if (status === 'crashed') return 'is down';
   if (status === 'paused') return 'is suspended';
-  return getAcceptorState(snapshot, server).decided === null ? null : 'has decided';
+  return getAcceptorState(snapshot, server).decided === null ? null : HAS_DECIDED[vocabulary];
 }

@@ -9,7 +9,8 @@ import {
   formatServers,
   formatSlotRange,
   formatTally,
-  formatValue,
+  nameNewValue,
+  nameValue,
   pluralize,
   type RuleDescriptions,
   type Sentence,
@@ -28,42 +29,39 @@ type SentenceFor<Rule extends MultiRuleId> = Sentence<MultiRuleFacts[Rule]>;
 // ---- descriptions with several cases ----
 
 const adoptBallot: SentenceFor<'acceptor.adopt'> = ({ ballot, before, votes, forgot }, me) => {
-  const first = forgot ? 'it has lost its earlier promise' : 'it had promised nothing before';
-  const why = before
-    ? phrase`it is higher than its previous promise, ${formatBallot(before)}`
-    : first;
+  const first = forgot ? ': it has lost its earlier promise' : ': it had promised nothing before';
+  const why = before ? `, above its previous promise, ${formatBallot(before)}` : first;
   const detail =
     votes === 0 ? 'no accepted values' : phrase`${votes} accepted value${votes > 1 ? 's' : ''}`;
-  return phrase`${me} promises ${formatBallot(ballot)} for every slot: ${why}. It reports ${detail}.`;
+  return phrase`${me} promises ${formatBallot(ballot)} for every slot${why}. ${me} reports ${detail}.`;
 };
 
 const voteFor: SentenceFor<'acceptor.vote'> = ({ ballot, slot, value, before: earlier }, me) => {
-  const what = phrase`${me} accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
+  const what = phrase`${me} accepts ${nameValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
   if (!earlier) return phrase`${what}: that is the ballot it promised.`;
   if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} again, which changes nothing.`;
   const instead =
-    earlier.value === value ? 'as it did at' : phrase`replacing ${formatValue(earlier.value)} at`;
+    earlier.value === value ? 'as it did at' : phrase`replacing ${nameValue(earlier.value)} at`;
   return phrase`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
 };
 
 const refuseP2A: SentenceFor<'acceptor.refuseP2A'> = ({ ballot, slot, promised }, me) => {
-  const what = phrase`${me} does not accept slot ${slot} at ${formatBallot(ballot)}`;
+  const what = phrase`${me} rejects the accept for slot ${slot} at ${formatBallot(ballot)}`;
   if (compareBallots(promised, ballot) > 0)
     return phrase`${what}: it has promised ${formatBallot(promised)}, which is higher.`;
-  return phrase`${what}: it has not promised that ballot, and its current promise is ${promised ? formatBallot(promised) : 'none'}.`;
+  return phrase`${what}: it has promised ${promised ? `only ${formatBallot(promised)}, not that ballot` : 'no ballot'}.`;
 };
 
 const elect: SentenceFor<'leader.elect'> = ({ ballot, seen, why }, me) => {
   const asks = phrase`it sends prepare with ballot ${formatBallot(ballot)}`;
-  const above = seen ? phrase`, above ${formatBallot(seen)}, the highest ballot it has seen` : '';
   const reasons: Record<ElectionReason, PhraseOrString> = {
     alone: phrase`${me} is the only server, so it starts an election immediately with ${formatBallot(ballot)}.`,
-    silence: phrase`${me} has heard from no leader in two checks and starts an election: ${asks}${above}.`,
+    silence: phrase`${me} has heard from no leader in two checks and starts an election: ${asks}.`,
     preempted: phrase`${me} is preempted by ${formatBallot(seen)} and retries immediately: ${asks}.`,
-    unled: phrase`${me} has pre-votes from a majority and starts an election: ${asks}${above}.`,
-    'pause over': phrase`${me} ends its backoff and starts an election: ${asks}${above}.`,
+    unled: phrase`${me} has pre-votes from a majority and starts an election: ${asks}.`,
+    'pause over': phrase`${me} ends its backoff and starts an election: ${asks}.`,
   };
-  return why ? reasons[why] : phrase`${me} runs phase 1: ${asks}${above}.`;
+  return why ? reasons[why] : phrase`${me} runs phase 1: ${asks}.`;
 };
 
 const answerPreVote: SentenceFor<'leader.answerFirst'> = ({ from, isLed, leader }, me) => {
@@ -75,10 +73,10 @@ const answerPreVote: SentenceFor<'leader.answerFirst'> = ({ from, isLed, leader 
 const countPreVoteReply: SentenceFor<'leader.countUnled'> = (because, me) => {
   const other = formatServer(because.from);
   if (because.isLed)
-    return phrase`${me} learns that ${other} still has a leader, so its pre-vote is denied.`;
+    return phrase`${other} still has a leader, so ${me} does not get that pre-vote.`;
   if (!because.counts)
-    return phrase`${me} ignores the pre-vote from ${other}: it arrives too late.`;
-  return phrase`${me} counts that ${other} has not heard from a leader either: ${formatTally(because)}.`;
+    return phrase`${me} ignores ${other}’s pre-vote, which arrives too late.`;
+  return phrase`${other} has not heard from a leader either, so ${me} counts that pre-vote: ${formatTally(because)}.`;
 };
 
 const follow: SentenceFor<'leader.follow'> = ({ ballot: higher, from }, me) => {
@@ -99,18 +97,18 @@ const lead: SentenceFor<'leader.lead'> = (because, me) => {
   const { open } = because;
   const rest =
     open === 0
-      ? phrase`It has no open slots; the next command goes to slot ${because.next}.`
+      ? `The next command goes to slot ${because.next}.`
       : phrase`It has ${open} open slot${open > 1 ? 's' : ''} to finish first.`;
-  return phrase`${me} leads with ${formatBallot(because.ballot)}: ${formatMajority(because)}, promised that ballot. ${rest}`;
+  return phrase`${me} leads with ${formatBallot(because.ballot)}: it has promises from ${formatMajority(because)}. ${rest}`;
 };
 
 const ignorePromise: SentenceFor<'leader.ignorePromise'> = (because, me) => {
   const { from, ballot: answered, promised, present, seen, isCounted } = because;
   const what = phrase`${me} ignores ${formatPossessive(from, me)} reply to prepare ${formatBallot(answered)}`;
   if (!isSameBallot(promised, answered))
-    return phrase`${what}: it is a rejection, because ${formatServer(from)} had promised ${formatBallot(promised)}.`;
+    return phrase`${what}: ${formatServer(from)} rejected that ballot, having promised ${formatBallot(promised)}.`;
   if (!isSameBallot(answered, present) || !isSameBallot(present, seen) || !isCounted)
-    return phrase`${what}: it is stale, because ${me} has abandoned that ballot.`;
+    return phrase`${what}: ${me} has abandoned that ballot.`;
   return phrase`${what}: ${formatServer(from)} has already been counted.`;
 };
 
@@ -120,18 +118,18 @@ const dropRequest: SentenceFor<'leader.dropRequest'> = ({ value, seen }, me) => 
     owner === null
       ? ' and knows of no leader'
       : phrase` and believes that ${formatServer(owner)} does`;
-  return phrase`${me} drops the request for ${formatValue(value)}: it does not lead${formatServer(owner) === me ? '' : leader}.`;
+  return phrase`${me} drops the request for ${nameValue(value)}: it does not lead${formatServer(owner) === me ? '' : leader}.`;
 };
 
 const ignoreVote: SentenceFor<'leader.ignoreVote'> = (because, me) => {
   const { from, ballot: answered, slot, accepted, promised, present, seen, cleared } = because;
   const what = phrase`${me} does not count ${formatPossessive(from, me)} reply to the accept for slot ${slot}`;
   if (!present || !isSameBallot(present, seen))
-    return phrase`${what}: it answers ${formatBallot(answered)}, which ${me} has abandoned.`;
+    return phrase`${what}: that reply is for ${formatBallot(answered)}, which ${me} has abandoned.`;
   if (!isSameBallot(answered, present))
-    return phrase`${what}: it answers the accept of ${formatBallot(answered)}, but the current ballot is ${formatBallot(present)}.`;
+    return phrase`${what}: that reply is for ${formatBallot(answered)}, but ${me}’s ballot is now ${formatBallot(present)}.`;
   if (!accepted)
-    return phrase`${what}: it is a rejection, because ${formatServer(from)} had promised ${promised ? formatBallot(promised) : 'no ballot'}.`;
+    return phrase`${what}: ${formatServer(from)} rejected the accept, having promised ${promised ? formatBallot(promised) : 'no ballot'}.`;
   if (slot <= cleared) return phrase`${what}: that slot is garbage-collected.`;
   return phrase`${what}: ${formatServer(from)} has already been counted.`;
 };
@@ -147,10 +145,10 @@ const noteExecuted: SentenceFor<'leader.noteExecuted'> = (
 };
 
 const learn: SentenceFor<'learner.decide'> = ({ from, slot, value, byVote }, me) => {
-  const what = phrase`${me} knows that ${formatValue(value)} is decided in slot ${slot}`;
+  const what = phrase`${me} knows that ${nameValue(value)} is decided in slot ${slot}`;
   if (formatServer(from) === me) return phrase`${what}.`;
   if (byVote)
-    return phrase`${what}: ${formatServer(from)} says so, and ${me} accepted it in that ballot.`;
+    return phrase`${what}: ${formatServer(from)} says so, and ${me} accepted that value in ${formatServer(from)}’s ballot.`;
   return phrase`${what}: ${formatServer(from)} sent the decision.`;
 };
 
@@ -168,13 +166,13 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     phrase`${me} ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
 
   'leader.miss': ({ leader }, me) =>
-    phrase`${me} has not heard from ${silentLeader(leader, me)} since its last check: after one more miss it starts an election.`,
+    phrase`${me} has not heard from ${silentLeader(leader, me)} since the last check. After one more silent check, ${me} starts an election.`,
   'leader.elect': elect,
   'leader.askAgain': ({ ballot, silent }, me) =>
     phrase`${me} retransmits the prepare for ${formatBallot(ballot)}: it has no reply from ${formatServers(silent)}.`,
   'leader.follow': follow,
   'leader.stepDown': ({ ballot, higher, from }, me) =>
-    phrase`${me} abandons ${formatBallot(ballot)}: it is preempted, because ${formatServer(from)} reports the higher ballot ${formatBallot(higher)}.`,
+    phrase`${formatServer(from)} reports the higher ballot ${formatBallot(higher)}, so ${me} is preempted and abandons ${formatBallot(ballot)}.`,
   'leader.leaveLead': ({ ballot, from, slot, cleared }, me) =>
     phrase`${me} abandons ${formatBallot(ballot)}: it lacks ${formatSlotRange(slot, cleared)}, which ${formatServer(from)} has applied and garbage-collected. Only a server that has applied that much can lead.`,
   'leader.noQuorum': ({ ballot }, me) =>
@@ -188,31 +186,31 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'leader.ignorePromise': ignorePromise,
   'leader.lead': lead,
   'leader.adopt': ({ slot, value, reported, ballot }, me) =>
-    phrase`${me} must propose ${formatValue(value)} in slot ${slot}, now with ${formatBallot(ballot)}: it was accepted at ${formatBallot(reported)}, the highest ballot reported, and may be chosen.`,
+    phrase`${me} must propose ${nameValue(value)} in slot ${slot}, now with ${formatBallot(ballot)}: that value has the highest-ballot vote reported, at ${formatBallot(reported)}, and may be chosen.`,
   'leader.fillGap': ({ slot }, me) =>
     phrase`${me} proposes a no-op in slot ${slot}: its majority reports no accepted value there, and nothing after a hole can be applied.`,
   'leader.propose': ({ slot, value, ballot }, me) =>
-    phrase`${me} believes it leads, so it proposes ${formatValue(value)} in slot ${slot} with ${formatBallot(ballot)} without another phase 1.`,
+    phrase`${me} believes it leads, so it proposes ${nameNewValue(value)} in slot ${slot} with ${formatBallot(ballot)} without another phase 1.`,
   'leader.proposeNothing': ({ slot, value, decided }, me) =>
-    phrase`${me} receives the request for ${formatValue(value)} again: it is ${decided ? phrase`decided` : 'proposed'} in slot ${slot ?? 0} already.`,
+    phrase`${me} receives the request for ${nameValue(value)} again: that request is ${decided ? phrase`decided` : 'proposed'} in slot ${slot ?? 0} already.`,
   'leader.dropRequest': dropRequest,
   'leader.countVote': (because, me) =>
     because.accepted
-      ? phrase`${me} counts that ${who(because.from, me)} accepted slot ${because.slot} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`
+      ? phrase`${me} counts ${formatPossessive(because.from, me)} vote in slot ${because.slot} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`
       : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote in slot ${because.slot}: ${formatTally(because)}.`,
   'leader.decide': (because, me) =>
     because.accepted
-      ? phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} in slot ${because.slot} at ${formatBallot(because.ballot)}: it is decided.`
-      : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote, and takes ${formatValue(because.value)} for decided in slot ${because.slot}.`,
+      ? phrase`${me} has votes for ${nameValue(because.value)} in slot ${because.slot} at ${formatBallot(because.ballot)} from ${formatMajority(because)}. ${me} decides that value.`
+      : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote, and takes ${nameValue(because.value)} for decided in slot ${because.slot}.`,
   'leader.ignoreVote': ignoreVote,
   'leader.sendP1A': ({ to, ballot, promised }, me) =>
-    phrase`${me} sends ${formatServer(to)} the prepare of ${formatBallot(ballot)} again: ${formatServer(to)} replied that it has promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}, so it cannot accept.`,
+    phrase`${me} sends ${formatServer(to)} the prepare of ${formatBallot(ballot)} again: ${formatServer(to)} replied that it has promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}, and so cannot vote.`,
   'leader.beat': describeHeartbeat,
   'leader.resend': ({ slots }, me) =>
     phrase`${me} retransmits the accept for ${slotsIn(slots)}: it has no majority there yet.`,
   'leader.noteExecuted': noteExecuted,
   'leader.teach': ({ to, first, last }, me) =>
-    phrase`${me} tells ${formatServer(to)} what is decided in ${formatSlotRange(first, last)}: ${formatServer(to)} reported that it had not applied ${itOrThem(first, last)}.`,
+    phrase`${formatServer(to)} reported that it is behind, so ${me} tells ${formatServer(to)} what is decided in ${formatSlotRange(first, last)}.`,
 
   'learner.attach': ({ size }, me) =>
     phrase`${me} attaches its log, which holds ${size === 0 ? 'no' : size} decided ${size === 1 ? 'slot' : 'slots'}.`,
@@ -233,8 +231,6 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
 };
 
 // ---- helpers ----
-
-const who = (from: Address, me: string) => (formatServer(from) === me ? 'it' : formatServer(from));
 
 const upTo = (last: number) => (last > 0 ? `everything up to slot ${last}` : 'nothing yet');
 

@@ -3,12 +3,15 @@ import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
 import { type PhraseOrString, phrase } from '../shared/phrase';
 import type { Tally } from '../shared/ruleFacts';
 import {
+  formatMajority,
   formatPossessive,
   formatServer,
   formatServers,
   formatSlotRange,
   formatTally,
-  formatValue,
+  nameNewValue,
+  nameValue,
+  pluralize,
   type RuleDescriptions,
   type Sentence,
 } from '../shared/ruleText';
@@ -28,10 +31,10 @@ const sendScouts: SentenceFor<'leader.sendScouts'> = ({ ballot, preemptedBy }, m
 };
 
 const noteProposal: SentenceFor<'leader.note'> = ({ from, slot, value, kept }, me) => {
-  const what = phrase`${me}’s leader learns that ${formatPossessive(from, me)} replica proposes ${formatValue(value)} in slot ${slot}`;
+  const what = phrase`${me}’s leader learns that ${formatPossessive(from, me)} replica proposes ${nameNewValue(value)} in slot ${slot}`;
   return kept === value
     ? phrase`${what}, and holds that proposal.`
-    : phrase`${what}, but keeps ${formatValue(kept)}, which it already has for that slot.`;
+    : phrase`${what}, but keeps ${nameValue(kept)}, which it already has for that slot.`;
 };
 
 const preempted: SentenceFor<'leader.preempted'> = ({ ballot, higher, next, policy }, me) => {
@@ -57,59 +60,59 @@ const hearPong: SentenceFor<'leader.hearPong'> = ({ from, ballot, preemptedBy },
 
 const followBallot: SentenceFor<'acceptor.followBallot'> = ({ ballot, before, pvalues }, me) => {
   const why = before
-    ? phrase`it is higher than its previous promise, ${formatBallot(before)}`
-    : 'it knows of no earlier ballot';
-  return phrase`${me}’s acceptor promises ${formatBallot(ballot)} for every slot: ${why}. It reports ${reports(pvalues)}.`;
+    ? `, above its previous promise, ${formatBallot(before)}`
+    : ': it knows of no earlier ballot';
+  return phrase`${me}’s acceptor promises ${formatBallot(ballot)} for every slot${why}. ${me} reports ${reports(pvalues)}.`;
 };
 
 const acceptPvalue: SentenceFor<'acceptor.acceptPvalue'> = (
   { ballot, slot, value, before: earlier },
   me,
 ) => {
-  const what = phrase`${me}’s acceptor accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
+  const what = phrase`${me}’s acceptor accepts ${nameValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
   if (!earlier) return phrase`${what}: that is the ballot it promised.`;
   if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} again, which changes nothing.`;
   const instead =
-    earlier.value === value ? 'as it did at' : phrase`replacing ${formatValue(earlier.value)} at`;
+    earlier.value === value ? 'as it did at' : phrase`replacing ${nameValue(earlier.value)} at`;
   return phrase`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
 };
 
 const refusePvalue: SentenceFor<'acceptor.refusePvalue'> = ({ ballot, slot, promised }, me) => {
-  const what = phrase`${me}’s acceptor does not accept slot ${slot} at ${formatBallot(ballot)}`;
+  const what = phrase`${me}’s acceptor rejects the accept for slot ${slot} at ${formatBallot(ballot)}`;
   if (compareBallots(promised, ballot) > 0)
     return phrase`${what}: it has promised ${formatBallot(promised)}, which is higher.`;
-  return phrase`${what}: it has not promised that ballot, and its current promise is ${promised ? formatBallot(promised) : 'none'}.`;
+  return phrase`${what}: it has promised ${promised ? `only ${formatBallot(promised)}, not that ballot` : 'no ballot'}.`;
 };
 
 // ---- all rules ----
 
 export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.request': ({ value }, me) =>
-    phrase`${me}’s replica queues the request for ${formatValue(value)}.`,
+    phrase`${me}’s replica queues the request for ${nameValue(value)}.`,
   'replica.ignoreRequest': ({ value, slot }, me) =>
     slot > 0
-      ? phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is decided in slot ${slot}.`
-      : phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is already pending.`,
+      ? phrase`${me}’s replica ignores the request for ${nameValue(value)}, which is decided in slot ${slot}.`
+      : phrase`${me}’s replica ignores the request for ${nameValue(value)}, which is already pending.`,
   'replica.leaveRequest': (_, me) =>
     phrase`${me} ignores a request: only a replica that holds the lease serves clients.`,
   'replica.proposeSlot': ({ slot, value, to }, me) =>
-    phrase`${me}’s replica proposes ${formatValue(value)} for slot ${slot}, its next free one, to ${leaders(to)}.`,
+    phrase`${me}’s replica proposes ${nameNewValue(value)} for slot ${slot}, its next free one, to ${formatServers(to)}, which may lead.`,
   'replica.windowFull': ({ slotOut, window, waiting }, me) =>
     phrase`${me}’s replica keeps ${requests(waiting)} waiting: its window ends at slot ${slotOut + window - 1} until slot ${slotOut} is applied.`,
   'replica.learn': ({ from, slot, value }, me) =>
-    phrase`${me}’s replica knows that ${formatValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : phrase`: ${formatServer(from)} sent the decision`}.`,
+    phrase`${me}’s replica knows that ${nameValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : phrase`: ${formatServer(from)} sent the decision`}.`,
   'replica.ignoreDecision': ({ slot }, me) =>
     phrase`${me}’s replica receives a repeated decision for slot ${slot}.`,
   'replica.hole': ({ hole, last }, me) =>
     phrase`${me}’s replica must not apply slot ${last} yet: it does not know what is decided in slot ${hole}.`,
   'replica.perform': ({ slot, value }, me) =>
-    phrase`${me}’s replica applies slot ${slot}, ${formatValue(value)}: every earlier slot is applied.`,
+    phrase`${me}’s replica applies slot ${slot}, ${nameValue(value)}: every earlier slot is applied.`,
   'replica.reconfigure': ({ slot, since, acceptors }, me) =>
     phrase`${me}’s replica finds a new configuration in slot ${slot}: from slot ${since} on, ${formatServers(acceptors)} ${acceptors.length === 1 ? 'votes' : 'vote'}.`,
   'replica.putBack': ({ slot, value, decided }, me) =>
-    phrase`${me}’s replica proposed ${formatValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${formatValue(decided)} is decided: ${formatValue(value)} needs another slot.`,
+    phrase`${me}’s replica proposed ${nameValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${nameValue(decided)} is decided: ${nameValue(value)} needs another slot.`,
   'replica.askAgain': ({ slot, value }, me) =>
-    phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${formatValue(value)} there: a leader that knows the decision will reply with it.`,
+    phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${nameNewValue(value)} there, so that a leader that knows the decision replies with it.`,
   'replica.readLocally': (_, me) =>
     phrase`${me}’s replica answers a read locally: it holds the lease, and has applied everything that was accepted when it requested the lease.`,
   'replica.report': ({ slotOut }, me) =>
@@ -121,14 +124,14 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'leader.active': ({ ballot }, me) =>
     phrase`${me}’s leader is active: its scout reports that a majority of the acceptors has promised ${formatBallot(ballot)}.`,
   'leader.ignoreAdopted': ({ ballot }, me) =>
-    phrase`${me}’s leader ignores a second report that ${formatBallot(ballot)} is adopted: within one ballot it must not change what it proposes.`,
+    phrase`${me}’s leader ignores a second report that a majority promised ${formatBallot(ballot)}: within one ballot, a leader must not change what it proposes.`,
   'leader.respect': ({ slot, value, reported, own }, me) => {
-    const instead = own !== null && own !== value ? phrase` instead of ${formatValue(own)}` : '';
-    return phrase`${me}’s leader must propose ${formatValue(value)} in slot ${slot}${instead}: an acceptor accepted it at ${formatBallot(reported)}, and it may be chosen.`;
+    const instead = own !== null && own !== value ? phrase` instead of ${nameNewValue(own)}` : '';
+    return phrase`${me}’s leader must propose ${nameValue(value)} in slot ${slot}${instead}: that value has a vote at ${formatBallot(reported)}, and may be chosen.`;
   },
   'leader.note': noteProposal,
   'leader.answerDecided': ({ from, slot, value }, me) =>
-    phrase`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${formatValue(value)}.`,
+    phrase`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${nameValue(value)}.`,
   'leader.passOverCleared': ({ from, slot, cleared }, me) =>
     phrase`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is garbage-collected, and other replicas know it.`,
   'leader.preempted': preempted,
@@ -149,7 +152,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'scout.count': (because, me) =>
     phrase`${me}’s scout counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   'scout.adopted': (because, me) =>
-    phrase`${me}’s scout returns: ${formatBallot(because.ballot)} is adopted, because ${describeQuorum(because)} promised. It reports ${reports(because.pvalues)}.`,
+    phrase`${me}’s scout for ${formatBallot(because.ballot)} has promises from ${describeQuorum(because)}. The scout reports ${reports(because.pvalues)}.`,
   'scout.preempted': ({ from, ballot, higher }, me) =>
     phrase`${me}’s scout for ${formatBallot(ballot)} gives up: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
   'scout.stop': ({ ballot, since }, me) =>
@@ -158,13 +161,13 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
     phrase`${me} ignores ${formatPossessive(from, me)} reply to prepare ${formatBallot(ballot)}: no scout is waiting for it.`,
 
   'commander.begin': ({ slot, value, ballot, to }, me) =>
-    phrase`${me}’s commander of slot ${slot} asks ${formatServers(to)} to accept ${formatValue(value)} at ${formatBallot(ballot)}.`,
+    phrase`${me}’s commander of slot ${slot} asks ${formatServers(to)} to accept ${nameValue(value)} at ${formatBallot(ballot)}.`,
   'commander.askAgain': ({ slot, to }, me) =>
     phrase`${me}’s commander of slot ${slot} has no acceptance from ${formatServers(to)} and retransmits.`,
   'commander.count': (because, me) =>
-    phrase`${me}’s commander of slot ${because.slot} counts that ${who(because.from, me)} accepted at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
+    phrase`${me}’s commander of slot ${because.slot} counts ${formatPossessive(because.from, me)} vote at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   'commander.decide': (because, me) =>
-    phrase`${me}’s commander of slot ${because.slot} is done: ${describeQuorum(because)} accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}. It is decided, and the decision goes to every replica.`,
+    phrase`${me}’s commander of slot ${because.slot} has votes for ${nameValue(because.value)} at ${formatBallot(because.ballot)} from ${describeQuorum(because)}. It sends the decision to every replica.`,
   'commander.preempted': ({ from, slot, ballot, higher }, me) =>
     phrase`${me}’s commander of slot ${slot} abandons ${formatBallot(ballot)}: ${formatServer(from)} has promised ${compareBallots(higher, ballot) > 0 ? `${formatBallot(higher)}, which is higher` : 'nothing higher, but rejected it'}.`,
   'commander.sendP1A': ({ to, ballot, promised }, me) =>
@@ -193,13 +196,13 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'lease.count': ({ from, granted }, me) =>
     phrase`${me}’s replica learns that ${who(from, me)} ${granted ? 'grants it the lease' : 'has granted the lease to another replica'}.`,
   'lease.hold': (_, me) =>
-    phrase`${me}’s replica holds the lease: a majority granted it. It now serves clients.`,
+    phrase`${me}’s replica has the lease from a majority, and now serves clients.`,
   'lease.prolong': ({ upTo }, me) =>
     upTo !== null && upTo > 0
       ? phrase`${me}’s replica has renewed the lease, and answers no read locally until it has applied slot ${upTo}.`
       : phrase`${me}’s replica has renewed the lease.`,
   'lease.lapse': (_, me) =>
-    phrase`${me}’s replica gives up its lease: it has expired by its own clock.`,
+    phrase`${me}’s replica gives up its lease, which has expired by ${me}’s clock.`,
   'lease.move': ({ since, acceptors, length }, me) =>
     phrase`${me}’s replica needs its lease from ${formatServers(acceptors)} now, in the configuration that begins at slot ${since}. It waits at least ${length} ms before it asks, so that no replica still reads under the old lease.`,
   'lease.tooShort': ({ from, length }, me) =>
@@ -207,20 +210,16 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'lease.grant': ({ from }, me) =>
     phrase`${me} grants the lease to ${formatPossessive(from, me)} replica.`,
   'lease.refuse': ({ from, holder }, me) =>
-    phrase`${me} denies ${formatPossessive(from, me)} replica the lease: it has granted it to ${formatServer(holder) === me ? 'its own' : formatServer(holder)}.`,
+    phrase`${me} denies ${formatPossessive(from, me)} replica the lease, having granted it to ${formatPossessive(holder, me)} replica.`,
   'lease.expire': ({ holder }, me) =>
-    phrase`${me} may grant the lease again: ${formatPossessive(holder, me)} has expired by ${me}’s clock.`,
+    phrase`${me} may grant the lease again: ${formatPossessive(holder, me)} lease has expired by ${me}’s clock.`,
 };
 
 // ---- helpers ----
 
-/** "2 acceptors, a majority,". Also handles a buggy role that settles for fewer. */
-function describeQuorum({ count, majority }: Tally): string {
-  const acceptors = `${count} acceptor${count > 1 ? 's' : ''}`;
-  return count >= majority
-    ? `${acceptors}, a majority,`
-    : `${acceptors}, which it wrongly treats as enough,`;
-}
+/** "2 acceptors, a majority". The cluster's size is left out, because a configuration may have fewer acceptors. */
+const describeQuorum = ({ count, majority }: Tally): string =>
+  formatMajority({ count, majority }, pluralize(count, 'acceptor'));
 
 const who = (from: Address, me: string) =>
   formatServer(from) === me ? 'its own acceptor' : formatServer(from);
@@ -233,6 +232,3 @@ function reports(pvalues: number): string {
   if (pvalues === 0) return 'no accepted values';
   return `accepted values for ${pvalues} slot${pvalues > 1 ? 's' : ''}`;
 }
-
-const leaders = (list: readonly Address[]) =>
-  `${list.length > 1 ? 'the leaders' : 'leader'} ${formatServers(list)}`;

@@ -1,4 +1,5 @@
 import { translateVocabulary } from './translateVocabulary';
+import type { Value } from './value';
 import type { VocabularyName } from './vocabulary';
 
 /**
@@ -9,9 +10,9 @@ export interface Phrase {
   /** The fixed text, in the papers' vocabulary. */
   readonly strings: readonly string[];
   readonly values: readonly (PhraseOrString | number)[];
-  /** A presentation says this instead, since its audience does not know the lab's functions. */
-  readonly plain?: Phrase;
-  /** It only says which slot is meant, so a presentation of a single instance leaves it out. */
+  /** The log entry that this phrase names, so that code can ask what a sentence is about without reading it. */
+  readonly namedValue?: Value;
+  /** Marks a phrase that only says which slot is meant. A presentation of a single instance leaves it out. */
   readonly isSlotLabel?: boolean;
 }
 
@@ -29,7 +30,11 @@ export function phrase(
 /** Wraps built-in text that has no values. */
 export const toPhrase = (text: string): Phrase => ({ strings: [text], values: [] });
 
-export const withPlainForm = (text: Phrase, plain: Phrase): Phrase => ({ ...text, plain });
+/** The log entries that a text names, in the order of their mentions. */
+export function listNamedValues(text: PhraseOrString | number): readonly Value[] {
+  if (typeof text !== 'object') return [];
+  return text.namedValue === undefined ? text.values.flatMap(listNamedValues) : [text.namedValue];
+}
 
 /** Returns " in instance 2", with the leading space. */
 export const inSlot = (position: string, slot: number): Phrase => ({

@@ -4,10 +4,10 @@ import { type Address, formatAddress } from '#simulator/address';
 import { type Micros, microsToMs } from '#simulator/time';
 import type { Ballot } from './ballot';
 import { decodeOperation } from './kv/operation';
-import type { PhraseOrString } from './phrase';
+import { joinPhrases, type Phrase, type PhraseOrString, phrase } from './phrase';
 import { decodeReconfiguration, formatReconfiguration } from './reconfiguration';
 import type { Tally } from './ruleFacts';
-import type { Value } from './value';
+import { NO_OP, type Value } from './value';
 
 /** The type of a rule description, and text helpers shared by all protocols. */
 
@@ -21,6 +21,8 @@ export type ContextFacts = {
   behind?: Ballot | undefined;
   /** Whether the acceptor has lost an earlier promise. */
   forgot?: boolean;
+  /** Whether timers fire only when the user or a script says so. No time has run out then. */
+  hasManualTimers?: boolean;
 };
 
 /**
@@ -80,16 +82,26 @@ export function formatTally({ count, majority }: Tally): string {
     : `${count} of the ${majority} it needs`;
 }
 
-/** "3 of 5" where the size of the cluster is known, else "3 servers". */
+/** "3 of 5 servers" where the size of the cluster is known, else "3 servers". */
 export function formatCountOfServers({ count, servers }: Tally & ContextFacts): string {
-  return servers ? `${count} of ${servers}` : pluralize(count, 'server');
+  return servers ? `${count} of ${pluralize(servers, 'server')}` : pluralize(count, 'server');
 }
 
-/** "2 of 3, a majority". A bug can settle for fewer, or be wrong about how many it needs. */
-export function formatMajority(because: Tally & ContextFacts): string {
-  const { count, majority, servers = 0 } = because;
-  const isEnough = count >= majority && 2 * count > servers;
-  return `${formatCountOfServers(because)}, ${isEnough ? 'a majority' : 'which it wrongly treats as enough'}`;
+/** Whether a tally is a real majority. A bug can settle for fewer replies, or be wrong about how many it needs. */
+export const isMajority = ({ count, majority, servers = 0 }: Tally & ContextFacts): boolean =>
+  count >= majority && 2 * count > servers;
+
+/**
+ * The end of a clause such as "S1 has promises from …": "2 of 3 servers, a majority", or what a bug settles for.
+ * @param counted the words for the servers that replied
+ */
+export function formatMajority(
+  because: Tally & ContextFacts,
+  counted: string = formatCountOfServers(because),
+): string {
+  return isMajority(because)
+    ? `${counted}, a majority`
+    : `only ${counted}, but treats that as enough`;
 }
 
 export function formatPossessive(from: Address | null, me: string): string {
@@ -104,6 +116,26 @@ export function formatList(items: readonly string[], conjunction = 'and'): strin
 
 export function formatValue(value: Value | null): string {
   return value === null ? 'nothing' : formatOperation(value);
+}
+
+/** A log entry as a noun in a sentence: "a=1", "the no-op", or “get a” in quotes, which would otherwise read as a verb. */
+export function nameValue(value: Value | null): Phrase {
+  if (value === null) return phrase`nothing`;
+  if (value === NO_OP) return { ...phrase`the no-op`, namedValue: value };
+  const text = formatOperation(value);
+  const isGet = decodeOperation(value)?.op === 'get';
+  return { ...phrase`${isGet ? `“${text}”` : text}`, namedValue: value };
+}
+
+/** A log entry as a noun, where it is only now being proposed: a no-op takes the indefinite article. */
+export const nameNewValue = (value: Value | null): Phrase =>
+  value === NO_OP ? { ...phrase`a no-op`, namedValue: value } : nameValue(value);
+
+/** "a=1", "a=1 and b=2", "a=1, a no-op and b=2". */
+export function nameValues(values: readonly Value[]): Phrase {
+  const names = values.map(nameNewValue);
+  if (names.length < 2) return joinPhrases(names);
+  return phrase`${joinPhrases(names.slice(0, -1))} and ${names.at(-1) as Phrase}`;
 }
 
 /** A log entry as the diagrams write it: `a=1`, `a+=1`, `get a` or “use S2–S4”. Other values are only shortened. */

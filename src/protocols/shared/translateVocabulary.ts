@@ -25,6 +25,7 @@ const DSLABS_TERMS: Readonly<Record<string, string>> = {
   [PAPERS.decided]: DSLABS.decided,
   decidedUpTo: 'chosenUpTo',
   'has decided too': 'knows that it is chosen too',
+  'all servers have decided': 'all servers know what is chosen',
   'a server has decided': 'a server knows what is chosen',
   'others have decided, and a server has not': 'others know what is chosen, and a server does not',
   decide: 'choose',
@@ -32,6 +33,7 @@ const DSLABS_TERMS: Readonly<Record<string, string>> = {
   'decide something': 'have something chosen',
   'decide different values': 'take different values for chosen',
   decides: 'chooses',
+  'decides that value': 'marks that value as chosen',
   decision: 'choice',
   decisions: 'choices',
 

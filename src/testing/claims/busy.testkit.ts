@@ -91,7 +91,7 @@ const SERVER_CLAIMS = [
   ],
   ['(?:is|are) holding up garbage collection', holdsUpCollection],
   ['(?:is|are) still behind the others', (run, server) => listUnlearned(run, server).length > 0],
-  ['catch(?:es)? up on the (?:(\\d+) )?\\w+ that (?:it|they) missed', hasMissed],
+  ['(?:is|are) catching up on the (?:(\\d+) )?\\w+ that (?:it|they) missed', hasMissed],
   ['is elected leader', wasElected],
   ['never promised its ballot and so rejects? its accepts', hasNotPromisedLeader],
 ];

@@ -67,7 +67,7 @@ export function wasNotReported(run, value, server) {
 
 export const CONTEST_CLAIMS = [
   [
-    /^(.+) at (\S+) beats (.+) at (\S+), so S(\d) must propose \1$/,
+    /^(?:the |“(?=get))?(.+?)”? at (\S+) beats (?:the |“(?=get))?(.+?)”? at (\S+), so S(\d) must propose (?:the |“)?\1”?$/i,
     (run, value, origin, loser, lower, server) =>
       listOrigins(run, server, value).includes(origin) && beats(run, value, origin, loser, lower),
   ],

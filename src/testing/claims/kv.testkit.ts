@@ -12,7 +12,7 @@ import type { ClaimPhrase, PlaceholderValues, SentenceClaim } from './phrases.te
 /** The executed entry with its clerk, or any other text unchanged. */
 const ENTRY: readonly ClaimPhrase[] = [
   [
-    '{value} of {from}.',
+    '{from}’s request {value}.',
     (seen, { n, value, from }) =>
       seen.factsAt(n).chosen.some((choice) => decodeOperation(choice.value)?.clerk === from) &&
       seen.isChosen(n, value),
@@ -58,21 +58,21 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   ],
   'clerk.queue': [
     [
-      ['{me} has a call outstanding', ({ clerk }) => clerk.operation !== null],
-      ['{me} pauses before its next call', ({ clerk }) => clerk.operation === null],
+      ['{me} is still waiting for an answer', ({ clerk }) => clerk.operation !== null],
+      ['{me} pauses before its next request', ({ clerk }) => clerk.operation === null],
     ],
-    [[': this one is queued at position {n}.', ({ clerk }, { n }) => clerk.queue.size >= n]],
+    [[', so the new request is queued at position {n}.', ({ clerk }, { n }) => clerk.queue.size >= n]],
   ],
   'clerk.retry': [
     [
-      ['{me} has no reply from any server to {value}: ', isOutstanding],
-      ['{me} has no reply from {servers} to {value}: ', isOutstanding],
+      ['{me} has no reply from any server to its request {value}: ', isOutstanding],
+      ['{me} has no reply from {servers} to its request {value}: ', isOutstanding],
     ],
     [
       ['it retransmits', (seen) => seen.sent('request').length > 0],
       ['it tries {to}', (seen, { to }) => asksOnly(seen, [to])],
     ],
-    [[', without knowing whether the call took effect.', () => true]],
+    [[', without knowing whether the request took effect.', () => true]],
   ],
   'clerk.return': [
     [['{me} gets a reply from {from}: ', (seen, { from }) => returned(seen)?.answeredBy === from]],
@@ -102,7 +102,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'clerk.ignoreReply': [
     [
       [
-        '{me} ignores {from}’s reply: that call has already returned.',
+        '{me} ignores {from}’s reply: {me} already has an answer to that request.',
         ({ received, outcome, after, node }, { from }) =>
           received?.kind === 'reply' &&
           outcome.ended?.wire.from === from &&
@@ -136,7 +136,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'replica.pending': [
     [
       [
-        '{me} receives the request for {value} again while it is still pending: it starts no new instance.',
+        '{me} receives the request for {value} again. That request is still pending, so {me} starts no new instance.',
         (seen, { value }) =>
           seen.isSilent &&
           seen.peer.replica?.context.pending.some(({ operation }) => isCall(operation, value)) ===
@@ -192,7 +192,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'replica.fillHole': [
     [
       [
-        '{me} has applied nothing for {ms} ms: it calls Start({n}, no-op), to learn what is decided there or to fill the hole.',
+        '{me} has applied nothing for {ms} ms: it proposes a no-op in instance {n}, to learn what is decided there or to fill the hole.',
         (seen, { n, ms }) =>
           seen.peer.replica?.context.waitedMs === ms &&
           seen.applied === seen.appliedBefore &&
@@ -204,7 +204,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'service.take': [
     [
       [
-        '{me} believes it leads, so it handles {value} and will reply once it is applied.',
+        '{me} believes it leads, so it handles {value} and will reply after applying that request.',
         (seen, { value }) =>
           seen.server.leader.value === 'leading' &&
           (seen.sent('reply').length > 0 ||

@@ -36,7 +36,7 @@ const hadHole = (run, slot, server) =>
 const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).firstKept;
 
 /** A no-op must have an article, and no other value may. */
-const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|(?!no-op))(“[^”]+”|(?:get )?\\S+)';
+const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|“(?=get )|(?!no-op))(“use [^”]+”|(?<=“)get [^”]+|[^\\s“]+)”?';
 const IN_SLOT = '(?: in \\w+ (\\d+))?';
 const MESSAGE = '([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))?';
 const REJECTION = 'S(\\d) rejects (prepare|accept) (\\d[^\\s,]*)';
@@ -192,7 +192,7 @@ function findFalseHopes(run, clauses) {
         address !== winner && state && isLeading(state) && isInMinority(after, address),
     );
   return clauses.flatMap((clause) => {
-    const [, server] = ATTEMPT.exec(clause.replace('A majority promised, so ', '')) ?? [];
+    const [, server] = ATTEMPT.exec(clause.replace(/^A (majority|vote) .*, so /, '')) ?? [];
     const lacksWarning = server && !clause.endsWith('but cannot reach a majority');
     if (lacksWarning && isInMinority(after, Number(server)))
       return `“${clause}” hides that S${server} cannot reach a majority.`;
@@ -272,7 +272,7 @@ const CLAUSES = [
     pattern(`(?:A majority accepted, so )?${VALUE} is now chosen${IN_SLOT}`),
     (run, value, slot) => has(getSlot(run, slot).chosen, value),
   ],
-  [pattern(`S(\\d) learns that ${VALUE} is decided${IN_SLOT}`), hasLearned],
+  [pattern(`S(\\d) learns that ${VALUE} is chosen${IN_SLOT}`), hasLearned],
   [pattern(`S(\\d) (?:decides|catches up on) ${VALUE}${IN_SLOT}`), hasLearned],
   [
     pattern('S(\\d) catches up(?: in \\w+ \\d+)?'),
@@ -331,7 +331,7 @@ const CLAUSES = [
       run.parts.some(({ slot }) => slot - 1 === Number(used)) &&
       getLogCell(run.snapshot, Number(server), Number(used)).state !== 'untouched',
   ],
-  [pattern(`S\\d must propose ${VALUE}, which was already accepted in \\w+ (\\d+)`), isAdopted],
+  [pattern(`A vote for ${VALUE} was reported, so S\\d must propose it in \\w+ (\\d+)`), isAdopted],
   [pattern(`S\\d adopts ${VALUE} in \\w+ (\\d+)`), isAdopted],
   [
     pattern('S\\d adopts earlier votes in (\\d+) slots'),
@@ -358,6 +358,14 @@ const CLAUSES = [
   ],
   [pattern('S(\\d) replies to C(\\d)'), hasReplied],
   [
+    pattern(`S(\\d) answers C(\\d)’s ${VALUE}`),
+    (run, server, client, value) =>
+      hasReplied(run, server, client) &&
+      run.facts.calls.some(
+        (call) => call.clerk === 100 + Number(client) && formatValue(encodeOperation(call)) === value,
+      ),
+  ],
+  [
     pattern(`S(\\d) has applied ${VALUE}`),
     (run, server, value) => hasRun(run, server, '.apply', value),
   ],
@@ -381,13 +389,10 @@ const CLAUSES = [
       run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
   ],
   [
-    pattern(`${VALUE} is decided in \\w+ (\\d+), after \\w+ (\\d+)`),
-    (run, value, slot, later) =>
+    pattern(`${VALUE} fills the hole in \\w+ (\\d+)`),
+    (run, value, slot) =>
       has(run.slots[slot].learned, value) &&
-      run.parts.some(
-        ({ step }) => getSlotFacts(step.before.facts, Number(later)).learned.length > 0,
-      ) &&
-      Number(later) > Number(slot),
+      run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
   ],
   [
     pattern(`${REJECTION}, because (\\S+) is higher`),
@@ -484,17 +489,31 @@ function hasForgotten(run, server, min, last) {
   return areAllDone && getMin(run, server) === Number(min) && Number(last) === min - 1;
 }
 
-/** The clauses of a sentence that has two, or of a subject with several verbs, each as a sentence of its own. */
+/** A predicate that two servers share, and the same for one of them. */
+const SINGULARS = {
+  'are each elected': 'is elected',
+  'catch up': 'catches up',
+  decide: 'decides',
+  reject: 'rejects',
+  reply: 'replies',
+};
+const SHARED_PREDICATE = new RegExp(`^(S\\d) and (S\\d) (${Object.keys(SINGULARS).join('|')}) (.+)`);
+
+/** The beginning of a second object, which shares the first one's verb. */
+const OBJECT = '(?:to C|that |in (?:slot|instance)|(?:prepare|accept) \\d|(?:“get |a |the )?\\S+ in (?:slot|instance))';
+const SECOND_PREDICATE = new RegExp(
+  `(?: and|,) (?=[a-z]\\w*s |is (?:elected|pre)|${OBJECT})(?<!crashes and )`,
+);
+
+/** The clauses of a sentence that has two, or of several subjects, verbs or objects, each as a sentence of its own. */
 function splitSentence(sentence) {
+  const [, one, other, plural, rest] = SHARED_PREDICATE.exec(sentence) ?? [];
+  if (plural) return [one, other].map((server) => `${server} ${SINGULARS[plural]} ${rest}`);
   return sentence.split(', and ').flatMap((clause) => {
-    const [first, ...others] = clause.split(
-      /(?: and|,) (?=[a-z]\w*s |is (?:elected|pre)|to C|(?:get |a )?\S+ in slot)(?<!crashes and )/,
-    );
-    const [subject, verb] = first.split(' ');
-    const complete = (rest) =>
-      /^(to C|(get |a )?\S+ in slot)/.test(rest)
-        ? `${subject} ${verb} ${rest}`
-        : `${subject} ${rest}`;
+    const [first, ...others] = clause.split(SECOND_PREDICATE);
+    const [subject, verb] = /^(\S+) (catches up|\S+)/.exec(first).slice(1);
+    const isObject = (part) => new RegExp(`^${OBJECT}`).test(part);
+    const complete = (part) => (isObject(part) ? `${subject} ${verb} ${part}` : `${subject} ${part}`);
     return [first.replace(/^the /, 'The '), ...others.map(complete)];
   });
 }

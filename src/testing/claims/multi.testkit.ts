@@ -3,7 +3,6 @@ import type { MultiServerState } from '#protocols/multi/adapter/types';
 import type { LeaderProposal } from '#protocols/multi/index';
 import type { MultiRuleId } from '#protocols/multi/ruleDescriptions';
 import { compareBallots } from '#protocols/shared/ballot';
-import { NO_OP } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
 import { ballot as ballotOf } from '../protocols/shared/ballot.testkit';
 import {
@@ -23,25 +22,25 @@ import {
 /** The claims made by each description of a Multi-Paxos rule. */
 export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'acceptor.adopt': [
-    [['{me} promises {ballot} for every slot: ', (seen, { ballot }) => follows(seen, ballot)]],
+    [['{me} promises {ballot} for every slot', (seen, { ballot }) => follows(seen, ballot)]],
     [
       [
-        'it is higher than its previous promise, {held}. ',
+        ', above its previous promise, {held}. ',
         (seen, { held }) => isBallotNamed(seen.serverBefore.acceptor.context.ballot, held),
       ],
       [
-        'it had promised nothing before. ',
+        ': it had promised nothing before. ',
         (seen) => seen.before.facts.followed[seen.node - 1] === null,
       ],
       [
-        'it has lost its earlier promise. ',
+        ': it has lost its earlier promise. ',
         (seen) => seen.before.facts.followed[seen.node - 1] !== null,
       ],
     ],
     [
-      ['It reports no accepted values.', (seen) => votesOf(seen) === 0],
-      ['It reports {n} accepted value.', (seen, { n }) => n === 1 && votesOf(seen) === 1],
-      ['It reports {n} accepted values.', (seen, { n }) => n > 1 && votesOf(seen) === n],
+      ['{me} reports no accepted values.', (seen) => votesOf(seen) === 0],
+      ['{me} reports {n} accepted value.', (seen, { n }) => n === 1 && votesOf(seen) === 1],
+      ['{me} reports {n} accepted values.', (seen, { n }) => n > 1 && votesOf(seen) === n],
     ],
   ],
   'acceptor.promiseAgain': [
@@ -89,7 +88,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'acceptor.refuseP2A': [
     [
       [
-        '{me} does not accept slot {slot} at {ballot}',
+        '{me} rejects the accept for slot {slot} at {ballot}',
         ({ received }, { slot, ballot }) =>
           received?.kind !== 'p2a' ||
           (received.slot === slot && isBallotNamed(received.ballot, ballot)),
@@ -104,11 +103,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
           compareBallots(ballotOf(held), seen.received.ballot) > 0,
       ],
       [
-        ': it has not promised that ballot, and its current promise is {held}.',
+        ': it has promised only {held}, not that ballot.',
         (seen, { held }) => follows(seen, held),
       ],
       [
-        ': it has not promised that ballot, and its current promise is none.',
+        ': it has promised no ballot.',
         ({ server }) => server.acceptor.context.ballot === null,
       ],
     ],
@@ -135,7 +134,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ' since its last check: after one more miss it starts an election.',
+        ' since the last check. After one more silent check, {me} starts an election.',
         ({ server, serverBefore, isSilent }) =>
           !serverBefore.leader.context.heard && server.leader.value === 'following' && isSilent,
       ],
@@ -177,10 +176,6 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       ['', ({ size }) => size === 1],
       ['.', () => true],
-      [
-        ', above {seen}, the highest ballot it has seen.',
-        ({ serverBefore }, { seen }) => isBallotNamed(serverBefore.leader.context.seen, seen),
-      ],
     ],
   ],
   'leader.askAgain': [
@@ -214,7 +209,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.stepDown': [
     [
       [
-        '{me} abandons {ballot}: it is preempted, because {from} reports the higher ballot {held}.',
+        '{from} reports the higher ballot {held}, so {me} is preempted and abandons {ballot}.',
         (seen, { ballot, from, held }) =>
           isBallotNamed(seen.serverBefore.leader.context.ballot, ballot) &&
           !['leading', 'electing'].includes(seen.server.leader.value) &&
@@ -298,15 +293,15 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.countUnled': [
     [
       [
-        '{me} learns that {from} still has a leader, so its pre-vote is denied.',
+        '{from} still has a leader, so {me} does not get that pre-vote.',
         ({ received }) => received?.kind === 'pre-vote-reply' && received.isLed,
       ],
       [
-        '{me} ignores the pre-vote from {from}: it arrives too late.',
+        '{me} ignores {from}’s pre-vote, which arrives too late.',
         (seen) => hearsUnled(seen) && unledCounted(seen.server) <= unledCounted(seen.serverBefore),
       ],
       [
-        '{me} counts that {from} has not heard from a leader either',
+        '{from} has not heard from a leader either, so {me} counts that pre-vote',
         (seen, { from }) => hearsUnled(seen) && isCountedUnled(seen, from),
       ],
     ],
@@ -335,13 +330,13 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ),
     [
       [
-        ': it is a rejection, because {from} had promised {held}.',
+        ': {from} rejected that ballot, having promised {held}.',
         ({ received }, { held }) =>
           received?.kind === 'p1b' &&
           isBallotNamed(received.promised, held) &&
           !isBallotNamed(received.ballot, held),
       ],
-      [': it is stale, because {me} has abandoned that ballot.', (seen) => !runsWith(seen)],
+      [': {me} has abandoned that ballot.', (seen) => !runsWith(seen)],
       [
         ': {from} has already been counted.',
         (seen, { from }) =>
@@ -360,13 +355,13 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        '{n} of {all}, a majority, promised that ballot. ',
+        'it has promises from {n} of {all} servers, a majority. ',
         (seen, stated) => isMajority(seen, stated) && promisers(seen).length >= stated.n,
       ],
     ],
     [
       [
-        'It has no open slots; the next command goes to slot {slot}.',
+        'The next command goes to slot {slot}.',
         ({ server }, { slot }) =>
           server.leader.context.nextSlot === slot && server.leader.context.proposals.size === 0,
       ],
@@ -383,7 +378,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.adopt': [
     [
       [
-        '{me} must propose {value} in slot {slot}, now with {ballot}: it was accepted at {earlier}, the highest ballot reported, and may be chosen.',
+        '{me} must propose {value} in slot {slot}, now with {ballot}: that value has the highest-ballot vote reported, at {earlier}, and may be chosen.',
         (seen, { value, slot, ballot, earlier }) =>
           asks(seen, slot, value, ballot) &&
           highestVote(seen, slot) !== null &&
@@ -396,7 +391,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       [
         '{me} proposes a no-op in slot {slot}: its majority reports no accepted value there, and nothing after a hole can be applied.',
-        (seen, { slot }) => asks(seen, slot, NO_OP) && highestVote(seen, slot) === null,
+        (seen, { slot }) => asks(seen, slot, 'a no-op') && highestVote(seen, slot) === null,
       ],
     ],
   ],
@@ -419,13 +414,13 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        'it is decided in slot {slot} already.',
+        'that request is decided in slot {slot} already.',
         ({ server }, { slot }) =>
           slot <= server.learner.context.executed ||
           getAt(server.learner.context.decided, slot) !== undefined,
       ],
       [
-        'it is proposed in slot {slot} already.',
+        'that request is proposed in slot {slot} already.',
         (seen, { slot }) =>
           proposalAt(seen, slot) !== undefined &&
           getAt(seen.server.learner.context.decided, slot) === undefined,
@@ -451,11 +446,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.countVote': [
     [
       [
-        '{me} counts that it accepted slot {slot} at {ballot}',
+        '{me} counts its own vote in slot {slot} at {ballot}',
         (seen, { slot, ballot }) => seen.votersOf(slot, ballot).includes(seen.node),
       ],
       [
-        '{me} counts that {from} accepted slot {slot} at {ballot}',
+        '{me} counts {from}’s vote in slot {slot} at {ballot}',
         (seen, { from, slot, ballot }) =>
           from !== seen.node && seen.votersOf(slot, ballot).includes(from),
       ],
@@ -465,7 +460,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.decide': [
     [
       [
-        '{me} now knows that {n} of {all}, a majority, accepted {value} in slot {slot} at {ballot}: it is decided.',
+        '{me} has votes for {value} in slot {slot} at {ballot} from {n} of {all} servers, a majority. {me} decides that value.',
         (seen, stated) =>
           isMajority(seen, stated) &&
           seen.votersOf(stated.slot, stated.ballot, stated.value).length >= stated.n &&
@@ -486,9 +481,9 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ({ received }, _, { slot }) => received?.kind === 'p2b' && received.slot === slot,
     ),
     [
-      [': it answers {ballot}, which {me} has abandoned.', (seen) => !runsWith(seen)],
+      [': that reply is for {ballot}, which {me} has abandoned.', (seen) => !runsWith(seen)],
       [
-        ': it answers the accept of {ballot}, but the current ballot is {seen}.',
+        ': that reply is for {ballot}, but {me}’s ballot is now {seen}.',
         ({ server, received }, { ballot, seen }) =>
           isBallotNamed(server.leader.context.ballot, seen) &&
           received?.kind === 'p2b' &&
@@ -518,11 +513,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        '{from} replied that it has promised only {held}, so it cannot accept.',
+        '{from} replied that it has promised only {held}, and so cannot vote.',
         (seen, { held }) => answered(seen, held),
       ],
       [
-        '{from} replied that it has promised no ballot, so it cannot accept.',
+        '{from} replied that it has promised no ballot, and so cannot vote.',
         (seen) => answered(seen, '–'),
       ],
     ],
@@ -590,6 +585,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
   ],
   'leader.teach': [
+    [['{from} reported that it is behind, so ', lacks]],
     [
       [
         '{me} tells {to} what is decided in ',
@@ -597,15 +593,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ],
     ],
     [
-      ['slot {slot}: ', (seen, { slot }) => teaches(seen, slot, slot)],
+      ['slot {slot}.', (seen, { slot }) => teaches(seen, slot, slot)],
       [
-        'slots {first} to {last}: ',
+        'slots {first} to {last}.',
         (seen, { first, last }) => first < last && teaches(seen, first, last),
       ],
-    ],
-    [
-      ['{from} reported that it had not applied it.', lacks],
-      ['{from} reported that it had not applied them.', lacks],
     ],
   ],
 
@@ -639,8 +631,9 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       ['.', () => true],
       [
-        ': {from} says so, and {me} accepted it in that ballot.',
-        (seen, { from }) => sender(seen) === from && seen.received?.kind !== 'decision',
+        ': {from} says so, and {me} accepted that value in {from}’s ballot.',
+        (seen, { from }) => sender(seen) === from &&
+ seen.received?.kind !== 'decision' && seen.received?.ballot.server === from,
       ],
       [
         ': {from} sent the decision.',

@@ -8,9 +8,10 @@ import type { MultiServerState } from '#protocols/multi/adapter/types';
 import type { MultiRecords } from '#protocols/multi/slots';
 import { getKvState, getServerData } from '#protocols/registry/serverQueries';
 import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
-import { type ClerkContext, formatOperation } from '#protocols/shared/kv/index';
+import { type ClerkContext, decodeOperation, formatOperation } from '#protocols/shared/kv/index';
 import { majoritySize } from '#protocols/shared/quorum';
 import { formatShortValue } from '#protocols/shared/ruleText';
+import { NO_OP } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
@@ -191,6 +192,11 @@ export const isBallotNamed = (ballot: Ballot | null | undefined, written: string
 export const isBallotNameHigher = (a: string, b: string): boolean =>
   compareBallots(ballotOrNone(a), ballotOrNone(b)) > 0;
 
-/** Whether a value, plain text or an operation, is displayed as `written`. */
-export const isValueShownAs = (value: string | null | undefined, written: string): boolean =>
-  typeof value === 'string' && [formatShortValue(value), formatOperation(value)].includes(written);
+/** Whether a sentence names a value as `written`: a no-op with an article, a Get in quotes, or a Get's plain result. */
+export function isValueShownAs(value: string | null | undefined, written: string): boolean {
+  if (typeof value !== 'string') return false;
+  if (value === NO_OP) return /^(?:the|a) no-op$/.test(written);
+  const operation = formatOperation(value);
+  const name = decodeOperation(value)?.op === 'get' ? `“${operation}”` : operation;
+  return [formatShortValue(value), name].includes(written);
+}

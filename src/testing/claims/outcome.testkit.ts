@@ -98,7 +98,7 @@ function checkRelease(run, name, slot, check) {
   return check({ ...message, sent, hasDecided });
 }
 
-const REPLIES = { 'still promised': 'promise', 'still accepted': 'accepted', rejected: 'reject' };
+const REPLIES = { 'still promised': 'promise', 'still voted in': 'accepted', rejected: 'reject' };
 
 const getMin = (run, server) => getLogProgress(run.snapshot, server).firstKept;
 const listServers = ({ world }) => world.nodes.map(({ address }) => address);
@@ -214,8 +214,7 @@ function adopted(run, name, value, slot, source) {
   );
 }
 
-const hasFreedSlots = (run, value, name, names, slots) =>
-  inOrder(chosen(run, value)) &&
+const hasFreedSlots = (run, name, names, slots) =>
   !listSlots(slots).some((slot) => toAddresses(name).some((one) => lacks(run, one, slot))) &&
   (names ? toAddresses(names) : listServers(run)).every(
     (one) => getMin(run, one) > listSlots(slots).at(-1),
@@ -324,7 +323,7 @@ const isPromisedBy =
 const PLACEHOLDERS = {
   NODES: '((?:[SC]\\d(?:, | and )?)+)',
   NODE: '([SC]\\d)',
-  VALUE: '(?:(?:a|the) (?=no-op))?(“[^”]+”|(?:get )?[^\\s,:’]+)',
+  VALUE: '(?:(?:a|the) (?=no-op)|“(?=get )|(?!no-op))(“use [^”]+”|(?<=“)get [^”]+|[^\\s,:’“]+)”?',
   SLOTS: '(?:instance|slot)s? (\\d+(?:(?:, | and | to )\\d+)*)',
   ' WHERE': '(?: in (?:instance|slot) (\\d+))?',
   BALLOT: '(\\d+(?:\\.S\\d)?)',
@@ -338,7 +337,7 @@ const PLACEHOLDERS = {
 };
 
 const SLOT_CLAIMS = {
-  'NODE (?:wanted VALUE, but )?had to adopt VALUE WHERE from SOURCE(?:: \\3 at BALLOT beats VALUE at BALLOT)?':
+  'NODE (?:wanted VALUE, but )?had to adopt VALUE WHERE from SOURCE(?:: (?:the |“)?\\3”? at BALLOT beats VALUE at BALLOT)?':
     (run, name, wanted, value, slot, source, origin, loser, lower) =>
       inOrder(adopted(run, name, value, slot, source)) &&
       (!wanted || hasWanted(run, name, wanted)) &&
@@ -382,6 +381,12 @@ const SLOT_CLAIMS = {
   'VALUE is decided in SLOTS, but SLOTS IS still (?:a hole|holes)': (run, value, slot, holes) =>
     holds(run, slot, value) &&
     listSlots(holes).every((hole) => hole < slot && run.slots[hole].learned.length === 0),
+  'SLOTS IS still (?:a hole|holes)': (run, holes) =>
+    listSlots(holes).every(
+      (hole) =>
+        run.slots[hole].learned.length === 0 &&
+        run.slots.slice(hole).some(({ learned }) => learned.length > 0),
+    ),
   'VALUE was chosen first, in SLOTS, but had to wait for VALUE in SLOTS': (
     run,
     early,
@@ -411,7 +416,7 @@ const SLOT_CLAIMS = {
       );
     },
   'SLOTS hold (.+), in that order': (run, slots, values) =>
-    listSlots(slots).every((slot, i) => holds(run, slot, values.split(/, | and /)[i])),
+    listSlots(slots).every((slot, i) => holds(run, slot, values.split(/, | and /)[i].replace(/^a (?=no-op)|^“(get .+)”$/, '$1'))),
   'a majority accepted VALUE, but never in the same ballot, so VALUE could still be chosen': (
     run,
     loser,
@@ -426,7 +431,7 @@ const SLOT_CLAIMS = {
       );
     }),
   'VALUE was chosen WHERE instead of VALUE': hasBeaten,
-  'NODE wanted VALUE, but learned from NODE that VALUE was decided WHERE': (
+  'NODE wanted VALUE, but learned from NODE that VALUE was chosen WHERE': (
     run,
     name,
     loser,
@@ -445,7 +450,7 @@ const SLOT_CLAIMS = {
         new Set(proposed.filter((one) => ![choice.value, 'no-op'].includes(one))).size ===
           Number(count),
     ),
-  'VALUE was chosen WHERE, because \\1 at BALLOT beats VALUE at BALLOT': (
+  'VALUE was chosen WHERE, because (?:the |“)?\\1”? at BALLOT beats VALUE at BALLOT': (
     run,
     value,
     slot,
@@ -460,15 +465,19 @@ const SLOT_CLAIMS = {
     name,
     loser,
   ) => hasBeaten(run, value, slot, loser) && wasNotReported(run, loser, toAddress(name)),
-  'VALUE was chosen WHERE, because its ballot BALLOT is higher than VALUE’s BALLOT': (
+  'VALUE was chosen WHERE, because ballot BALLOT preempted BALLOT before any server accepted VALUE': (
     run,
     value,
     slot,
     higher,
-    loser,
     lower,
+    loser,
   ) =>
-    hasBeaten(run, value, slot, loser) &&
+    listCandidates(run, slot).some(
+      (one) =>
+        hasBeaten(run, value, one.slot, loser) &&
+        !one.ballots.some((votes) => is(votes, loser) && votes.acceptors.length > 0),
+    ) &&
     inOrder(
       chosen(
         run,
@@ -531,7 +540,7 @@ const LATE_MESSAGE_CLAIMS = {
     ),
   'NODE answered with the decision WHERE': (run, name, slot) =>
     checkRelease(run, name, slot, (one) => one.sent.includes('decided')),
-  'NODE (still promised|still accepted|rejected) BALLOT WHERE': (run, name, verb, ballot, slot) =>
+  'NODE (still promised|still voted in|rejected) ballot BALLOT WHERE': (run, name, verb, ballot, slot) =>
     checkRelease(
       run,
       name,
@@ -600,6 +609,8 @@ const RECOVERY_CLAIMS = {
       sent(run, name, 'prepare', (one) => (slot ? isIn(one, slot) : one.coversAllSlots)),
     ),
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
+  'NODE leads now, but NODE believes that it leads too': (run, name, rival) =>
+    leads(run, name) && reachesMajority(run, toAddress(name)) && leads(run, rival) && name !== rival,
   'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
     isSecondLeader(run, name, limit) && wasElectedBeforeLatestAction(run, name),
   'NODE won the latest election(?:, but NODE still believes that it leads)?': (run, name, rival) =>
@@ -640,9 +651,9 @@ const RECOVERY_CLAIMS = {
   ) =>
     forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))) &&
     (!isFreed || listServers(run).every((one) => getMin(run, one) > listSlots(slots).at(-1))),
-  'NODE has caught up on SLOTS: it learned VALUE from NODE': (run, name, slots, value, teller) =>
+  'NODE has caught up on SLOTS: it learned (?:the values|VALUE) from NODE': (run, name, slots, value, teller) =>
     inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
-    (value === 'them' || holds(run, slots, value)),
+    (!value || holds(run, slots, value)),
   'NODE has caught up on SLOTS: it ran (?:a round|rounds) of its own(?:, and adopted VALUE from NODE’s promise)?':
     (run, name, slots, value, reporter) =>
       inOrder(caughtUp(run, name, listSlots(slots), reporter, true)) &&
@@ -654,11 +665,7 @@ const RECOVERY_CLAIMS = {
       listSlots(slots).every(
         (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
       ),
-  'VALUE was chosen, and with NODES caught up, (?:all servers|NODES) HAS forgotten SLOTS':
-    hasFreedSlots,
-  'Min had to wait for NODES to catch up, but with VALUE chosen, (?:all servers|NODES) HAS forgotten SLOTS':
-    (run, name, value, names, slots) =>
-      listSlots(slots).length > 1 && hasFreedSlots(run, value, name, names, slots),
+  'now that NODES HAS caught up, (?:all servers|NODES) HAS forgotten SLOTS': hasFreedSlots,
   'NODES have caught up on the \\w+ that they missed': (run, names) =>
     forAll(names, (one) =>
       run.slots.every(
@@ -676,15 +683,8 @@ const RECOVERY_CLAIMS = {
             inOrder(chosen(run, value, slot), caughtUp(run, `S${one}`, [slot])),
         ),
     ),
-  'NODE has yet to learn SLOTS(?:, and NODE has yet to learn SLOTS)?WAITING': (
-    run,
-    name,
-    slots,
-    other,
-    otherSlots = '',
-  ) =>
-    listSlots(slots).every((slot) => lacks(run, toAddress(name), slot)) &&
-    listSlots(otherSlots).every((slot) => lacks(run, toAddress(other), slot)),
+  'NODES HAS yet to learn the values? of SLOTSWAITING': (run, names, slots) =>
+    forAll(names, (one) => listSlots(slots).every((slot) => lacks(run, one, slot))),
   'NODES are still behind the othersWAITING': (run, names) =>
     forAll(names, (one) => lacksAny(run, one)),
   'a majority still got VALUE chosen, but SLOTS cannot be forgotten without NODES': (
@@ -698,7 +698,7 @@ const RECOVERY_CLAIMS = {
     listServers(run).every(
       (one) => !reachesMajority(run, one) || getMin(run, one) <= listSlots(slots)[0],
     ),
-  'NODES HAS forgotten SLOTS, but NODE keeps it until it hears that all are done': (
+  'NODES HAS forgotten SLOTS, but NODE has not heard that all are done, and keeps it': (
     run,
     names,
     slot,
@@ -711,6 +711,11 @@ const RECOVERY_CLAIMS = {
 const wasServedOnce = (run, client, server, value) =>
   inOrder(retried(run, client), answered(run, server, client)) &&
   wasAppliedOnce(run, value, toAddresses(server));
+
+function hasReturned(run, client, value = 'nothing') {
+  const { op, returnedAt, result } = getLastCall(run, toAddress(client));
+  return op === 'get' && returnedAt !== null && formatValue(result) === value;
+}
 
 const ANSWER_CLAIMS = {
   'NODE retried, and NODE answered': (run, client, server) =>
@@ -739,24 +744,29 @@ const ANSWER_CLAIMS = {
     fired(run, toAddress(server), /duplicate/).some(
       ({ because }) => formatValue(because.operation) === value,
     ),
-  'NODE’s Get (?:returned (.+)|found nothing)'(run, name, value = 'nothing') {
-    const { op, returnedAt, result } = getLastCall(run, toAddress(name));
-    return op === 'get' && returnedAt !== null && formatValue(result) === value;
+  'NODE’s Get (?:returned (.+)|found nothing)': hasReturned,
+  'NODE’s Get was chosen earlier, and (?:returned (.+)|found nothing)'(run, name, value) {
+    const get = encodeOperation(getLastCall(run, toAddress(name)));
+    const wasChosenInTime = (at) => hasMajority(run.record.snapshotAt(at));
+    return hasReturned(run, name, value) && chosen(run, formatValue(get)).some(wasChosenInTime);
   },
+  'NODE answered NODE’s Get, which (?:returned (.+)|found nothing)': (run, server, client, value) =>
+    inOrder(answered(run, server, client)) && hasReturned(run, client, value),
   'NODES IS still waiting': (run, names) =>
     forAll(names, (client) => getLastCall(run, client).returnedAt === null),
   'NODE answered NODE’s request VALUE': (run, server, client, value) =>
     inOrder(answered(run, server, client)) &&
     formatValue(encodeOperation(getLastCall(run, toAddress(client)))) === value,
-  'VALUE is not chosen(?:, and its proposer NODE is down)?': (run, value, name) =>
-    !inOrder(chosen(run, value)) && (!name || !isUp(run, toAddress(name))),
-  'VALUE is chosen in (?:ballot|both ballots,) BALLOT(?: and BALLOT)?': (
+  'VALUE is not chosen WHERE(?:, and its proposer NODE is down)?': (run, value, slot, name) =>
+    !inOrder(chosen(run, value, slot)) && (!name || !isUp(run, toAddress(name))),
+  'VALUE is chosen WHERE,? in (?:ballot|both ballots,) BALLOT(?: and BALLOT)?': (
     run,
     value,
+    slot,
     first,
     second = first,
   ) =>
-    inOrder(...[first, second].map((ballot) => chosen(run, value, undefined, isInBallot(ballot)))),
+    inOrder(...[first, second].map((ballot) => chosen(run, value, slot, isInBallot(ballot)))),
 };
 
 /** A message that was only delayed does not count. */
@@ -771,7 +781,7 @@ const hasLostPhaseMessage = (run) =>
 const isMajoritySize = (run, size) => Number(size) === Math.floor(run.world.nodes.length / 2) + 1;
 
 const FAULT_CLAIMS = {
-  'NODE got VALUE decided (with|without) the delayed (prepare|promise|accept|vote)'(
+  'NODE got VALUE chosen (with|without) the delayed (prepare|promise|accept|vote)'(
     run,
     name,
     value,
@@ -798,18 +808,18 @@ const FAULT_CLAIMS = {
         ),
       chosen(run, value, undefined, isInBallot(ballot)),
     ),
-  'NODE sent its accept again, and got VALUE decided': (run, name, value) =>
+  'NODE sent its accept again, and got VALUE chosen': (run, name, value) =>
     inOrder(
       sent(run, name, 'accept', (one) => isRetry(one) && is(one.values[0], value)),
       decided(run, value),
     ),
-  'NODE tried again with ballot BALLOT, and got VALUE decided': (run, name, ballot, value) =>
+  'NODE tried again with ballot BALLOT, and got VALUE chosen': (run, name, ballot, value) =>
     inOrder(
       sent(run, name, 'prepare', (one) => !isInBallot(ballot)(one)),
       sent(run, name, 'prepare', isInBallot(ballot)),
       decided(run, value),
     ),
-  'a lost (.+) does no harm, because the next one repeats it'(run, name) {
+  'a lost “?(.+?)(?:” message)? does no harm, because the next one repeats it'(run, name) {
     const lost = run.messages[run.last.event.wire - 1];
     return lost.name === name && lost.fate === 'dropped' && /heartbeat/.test(lost.category);
   },
@@ -871,8 +881,7 @@ const FAULT_CLAIMS = {
         (one) => isPromisedBy(run, promisers)(one) && isVotedBy(voters)(one),
       ),
     ),
-  'no server can reach the (\\d) needed for a majority: .+': (run, size) =>
-    !hasMajority(run) && isMajoritySize(run, size),
+  'no server can reach a majority: .+': (run) => !hasMajority(run),
   '(each|the largest) side has (\\d) of \\d servers, and a majority is (\\d)'(
     run,
     which,
@@ -919,7 +928,7 @@ const CLAIMS = [
 
 /** Only a value may begin a sentence without a capital. */
 const LACKS_CAPITAL =
-  /^(one|once|the|a|another|no|no-ops|nothing|every|followers|instances?|slots?) /;
+  /^(one|once|the|a|another|no|now|no-ops|nothing|every|followers|instances?|slots?) /;
 
 /** Says of each sentence of a resting caption if it is false, or if no claim covers it. */
 export function findFalseSentences(caption, run) {

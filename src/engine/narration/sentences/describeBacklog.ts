@@ -1,9 +1,9 @@
 import { encodeOperation } from '#protocols/shared/kv/index';
 import { formatAnswer } from '#protocols/shared/kv/ruleDescriptions';
-import { formatValue } from '#protocols/shared/ruleText';
+import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { countRequests } from '../../history/traceQueries';
-import { formatClerkCall } from '../../snapshot/keyValue';
 import { countQueuedCalls, getQueueLength } from '../../snapshot/queuedCalls';
 import type { RunSource } from '../facts/recentEvents';
 
@@ -11,29 +11,29 @@ import type { RunSource } from '../facts/recentEvents';
  * The caption of a routine request that has others queued behind it. Null if none is queued.
  * The first explains the queue, and each later one tells the answer that has let its request go.
  */
-export function describeBacklog(source: RunSource): string | null {
+export function describeBacklog(source: RunSource): PhraseOrString | null {
   const { world, facts } = source.snapshot;
   const [client, otherClient] = world.clerks.filter((clerk) => getQueueLength(clerk) > 0);
   if (!client) return null;
   const queued = `${countQueuedCalls(world)} more queued${otherClient ? ' in all' : ''}`;
   const turn = describeTurn(source);
-  if (turn) return `${turn}, with ${queued}.`;
+  if (turn) return phrase`${turn}, with ${queued}.`;
   if (otherClient) return `Each client sends one request at a time, with ${queued}.`;
 
   const name = formatAddress(client.address);
   const latest = facts.calls.findLast(({ clerk }) => clerk === client.address);
   return latest
-    ? `${name} sends one request at a time: now ${formatClerkCall(latest)}, with ${queued}.`
+    ? phrase`${name} sends one request at a time: now ${nameValue(encodeOperation(latest))}, with ${queued}.`
     : `${name} pauses before its first request, with ${queued}.`;
 }
 
 /** Null unless the latest request has waited in a queue for the answer to the one before it. */
-function describeTurn({ trace, records, eventIndex, snapshot }: RunSource): string | null {
+function describeTurn({ trace, records, eventIndex, snapshot }: RunSource): PhraseOrString | null {
   const request = trace.requests[countRequests(trace, eventIndex) - 1];
   if (!request?.call || records.eventAt(request.eventIndex)?.type === 'call') return null;
   const { clerk, id } = request.call;
   const previous = snapshot.facts.calls.findLast((one) => one.clerk === clerk && one.id === id - 1);
   if (!previous) return null;
   const answer = formatAnswer(encodeOperation(previous), previous.result);
-  return `${formatAddress(clerk)}’s ${answer}. It sends ${formatValue(request.value)}`;
+  return phrase`${formatAddress(clerk)}’s ${answer}. ${formatAddress(clerk)} sends ${nameValue(request.value)}`;
 }

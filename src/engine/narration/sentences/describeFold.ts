@@ -27,8 +27,8 @@ export function describeFold({ parts }: Milestone, source: RunSource): Statement
   const slots = otherCount === undefined ? `${count} ${position}s` : `${position}s`;
   const predicate =
     servers.length === 1
-      ? `catches up on the ${slots} that it missed`
-      : `catch up on the ${slots} that they missed`;
+      ? `is catching up on the ${slots} that it missed`
+      : `are catching up on the ${slots} that they missed`;
   const leader = parts.find(({ kind }) => kind === 'elected')?.step.outcome.node ?? null;
   return cite(
     `${describeSubject(servers, leader)} ${predicate}.`,

@@ -1,11 +1,14 @@
-import { type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phrase';
+import { formatServers } from '#protocols/shared/ruleText';
+import { sort } from 'd3-array';
+import { listNamedValues, type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phrase';
+import { NO_OP } from '#protocols/shared/value';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { findHighestVote, isAdopted } from '../facts/adoptionFacts';
 import { joinEvidence, type Statement } from '../facts/evidence';
 import { findNotableMove } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { isUndecided } from '../facts/slotFacts';
-import type { MilestonePart } from '../stops/milestoneParts';
+import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { summarizeEvent } from './eventSummary';
 import { describeFact } from './factWords';
@@ -17,9 +20,8 @@ import {
   isVainAttempt,
   type Wording,
 } from './milestoneWords';
-import { countArticles } from './nameValue';
 import { describeSummaryItem } from './narrator';
-import { toSentence } from './toSentence';
+import { countWords, toSentence } from './toSentence';
 
 /** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
 const MAX_WORDS = 14;
@@ -54,7 +56,7 @@ export function explainMilestone(milestone: Milestone, source: RunSource): State
   const beginsPhase2 = first.kind === 'accept' && !isVainAttempt(first);
   const vote = beginsPhase2 ? findHighestVote(source, first.step.eventIndex) : null;
   const { text, told, tellsOfCopy }: Summary = vote
-    ? { text: `${renderPhrase(describeFact(vote, source.snapshot.protocol))}.`, told: [first] }
+    ? { text: toSentence(describeFact(vote, source.snapshot.protocol)), told: [first] }
     : summarize(milestone);
   const evidence = told
     .map((part) => getPartEvidence(part, source, milestone.parts))
@@ -65,7 +67,9 @@ export function explainMilestone(milestone: Milestone, source: RunSource): State
   };
 }
 
-const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;
+/** The number of times that a text names a no-op, each of which brings an article. */
+const countArticles = (text: PhraseOrString): number =>
+  listNamedValues(text).filter((value) => value === NO_OP).length;
 
 /** Leaves out an attempt in a minority beside one that can win, and a reply to a client that has its answer. */
 function selectNews(parts: readonly MilestonePart[]): readonly MilestonePart[] {
@@ -96,7 +100,8 @@ function addSecondPart(
 ): Summary | null {
   // A routine forgetting is plain from the log.
   for (const other of parts.filter((part) => part !== main && part.kind !== 'min')) {
-    const pair = join(first, getWording(other, parts), other.kind === main.kind);
+    const second = getWording(other, parts);
+    const pair = second && (leadsTo(other, main) ? join(second, first) : join(first, second));
     if (!pair) continue;
     const hasReason = main.kind === 'rejected' || other.kind === 'rejected';
     const fits = hasReason
@@ -137,12 +142,29 @@ export function findMainPart(all: readonly MilestonePart[]): MilestonePart {
   return moves.find(({ step }) => step.eventIndex === notable?.eventIndex) ?? first;
 }
 
-/** Null if either part needs a sentence of its own. */
-function join(first: Wording, second: Wording | null, areAlike: boolean): PhraseOrString | null {
-  if (!first.brief || !second?.brief) return null;
-  const hasSameSubject = first.subject !== undefined && first.subject === second.subject;
-  const rest = (areAlike && first.object && second.object) || second.predicate;
-  if (hasSameSubject && rest) return phrase`${first.brief} and ${rest}`;
+/** The steps of a round, each of which is a cause of the later ones. */
+const ROUND_STEPS: readonly MilestoneKind[] = ['prepare', 'elected', 'accept', 'chosen', 'decided'];
+
+/** Whether one part is an earlier step of the other's round. A sentence tells a cause before its effect. */
+function leadsTo(cause: MilestonePart, effect: MilestonePart): boolean {
+  const rank = ROUND_STEPS.indexOf(cause.kind);
+  const isEarlierStep = rank >= 0 && rank < ROUND_STEPS.indexOf(effect.kind);
+  const isInTime = cause.step.eventIndex <= effect.step.eventIndex;
+  return isEarlierStep && isInTime && cause.slot === effect.slot;
+}
+
+/** One clause for two parts, which repeats no subject, verb or predicate. Null if either part needs a sentence of its own. */
+function join(first: Wording, second: Wording): PhraseOrString | null {
+  if (!first.brief || !second.brief) return null;
+  const { subject, verb } = first;
+  const hasSameVerb = verb !== undefined && verb === second.verb;
+  if (subject === undefined || second.subject === undefined)
+    return phrase`${first.brief}, and ${second.brief}`;
+  if (subject === second.subject) {
+    const rest = (hasSameVerb && second.object) || second.predicate;
+    if (rest) return phrase`${first.brief} and ${rest}`;
+  } else if (hasSameVerb && first.plural && first.topic === second.topic)
+    return phrase`${formatServers(sort([subject, second.subject]))} ${first.plural}`;
   return phrase`${first.brief}, and ${second.brief}`;
 }
 

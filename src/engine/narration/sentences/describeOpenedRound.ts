@@ -1,12 +1,13 @@
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatServers, formatValue } from '#protocols/shared/ruleText';
+import { formatServers, nameNewValue } from '#protocols/shared/ruleText';
 import type { ServerStanding } from '../../history/slotTrace';
 import { getProtocolLabels } from '../../snapshot/protocolLabels';
 import { findSlotDecision } from '../facts/firstDecisions';
 import type { OpenedRound } from '../facts/pictures';
 import type { RunSource } from '../facts/recentEvents';
+import { toSentence } from './toSentence';
 
 /** The caption after a click on a slot: what came of that round, and of its slot since. */
 export function describeOpenedRound(
@@ -17,10 +18,10 @@ export function describeOpenedRound(
   const { chosen } = getSlotFacts(snapshot.facts, slot);
   const [first] = chosen;
   if (!first) return phrase`No value is chosen in ${place} yet.`;
-  const choice = phrase`${formatValue(first.value)} was chosen in ${place}, in ballot ${formatBallot(first.ballot)}`;
+  const choice = phrase`${nameNewValue(first.value)} was chosen in ${place}, in ballot ${formatBallot(first.ballot)}`;
   const second = chosen.find(({ value }) => value !== first.value);
   if (second)
-    return phrase`${choice}, and so was ${formatValue(second.value)}, in ballot ${formatBallot(second.ballot)}.`;
+    return toSentence(phrase`${choice}, and so was ${nameNewValue(second.value)}, in ballot ${formatBallot(second.ballot)}`);
   const then = records.snapshotAt(lastStep) ?? snapshot;
   const wasChosenLater = getSlotFacts(then.facts, slot).chosen.length === 0;
   if (wasChosenLater) return phrase`This round did not finish. Later, ${choice}.`;
@@ -31,8 +32,8 @@ export function describeOpenedRound(
     ...describeServers(servers, 'cut off', ({ status, isCutOff }) => status === 'up' && isCutOff),
   ];
   return absences.length > 0
-    ? phrase`${choice}. It was decided while ${absences.join(' and ')}.`
-    : phrase`${choice}.`;
+    ? phrase`${toSentence(choice)} It was decided while ${absences.join(' and ')}.`
+    : toSentence(choice);
 }
 
 /** For example, "S3 was down". Empty if no server was. */

@@ -1,7 +1,7 @@
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatList, formatValue } from '#protocols/shared/ruleText';
+import { formatList, formatValue, nameNewValue } from '#protocols/shared/ruleText';
 import type { Branch } from '../../history/branch';
 import type { Action } from '../../history/externalEvents';
 import type { TracedMessage } from '../../history/runTrace';
@@ -65,7 +65,7 @@ function describeChoiceWithHiddenPhase1(
   const isHidden = (one: TracedMessage): boolean =>
     one.sentEventIndex < leftAt && hidden.some((pattern) => matchesMessage(one, pattern));
   if (promises.length === 0 || !promises.every(isHidden)) return null;
-  return phrase`${formatValue(choice.value)} was chosen in ballot ${ballot}, and that stands.`;
+  return toSentence(phrase`${nameNewValue(choice.value)} was chosen in ballot ${ballot}, and that stands`);
 }
 
 function describeLoneDecisions({ facts }: Snapshot): PhraseOrString {

@@ -7,7 +7,7 @@ import { getProtocolOf } from '#protocols/registry/protocols';
 import { getSlotState, getTouchedSlots } from '#protocols/registry/serverQueries';
 import { formatBallot } from '#protocols/shared/ballot';
 import { inSlot, type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatServers, formatValue } from '#protocols/shared/ruleText';
+import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import type { Explanation, RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
 import { findEnvelope } from '#simulator/world';
@@ -23,6 +23,7 @@ import {
   describeStillInFlight,
 } from './describeEnvironment';
 import { describeLostDecision } from './lostDecision';
+import { toSentence } from './toSentence';
 import { describeViolation } from './violationSummaries';
 
 /** The rules fired and facts of one event. The narrator turns it into text on demand. */
@@ -84,12 +85,13 @@ export function summarizeEvent(
   const broken = after.violations.slice(before.violations.length);
   const chosen = chosenBy(step);
   const fired = outcome.explanations.map((explanation) => firedIn(explanation, step));
-  const worst = getMainViolation(broken);
+  const violations = broken.map((one) => toSummaryItem(one, after));
+  const worst = violations[broken.indexOf(getMainViolation(broken) as Violation)];
   return {
     ...(worst
-      ? { headline: toSummaryItem(worst, after), instance: null }
+      ? { headline: worst, instance: null }
       : headlineOf(step, fired, chosen)),
-    details: [...broken.map((one) => toSummaryItem(one, after)), ...fired, ...lossesOf(step)],
+    details: [...violations, ...fired, ...lossesOf(step)],
     chosen,
   };
 }
@@ -152,6 +154,7 @@ function getContextFacts(
   const { events } = getPresenter(after.protocol);
   return {
     servers: after.world.nodes.length,
+    hasManualTimers: after.world.delivery === 'manual',
     ...events.getContextFacts?.(facts, getServerState(before.world, node), outcome),
     forgot: hasForgotten(node, typeof seq === 'number' ? seq : null, before),
   };
@@ -221,9 +224,10 @@ function chosenIn(
   const replaced =
     vote &&
     vote.value !== choice.value &&
-    `, replacing ${formatAddress(voter)}’s vote for ${formatValue(vote.value)} at ${formatBallot(vote.ballot)}`;
-  const though = other ? `, although ${formatValue(other.value)} already was` : replaced || unseen;
-  return phrase`${describeChoice(choice, seq, getProtocolLabels(after.protocol).position)}${though}.`;
+    phrase`, replacing ${formatAddress(voter)}’s vote for ${nameValue(vote.value)} at ${formatBallot(vote.ballot)}`;
+  const though = other ? phrase`, although ${nameValue(other.value)} already was` : replaced || unseen;
+  const { position } = getProtocolLabels(after.protocol);
+  return toSentence(phrase`${describeChoice(choice, seq, position)}${though}`);
 }
 
 function describeChoice(
@@ -232,5 +236,5 @@ function describeChoice(
   slot: string,
 ): PhraseOrString {
   const who = formatServers(acceptors.toSorted((a, b) => a - b));
-  return phrase`${formatValue(value)} is now chosen${inSlot(slot, seq)}: ${who} accepted it at ${formatBallot(ballot)}`;
+  return phrase`${nameValue(value)} is now chosen${inSlot(slot, seq)}: ${who} accepted it at ${formatBallot(ballot)}`;
 }

@@ -20,6 +20,8 @@ export interface NarrationDetail {
   /** As in {@link EventSummaryItem}. */
   readonly rule: string;
   readonly text: string;
+  /** Whether this detail is the one that the headline tells. */
+  readonly isHeadline: boolean;
 }
 
 /** Uses the vocabulary of the papers. */
@@ -46,6 +48,7 @@ export function narrateSummary(summary: EventSummary, vocabulary: VocabularyName
     headline: renderPhrase(describeHeadline(summary), vocabulary),
     details: details.map((item) => ({
       rule: item.rule,
+      isHeadline: item === summary.headline,
       text: renderPhrase(describeSummaryItem(item), vocabulary),
     })),
     chosen: chosen && renderPhrase(chosen, vocabulary),

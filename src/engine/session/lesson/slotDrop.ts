@@ -6,13 +6,14 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatValue } from '#protocols/shared/ruleText';
+import { nameNewValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import type { Branch } from '../../history/branch';
 import type { Action } from '../../history/externalEvents';
 import type { TracedMessage } from '../../history/runTrace';
 import { hasBusyClient } from '../../history/visibleChanges';
 import { getMessageKey } from '../../history/whatIf';
+import { toSentence } from '../../narration/sentences/toSentence';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Snapshot } from '../../scenario/run';
 import { getHighestSlot } from '../../snapshot/logCells';
@@ -52,7 +53,7 @@ export function describeSlotDrop(
   const { category, ballot } = describeMessage(lost.message);
   if (category === 'decided') return describeLostDecision(branch, drop, place);
 
-  const value = formatValue(choice.value);
+  const value = nameNewValue(choice.value);
   const proposer = formatAddress(choice.ballot.server);
   const winner = formatBallot(choice.ballot);
   const wasChosen =
@@ -65,7 +66,7 @@ export function describeSlotDrop(
   // The outcome explains a race by what phase 1 reported.
   const hasPhase1 = !run.scenario.cluster.broken.includes('skip-phase-1');
   if (getHighestSlot(snapshot) === first && hasPhase1 && !wouldStrayToClients) return null;
-  if (wasChosen) return phrase`${value} was already chosen in ${place}, and that stands.`;
+  if (wasChosen) return toSentence(phrase`${value} was already chosen in ${place}, and that stands`);
   if (isOtherBallot)
     return phrase`${proposer} got ${value} chosen in ${place}, in ballot ${winner}.`;
   const isResent = trace.messages

@@ -1,4 +1,5 @@
-import { renderPhrase } from '#protocols/shared/phrase';
+import { listNamedValues, renderPhrase } from '#protocols/shared/phrase';
+import { NO_OP } from '#protocols/shared/value';
 import type { SnapshotId } from '#simulator/snapshotTree';
 import type { Action } from '../../history/externalEvents';
 import { findFirstUserAction, type LessonStop } from '../../history/slides';
@@ -178,7 +179,8 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
       const text = renderPhrase(end, words);
       // Short what-ifs are for beginners, who meet the no-op only in a run with holes.
       const isNoOpNew = run.scenario.playback?.shortWhatIfs && !options.outline.hasHoles;
-      return isNoOpNew ? text.replace(/\ba no-op\b/i, '$& (an empty value)') : text;
+      const needsDefinition = isNoOpNew && listNamedValues(end).includes(NO_OP);
+      return needsDefinition ? `${text} A no-op is an empty value.` : text;
     }
     const milestone = listStops().find(({ step }) => step.eventIndex === eventIndex)?.milestone;
     if (!milestone || hasPart(milestone, 'action') || isBeforePaxos(run.scenario)) return null;

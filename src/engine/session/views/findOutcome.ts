@@ -13,7 +13,7 @@ import { findIgnoredProposal } from '../../narration/facts/openRound';
 import { getAnswerEvidence } from '../../narration/facts/outcomeEvidence';
 import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcomeScope';
 import { describeHarm } from '../../narration/sentences/describeHarm';
-import { describeOutcome } from '../../narration/sentences/outcome';
+import { describeOutcome, type Outcome } from '../../narration/sentences/outcome';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
 import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries';
 import { toSentence } from '../../narration/sentences/toSentence';
@@ -29,7 +29,7 @@ import type { SessionState } from '../state/state';
 /** The caption is read on every change of the session's state. */
 const OUTCOMES = new WeakMap<
   Snapshot,
-  { readonly scope: OutcomeScope; readonly outcome: Statement | null }
+  { readonly scope: OutcomeScope; readonly outcome: Outcome | null }
 >();
 
 /** What follows: nothing, the story's last messages or a script's next action, or another milestone of the story. */
@@ -41,7 +41,7 @@ const SEQUELS = new WeakMap<Snapshot, Sequel>();
  * What came of the run, if its story ends at the cursor. An outcome is told only there, so that no
  * later stop has to repeat it. That depends only on the run up to the cursor, however the user got there.
  */
-export function findOutcome(state: SessionState, records: CurrentBranchReader): Statement | null {
+export function findOutcome(state: SessionState, records: CurrentBranchReader): Outcome | null {
   const { trace, eventIndex, snapshot, captionTopic } = state;
   const milestone = typeof captionTopic === 'object' ? captionTopic : null;
   // A follower's hole may open as the client gets its answer, and the outcome would not mention it.

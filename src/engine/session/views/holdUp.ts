@@ -28,7 +28,7 @@ export function getCaptionBelowHoldUp(
   record: CurrentBranchReader,
   describesRoutine = false,
 ): string {
-  const { text, evidence } = resolveCaption(state, record, describesRoutine);
-  const holdUp = evidence.state === 'obstacle' ? getHoldUp(state, record) : null;
-  return holdUp ? text.replace(holdUp.text, '').trim() : text;
+  const { text, evidence, secondSentence } = resolveCaption(state, record, describesRoutine);
+  const isSaidAbove = evidence.state === 'obstacle' && getHoldUp(state, record)?.stopsCluster;
+  return isSaidAbove ? secondSentence : text;
 }

@@ -31,15 +31,14 @@ export function narrateForPresentation(
   snapshot: Snapshot,
   vocabulary: VocabularyName,
 ): string {
-  const sentence = toPlainForm(describeHeadline(headline), hasSingleInstance(snapshot));
-  return translateNotation(renderPhrase(sentence, vocabulary));
+  const sentence = describeHeadline(headline);
+  const shown = hasSingleInstance(snapshot) ? omitSlotLabels(sentence) : sentence;
+  return translateNotation(renderPhrase(shown, vocabulary));
 }
 
-function toPlainForm(part: PhraseOrString | number, omitsSlot: boolean): PhraseOrString | number {
+function omitSlotLabels(part: PhraseOrString | number): PhraseOrString | number {
   if (typeof part !== 'object') return part;
-  if (part.isSlotLabel && omitsSlot) return '';
-  const { strings, values } = part.plain ?? part;
-  return { strings, values: values.map((value) => toPlainForm(value, omitsSlot)) };
+  return part.isSlotLabel ? '' : { ...part, values: part.values.map(omitSlotLabels) };
 }
 
 const REQUEST_NAMES: Readonly<Record<string, string>> = { '1A': 'prepare', '2A': 'accept' };

@@ -41,11 +41,11 @@ export const eventPresenter: EventPresenter<BasicTypes> = {
   describeLostDecision(message, sender, to) {
     if (message.kind !== 'decided') return '';
     if (message.attempt === undefined)
-      return phrase` The lecture’s pseudo-code does not send a lost decision again.`;
+      return phrase` In this run, a decision is sent only once.`;
     if (!sender) return '';
     const announcement = getAt(sender.instances, message.seq)?.proposer.context.announcement;
     return announcement && !announcement.answered.includes(to)
-      ? phrase` ${formatAddress(sender.self)} will send it again, until ${formatAddress(to)} answers.`
+      ? phrase` ${formatAddress(sender.self)} keeps sending the decision until ${formatAddress(to)} answers.`
       : '';
   },
 };

@@ -1,11 +1,12 @@
 import { isJsonEqual } from '#lib/json';
 import type { RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
-import { inInstance, type PhraseOrString, phrase, withPlainForm } from '../phrase';
+import { inInstance, type PhraseOrString, phrase } from '../phrase';
 import {
-  formatOperation,
   formatServers,
   formatShortValue,
+  nameNewValue,
+  nameValue,
   type RuleDescription,
   type RuleDescriptions,
 } from '../ruleText';
@@ -21,19 +22,19 @@ export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
   'clerk.call': ({ operation, to, among, servers }, me) =>
     phrase`${me} sends the request ${formatCall(operation)} to ${describeTargets(to, among, servers)}.`,
   'clerk.queue': ({ waiting, isCalling }, me) =>
-    phrase`${me} ${isCalling ? 'has a call outstanding' : 'pauses before its next call'}: this one is queued at position ${waiting}.`,
+    phrase`${me} ${isCalling ? 'is still waiting for an answer' : 'pauses before its next request'}, so the new request is queued at position ${waiting}.`,
   'clerk.retry': ({ operation, silent, to, servers }, me) =>
-    phrase`${me} has no reply from ${formatTargets(silent, servers, 'any server')} to ${formatCall(operation)}: it ${isJsonEqual(silent, to) ? 'retransmits' : `tries ${formatTargets(to, servers)}`}, without knowing whether the call took effect.`,
+    phrase`${me} has no reply from ${formatTargets(silent, servers, 'any server')} to its request ${formatCall(operation)}: it ${isJsonEqual(silent, to) ? 'retransmits' : `tries ${formatTargets(to, servers)}`}, without knowing whether the request took effect.`,
   'clerk.return': ({ operation, from, result }, me) =>
     phrase`${me} gets a reply from ${formatAddress(from)}: ${formatAnswer(operation, result)}.`,
   'clerk.ignoreReply': ({ from }, me) =>
-    phrase`${me} ignores ${formatAddress(from)}’s reply: that call has already returned.`,
+    phrase`${me} ignores ${formatAddress(from)}’s reply: ${me} already has an answer to that request.`,
   'replica.propose': ({ operation, seq }, me) =>
     phrase`${me} proposes ${formatCall(operation)}${inInstance(seq)}, the next one it believes to be free.`,
   'replica.proposeAgain': ({ operation, lost, seq }, me) =>
     phrase`${me} lost instance ${lost} to another value: it proposes ${formatCall(operation)}${inInstance(seq)} instead.`,
   'replica.pending': ({ operation }, me) =>
-    phrase`${me} receives the request for ${formatCall(operation)} again while it is still pending: it starts no new instance.`,
+    phrase`${me} receives the request for ${formatCall(operation)} again. That request is still pending, so ${me} starts no new instance.`,
   'replica.duplicate': ({ operation, isLatest, source }, me) => {
     const call = formatCall(operation);
     if (source === 'store')
@@ -52,15 +53,10 @@ export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
     phrase`${me} applies instance ${seq}: ${formatEntry(operation)}.`,
   'replica.skipRepeated': ({ operation, seq }, me) =>
     phrase`${me} skips instance ${seq}: ${formatCall(operation)} appears earlier in the log and is applied only once.`,
-  'replica.fillHole': ({ seq, waitedMs }, me) => {
-    const starts = withPlainForm(
-      phrase`calls Start(${seq}, no-op)`,
-      phrase`proposes no-op${inInstance(seq)}`,
-    );
-    return phrase`${me} has applied nothing for ${waitedMs} ms: it ${starts}, to learn what is decided there or to fill the hole.`;
-  },
+  'replica.fillHole': ({ seq, waitedMs }, me) =>
+    phrase`${me} has applied nothing for ${waitedMs} ms: it proposes a no-op${inInstance(seq)}, to learn what is decided there or to fill the hole.`,
   'service.take': ({ operation, repliesEarly }, me) =>
-    phrase`${me} believes it leads, so it handles ${formatCall(operation)} and ${repliesEarly ? 'replies at once, without waiting for the log' : phrase`will reply once it is applied`}.`,
+    phrase`${me} believes it leads, so it handles ${formatCall(operation)} and ${repliesEarly ? 'replies at once, without waiting for the log' : phrase`will reply after applying that request`}.`,
   'service.duplicate': ({ operation, isLatest, isUnanswered }, me) =>
     isLatest || isUnanswered
       ? phrase`${me} has applied ${formatCall(operation)} before: it ${isLatest ? 'resends the cached reply' : 'sends no reply'} and proposes nothing.`
@@ -83,31 +79,31 @@ export function describeKvRule(
   return Object.hasOwn(sentences, rule) ? (sentences[rule]?.(because, me) ?? null) : null;
 }
 
-function formatCall(encoded: Value | null): string {
-  return encoded !== null ? formatOperation(encoded) : 'a call';
-}
+const formatCall = (encoded: Value | null): PhraseOrString =>
+  encoded !== null ? nameValue(encoded) : 'a request';
 
-function formatEntry(encoded: Value): string {
+/** "C1’s request a=1", or an entry that no client sent. */
+function formatEntry(encoded: Value): PhraseOrString {
   const operation = decodeOperation(encoded);
   return operation
-    ? `${formatCall(encoded)} of ${formatAddress(operation.clerk)}`
-    : formatCall(encoded);
+    ? phrase`${formatAddress(operation.clerk)}’s request ${nameValue(encoded)}`
+    : nameNewValue(encoded);
 }
 
-/** For example, "get a returns x". */
-export function formatAnswer(encoded: Value | null, result: string | null): string {
+/** A clause on a request's answer, such as "a=1 is answered" or "“get a” returns x". */
+export function formatAnswer(encoded: Value | null, result: string | null): PhraseOrString {
   const operation = encoded !== null ? decodeOperation(encoded) : null;
-  if (operation?.op !== 'get') return `${formatCall(encoded)} is answered`;
+  if (operation?.op !== 'get') return phrase`${formatCall(encoded)} is answered`;
   return result !== null
-    ? `${formatCall(encoded)} returns ${formatShortValue(result)}`
-    : `${formatCall(encoded)} finds nothing`;
+    ? phrase`${formatCall(encoded)} returns ${formatShortValue(result)}`
+    : phrase`${formatCall(encoded)} finds nothing`;
 }
 
 /** A newer call shows that the clerk got the earlier reply, so an old request needs no answer. */
-function describeOldRequest(encoded: Value, me: string): string {
+function describeOldRequest(encoded: Value, me: string): PhraseOrString {
   const operation = decodeOperation(encoded);
   const clerk = operation ? formatAddress(operation.clerk) : 'its clerk';
-  return `${me} ignores an old request for ${formatCall(encoded)}: ${clerk} has already received the reply.`;
+  return phrase`${me} ignores an old request for ${formatCall(encoded)}: ${clerk} has already received the reply.`;
 }
 
 /** Describes which servers a clerk contacts, now and on retries. */

@@ -35,22 +35,22 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   'acceptor.followBallot': [
     [
       [
-        '{me}’s acceptor promises {ballot} for every slot: ',
+        '{me}’s acceptor promises {ballot} for every slot',
         (seen, { ballot }) => follows(seen, ballot),
       ],
     ],
     [
       [
-        'it is higher than its previous promise, {held}. ',
+        ', above its previous promise, {held}. ',
         (seen, { ballot, held }) =>
           isBallotNamed(followed(seen), held) && isBallotNameHigher(ballot, held),
       ],
-      ['it knows of no earlier ballot. ', (seen) => !followed(seen)],
+      [': it knows of no earlier ballot. ', (seen) => !followed(seen)],
     ],
     [
-      ['It reports no accepted values.', (seen) => !reported(seen)],
-      ['It reports accepted values for 1 slot.', (seen) => reported(seen) === 1],
-      ['It reports accepted values for {n} slots.', (seen, { n }) => reported(seen) === n],
+      ['{me} reports no accepted values.', (seen) => !reported(seen)],
+      ['{me} reports accepted values for 1 slot.', (seen) => reported(seen) === 1],
+      ['{me} reports accepted values for {n} slots.', (seen, { n }) => reported(seen) === n],
     ],
   ],
   'acceptor.followStill': singlePhraseClaim(
@@ -90,7 +90,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   'acceptor.refusePvalue': [
     [
       [
-        '{me}’s acceptor does not accept slot {slot} at {ballot}: ',
+        '{me}’s acceptor rejects the accept for slot {slot} at {ballot}: ',
         (seen) => seen.sent('p2b').every(({ accepted }) => !accepted),
       ],
     ],
@@ -102,12 +102,12 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
           isBallotNameHigher(held, ballot),
       ],
       [
-        'it has not promised that ballot, and its current promise is {held}.',
+        'it has promised only {held}, not that ballot.',
         (seen, { ballot, held }) =>
           isBallotNamed(followed(seen), held) && isBallotNameHigher(ballot, held),
       ],
       [
-        'it has not promised that ballot, and its current promise is none.',
+        'it has promised no ballot.',
         (seen) => !followed(seen),
       ],
     ],
@@ -181,7 +181,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     ],
   ],
   'lease.hold': singlePhraseClaim(
-    '{me}’s replica holds the lease: a majority granted it. It now serves clients.',
+    '{me}’s replica has the lease from a majority, and now serves clients.',
     (seen) => hasLease(seen),
   ),
   'lease.prolong': [
@@ -194,7 +194,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     ],
   ],
   'lease.lapse': singlePhraseClaim(
-    '{me}’s replica gives up its lease: it has expired by its own clock.',
+    '{me}’s replica gives up its lease, which has expired by {me}’s clock.',
     (seen) => !hasLease(seen),
   ),
   'lease.move': singlePhraseClaim(
@@ -233,16 +233,16 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   ],
   'lease.refuse': [
     [['{me} denies ', (seen) => seen.sent('grant').every(({ granted }) => !granted)]],
-    senderPhrases('replica the lease: ', (seen, who) => holder(seen) !== who),
+    senderPhrases('replica the lease, ', (seen, who) => holder(seen) !== who),
     [
-      ['it has granted it to its own.', (seen) => holder(seen) === seen.node],
-      ['it has granted it to {to}.', (seen, { to }) => holder(seen) === to],
+      ['having granted it to its own replica.', (seen) => holder(seen) === seen.node],
+      ['having granted it to {to}’s replica.', (seen, { to }) => holder(seen) === to],
     ],
   ],
   'lease.expire': [
     [['{me} may grant the lease again: ', (seen) => holder(seen) === null]],
     senderPhrases(
-      'has expired by {me}’s clock.',
+      'lease has expired by {me}’s clock.',
       (seen, who) => getServerBefore(seen).landlord?.context.holder === who,
     ),
   ],

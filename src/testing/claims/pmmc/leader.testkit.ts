@@ -51,7 +51,7 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
       ) === true,
   ),
   'leader.ignoreAdopted': singlePhraseClaim(
-    '{me}’s leader ignores a second report that {ballot} is adopted: within one ballot it must not change what it proposes.',
+    '{me}’s leader ignores a second report that a majority promised {ballot}: within one ballot, a leader must not change what it proposes.',
     (seen, { ballot }) =>
       isBallotNamed(leaderOf(seen)?.ballot, ballot) &&
       getServerBefore(seen).leader?.value === 'active' &&
@@ -70,7 +70,7 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
     ],
     [
       [
-        ': an acceptor accepted it at {ballot}, and it may be chosen.',
+        ': that value has a vote at {ballot}, and may be chosen.',
         (seen, { ballot, value, slot }) => seen.votersOf(slot, ballot, value).length > 0,
       ],
     ],

@@ -65,22 +65,22 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   'scout.adopted': [
     [
       [
-        '{me}’s scout returns: {ballot} is adopted, because {needed} ',
+        '{me}’s scout for {ballot} has promises from {needed} ',
         (seen, { ballot, needed }) =>
           needed <= countPromises(seen, ballot) && isMajorityOfSome(seen, needed),
       ],
     ],
     [
-      ['acceptor, a majority, promised. ', (_, { needed }) => needed === 1],
-      ['acceptors, a majority, promised. ', (_, { needed }) => needed > 1],
+      ['acceptor, a majority. ', (_, { needed }) => needed === 1],
+      ['acceptors, a majority. ', (_, { needed }) => needed > 1],
     ],
     [
       [
-        'It reports no accepted values.',
+        'The scout reports no accepted values.',
         (seen) => seen.outcome.explanations.some(({ because }) => because.pvalues === 0),
       ],
-      ['It reports accepted values for 1 slot.', (seen) => slotsVotedIn(seen) > 0],
-      ['It reports accepted values for {n} slots.', (seen, { n }) => slotsVotedIn(seen) >= n],
+      ['The scout reports accepted values for 1 slot.', (seen) => slotsVotedIn(seen) > 0],
+      ['The scout reports accepted values for {n} slots.', (seen, { n }) => slotsVotedIn(seen) >= n],
     ],
   ],
   'scout.preempted': singlePhraseClaim(
@@ -130,17 +130,17 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   'commander.count': [
     [
       [
-        '{me}’s commander of slot {slot} counts that its own acceptor',
+        '{me}’s commander of slot {slot} counts its own',
         (seen, { ballot, slot }) => seen.votersOf(slot, ballot).includes(seen.node),
       ],
       [
-        '{me}’s commander of slot {slot} counts that {from}',
+        '{me}’s commander of slot {slot} counts {from}’s',
         (seen, { ballot, from, slot }) => seen.votersOf(slot, ballot).includes(from),
       ],
     ],
     [
       [
-        ' accepted at {ballot}: {n} of the {needed} it needs.',
+        ' vote at {ballot}: {n} of the {needed} it needs.',
         (seen, { ballot, slot, n, needed }) =>
           n <= seen.votersOf(slot, ballot).length &&
           n < needed &&
@@ -150,12 +150,12 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   ],
   'commander.decide': [
     [
-      ['{me}’s commander of slot {slot} is done: {n} acceptor', (_, { n }) => n === 1],
-      ['{me}’s commander of slot {slot} is done: {n} acceptors', (_, { n }) => n > 1],
+      ['{me}’s commander of slot {slot} has votes for {value} at {ballot} from {n} acceptor', (_, { n }) => n === 1],
+      ['{me}’s commander of slot {slot} has votes for {value} at {ballot} from {n} acceptors', (_, { n }) => n > 1],
     ],
     [
       [
-        ', a majority, accepted {value} at {ballot}. ',
+        ', a majority. ',
         (seen, { ballot, value, slot, n }) =>
           n === getQuorumSizeAt(seen.after.world, slot) &&
           seen.votersOf(slot, ballot, value).length >= n,
@@ -163,7 +163,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
     ],
     [
       [
-        'It is decided, and the decision goes to every replica.',
+        'It sends the decision to every replica.',
         (seen, { value, slot }) =>
           seen.isChosen(slot, value) &&
           sendsMessage(seen, getServerAfter(seen).replicas ?? seen.servers, 'decision', {

@@ -45,11 +45,11 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
   'replica.ignoreRequest': [
     [
       [
-        '{me}’s replica ignores the request for {value}: it is decided in slot {slot}.',
+        '{me}’s replica ignores the request for {value}, which is decided in slot {slot}.',
         (seen, { value, slot }) => knows(seen, slot, value),
       ],
       [
-        '{me}’s replica ignores the request for {value}: it is already pending.',
+        '{me}’s replica ignores the request for {value}, which is already pending.',
         (seen, { value }) => holds(seen, value) && seen.isSilent,
       ],
     ],
@@ -61,15 +61,11 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
   'replica.proposeSlot': [
     [
       [
-        '{me}’s replica proposes {value} for slot {slot}, its next free one, to ',
+        '{me}’s replica proposes {value} for slot {slot}, its next free one, to {servers}, which may lead.',
         (seen, { value, servers, slot }) =>
           slot >= (getServerBefore(seen).replica?.context.slotIn ?? 1) &&
           sendsMessage(seen, servers, 'propose', { slot, value }),
       ],
-    ],
-    [
-      ['leader {servers}.', (_, { servers }) => servers.length === 1],
-      ['the leaders {servers}.', (_, { servers }) => servers.length > 1],
     ],
   ],
   'replica.windowFull': [
@@ -148,7 +144,7 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
     ],
   ],
   'replica.askAgain': singlePhraseClaim(
-    '{me}’s replica has waited too long for slot {slot} and proposes {value} there: a leader that knows the decision will reply with it.',
+    '{me}’s replica has waited too long for slot {slot} and proposes {value} there, so that a leader that knows the decision replies with it.',
     (seen, { value, slot }) =>
       slot >= (getServerBefore(seen).replica?.context.slotOut ?? 1) &&
       seen.sent('propose').every((one) => one.slot !== slot || isValueShownAs(one.value, value)),

@@ -43,7 +43,7 @@ export function EventRow({ event, narration, onExtraHeight, ...frame }: EventRow
 
 /** The effects that the headline does not mention. */
 function EventDetails({ narration }: { narration: EventNarration | undefined }) {
-  const others = narration?.details.filter(({ text }) => !narration.headline.includes(text)) ?? [];
+  const others = narration?.details.filter(({ isHeadline }) => !isHeadline) ?? [];
   return others.map(({ rule, text }, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a rule can fire twice, and the order is meaningful
     <p key={`${rule} ${i}`} className="event-detail">

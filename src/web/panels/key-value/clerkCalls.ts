@@ -2,7 +2,7 @@ import { sum } from 'd3-array';
 import type { Session } from '#engine/session/session';
 import { listServersToTry, type RequestOptions } from '#engine/session/state/requestOptions';
 import type { SessionState } from '#engine/session/state/state';
-import { countQueuedCalls } from '#engine/snapshot/queuedCalls';
+import { countQueuedWrites } from '#engine/snapshot/queuedCalls';
 import { encodeOperation, formatOperation, type OperationKind } from '#protocols/shared/kv/index';
 import { type Address, formatAddress } from '#simulator/address';
 
@@ -23,7 +23,7 @@ export function suggestRequestValue({ snapshot, keepsSending, visitOrigin }: Ses
   // The field would otherwise change by itself, just as the user wants to type in it.
   if (keepsSending) return SUGGESTED_VALUES.charAt(0);
   const { facts, world } = visitOrigin?.snapshot ?? snapshot;
-  const queued = countQueuedCalls(world);
+  const queued = countQueuedWrites(world);
   const written = sum(facts.calls, ({ op }) => Number(op !== 'get'));
   return SUGGESTED_VALUES.charAt((written + queued) % SUGGESTED_VALUES.length);
 }

@@ -7,18 +7,17 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { decodeOperation, encodeOperation } from '#protocols/shared/kv/index';
-import { phrase } from '#protocols/shared/phrase';
-import { formatServers, formatShortValue, formatValue } from '#protocols/shared/ruleText';
+import { listNamedValues, phrase } from '#protocols/shared/phrase';
+import { formatServers, formatShortValue, formatValue, nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { listSentBetween } from '../../../history/traceQueries';
 import { listLatestCalls } from '../../../snapshot/latestCalls';
-import { isOrAre } from '../../../snapshot/obstacles';
-import { cite, citeMessage } from '../../facts/evidence';
+import { findObstacleClause, isOrAre } from '../../../snapshot/obstacles';
+import { cite, citeMessage, type Statement } from '../../facts/evidence';
 import type { RequestRoute } from '../../facts/explainRequest';
 import { getAnswerEvidence } from '../../facts/outcomeEvidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
-import { nameValue } from '../nameValue';
-import type { Sentence } from './names';
+import { inSlotIfSeveral, type Sentence } from './names';
 
 export function describeRetry(scope: OutcomeScope): Sentence {
   const { records, snapshot, hasBug } = scope;
@@ -27,7 +26,7 @@ export function describeRetry(scope: OutcomeScope): Sentence {
   );
   if (!request?.retry || !request.answer) return null;
   const { retry, answer, attempts } = request;
-  const value = formatValue(request.value);
+  const value = nameValue(request.value);
   const client = formatAddress(retry.from);
   const server = formatAddress(retry.to);
   const isCached = records
@@ -57,14 +56,16 @@ export function describeRetry(scope: OutcomeScope): Sentence {
   );
 }
 
-export function describeGet({ clerk, result }: ClerkCall): string {
-  const outcome = result === null ? 'found nothing' : `returned ${formatShortValue(result)}`;
-  return `${formatAddress(clerk)}’s Get ${outcome}`;
-}
+const describeResult = ({ result }: ClerkCall): string =>
+  result === null ? 'found nothing' : `returned ${formatShortValue(result)}`;
+
+/** A clause on a Get that has returned, such as "C1’s Get returned x". */
+export const describeGet = (call: ClerkCall): string =>
+  `${formatAddress(call.clerk)}’s Get ${describeResult(call)}`;
 
 /**
- * A Get that was answered at once, before a catch-up ended, would seem to have waited for it. After a
- * fault, one that another request has outlasted is old news.
+ * The result of the story's latest Get. One that was answered before a catch-up ended is left out, since it would
+ * seem to have waited for it. After a fault, one that another request has outlasted is old news.
  */
 export function describeGetResult(scope: OutcomeScope): Sentence {
   const { snapshot, requests, catchUps, actions } = scope;
@@ -78,7 +79,16 @@ export function describeGetResult(scope: OutcomeScope): Sentence {
     (call) => call.op === 'get' && call.returnedAt !== null && findRequest(call),
   );
   const request = get && findRequest(get);
-  return request ? cite(describeGet(get), getAnswerEvidence(request)) : null;
+  if (!request) return null;
+  const evidence = getAnswerEvidence(request);
+  if (!request.choice || !findObstacleClause(snapshot)) return cite(describeGet(get), evidence);
+  // Beside an obstacle, the bare result would suggest that a read needs no majority.
+  const atChoice = scope.records.snapshotAt(request.choice.eventIndex);
+  if (!atChoice || findObstacleClause(atChoice)) return null;
+  return cite(
+    phrase`${formatAddress(get.clerk)}’s Get was chosen earlier, and ${describeResult(get)}`,
+    evidence,
+  );
 }
 
 export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
@@ -97,46 +107,57 @@ export function describeProposalResult(scope: OutcomeScope): Sentence {
   const { slot, value, first } = request;
   const { chosen } = getSlotFacts(snapshot.facts, slot ?? -1);
   const [choice, again] = chosen;
+  const where = inSlotIfSeveral(scope, slot ?? undefined);
   if (!choice) {
     const hasCrashed = snapshot.world.nodes[first.from - 1]?.status === 'crashed';
     const reason = hasCrashed ? `, and its proposer ${formatAddress(first.from)} is down` : '';
-    return cite(phrase`${nameValue(value)} is not chosen${reason}`, { server: first.from, slot });
+    return cite(phrase`${nameValue(value)} is not chosen${where}${reason}`, { server: first.from, slot });
   }
   const ballots =
     again?.value === choice.value
       ? `in both ballots, ${formatBallot(choice.ballot)} and ${formatBallot(again.ballot)}`
       : `in ballot ${formatBallot(choice.ballot)}`;
-  return cite(phrase`${nameValue(choice.value)} is chosen ${ballots}`, {
+  return cite(phrase`${nameValue(choice.value)} is chosen${where && phrase`${where},`} ${ballots}`, {
     server: choice.ballot.server,
     slot,
   });
 }
 
-export const describeAnswer = ({ request }: OutcomeScope): Sentence => describeAnswerTo(request);
+/** Who answered the story's request, and what a Get returned. */
+export const describeAnswer = (scope: OutcomeScope): Sentence =>
+  describeAnswerTo(scope, scope.request);
 
 /**
- * The last answer has no stop of its own. If the outcome is about another client's request, nothing else would tell it.
- * @param told the outcome's first sentence
+ * The answer to the latest of several requests, unless the outcome's first sentence is about that request or its client.
+ * That answer has no stop of its own, so nothing else would tell it.
  */
-export function describeLatestAnswer(scope: OutcomeScope, told: string): Sentence {
-  const { requests, actions, catchUps } = scope;
+export function describeLatestAnswer(scope: OutcomeScope, first?: Statement): Sentence {
+  const { requests, actions, catchUps, trace } = scope;
   const [latest, ...earlier] = requests;
-  if (!latest?.answer || earlier.length === 0) return null;
+  if (!first || !latest?.answer || earlier.length === 0) return null;
+  const client = latest.answer.to;
   const isUnique = earlier.every(({ value }) => formatValue(value) !== formatValue(latest.value));
-  const isTold =
-    told.includes(formatAddress(latest.answer.to)) ||
-    (isUnique && told.includes(formatValue(latest.value)));
+  const citesClient = first.evidence.citations.some(({ ids }) =>
+    ids.some((id) => trace.messages[id - 1]?.to === client),
+  );
+  const isTold = citesClient || (isUnique && listNamedValues(first.text).includes(latest.value));
   const isOldNews =
     actions.some(({ eventIndex }) => eventIndex > latest.endedAt) ||
     catchUps.some(({ until }) => (until ?? 0) > latest.endedAt);
-  return isTold || isOldNews ? null : describeAnswerTo(latest);
+  return isTold || isOldNews ? null : describeAnswerTo(scope, latest);
 }
 
-function describeAnswerTo(request: RequestRoute | undefined): Sentence {
+function describeAnswerTo({ snapshot }: OutcomeScope, request: RequestRoute | undefined): Sentence {
   if (!request?.answer || !Number.isFinite(request.endedAt)) return null;
   const { from, to } = request.answer;
+  const get = snapshot.facts.calls.findLast(
+    (call) => call.op === 'get' && encodeOperation(call) === request.value,
+  );
+  const answered = get
+    ? `Get, which ${describeResult(get)}`
+    : phrase`request ${nameValue(request.value)}`;
   return cite(
-    `${formatAddress(from)} answered ${formatAddress(to)}’s request ${formatValue(request.value)}`,
+    phrase`${formatAddress(from)} answered ${formatAddress(to)}’s ${answered}`,
     getAnswerEvidence(request),
   );
 }

@@ -3,7 +3,7 @@ import { getQuorumSizeAt } from '#protocols/registry/members';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { phrase } from '#protocols/shared/phrase';
-import { formatValue } from '#protocols/shared/ruleText';
+import { nameNewValue, nameValue } from '#protocols/shared/ruleText';
 import type { Value } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
 import { choosePicture } from '../../facts/choosePicture';
@@ -13,7 +13,6 @@ import type { OutcomeScope } from '../../facts/outcomeScope';
 import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/phases';
 import { getCause } from '../../facts/recentEvents';
 import { describeHigherVote } from '../factWords';
-import { nameNewValue } from '../nameValue';
 import { inSlotIfSeveral, type Sentence } from './names';
 
 /** The slot for which proposers have competed with different values. Leaders compete in elections instead. */
@@ -39,7 +38,7 @@ export function describeScatteredVotes(scope: OutcomeScope): Sentence {
   if (loser === undefined) return null;
   const { value, ballot } = contest.choices[0] as ChosenValue;
   return cite(
-    phrase`a majority accepted ${formatValue(loser)}, but never in the same ballot, so ${nameNewValue(value)} could still be chosen`,
+    phrase`a majority accepted ${nameValue(loser)}, but never in the same ballot, so ${nameNewValue(value)} could still be chosen`,
     { server: ballot.server, slot: contest.slot },
   );
 }
@@ -59,7 +58,7 @@ export function describeWinner(scope: OutcomeScope): Sentence {
     return cite(phrase`${won}, because ${reason.text}`, { ...reason.evidence, ...evidence });
   return (
     describeAbandonedValue(scope, contest, loser) ??
-    cite(phrase`${won} instead of ${formatValue(loser)}`, evidence)
+    cite(phrase`${won} instead of ${nameValue(loser)}`, evidence)
   );
 }
 
@@ -71,7 +70,7 @@ function describeAbandonedValue(scope: OutcomeScope, contest: Contest, loser: Va
   const { proposer } = ballot;
   const winner = nameNewValue((contest.choices[0] as ChosenValue).value);
   return cite(
-    phrase`${formatAddress(proposer)} wanted ${formatValue(loser)}, but learned from ${formatAddress(decision.from)} that ${winner} was decided${inSlotIfSeveral(scope, contest.slot)}`,
+    phrase`${formatAddress(proposer)} wanted ${nameValue(loser)}, but learned from ${formatAddress(decision.from)} that ${winner} was chosen${inSlotIfSeveral(scope, contest.slot)}`,
     { server: proposer, slot: contest.slot, citations: citeMessage(decision) },
   );
 }
@@ -82,7 +81,7 @@ function explainLoss(
   choice: ChosenValue,
   loser: Value,
 ): Sentence {
-  const name = formatValue(loser);
+  const name = nameValue(loser);
   const phases = listPhases(scope, contest);
   const own = phases.filter(({ ballot }) => (ballot.proposal?.value ?? ballot.ownValue) === loser);
   const winning = phases.find(
@@ -102,7 +101,7 @@ function explainLoss(
   );
   const promise = winning?.responses.findLast((one) => isCountedPromise(one) && one.reply);
   if (hasVotes && winning)
-    return cite(`${formatAddress(choice.ballot.server)}’s majority reported no vote for ${name}`, {
+    return cite(phrase`${formatAddress(choice.ballot.server)}’s majority reported no vote for ${name}`, {
       citations: citeMessage(promise?.reply, promise?.vote ? undefined : 'noVote').map(
         (citation) => ({ ...citation, slot: contest.slot }),
       ),
@@ -116,15 +115,15 @@ function explainLoss(
   const rejections = own
     .filter(({ ballot }) => ballot === preempted?.ballot)
     .flatMap(({ responses }) => responses.filter(namesWinner));
-  if (preempted)
+  if (preempted && !hasVotes)
     return cite(
-      `its ballot ${formatBallot(choice.ballot)} is higher than ${name}’s ${formatBallot(preempted.ballot.ballot)}`,
+      phrase`ballot ${formatBallot(choice.ballot)} preempted ${formatBallot(preempted.ballot.ballot)} before any server accepted ${name}`,
       { citations: citeMessage(rejections.find(({ reply }) => reply)?.reply) },
     );
   const proposer = own[0]?.ballot.proposer ?? 0;
   const decision = scope.decisions.find(({ slot }) => slot === contest.slot);
   const wasCutOff = decision?.after.servers[proposer - 1]?.isCutOff;
   return wasCutOff
-    ? cite(`${formatAddress(proposer)} could not reach a majority with ${name}`, {})
+    ? cite(phrase`${formatAddress(proposer)} could not reach a majority with ${name}`, {})
     : null;
 }

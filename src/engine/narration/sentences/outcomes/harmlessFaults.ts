@@ -7,7 +7,7 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { phrase } from '#protocols/shared/phrase';
-import { formatServers } from '#protocols/shared/ruleText';
+import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Action } from '../../../history/externalEvents';
 import { isHeartbeat } from '../../../snapshot/messageTitles';
@@ -18,7 +18,7 @@ import { getAnswerEvidence, getChoiceEvidence } from '../../facts/outcomeEvidenc
 import { isOverBefore, type OutcomeScope } from '../../facts/outcomeScope';
 import { getCause, isRepair } from '../../facts/recentEvents';
 import { isDeliverable, type Messages, type Phase } from '../../facts/rounds';
-import { nameValue } from '../nameValue';
+import { getMessageNoun } from '../faultWords';
 import { inSlotIfSeveral, type Sentence } from './names';
 
 /** The requests of a phase that were answered in time to count. */
@@ -57,7 +57,7 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
   const subject = { server: ballot.server, slot: choice.slot };
   const resend = getCounted(phase2).find(({ view }) => view.routine === 'retry');
   if (resend)
-    return cite(phrase`${proposer} sent its accept again, and got ${value} decided`, {
+    return cite(phrase`${proposer} sent its accept again, and got ${value} chosen`, {
       ...subject,
       citations: citeMessage(resend),
     });
@@ -70,7 +70,7 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
   );
   if (!prepare || prepare.view.coversAllSlots || !hasFailed) return null;
   return cite(
-    phrase`${proposer} tried again with ballot ${formatBallot(ballot)}, and got ${value} decided`,
+    phrase`${proposer} tried again with ballot ${formatBallot(ballot)}, and got ${value} chosen`,
     { ...subject, citations: citeMessage(getCounted(phase1)[0]) },
   );
 }
@@ -79,7 +79,7 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
 export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
   const lost = actions.flatMap(({ event, message }) =>
     event.type === 'drop' && message && isHeartbeat(message.message)
-      ? describeMessage(message.message).name
+      ? getMessageNoun(message.message)
       : [],
   );
   if (lost.length === 0 || lost.length < actions.length) return null;
@@ -178,7 +178,7 @@ export function describeDelay({ request, actions }: OutcomeScope): Sentence {
     const told = awaited ?? delayed[0];
     if (!told) continue;
     return cite(
-      phrase`${formatAddress(ballot.server)} got ${nameValue(value)} decided ${awaited ? 'with' : 'without'} the delayed ${told.view.category === 'accepted' ? 'vote' : told.view.category}`,
+      phrase`${formatAddress(ballot.server)} got ${nameValue(value)} chosen ${awaited ? 'with' : 'without'} the delayed ${told.view.category === 'accepted' ? 'vote' : told.view.category}`,
       { server: ballot.server, slot, citations: citeMessage(told) },
     );
   }

@@ -11,7 +11,7 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { encodeOperation } from '#protocols/shared/kv/index';
 import { phrase, toPhrase } from '#protocols/shared/phrase';
-import { formatServers, formatValue } from '#protocols/shared/ruleText';
+import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
 import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
@@ -22,7 +22,6 @@ import { findReply } from '../../facts/contest';
 import { listReleased } from '../../facts/delayedMessages';
 import { cite, citeMessage, type Evidence } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/outcomeScope';
-import { nameValue } from '../nameValue';
 import { inSlotIfSeveral, type Sentence } from './names';
 
 const listServerNames = (messages: readonly TracedMessage[]): string =>
@@ -105,7 +104,7 @@ export function describeRelease(scope: OutcomeScope): Sentence {
   const isDuplicate = explanations.some(({ rule }) => rule.endsWith('.duplicate'));
   if (message.kind === 'request' && isDuplicate && !hasBug)
     return cite(
-      phrase`${name} recognized the late request as a duplicate, and did not apply ${formatValue(encodeOperation(message.operation))} again`,
+      phrase`${name} recognized the late request as a duplicate, and did not apply ${nameValue(encodeOperation(message.operation))} again`,
       getArrivalEvidence(released),
     );
   const reply = findReply(scope, released);
@@ -113,16 +112,16 @@ export function describeRelease(scope: OutcomeScope): Sentence {
   const answer = reply && getMessageCategory(reply.message);
   if (answer === 'promise')
     return cite(
-      phrase`${name} still promised ${ballot}${place}`,
+      phrase`${name} still promised ballot ${ballot}${place}`,
       getArrivalEvidence(released, reply),
     );
   if (answer === 'accepted')
     return cite(
-      phrase`${name} still accepted ${ballot}${place}`,
+      phrase`${name} still voted in ballot ${ballot}${place}`,
       getArrivalEvidence(released, reply),
     );
   if (answer === 'reject')
-    return cite(phrase`${name} rejected ${ballot}${place}`, getArrivalEvidence(released, reply));
+    return cite(phrase`${name} rejected ballot ${ballot}${place}`, getArrivalEvidence(released, reply));
   const hasLearned = listDecisionsSince(scope, arrivedAt - 1).some(({ causeId }) => causeId === id);
   if (hasLearned)
     return cite(phrase`${name} learned the decision${place}`, getArrivalEvidence(released));

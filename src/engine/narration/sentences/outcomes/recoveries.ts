@@ -5,7 +5,7 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getProtocol } from '#protocols/registry/protocols';
 import { isProposing } from '#protocols/registry/serverQueries';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatServers } from '#protocols/shared/ruleText';
+import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import { type Address, formatAddress } from '#simulator/address';
 import { listLackingSlots } from '../../../history/lagTrace';
@@ -28,8 +28,7 @@ import type { OutcomeScope } from '../../facts/outcomeScope';
 import { getCause } from '../../facts/recentEvents';
 import { getDecidedValue, isForgottenByAll } from '../../facts/slotFacts';
 import { describeLostSlot } from '../describeLostSlot';
-import { nameValue } from '../nameValue';
-import { itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
+import { hasOrHave, itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
 
 export function describeTakeover(scope: OutcomeScope): Sentence {
   const { takeover, requests } = scope;
@@ -95,7 +94,10 @@ export function describeLatestElection(scope: OutcomeScope): Sentence {
   return cite(`${formatAddress(leader)} won the latest election${belief}`, { server: leader });
 }
 
-/** A cut-off leader hears nothing, and in PMMC a leader finds out only when it next proposes. */
+/**
+ * A second server that believes that it leads. A cut-off leader hears nothing, and in PMMC a leader finds out only
+ * when it next proposes.
+ */
 export function describeDeposedLeader(scope: OutcomeScope): Sentence {
   const { snapshot, since, takeover } = scope;
   const leader = findConnectedLeader(snapshot);
@@ -108,6 +110,17 @@ export function describeDeposedLeader(scope: OutcomeScope): Sentence {
     : `${takeover ? 'also won' : 'won'} an election, and believes that it leads`;
   const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
   return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
+}
+
+/** Both servers that believe that they lead, for an outcome whose first sentence names neither. */
+export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
+  const leader = findConnectedLeader(snapshot);
+  const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
+  if (leader === undefined || deposed === undefined) return null;
+  return cite(
+    `${formatAddress(leader)} leads now, but ${formatAddress(deposed)} believes that it leads too`,
+    { server: deposed },
+  );
 }
 
 /**
@@ -157,7 +170,7 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
     );
 
   const servers = catchUps.map((one) => one.server);
-  const subject = `${formatServers(servers)} ${servers.length === 1 ? 'has' : 'have'}`;
+  const subject = `${formatServers(servers)} ${hasOrHave(servers)}`;
   if (catchUps.some((one) => String(one.missed) !== String(missed)))
     return cite(
       `${subject} caught up on the ${getProtocol(snapshot.protocol).slotName}s that they missed`,
@@ -212,7 +225,7 @@ function describeLearning(
   const origin = nameOrigin(source, missed);
   if (source.kind !== 'rounds')
     return origin
-      ? phrase`it learned ${value === undefined ? 'them' : nameValue(value)}${origin}`
+      ? phrase`it learned ${value === undefined ? 'the values' : nameValue(value)}${origin}`
       : null;
   if (value === undefined) return 'it ran rounds of its own';
   if (!origin) return 'it ran a round of its own';
@@ -288,7 +301,7 @@ export function describeLostDisk({ snapshot }: Pick<OutcomeScope, 'snapshot'>): 
   return null;
 }
 
-/** It is plain that a server which is down or cut off falls behind, so one of them must be neither. */
+/** The running servers that lack decisions. Null if all of them are cut off, since it is plain that those fall behind. */
 export function describeLags(scope: OutcomeScope): Sentence {
   const { snapshot } = scope;
   const lags = sort(
@@ -303,20 +316,16 @@ export function describeLags(scope: OutcomeScope): Sentence {
     slot: listLackingSlots(main)[0] ?? null,
     state: 'cells',
   } as const;
-  const wait = describeWait(
-    snapshot,
-    lags.map(({ server }) => server),
+  const servers = lags.map(({ server }) => server);
+  const wait = describeWait(snapshot, servers);
+  const slots = listLackingSlots(main);
+  if (lags.some((lag) => String(listLackingSlots(lag)) !== String(slots)))
+    return cite(`${formatServers(servers)} are still behind the others${wait}`, evidence);
+  const values = slots.length === 1 ? 'value' : 'values';
+  return cite(
+    phrase`${formatServers(servers)} ${hasOrHave(servers)} yet to learn the ${values} of ${nameSlots(scope, ...slots)}${wait}`,
+    evidence,
   );
-  const [first = '', second, third] = lags.map(
-    (lag) =>
-      phrase`${formatAddress(lag.server)} has yet to learn ${nameSlots(scope, ...listLackingSlots(lag))}`,
-  );
-  if (third)
-    return cite(
-      `${formatServers(lags.map(({ server }) => server))} are still behind the others${wait}`,
-      evidence,
-    );
-  return cite(second ? phrase`${first}, and ${second}${wait}` : phrase`${first}${wait}`, evidence);
 }
 
 /** What would make the servers catch up. Empty if one of them is trying to already. */

@@ -7,7 +7,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { decodeOperation } from '#protocols/shared/kv/index';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
-import { formatList, formatServers, formatValue } from '#protocols/shared/ruleText';
+import { formatServers, nameNewValue, nameValue, nameValues } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
 import type { DecisionEvent } from '../../../history/slotTrace';
@@ -32,7 +32,6 @@ import {
 } from '../../facts/slotFacts';
 import type { Adoption } from '../../facts/valueRoute';
 import { describeHigherVote } from '../factWords';
-import { nameNewValue, nameValue } from '../nameValue';
 import { inSlotIfSeveral, nameSlots, nameTakeover, type Sentence } from './names';
 
 const nameSource = ({ promise }: Adoption): string =>
@@ -51,7 +50,7 @@ export function describeAdoption(scope: OutcomeScope): Sentence {
   );
   const { highest, beaten } = ballot?.proposal ?? {};
   const reason =
-    beaten && highest?.value === value ? `: ${describeHigherVote(highest, beaten)}` : '';
+    beaten && highest?.value === value ? phrase`: ${describeHigherVote(highest, beaten)}` : '';
   const wanted = ballot?.ownValue ?? value;
   return cite(
     wanted === value
@@ -89,7 +88,7 @@ export function describeFilledHoles(scope: OutcomeScope): Sentence {
   const next = Math.max(...slots) + 1;
   const describeDeed = (): PhraseOrString =>
     slots.length === 1
-      ? phrase`a no-op filled the hole in ${nameSlots(scope, ...slots)}`
+      ? phrase`${nameNewValue(NO_OP)} filled the hole in ${nameSlots(scope, ...slots)}`
       : phrase`no-ops filled the holes in ${nameSlots(scope, ...slots)}`;
   const isElectedFirst = takeover !== null && takeover.eventIndex <= first.eventIndex;
   // Beside a no-op, the question is why another slot did not get one too.
@@ -97,7 +96,7 @@ export function describeFilledHoles(scope: OutcomeScope): Sentence {
     const { proposer, value, slot } = adoption;
     const role = isElectedFirst && takeover.leader === proposer ? phrase`the new leader ` : '';
     return cite(
-      phrase`${role}${formatAddress(proposer)} adopted ${formatValue(value)} in ${nameSlots(scope, slot)} from ${nameSource(adoption)}, and ${describeDeed()}`,
+      phrase`${role}${formatAddress(proposer)} adopted ${nameValue(value)} in ${nameSlots(scope, slot)} from ${nameSource(adoption)}, and ${describeDeed()}`,
       getAdoptionEvidence(adoption),
     );
   }
@@ -116,7 +115,7 @@ export function describeFilledHoles(scope: OutcomeScope): Sentence {
     return cite(describeDeed(), evidence);
   // The user fills holes one at a time.
   for (let slot = Math.min(...slots) - 1; stoodInItsWay(slot); slot--) slots.push(slot);
-  return cite(phrase`${describeDeed()}, so ${formatValue(waiting)} could be applied`, evidence);
+  return cite(phrase`${describeDeed()}, so ${nameValue(waiting)} could be applied`, evidence);
 }
 
 function isDuplicate({ facts }: Snapshot, { slot, value }: DecisionEvent): boolean {
@@ -143,7 +142,7 @@ export function describeDisplacement(scope: OutcomeScope): Sentence {
       );
     if (winner)
       return cite(
-        phrase`${formatValue(value)} lost ${nameSlots(scope, winner.slot)} to ${nameNewValue(winner.value)}, and was decided in ${nameSlots(scope, slot)} instead`,
+        phrase`${nameValue(value)} lost ${nameSlots(scope, winner.slot)} to ${nameNewValue(winner.value)}, and was decided in ${nameSlots(scope, slot)} instead`,
         { server: moved.server, slot, state: 'cells' },
       );
   }
@@ -160,20 +159,33 @@ export function describeDuplicate(scope: OutcomeScope): Sentence {
   if (!operation) return null;
   const later = duplicates.filter((one) => one.value === value).map(({ slot }) => slot);
   const slots = nameSlots(scope, getFirstChosenSlot(snapshot.facts, operation), ...later);
-  return cite(phrase`${formatValue(value)} is in ${slots}, but was applied only once`, {
+  return cite(phrase`${nameValue(value)} is in ${slots}, but was applied only once`, {
     slot: later.at(-1) ?? null,
     state: 'cells',
   });
 }
 
-export function describeOpenHoles(scope: OutcomeScope): Sentence {
+/** The holes below the story's highest decision, without retelling that decision. */
+export function describeRemainingHoles(scope: OutcomeScope): Sentence {
   const last = greatest(scope.decisions, ({ slot }) => slot);
   const holes = last ? listHolesBelow(scope.snapshot, last.slot) : [];
   if (!last || holes.length === 0) return null;
   const state = holes.length === 1 ? 'is still a hole' : 'are still holes';
+  return cite(phrase`${nameSlots(scope, ...holes)} ${state}`, {
+    server: last.server,
+    slot: last.slot,
+    state: 'cells',
+  });
+}
+
+/** The story's highest decision, if it has left holes below it. */
+export function describeOpenHoles(scope: OutcomeScope): Sentence {
+  const last = greatest(scope.decisions, ({ slot }) => slot);
+  const holes = describeRemainingHoles(scope);
+  if (!last || !holes) return null;
   return cite(
-    phrase`${nameNewValue(last.value)} is decided in ${nameSlots(scope, last.slot)}, but ${nameSlots(scope, ...holes)} ${state}`,
-    { server: last.server, slot: last.slot, state: 'cells' },
+    phrase`${nameNewValue(last.value)} is decided in ${nameSlots(scope, last.slot)}, but ${holes.text}`,
+    holes.evidence,
   );
 }
 
@@ -236,7 +248,7 @@ export function describeLogOrder(scope: OutcomeScope): Sentence {
   const entries = sort(scope.decisions, ({ slot }) => slot);
   const isOneCall = scope.requests.length === 1 && scope.request?.answer !== undefined;
   if (isOneCall || entries.length < 2 || entries.length > MAX_ORDERED_VALUES) return null;
-  const values = formatList(entries.map(({ value }) => formatValue(value)));
+  const values = nameValues(entries.map(({ value }) => value));
   return cite(
     phrase`${nameSlots(scope, ...entries.map(({ slot }) => slot))} hold ${values}, in that order`,
     { slot: entries.at(-1)?.slot ?? null, state: 'cells' },
