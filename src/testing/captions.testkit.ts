@@ -25,7 +25,6 @@ const WORDINGS = {
   hadToAdopt: '[{server} wanted {wanted}, but ]had to adopt[ {value}]',
   elected: '[{server} is ]elected',
   tookOver: '[{server} ]took over',
-  catchesUp: '[{server} ]catches up',
   catchingUp: '[{server} is ]catching up[ on the {slots} that it missed]',
   caughtUp: '[{server} has ]caught up',
   minMoves: 'Min moves[ to {min}]',

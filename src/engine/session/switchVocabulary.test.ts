@@ -8,7 +8,7 @@ const START = { start: { peer: 'S1', seq: 0, value: 'decided' } };
 test('changing the vocabulary rewords existing text but not values', () => {
   const { session, state } = createTestSession(scenario([START, { run: 100 }]));
   const getHeadline = () => state().narration?.headline;
-  while (!getHeadline()?.includes('tells the other servers')) session.playback.step();
+  while (!getHeadline()?.includes('tells the others')) session.playback.step();
   const at = state().eventIndex;
   session.playback.step();
   session.playback.seek(at);
@@ -28,7 +28,7 @@ test('changing the vocabulary rewords existing text but not values', () => {
   expect(getTexts()).toEqual([
     killed,
     killed,
-    'S1 now knows that 2 of 3, a majority, accepted decided at 1.S1: the value is chosen, and it tells the other servers.',
+    'S1 has votes for decided at 1.S1 from 2 of 3 servers, a majority. S1 marks that value as chosen and tells the others.',
   ]);
   session.playback.seek(at);
   expect(getHeadline()).toBe(getTexts()[2]);

@@ -39,7 +39,13 @@ export function describeProgressObstacle(snapshot: Snapshot): string | null {
 /** What keeps anything more from being chosen, whoever asks. */
 export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
   const obstacle = findObstacleClause(snapshot);
-  return obstacle && { remedy: obstacle.remedy, text: `${capitalize(obstacle.text)}.`, stopsCluster: true };
+  return (
+    obstacle && {
+      remedy: obstacle.remedy,
+      text: `${capitalize(obstacle.text)}.`,
+      stopsCluster: true,
+    }
+  );
 }
 
 /** The same, as a clause of a longer caption. */

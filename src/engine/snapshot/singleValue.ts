@@ -79,7 +79,11 @@ const HAS_DECIDED: Readonly<Record<VocabularyName, string>> = {
   dslabs: 'knows the choice',
 };
 
-function findObstacle(snapshot: Snapshot, server: Address, vocabulary: VocabularyName): string | null {
+function findObstacle(
+  snapshot: Snapshot,
+  server: Address,
+  vocabulary: VocabularyName,
+): string | null {
   const status = findServer(snapshot.world, server)?.status;
   if (status === 'crashed') return 'is down';
   if (status === 'paused') return 'is suspended';

@@ -2,11 +2,11 @@ import type { Address } from '#simulator/address';
 import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
 import { type PhraseOrString, phrase } from '../shared/phrase';
 import {
+  formatAnyServer,
   formatList,
   formatMajority,
   formatPossessive,
   formatServer,
-  formatServers,
   formatSlotRange,
   formatTally,
   nameNewValue,
@@ -74,8 +74,7 @@ const countPreVoteReply: SentenceFor<'leader.countUnled'> = (because, me) => {
   const other = formatServer(because.from);
   if (because.isLed)
     return phrase`${other} still has a leader, so ${me} does not get that pre-vote.`;
-  if (!because.counts)
-    return phrase`${me} ignores ${other}’s pre-vote, which arrives too late.`;
+  if (!because.counts) return phrase`${me} ignores ${other}’s pre-vote, which arrives too late.`;
   return phrase`${other} has not heard from a leader either, so ${me} counts that pre-vote: ${formatTally(because)}.`;
 };
 
@@ -169,7 +168,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     phrase`${me} has not heard from ${silentLeader(leader, me)} since the last check. After one more silent check, ${me} starts an election.`,
   'leader.elect': elect,
   'leader.askAgain': ({ ballot, silent }, me) =>
-    phrase`${me} retransmits the prepare for ${formatBallot(ballot)}: it has no reply from ${formatServers(silent)}.`,
+    phrase`${me} retransmits the prepare for ${formatBallot(ballot)}: it has no reply from ${formatAnyServer(silent)}.`,
   'leader.follow': follow,
   'leader.stepDown': ({ ballot, higher, from }, me) =>
     phrase`${formatServer(from)} reports the higher ballot ${formatBallot(higher)}, so ${me} is preempted and abandons ${formatBallot(ballot)}.`,

@@ -36,7 +36,7 @@ describe('the descriptions of PMMC', () => {
     [
       'replica.ignoreRequest',
       { value: 'x', slot: -1 },
-      'S3’s replica ignores the request for x: it is already pending.',
+      'S3’s replica ignores the request for x, which is already pending.',
     ],
     ['lease.prolong', { from: 1, upTo: -1 }, 'S3’s replica has renewed the lease.'],
     [
@@ -57,7 +57,7 @@ describe('the descriptions of PMMC', () => {
     [
       'scout.adopted',
       { from: 1, ballot: ballot('0.S3'), count: 2, majority: 2, pvalues: 1 },
-      'S3’s scout returns: 0.S3 is adopted, because 2 acceptors, a majority, promised. It reports accepted values for 1 slot.',
+      'S3’s scout for 0.S3 has promises from 2 acceptors, a majority. The scout reports accepted values for 1 slot.',
     ],
     [
       'leader.preempted',

@@ -3,6 +3,7 @@ import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
 import { type PhraseOrString, phrase } from '../shared/phrase';
 import type { Tally } from '../shared/ruleFacts';
 import {
+  formatAnyServer,
   formatMajority,
   formatPossessive,
   formatServer,
@@ -114,7 +115,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.askAgain': ({ slot, value }, me) =>
     phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${nameNewValue(value)} there, so that a leader that knows the decision replies with it.`,
   'replica.readLocally': (_, me) =>
-    phrase`${me}’s replica answers a read locally: it holds the lease, and has applied everything that was accepted when it requested the lease.`,
+    phrase`${me}’s replica answers a read locally: it holds the lease, and has applied every slot that had a vote when it requested the lease.`,
   'replica.report': ({ slotOut }, me) =>
     phrase`${me}’s replica reports to all servers that slot ${slotOut} is the next one it will apply.`,
   'replica.teach': ({ to, first, last, highest }, me) =>
@@ -148,7 +149,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'scout.begin': ({ ballot, to }, me) =>
     phrase`${me}’s scout for ${formatBallot(ballot)} asks ${formatServers(to)} to promise that ballot.`,
   'scout.askAgain': ({ ballot, to }, me) =>
-    phrase`${me}’s scout for ${formatBallot(ballot)} has no reply from ${formatServers(to)} and retransmits.`,
+    phrase`${me}’s scout for ${formatBallot(ballot)} has no reply from ${formatAnyServer(to)} and retransmits.`,
   'scout.count': (because, me) =>
     phrase`${me}’s scout counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   'scout.adopted': (because, me) =>
@@ -163,7 +164,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'commander.begin': ({ slot, value, ballot, to }, me) =>
     phrase`${me}’s commander of slot ${slot} asks ${formatServers(to)} to accept ${nameValue(value)} at ${formatBallot(ballot)}.`,
   'commander.askAgain': ({ slot, to }, me) =>
-    phrase`${me}’s commander of slot ${slot} has no acceptance from ${formatServers(to)} and retransmits.`,
+    phrase`${me}’s commander of slot ${slot} has no vote from ${formatAnyServer(to)} and retransmits.`,
   'commander.count': (because, me) =>
     phrase`${me}’s commander of slot ${because.slot} counts ${formatPossessive(because.from, me)} vote at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   'commander.decide': (because, me) =>

@@ -78,7 +78,7 @@ export function formatSlotRange(first: number, last: number): string {
 
 export function formatTally({ count, majority }: Tally): string {
   return count > majority
-    ? `it has the ${majority} it needs already`
+    ? `it already had the ${majority} it needs`
     : `${count} of the ${majority} it needs`;
 }
 
@@ -153,6 +153,11 @@ export function formatOperation(entry: Value): string {
 
 export function formatServer(server: Address | null): string {
   return server === null ? 'a server' : formatAddress(server);
+}
+
+/** "S1, S2 or S3", to follow a negation such as "has no reply from". */
+export function formatAnyServer(servers: readonly Address[]): string {
+  return formatList(servers.map(formatAddress), 'or');
 }
 
 export function formatServers(servers: readonly Address[]): string {

@@ -1,6 +1,5 @@
 // Generated runs of every part of the page that words its own captions. Scripts' captions are left out.
 
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { getAvailableBugs } from '#engine/scenario/bugCatalogue';
 import { getBugLessonId } from '#engine/scenario/bugLesson';
 import {
@@ -9,7 +8,11 @@ import {
   playExperiment,
 } from '#engine/session/experiments/experiments';
 import { getFeaturedBugs } from '#engine/session/experiments/featuredBugs';
-import { beginBallot, createNetworkScenario, handleMessage } from '#engine/session/sandbox/networkRun';
+import {
+  beginBallot,
+  createNetworkScenario,
+  handleMessage,
+} from '#engine/session/sandbox/networkRun';
 import { isScriptCaption } from '#engine/session/views/caption';
 import { getCaptionBelowHoldUp, getHoldUp } from '#engine/session/views/holdUp';
 import { getNextBallot, listWaitingMessages } from '#engine/snapshot/singleValue';
@@ -131,7 +134,6 @@ const SETTINGS = {
 function playNetworkGame({ session, state, look }, pick) {
   const peers = pick([3, 3, 5]);
   session.open(createNetworkScenario(peers), null);
-  if (!isBeTheNetwork(state().scenario)) throw new Error('Be the network did not open.');
   look();
   for (let click = 0; click < 50; click++) {
     const { snapshot } = state();
@@ -159,7 +161,8 @@ function playWhatIf(scenario, { pick, note, words }) {
   const { snapshot, trace } = state();
   const { nodes, sent } = snapshot.world;
   const message = pick(trace.messages.slice(0, sent).slice(-8));
-  if (!message || pick(4) === 0) SLIDE_CLICKS.atServer(snapshot, pick(nodes).address)?.perform(session);
+  if (!message || pick(4) === 0)
+    SLIDE_CLICKS.atServer(snapshot, pick(nodes).address)?.perform(session);
   else if (snapshot.world.wires.some(({ id }) => id === message.id))
     SLIDE_CLICKS.atMessage(snapshot, message.id)?.perform(session);
   else SLIDE_CLICKS.atPastMessage(session.record, message)?.perform(session);
@@ -232,11 +235,17 @@ const GENERATORS = {
     if (protocol !== 'pmmc') return;
     const run = open({ peers: 5 });
     function reconfigure() {
-      const acceptors = pick([[1, 2, 3], [2, 3, 4], [3, 4, 5]]);
+      const acceptors = pick([
+        [1, 2, 3],
+        [2, 3, 4],
+        [3, 4, 5],
+      ]);
       run.propose({ type: 'propose', value: encodeReconfiguration({ acceptors }) });
     }
     reconfigure();
-    run.wander(10, [...run.common, reconfigure], () => (pick(3) ? run.byPhase(12) : run.byEvent(25)));
+    run.wander(10, [...run.common, reconfigure], () =>
+      pick(3) ? run.byPhase(12) : run.byEvent(25),
+    );
   },
   experiments(open, { pick, protocol }) {
     const run = open();

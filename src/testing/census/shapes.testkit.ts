@@ -3,9 +3,9 @@ const listOf = (item) => new RegExp(`${item}(?:(?:, | and | or | to (?=#)|–)${
 /** An operation, a reconfiguration or a no-op, in the quotes or with the article that a sentence must give it. */
 const VALUE = /“(?:get|use) [^”]+”|\b[a-z]+\+?=\w+|\b(?:[Tt]he|[Aa]) no-op\b(?! fill| is an)/g;
 
-/** A fruit, or a letter as the lessons use them. "A" is a value only where no noun follows it. */
+/** A fruit, or a word or letter as the lessons use them. "A" is a value only where no noun follows it. */
 const WORD_VALUE =
-  /\b(?:apple|banana|cherry|date|pear|plum|fig|lime|kiwi|grape|lemon|mango)\b|(?<![<\w])(?:[B-Zb-z](?![\w’>-])(?<!’s)|[Aa](?=[.,:]| (?:is|was|at|in|and|from|chosen|to|instead|fills|lost|could)\b))/g;
+  /\b(?:apple|banana|cherry|date|pear|plum|fig|lime|kiwi|grape|lemon|mango|commit|abort)\b|(?<![<\w])(?:[B-Zb-z](?![\w’>-])(?<!’s)|[Aa](?=[.,:]| (?:is|was|at|in|and|from|chosen|to|instead|fills|lost (?:slot|instance)|could)\b))/g;
 
 /**
  * A caption with placeholders for its names, values and numbers: <S> is a server, <SS> several, <C> a client, <V> a

@@ -61,7 +61,12 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
       ['{me} is still waiting for an answer', ({ clerk }) => clerk.operation !== null],
       ['{me} pauses before its next request', ({ clerk }) => clerk.operation === null],
     ],
-    [[', so the new request is queued at position {n}.', ({ clerk }, { n }) => clerk.queue.size >= n]],
+    [
+      [
+        ', so the new request is queued at position {n}.',
+        ({ clerk }, { n }) => clerk.queue.size >= n,
+      ],
+    ],
   ],
   'clerk.retry': [
     [

@@ -36,7 +36,8 @@ const hadHole = (run, slot, server) =>
 const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).firstKept;
 
 /** A no-op must have an article, and no other value may. */
-const VALUE = '(?:(?:[Tt]he|a) (?=no-op)|“(?=get )|(?!no-op))(“use [^”]+”|(?<=“)get [^”]+|[^\\s“]+)”?';
+const VALUE =
+  '(?:(?:[Tt]he|a) (?=no-op)|“(?=get )|(?!no-op))(“use [^”]+”|(?<=“)get [^”]+|[^\\s“]+)”?';
 const IN_SLOT = '(?: in \\w+ (\\d+))?';
 const MESSAGE = '([SC]\\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\\d))?';
 const REJECTION = 'S(\\d) rejects (prepare|accept) (\\d[^\\s,]*)';
@@ -192,7 +193,8 @@ function findFalseHopes(run, clauses) {
         address !== winner && state && isLeading(state) && isInMinority(after, address),
     );
   return clauses.flatMap((clause) => {
-    const [, server] = ATTEMPT.exec(clause.replace(/^A (majority|vote) .*, so /, '')) ?? [];
+    const [, server] =
+      ATTEMPT.exec(clause.replace(/^(A majority promised|In .* reported is .*), so /, '')) ?? [];
     const lacksWarning = server && !clause.endsWith('but cannot reach a majority');
     if (lacksWarning && isInMinority(after, Number(server)))
       return `“${clause}” hides that S${server} cannot reach a majority.`;
@@ -262,10 +264,13 @@ const CLAUSES = [
     },
   ],
   [
-    pattern('C(\\d) gets a reply from S(\\d)'),
-    (run, client, server) =>
+    pattern(`C(\\d) gets a reply from S(\\d) to ${VALUE}`),
+    (run, client, server, value) =>
       run.facts.calls.some(
-        ({ clerk, answeredBy }) => clerk === 100 + Number(client) && answeredBy === Number(server),
+        (call) =>
+          call.clerk === 100 + Number(client) &&
+          call.answeredBy === Number(server) &&
+          formatValue(encodeOperation(call)) === value,
       ),
   ],
   [
@@ -321,7 +326,7 @@ const CLAUSES = [
       (!reason || hasPromises(run, server)),
   ],
   [
-    pattern(`S(\\d)’s majority reported no vote, so it sends accept for the no-op${IN_SLOT}`),
+    pattern(`S(\\d)’s majority reported no vote, so S\\1 sends accept for the no-op${IN_SLOT}`),
     (run, server, slot) =>
       isAdopted(run, 'no-op', getSlot(run, slot).slot) === false && hasPromises(run, server),
   ],
@@ -331,7 +336,12 @@ const CLAUSES = [
       run.parts.some(({ slot }) => slot - 1 === Number(used)) &&
       getLogCell(run.snapshot, Number(server), Number(used)).state !== 'untouched',
   ],
-  [pattern(`A vote for ${VALUE} was reported, so S\\d must propose it in \\w+ (\\d+)`), isAdopted],
+  [
+    pattern(
+      `In \\w+ (\\d+), the highest-ballot vote reported is ${VALUE}, so S\\d must propose it`,
+    ),
+    (run, slot, value) => isAdopted(run, value, slot),
+  ],
   [pattern(`S\\d adopts ${VALUE} in \\w+ (\\d+)`), isAdopted],
   [
     pattern('S\\d adopts earlier votes in (\\d+) slots'),
@@ -362,7 +372,8 @@ const CLAUSES = [
     (run, server, client, value) =>
       hasReplied(run, server, client) &&
       run.facts.calls.some(
-        (call) => call.clerk === 100 + Number(client) && formatValue(encodeOperation(call)) === value,
+        (call) =>
+          call.clerk === 100 + Number(client) && formatValue(encodeOperation(call)) === value,
       ),
   ],
   [
@@ -376,7 +387,7 @@ const CLAUSES = [
   ],
   [
     pattern(
-      '(?:Instance|Slot)s? (.+) (?:is a hole|are holes), because \\w+ (\\d+) is decided first',
+      '(?:Instance|Slot)s? (.+) (?:is a hole|are holes), because \\w+ (\\d+) was decided first',
     ),
     (run, names, later) =>
       run.slots[later].learned.length > 0 &&
@@ -395,12 +406,12 @@ const CLAUSES = [
       run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
   ],
   [
-    pattern(`${REJECTION}, because (\\S+) is higher`),
+    pattern(`${REJECTION}, having promised the higher (\\S+)`),
     (run, server, category, ballot, higher) =>
       findRejection(run, server, category, ballot)?.higher === higher,
   ],
   [
-    pattern(`${REJECTION}, (?:because it never promised that ballot|which it never promised)`),
+    pattern(`${REJECTION}, which it never promised(?:: this protocol requires a promise first)?`),
     (run, server, category, ballot) => {
       const rejection = findRejection(run, server, category, ballot);
       const hasPromised = run.messages.some(
@@ -491,29 +502,33 @@ function hasForgotten(run, server, min, last) {
 
 /** A predicate that two servers share, and the same for one of them. */
 const SINGULARS = {
-  'are each elected': 'is elected',
+  'each win an election': 'is elected',
   'catch up': 'catches up',
   decide: 'decides',
   reject: 'rejects',
   reply: 'replies',
 };
-const SHARED_PREDICATE = new RegExp(`^(S\\d) and (S\\d) (${Object.keys(SINGULARS).join('|')}) (.+)`);
+const SHARED_PREDICATE = new RegExp(
+  `^(S\\d) and (S\\d) (${Object.keys(SINGULARS).join('|')})( .+)?$`,
+);
 
 /** The beginning of a second object, which shares the first one's verb. */
-const OBJECT = '(?:to C|that |in (?:slot|instance)|(?:prepare|accept) \\d|(?:“get |a |the )?\\S+ in (?:slot|instance))';
+const OBJECT =
+  '(?:to C|that |in (?:slot|instance)|(?:prepare|accept) \\d|(?:“get |a |the )?\\S+ in (?:slot|instance))';
 const SECOND_PREDICATE = new RegExp(
   `(?: and|,) (?=[a-z]\\w*s |is (?:elected|pre)|${OBJECT})(?<!crashes and )`,
 );
 
 /** The clauses of a sentence that has two, or of several subjects, verbs or objects, each as a sentence of its own. */
 function splitSentence(sentence) {
-  const [, one, other, plural, rest] = SHARED_PREDICATE.exec(sentence) ?? [];
-  if (plural) return [one, other].map((server) => `${server} ${SINGULARS[plural]} ${rest}`);
+  const [, one, other, plural, rest = ''] = SHARED_PREDICATE.exec(sentence) ?? [];
+  if (plural) return [one, other].map((server) => `${server} ${SINGULARS[plural]}${rest}`);
   return sentence.split(', and ').flatMap((clause) => {
     const [first, ...others] = clause.split(SECOND_PREDICATE);
     const [subject, verb] = /^(\S+) (catches up|\S+)/.exec(first).slice(1);
     const isObject = (part) => new RegExp(`^${OBJECT}`).test(part);
-    const complete = (part) => (isObject(part) ? `${subject} ${verb} ${part}` : `${subject} ${part}`);
+    const complete = (part) =>
+      isObject(part) ? `${subject} ${verb} ${part}` : `${subject} ${part}`;
     return [first.replace(/^the /, 'The '), ...others.map(complete)];
   });
 }

@@ -102,14 +102,8 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
           seen.received?.kind === 'p2a' &&
           compareBallots(ballotOf(held), seen.received.ballot) > 0,
       ],
-      [
-        ': it has promised only {held}, not that ballot.',
-        (seen, { held }) => follows(seen, held),
-      ],
-      [
-        ': it has promised no ballot.',
-        ({ server }) => server.acceptor.context.ballot === null,
-      ],
+      [': it has promised only {held}, not that ballot.', (seen, { held }) => follows(seen, held)],
+      [': it has promised no ballot.', ({ server }) => server.acceptor.context.ballot === null],
     ],
   ],
   'acceptor.ignoreCleared': [
@@ -632,8 +626,10 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ['.', () => true],
       [
         ': {from} says so, and {me} accepted that value in {from}’s ballot.',
-        (seen, { from }) => sender(seen) === from &&
- seen.received?.kind !== 'decision' && seen.received?.ballot.server === from,
+        (seen, { from }) =>
+          sender(seen) === from &&
+          seen.received?.kind !== 'decision' &&
+          seen.received?.ballot.server === from,
       ],
       [
         ': {from} sent the decision.',

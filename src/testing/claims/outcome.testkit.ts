@@ -387,7 +387,7 @@ const SLOT_CLAIMS = {
         run.slots[hole].learned.length === 0 &&
         run.slots.slice(hole).some(({ learned }) => learned.length > 0),
     ),
-  'VALUE was chosen first, in SLOTS, but had to wait for VALUE in SLOTS': (
+  'VALUE was chosen first, in SLOTS, but could not be applied before VALUE in SLOTS': (
     run,
     early,
     above,
@@ -395,7 +395,7 @@ const SLOT_CLAIMS = {
     below,
   ) =>
     Number(below) < Number(above) && inOrder(chosen(run, early, above), chosen(run, late, below)),
-  'VALUE was decided first, in SLOTS, but had to wait for VALUE in SLOTS': (
+  'VALUE was decided first, in SLOTS, but could not be applied before VALUE in SLOTS': (
     run,
     early,
     above,
@@ -416,7 +416,9 @@ const SLOT_CLAIMS = {
       );
     },
   'SLOTS hold (.+), in that order': (run, slots, values) =>
-    listSlots(slots).every((slot, i) => holds(run, slot, values.split(/, | and /)[i].replace(/^a (?=no-op)|^“(get .+)”$/, '$1'))),
+    listSlots(slots).every((slot, i) =>
+      holds(run, slot, values.split(/, | and /)[i].replace(/^a (?=no-op)|^“(get .+)”$/, '$1')),
+    ),
   'a majority accepted VALUE, but never in the same ballot, so VALUE could still be chosen': (
     run,
     loser,
@@ -465,29 +467,23 @@ const SLOT_CLAIMS = {
     name,
     loser,
   ) => hasBeaten(run, value, slot, loser) && wasNotReported(run, loser, toAddress(name)),
-  'VALUE was chosen WHERE, because ballot BALLOT preempted BALLOT before any server accepted VALUE': (
-    run,
-    value,
-    slot,
-    higher,
-    lower,
-    loser,
-  ) =>
-    listCandidates(run, slot).some(
-      (one) =>
-        hasBeaten(run, value, one.slot, loser) &&
-        !one.ballots.some((votes) => is(votes, loser) && votes.acceptors.length > 0),
-    ) &&
-    inOrder(
-      chosen(
-        run,
-        value,
-        slot,
+  'VALUE was chosen WHERE, because ballot BALLOT preempted BALLOT before any server accepted VALUE':
+    (run, value, slot, higher, lower, loser) =>
+      listCandidates(run, slot).some(
         (one) =>
-          isInBallot(higher)(one) &&
-          compareBallots(one.ballot, run.messages.find(isInBallot(lower)).ballot) > 0,
+          hasBeaten(run, value, one.slot, loser) &&
+          !one.ballots.some((votes) => is(votes, loser) && votes.acceptors.length > 0),
+      ) &&
+      inOrder(
+        chosen(
+          run,
+          value,
+          slot,
+          (one) =>
+            isInBallot(higher)(one) &&
+            compareBallots(one.ballot, run.messages.find(isInBallot(lower)).ballot) > 0,
+        ),
       ),
-    ),
   'VALUE was chosen WHERE, because NODE could not reach a majority with VALUE': (
     run,
     value,
@@ -540,7 +536,13 @@ const LATE_MESSAGE_CLAIMS = {
     ),
   'NODE answered with the decision WHERE': (run, name, slot) =>
     checkRelease(run, name, slot, (one) => one.sent.includes('decided')),
-  'NODE (still promised|still voted in|rejected) ballot BALLOT WHERE': (run, name, verb, ballot, slot) =>
+  'NODE (still promised|still voted in|rejected) ballot BALLOT WHERE': (
+    run,
+    name,
+    verb,
+    ballot,
+    slot,
+  ) =>
     checkRelease(
       run,
       name,
@@ -609,8 +611,11 @@ const RECOVERY_CLAIMS = {
       sent(run, name, 'prepare', (one) => (slot ? isIn(one, slot) : one.coversAllSlots)),
     ),
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
-  'NODE leads now, but NODE believes that it leads too': (run, name, rival) =>
-    leads(run, name) && reachesMajority(run, toAddress(name)) && leads(run, rival) && name !== rival,
+  'NODE leads now, but NODE also considers itself the leader': (run, name, rival) =>
+    leads(run, name) &&
+    reachesMajority(run, toAddress(name)) &&
+    leads(run, rival) &&
+    name !== rival,
   'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
     isSecondLeader(run, name, limit) && wasElectedBeforeLatestAction(run, name),
   'NODE won the latest election(?:, but NODE still believes that it leads)?': (run, name, rival) =>
@@ -635,14 +640,10 @@ const RECOVERY_CLAIMS = {
       noted(run, 'stepDown', name),
       caughtUp(run, name, listSlots(slots)),
     ),
-  'NODE caught up on SLOTS(?: from NODE(’s promises?)?)? before it answered NODE': (
-    run,
-    name,
-    slots,
-    source,
-    promise,
-    client,
-  ) => inOrder(caughtUp(run, name, listSlots(slots), source, promise), answered(run, name, client)),
+  'NODE caught up on SLOTS(?: from NODE|( in (?:a round|rounds) of its own))? before it answered NODE':
+    (run, name, slots, source, rounds, client) =>
+      inOrder(caughtUp(run, name, listSlots(slots), source), answered(run, name, client)) &&
+      (!rounds || listSlots(slots).every((slot) => ranOwnRound(run, name, slot))),
   'NODES HAS caught up on SLOTS(, so all servers can forget (?:it|them))?': (
     run,
     names,
@@ -651,9 +652,14 @@ const RECOVERY_CLAIMS = {
   ) =>
     forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))) &&
     (!isFreed || listServers(run).every((one) => getMin(run, one) > listSlots(slots).at(-1))),
-  'NODE has caught up on SLOTS: it learned (?:the values|VALUE) from NODE': (run, name, slots, value, teller) =>
-    inOrder(caughtUp(run, name, listSlots(slots), teller)) &&
-    (!value || holds(run, slots, value)),
+  'NODE has caught up on SLOTS: it learned (?:the values|VALUE) from NODE': (
+    run,
+    name,
+    slots,
+    value,
+    teller,
+  ) =>
+    inOrder(caughtUp(run, name, listSlots(slots), teller)) && (!value || holds(run, slots, value)),
   'NODE has caught up on SLOTS: it ran (?:a round|rounds) of its own(?:, and adopted VALUE from NODE’s promise)?':
     (run, name, slots, value, reporter) =>
       inOrder(caughtUp(run, name, listSlots(slots), reporter, true)) &&
@@ -745,6 +751,12 @@ const ANSWER_CLAIMS = {
       ({ because }) => formatValue(because.operation) === value,
     ),
   'NODE’s Get (?:returned (.+)|found nothing)': hasReturned,
+  'NODE’s Get, earlier in the log, (?:returned (.+)|found nothing)'(run, name, value) {
+    const get = encodeOperation(getLastCall(run, toAddress(name)));
+    const slot = run.slots.findIndex(({ chosen: [choice] }) => choice?.value === get);
+    const hasLater = run.slots.slice(slot + 1).some((one) => one.chosen.length > 0);
+    return hasReturned(run, name, value) && slot >= 0 && hasLater;
+  },
   'NODE’s Get was chosen earlier, and (?:returned (.+)|found nothing)'(run, name, value) {
     const get = encodeOperation(getLastCall(run, toAddress(name)));
     const wasChosenInTime = (at) => hasMajority(run.record.snapshotAt(at));
@@ -757,16 +769,19 @@ const ANSWER_CLAIMS = {
   'NODE answered NODE’s request VALUE': (run, server, client, value) =>
     inOrder(answered(run, server, client)) &&
     formatValue(encodeOperation(getLastCall(run, toAddress(client)))) === value,
-  'VALUE is not chosen WHERE(?:, and its proposer NODE is down)?': (run, value, slot, name) =>
-    !inOrder(chosen(run, value, slot)) && (!name || !isUp(run, toAddress(name))),
+  'VALUE is not chosen WHERE so far(?:, and its proposer NODE is down)?': (
+    run,
+    value,
+    slot,
+    name,
+  ) => !inOrder(chosen(run, value, slot)) && (!name || !isUp(run, toAddress(name))),
   'VALUE is chosen WHERE,? in (?:ballot|both ballots,) BALLOT(?: and BALLOT)?': (
     run,
     value,
     slot,
     first,
     second = first,
-  ) =>
-    inOrder(...[first, second].map((ballot) => chosen(run, value, slot, isInBallot(ballot)))),
+  ) => inOrder(...[first, second].map((ballot) => chosen(run, value, slot, isInBallot(ballot)))),
 };
 
 /** A message that was only delayed does not count. */
@@ -781,7 +796,7 @@ const hasLostPhaseMessage = (run) =>
 const isMajoritySize = (run, size) => Number(size) === Math.floor(run.world.nodes.length / 2) + 1;
 
 const FAULT_CLAIMS = {
-  'NODE got VALUE chosen (with|without) the delayed (prepare|promise|accept|vote)'(
+  'NODE got VALUE chosen (with|without waiting for) the delayed (prepare|promise|accept|vote)'(
     run,
     name,
     value,
@@ -819,7 +834,7 @@ const FAULT_CLAIMS = {
       sent(run, name, 'prepare', isInBallot(ballot)),
       decided(run, value),
     ),
-  'a lost “?(.+?)(?:” message)? does no harm, because the next one repeats it'(run, name) {
+  'a single lost “?(.+?)(?:” message)? does no harm, because the next one repeats it'(run, name) {
     const lost = run.messages[run.last.event.wire - 1];
     return lost.name === name && lost.fate === 'dropped' && /heartbeat/.test(lost.category);
   },
@@ -851,7 +866,7 @@ const FAULT_CLAIMS = {
   'NODE replied too, so NODE got its answer': (run, server, client) =>
     inOrder(answered(run, server, client)) &&
     run.messages.some(({ to, fate }) => to === toAddress(client) && fate === 'dropped'),
-  'a majority had already accepted VALUE, so it stays chosen': (run, value) =>
+  'a majority had already accepted VALUE in one ballot, so it stays chosen': (run, value) =>
     inOrder(chosen(run, value), [run.last.index]),
   'the votes of NODES were still a majority, so VALUE was chosen WHERE': (
     run,
@@ -859,12 +874,9 @@ const FAULT_CLAIMS = {
     value,
     slot,
   ) => inOrder(chosen(run, value, slot, isVotedBy(names))) && hasLostPhaseMessage(run),
-  'the promises of NODES were still a majority, so VALUE was chosen WHERE': (
-    run,
-    names,
-    value,
-    slot,
-  ) => inOrder(chosen(run, value, slot, isPromisedBy(run, names))) && hasLostPhaseMessage(run),
+  'the promises of NODES were still a majority, so phase 2 went ahead, and VALUE was chosen WHERE':
+    (run, names, value, slot) =>
+      inOrder(chosen(run, value, slot, isPromisedBy(run, names))) && hasLostPhaseMessage(run),
   'one majority \\(NODES\\) promised and another \\(NODES\\) accepted, so VALUE was chosen WHERE': (
     run,
     promisers,

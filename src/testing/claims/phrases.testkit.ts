@@ -28,8 +28,8 @@ const KIND = {
 const NUMBER = { pattern: String.raw`-?\d+`, read: Number };
 const NODE = { pattern: String.raw`[SC]\d+`, read: addressOf };
 const NODES = {
-  pattern: String.raw`[SC]\d+(?:(?:, | and )[SC]\d+)*`,
-  read: (text: string) => text.split(/, | and /).map(addressOf),
+  pattern: String.raw`[SC]\d+(?:(?:, | and | or )[SC]\d+)*`,
+  read: (text: string) => text.split(/, | and | or /).map(addressOf),
 };
 const NUMBERS = {
   pattern: String.raw`\d+(?:(?:, | and )\d+)*`,

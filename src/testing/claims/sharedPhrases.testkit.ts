@@ -33,7 +33,7 @@ export const overflowingTallyPhrases = (
 ): readonly ClaimPhrase[] => [
   ...tallyPhrases(counted),
   [
-    ': it has the {needed} it needs already.',
+    ': it already had the {needed} it needs.',
     (seen, { needed }) => needed === seen.majority && counted(seen) > needed,
   ],
 ];

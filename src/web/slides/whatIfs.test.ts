@@ -126,7 +126,7 @@ test('taking back the only drop returns to the slide, although its own loss was 
 
 test.each([
   ['hole', 4, 2, 'But S2 had already voted. A no-op fills'],
-  ['one-request', 3, 1, 'a no-op (an empty value)'],
+  ['one-request', 3, 1, 'A no-op is an empty value.'],
   ['ask-first', 2, 3, 'a=x was chosen in ballot 2.S1, and that stands.'],
 ])(
   'on the tour’s %s, slide %i, a crash of S%i is explained',

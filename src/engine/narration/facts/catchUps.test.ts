@@ -95,10 +95,14 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
       expect(captions.filter((one) => one.includes('they missed'))).toEqual(
         isLastStop
           ? []
-          : [expect.stringMatching(/^S4 and S5 catch up on the (\d+ )?\w+ that they missed/)],
+          : [
+              expect.stringMatching(
+                /^S4 and S5 are catching up on the (\d+ )?\w+ that they missed/,
+              ),
+            ],
       );
       if (!hasRequest)
-        expect(captions.join()).toMatch(isLastStop ? 'slots 4 to 9' : 'catch up on the 6 ');
+        expect(captions.join()).toMatch(isLastStop ? 'slots 4 to 9' : 'catching up on the 6 ');
       expect(captions.slice(0, -1).join()).not.toContain('caught up');
       expectTrueOutcome(run, /S4 and S5 have caught up/);
     },

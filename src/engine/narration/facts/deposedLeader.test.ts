@@ -20,6 +20,6 @@ test('a leader that was cut off steps down and catches up when it hears of the n
   expect(isSettled(1, 3)).toBe(false);
 
   session.actions.perform({ type: 'heal' }, '');
-  stepUntil(() => says(/^S1 abandons 1\.S1/));
+  stepUntil(() => says(/S1 is preempted and abandons 1\.S1/));
   stepUntil(() => isSettled(1, 2) && isSettled(1, 3));
 });

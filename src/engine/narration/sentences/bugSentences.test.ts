@@ -12,16 +12,32 @@ const getSentences = (bug: string): string =>
     .join('\n');
 
 test.each([
-  ['local-read', 'S3 answers get a from its own store, without going through the log.', 'cached'],
+  ['local-read', 'S3 answers “get a” from its own store, without going through the log.', 'cached'],
   ['noted-when-proposing', 'S1 has only proposed a=1, but replies as if it had', 'cached'],
   ['answers-early', 'k=1 and replies at once, without waiting for the log.', 'will reply'],
   ['drops-instead-of-re-answering', 'applied k=1 before: it sends no reply', 'already received'],
   ['no-promise-check', 'A at 1.S1, although it has promised 1.S3, which is higher.', 'is lower'],
-  ['same-ballots', 'although it is not higher than its previous promise, 1.S1.', 'it is higher'],
-  ['small-quorum', 'from 2 of 5, which it wrongly treats as enough;', '2 of 5, a majority'],
-  ['decides-alone', 'that 1 of 3, which it wrongly treats as enough,', '1 of 3, a majority'],
-  ['multi-small-quorum', '1 of 3, which it wrongly treats as enough, promised', '1 of 3, a major'],
-  ['late-rejections', 'rejection as a vote, and takes A for decided', 'a majority, accepted A'],
+  [
+    'same-ballots',
+    'although that ballot is not higher than its previous promise, 1.S1.',
+    'S1, which is higher than its previous promise, 1.S1',
+  ],
+  [
+    'small-quorum',
+    'from only 2 of 5 servers, but treats that as enough.',
+    '2 of 5 servers, a majority',
+  ],
+  [
+    'decides-alone',
+    'from only 1 of 3 servers, but treats that as enough.',
+    '1 of 3 servers, a majority',
+  ],
+  [
+    'multi-small-quorum',
+    'promises from only 1 of 3 servers, but treats that as enough.',
+    '1 of 3 servers, a major',
+  ],
+  ['late-rejections', 'rejection as a vote, and takes A for decided', 'has votes for A'],
   ['forget-at-own-Done', 'instance 0, without knowing that every server is done', 'to -1'],
   ['done-not-monotone', 'S1’s Min goes back from 2 to 1.', '2 to 0'],
   ['lower-ballot-preempts', 'S5 has promised nothing higher, but rejected it.', 'promised –'],

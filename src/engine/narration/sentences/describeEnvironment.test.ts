@@ -49,6 +49,6 @@ test('a lost message is named with its slot', () => {
     ...TAKEOVER_SCRIPT.slice(4, 6),
   ]).slice(1);
   expect(asked?.details.map(({ text }) => text)).toContain(
-    'accept 1.S1 of slot 1 to S2 is lost: the link from S1 to S2 is cut.',
+    'The accept 1.S1 in slot 1 to S2 is lost: the link from S1 to S2 is cut.',
   );
 });

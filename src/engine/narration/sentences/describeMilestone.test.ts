@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { phrase, renderPhrase } from '#protocols/shared/phrase';
+import { nameValue } from '#protocols/shared/ruleText';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { start } from '#testing/engine/scenario/cluster.testkit';
-import { nameValue } from './nameValue';
 import { toSentence } from './toSentence';
 
 test('a Put is told in short sentences', () => {
@@ -14,7 +14,7 @@ test('a Put is told in short sentences', () => {
     'S1 proposes a=x in instance 0 and sends prepare.',
     'A majority promised, so S1 sends accept for a=x.',
     'A majority accepted, so a=x is now chosen.',
-    'S1 learns that a=x is decided.',
+    'S1 learns that a=x is chosen.',
     'S1 has applied a=x and replies to C1.',
     'C1 gets a reply from S1: a=x is answered.',
   ]);
@@ -26,9 +26,9 @@ test('a no-op has an article in every phase', () => {
   run.session.playback.showPhaseCaption();
   expect([run.caption(), ...run.goByPhase(3).map(({ caption }) => caption)]).toEqual([
     'S1 proposes a no-op in instance 0 and sends prepare.',
-    'S1’s majority reported no vote, so it sends accept for the no-op.',
+    'S1’s majority reported no vote, so S1 sends accept for the no-op.',
     'A majority accepted, so the no-op is now chosen.',
-    'S1 learns that the no-op is decided.',
+    'S1 learns that the no-op is chosen.',
   ]);
 });
 

@@ -1,6 +1,11 @@
-import { formatServers } from '#protocols/shared/ruleText';
 import { sort } from 'd3-array';
-import { listNamedValues, type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phrase';
+import {
+  listNamedValues,
+  type PhraseOrString,
+  phrase,
+  renderPhrase,
+} from '#protocols/shared/phrase';
+import { formatServers } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { findHighestVote, isAdopted } from '../facts/adoptionFacts';

@@ -21,7 +21,9 @@ export function describeOpenedRound(
   const choice = phrase`${nameNewValue(first.value)} was chosen in ${place}, in ballot ${formatBallot(first.ballot)}`;
   const second = chosen.find(({ value }) => value !== first.value);
   if (second)
-    return toSentence(phrase`${choice}, and so was ${nameNewValue(second.value)}, in ballot ${formatBallot(second.ballot)}`);
+    return toSentence(
+      phrase`${choice}, and so was ${nameNewValue(second.value)}, in ballot ${formatBallot(second.ballot)}`,
+    );
   const then = records.snapshotAt(lastStep) ?? snapshot;
   const wasChosenLater = getSlotFacts(then.facts, slot).chosen.length === 0;
   if (wasChosenLater) return phrase`This round did not finish. Later, ${choice}.`;

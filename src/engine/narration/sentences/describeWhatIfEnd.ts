@@ -65,7 +65,9 @@ function describeChoiceWithHiddenPhase1(
   const isHidden = (one: TracedMessage): boolean =>
     one.sentEventIndex < leftAt && hidden.some((pattern) => matchesMessage(one, pattern));
   if (promises.length === 0 || !promises.every(isHidden)) return null;
-  return toSentence(phrase`${nameNewValue(choice.value)} was chosen in ballot ${ballot}, and that stands`);
+  return toSentence(
+    phrase`${nameNewValue(choice.value)} was chosen in ballot ${ballot}, and that stands`,
+  );
 }
 
 function describeLoneDecisions({ facts }: Snapshot): PhraseOrString {

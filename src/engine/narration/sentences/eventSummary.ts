@@ -88,9 +88,7 @@ export function summarizeEvent(
   const violations = broken.map((one) => toSummaryItem(one, after));
   const worst = violations[broken.indexOf(getMainViolation(broken) as Violation)];
   return {
-    ...(worst
-      ? { headline: worst, instance: null }
-      : headlineOf(step, fired, chosen)),
+    ...(worst ? { headline: worst, instance: null } : headlineOf(step, fired, chosen)),
     details: [...violations, ...fired, ...lossesOf(step)],
     chosen,
   };
@@ -225,7 +223,9 @@ function chosenIn(
     vote &&
     vote.value !== choice.value &&
     phrase`, replacing ${formatAddress(voter)}’s vote for ${nameValue(vote.value)} at ${formatBallot(vote.ballot)}`;
-  const though = other ? phrase`, although ${nameValue(other.value)} already was` : replaced || unseen;
+  const though = other
+    ? phrase`, although ${nameValue(other.value)} already was`
+    : replaced || unseen;
   const { position } = getProtocolLabels(after.protocol);
   return toSentence(phrase`${describeChoice(choice, seq, position)}${though}`);
 }

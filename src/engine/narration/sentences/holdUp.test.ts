@@ -182,7 +182,7 @@ test.each([
   sandbox.put();
   // The replicas poll at about 10 s and then at about 20 s.
   sandbox.play(11_000);
-  expect(sandbox.holdUp().text).toMatch(/a majority is 2|the 2 needed for a majority/);
+  expect(sandbox.holdUp().text).toMatch(/a majority is 2|No server can reach a majority/);
   sandbox.act(repair);
   expect([sandbox.watch(5000), sandbox.isWaiting()]).toEqual([[null], true]);
   expect([sandbox.watch(30_000), sandbox.isWaiting()]).toEqual([[null], false]);
@@ -280,7 +280,7 @@ function expectTrue(text: string, sandbox): void {
         2 * +count <= +all,
     ],
     [
-      /^No server can reach the \d needed for a majority: (.*)$/,
+      /^No server can reach a majority: (.*)$/,
       (why) => up.every(isCutOff) && why.split(', and ').every(holds),
     ],
     [

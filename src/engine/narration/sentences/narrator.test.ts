@@ -57,28 +57,28 @@ describe('two proposers race', () => {
         "1. S1 starts a round for apple in instance 0: it sends prepare with ballot 1.S1.",
         "2. S3 starts a round for pear in instance 0: it sends prepare with ballot 1.S3.",
         "3. S2 promises 1.S3: it had promised nothing before.",
-        "4. S2 rejects prepare 1.S1: it already promised 1.S3, which is higher.",
-        "5. S1 promises 1.S3: it is higher than its previous promise, 1.S1.",
-        "6. S3 rejects prepare 1.S1: it already promised 1.S3, which is higher.",
-        "7. S3 has promises from 2 of 3, a majority; none reports an accepted value, so it may propose its own value, pear.",
-        "8. S1 counts S2’s rejection of 1.S1 (S2 promised 1.S3): the others can still form a majority.",
-        "9. S1 abandons 1.S1: 2 of 3 rejected it, too many for a majority. It will retry after a backoff.",
-        "10. S3 ignores S2’s promise of 1.S3: it already has its majority.",
+        "4. S2 rejects prepare 1.S1: it has already promised 1.S3, which is higher.",
+        "5. S1 promises 1.S3, which is higher than its previous promise, 1.S1.",
+        "6. S3 rejects prepare 1.S1: it has already promised 1.S3, which is higher.",
+        "7. S3 has promises from 2 of 3 servers, a majority. No vote is reported, so S3 may propose its own value, pear.",
+        "8. S1 hears that S2 rejected 1.S1, having promised 1.S3. S1 has too few rejections to give up yet.",
+        "9. S1 abandons 1.S1: 2 of 3 servers rejected that ballot, which leaves too few for a majority. S1 will retry after a backoff.",
+        "10. S3 ignores S2’s promise of 1.S3: S3 already has enough promises.",
         "11. pear is now chosen in instance 0: S2 and S3 accepted it at 1.S3 — and no server knows it yet.",
-        "12. S1 accepts pear at 1.S3: it has promised nothing higher.",
+        "12. S1 accepts pear at 1.S3: it has promised no higher ballot.",
         "13. S1 retries with 2.S1, above 1.S3, the highest ballot it has seen.",
-        "14. S3 now knows that 2 of 3, a majority, accepted pear at 1.S3: the value is decided, and it tells the other servers.",
-        "15. S3 ignores S1’s acceptance at 1.S3: it already knows the decision.",
-        "16. S3 promises 2.S1: it is higher than its previous promise, 1.S3, and reports that it accepted pear at 1.S3.",
-        "17. S2 promises 2.S1: it is higher than its previous promise, 1.S3, and reports that it accepted pear at 1.S3.",
-        "18. S1 has a majority of promises. Their highest vote is pear at 1.S3, so it must propose pear, not apple.",
-        "19. S1 learns from S3 that a majority accepted pear at 1.S3: now S1 has decided too.",
-        "20. S1 ignores S2’s promise of 2.S1: it already knows the decision.",
-        "21. S2 learns from S3 that a majority accepted pear at 1.S3: now S2 has decided too.",
-        "22. S3 accepts pear at 2.S1, as it did at 1.S3: it has promised nothing higher.",
-        "23. S2 accepts pear at 2.S1, as it did at 1.S3: it has promised nothing higher.",
-        "24. S1 ignores S2’s acceptance at 2.S1: it already knows the decision.",
-        "25. S1 ignores S3’s acceptance at 2.S1: it already knows the decision.",
+        "14. S3 has votes for pear at 1.S3 from 2 of 3 servers, a majority. S3 decides that value and tells the others.",
+        "15. S3 ignores S1’s vote at 1.S3: S3 already knows the decision.",
+        "16. S3 promises 2.S1, which is higher than its previous promise, 1.S3. S3 reports its vote for pear at 1.S3.",
+        "17. S2 promises 2.S1, which is higher than its previous promise, 1.S3. S2 reports its vote for pear at 1.S3.",
+        "18. S1 has promises from a majority. The highest-ballot vote reported is pear at 1.S3, so S1 must propose pear, not apple.",
+        "19. S3 tells S1 that pear is chosen at 1.S3: now S1 has decided too.",
+        "20. S1 ignores S2’s promise of 2.S1: S1 already knows the decision.",
+        "21. S3 tells S2 that pear is chosen at 1.S3: now S2 has decided too.",
+        "22. S3 accepts pear at 2.S1: it has promised no higher ballot. This replaces its vote for pear at 1.S3.",
+        "23. S2 accepts pear at 2.S1: it has promised no higher ballot. This replaces its vote for pear at 1.S3.",
+        "24. S1 ignores S2’s vote at 2.S1: S1 already knows the decision.",
+        "25. S1 ignores S3’s vote at 2.S1: S1 already knows the decision.",
       ]
     `);
   });
@@ -121,7 +121,7 @@ describe('a headline', () => {
   test('in a single-server cluster is the decision', () => {
     const { lesson } = lessonOf(scenario({ peers: 1 }, [start('S1', 'a')]));
     expect(lesson[0]?.headline).toBe(
-      'S1 now knows that 1 of 1, a majority, accepted a at 1.S1: the value is decided, and it tells the other servers.',
+      'S1 has votes for a at 1.S1 from 1 of 1 server, a majority. S1 decides that value and tells the others.',
     );
     expect(lesson[0]?.chosen).toBe('a is now chosen in instance 0: S1 accepted it at 1.S1.');
   });
@@ -161,17 +161,17 @@ describe('user actions on messages', () => {
       { drop: to('S3') },
     );
     expect(lines.slice(1)).toEqual([
-      'The prepare 1.S1 from S1 to S2 is dropped: S2 will never receive it.',
+      'The prepare 1.S1 from S1 to S2 is dropped.',
       'The prepare 1.S1 from S1 to S3 is held until it is released: to S3 it only looks slow.',
       'The prepare 1.S1 from S1 to S3 is released and in flight again.',
-      'The prepare 1.S1 from S1 to S3 is duplicated: S3 will receive an extra copy.',
+      'The prepare 1.S1 from S1 to S3 is duplicated: the network adds a copy.',
       'The prepare 1.S1 from S1 to S3 is dropped, but a copy of it is still in flight.',
     ]);
   });
 
   test('delivery to a crashed server', () => {
     const lines = headlines(start('S1', 'a'), { kill: 'S2' }, deliver('S1', 'S2', 'prepare'));
-    expect(lines.at(-1)).toBe('The prepare 1.S1 from S1 reaches S2, which is down: it is lost.');
+    expect(lines.at(-1)).toBe('The prepare 1.S1 from S1 to S2 is lost, because S2 is down.');
   });
 });
 
@@ -188,12 +188,12 @@ describe('a lost decision', () => {
     lessonOf(scenario({ delivery: 'manual', ...cluster }, [...decide, ...script])).lesson;
 
   test('is not resent by the lecture’s pseudocode, however it is lost', () => {
-    const never = 'The lecture’s pseudo-code does not send a lost decision again.';
+    const never = 'In this run, a decision is sent only once.';
     expect(source({}, { drop: toS3 }).at(-1)?.headline).toBe(
-      `The decided 1.S1 from S1 to S3 is dropped: this copy is lost. ${never}`,
+      `The “decided” message for 1.S1 from S1 to S3 is dropped. ${never}`,
     );
     expect(source({}, { kill: 'S3' }, { deliver: toS3 }).at(-1)?.headline).toBe(
-      `The decided 1.S1 from S1 reaches S3, which is down: it is lost. ${never}`,
+      `The “decided” message for 1.S1 from S1 to S3 is lost, because S3 is down. ${never}`,
     );
     const cut = lessonOf(
       scenario({ delivery: 'manual' }, [
@@ -203,23 +203,23 @@ describe('a lost decision', () => {
       ]),
     ).lesson.at(-1);
     expect(cut?.details.at(-1)?.text).toBe(
-      `decided 1.S1 to S3 is lost: the link from S1 to S3 is cut. ${never}`,
+      `The “decided” message for 1.S1 to S3 is lost: the link from S1 to S3 is cut. ${never}`,
     );
   });
 
   test('is resent if acknowledgements are required and the sender is up', () => {
     const asking = { announce: 'until-answered' };
     expect(source(asking, { drop: toS3 }).at(-1)?.headline).toMatch(
-      / this copy is lost\. S1 will send it again, until S3 answers\.$/,
+      / is dropped\. S1 keeps sending the decision until S3 answers\.$/,
     );
     expect(source(asking, { kill: 'S1' }, { drop: toS3 }).at(-1)?.headline).toMatch(
-      / never receive it\.$/,
+      / is dropped\.$/,
     );
   });
 
   test('does not matter to a server that already knows it', () => {
     const again = [{ duplicate: toS3 }, { deliver: toS3 }, { drop: toS3 }];
-    expect(source({}, ...again).at(-1)?.headline).toMatch(/ never receive it\.$/);
+    expect(source({}, ...again).at(-1)?.headline).toMatch(/ is dropped\.$/);
   });
 });
 
@@ -264,7 +264,7 @@ describe('network faults', () => {
     ).toEqual([
       'The network is partitioned: S1 and S2 on one side, S3 on the other.',
       'The network is partitioned into 3 groups: S1 | S2 | S3.',
-      'The network is healed: every server can reach every other.',
+      'The network is healed: no link is cut.',
     ]);
   });
 
@@ -308,21 +308,24 @@ describe('network faults', () => {
   test('details say which messages were lost when sent, and why', () => {
     const faults = [{ cut: { from: 'S1', to: 'S2' } }, { deaf: ['S3'] }];
     const { lesson } = lessonOf(scenario({}, [...faults, start('S1', 'a')]));
-    expect(lesson.at(-1)?.details.slice(-2)).toEqual([
-      { rule: 'network.cut', text: 'prepare 1.S1 to S2 is lost: the link from S1 to S2 is cut.' },
-      { rule: 'network.deaf', text: 'prepare 1.S1 to S3 is lost: S3 is deaf.' },
+    expect(lesson.at(-1)?.details.slice(-2)).toMatchObject([
+      {
+        rule: 'network.cut',
+        text: 'The prepare 1.S1 to S2 is lost: the link from S1 to S2 is cut.',
+      },
+      { rule: 'network.deaf', text: 'The prepare 1.S1 to S3 is lost: S3 is deaf.' },
     ]);
     const unlucky = lessonOf(scenario({ network: { loss: 1 } }, [start('S1', 'a')]));
-    expect(unlucky.lesson[0]?.details.at(-1)).toEqual({
+    expect(unlucky.lesson[0]?.details.at(-1)).toMatchObject({
       rule: 'network.lost',
-      text: 'prepare 1.S1 to S3 is lost in transit.',
+      text: 'The prepare 1.S1 to S3 is lost in transit.',
     });
   });
 
   test('details say that a partition does not affect messages in flight', () => {
     const { lesson } = lessonOf(scenario({}, [start('S1', 'a'), { partition: [['S1']] }]));
-    expect(lesson.at(-1)?.details).toEqual([
-      { rule: 'network.underWay', text: 'Messages that are already in flight will still arrive.' },
+    expect(lesson.at(-1)?.details).toMatchObject([
+      { rule: 'network.underWay', text: 'Messages that are already in flight are not affected.' },
     ]);
   });
 });

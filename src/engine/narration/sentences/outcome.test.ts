@@ -55,7 +55,9 @@ test('a race is won by the higher ballot', () => {
   const run = openRun({});
   start(run, 1, 'X');
   start(run, 3, 'Y');
-  expect(close(run)).toBe('Y was chosen, because its ballot 1.S3 is higher than X’s 1.S1.');
+  expect(close(run)).toBe(
+    'Y was chosen, because ballot 1.S3 preempted 1.S1 before any server accepted X.',
+  );
 });
 
 test('a filled hole names the request that waited for it', { tags: ['slow'] }, () => {
@@ -91,7 +93,7 @@ test('a Get that was cut off says what it returned, and where it went', { tags: 
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, because S3 could not reach a majority with get a. C1 is still waiting.',
+    'a=y was chosen in instance 1, because S3 could not reach a majority with “get a”. C1 is still waiting.',
   );
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
@@ -125,7 +127,7 @@ test('a run that has done harm ends on that, and not on its last routine event',
   start(run, 3, 'B');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'Safety violated: instance 0 has two values, A and B. Rule broken: S2 forgot that it accepted 1.S1.',
+    'Safety violated: instance 0 has two final values, A and B. Rule broken: S2 forgot that it accepted 1.S1.',
   );
 });
 
@@ -208,7 +210,7 @@ test('a Get with which its server catches up stays in bands', {
   while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
   expect([...new Set(pictures)]).toEqual(['messages']);
   expect(close(run)).toBe(
-    'S3 caught up on instances 0 to 2 from S2’s promises before it answered C1. C1’s Get returned 3.',
+    'S3 caught up on instances 0 to 2 in rounds of its own before it answered C1. C1’s Get returned 3.',
   );
   const { column } = run
     .layout('instances')
@@ -244,7 +246,7 @@ test('a proposal in a forgotten instance is said to be ignored', () => {
   start(run, 2, 'Z');
   run.rest();
   expect(run.caption()).toBe(
-    'S2 ignores Start(0, Z): it has garbage-collected everything below instance 2.',
+    'S2 does not propose Z in instance 0: it has garbage-collected everything below instance 2.',
   );
 });
 
@@ -298,7 +300,7 @@ test('every hole below a decision is named', () => {
   run.goByPhase();
   start(run, 1, 'pear', 3);
   expect(run.goByPhase().map(({ caption }) => caption)).toContain(
-    'Instances 1 and 2 are holes, because instance 3 is decided first.',
+    'Instances 1 and 2 are holes, because instance 3 was decided first.',
   );
   expect(close(run)).toBe('pear is decided in instance 3, but instances 1 and 2 are still holes.');
 });
@@ -400,13 +402,13 @@ test.each(['basic', 'multi', 'pmmc'])(
     const run = openRun({ protocol });
     run.call();
     run.goByPhase();
-    expect(run.caption()).not.toContain('reused');
+    expect(run.caption()).not.toContain('no new phase 1');
     const { sent } = getWorld(run);
     run.call();
     run.goByPhase();
     const messages = observeRun(run).messages.slice(sent);
     const { from, ballot } = messages.find(({ category }) => category === 'accept');
-    const reuse = `S${from} reused ballot ${ballot.round}.S${from} without another phase 1.`;
+    const reuse = `S${from} needed no new phase 1: ballot ${ballot.round}.S${from} covers this slot too.`;
     expect(run.caption().endsWith(reuse)).toBe(
       messages.every(({ category }) => category !== 'prepare'),
     );
@@ -447,7 +449,8 @@ test('the claims notice true events in a false order', () => {
     run.call(0, 'put', value);
     run.goByPhase();
   }
-  const caption = 'a=y was chosen first, in instance 1, but had to wait for a=x in instance 0.';
+  const caption =
+    'a=y was chosen first, in instance 1, but could not be applied before a=x in instance 0.';
   expect(findFalseSentences(caption, observeRun(run))).toHaveLength(1);
 });
 
@@ -464,7 +467,7 @@ test('a dropped heartbeat has its own reason', () => {
   const run = openRun({ protocol: 'multi' });
   run.call();
   run.act({ type: 'drop', wire: waitForMessages(run, 'heartbeat')[0].id });
-  expect(close(run)).toBe('A lost heartbeat does no harm, because the next one repeats it.');
+  expect(close(run)).toBe('A single lost heartbeat does no harm, because the next one repeats it.');
 });
 
 test('a lost majority outranks whatever came before it', () => {
@@ -498,7 +501,7 @@ test('a no-op that is decided before the next instance fills no hole', () => {
   for (const [seq, value] of ['no-op', 'X'].entries())
     run.act({ type: 'call', node: 1, request: { type: 'start', seq, value } });
   run.rest();
-  expect(run.caption()).toBe('Instances 0 and 1 hold no-op and X, in that order.');
+  expect(run.caption()).toBe('Instances 0 and 1 hold a no-op and X, in that order.');
   expect(findFalseSentences(run.caption(), observeRun(run))).toEqual([]);
 });
 
@@ -539,7 +542,7 @@ test('the election of a cut-off server follows the answer, and is part of the ou
       .map(({ caption }) => caption),
   ).toEqual([
     'C1 gets a reply from S2: a=x is answered.',
-    'A majority had already accepted a=x, so it stays chosen. S3 has started an election, but cannot reach a majority.',
+    'A majority had already accepted a=x in one ballot, so it stays chosen. S3 has started an election, but cannot reach a majority.',
   ]);
 });
 

@@ -90,5 +90,5 @@ test('a duel with lost messages ends on its values, and an adoption is told as o
     return caption;
   });
   expect(captions.join()).toContain('had to adopt apple');
-  expect(captions.join()).toContain('learned from S1 that apple was decided');
+  expect(captions.join()).toContain('learned from S1 that apple was chosen');
 });

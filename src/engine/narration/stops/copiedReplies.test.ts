@@ -25,7 +25,7 @@ test('the stop that ends a phase says that a copied reply counts once', () => {
   const captions = run.goByPhase().map(({ caption }) => caption);
   expect(captions.filter((caption) => caption.includes('counts once'))).toEqual([
     'A majority promised, so S1 sends accept for a=x, and S2’s copied promise counts once.',
-    'S1 learns that a=x is decided, and S2’s copied vote counts once.',
+    'S1 learns that a=x is chosen, and S2’s copied vote counts once.',
   ]);
 });
 

@@ -129,7 +129,7 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
     /S3 catches up.*S3 has caught up on instance 1/s,
   );
   expect(say(() => run.call(0, 'put', 'z'))).toMatch(
-    /a=z was chosen, and with S3 caught up, all servers have forgotten instance 1\.$/,
+    /Now that S3 has caught up, all servers have forgotten instance 1\.$/,
   );
   expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is answered\.$/);
   const start = { type: 'start', seq: 5, value: 'pear' };
@@ -177,7 +177,9 @@ describe('the outcome', () => {
     ])
       run.act({ type, node });
     run.rest();
-    expect(run.caption()).toMatch(/^A majority had already accepted a=x, so it stays chosen/);
+    expect(run.caption()).toMatch(
+      /^A majority had already accepted a=x in one ballot, so it stays chosen/,
+    );
   });
 
   test('concerns the slot that was hit', () => {
@@ -354,7 +356,7 @@ test('after a heal, only the servers that were cut off catch up', { tags: ['slow
   run.act({ type: 'heal' });
   const told = getCaptions(run.goByPhase()).join(' ');
   expect(told).toMatch('S1 and S2 have caught up');
-  expect(told).not.toMatch(/S[345] catches up/);
+  expect(told).not.toMatch(/S[345] (catches|is catching|are catching) up/);
 });
 
 test('an election after the answer is shown however long it takes, if a fault has caused it', {

@@ -13,6 +13,7 @@ import type { Action } from '../../history/externalEvents';
 import type { TracedMessage } from '../../history/runTrace';
 import { hasBusyClient } from '../../history/visibleChanges';
 import { getMessageKey } from '../../history/whatIf';
+import { getMessageNoun } from '../../narration/sentences/faultWords';
 import { toSentence } from '../../narration/sentences/toSentence';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Snapshot } from '../../scenario/run';
@@ -66,14 +67,15 @@ export function describeSlotDrop(
   // The outcome explains a race by what phase 1 reported.
   const hasPhase1 = !run.scenario.cluster.broken.includes('skip-phase-1');
   if (getHighestSlot(snapshot) === first && hasPhase1 && !wouldStrayToClients) return null;
-  if (wasChosen) return toSentence(phrase`${value} was already chosen in ${place}, and that stands`);
+  if (wasChosen)
+    return toSentence(phrase`${value} was already chosen in ${place}, and that stands`);
   if (isOtherBallot)
     return phrase`${proposer} got ${value} chosen in ${place}, in ballot ${winner}.`;
   const isResent = trace.messages
     .slice(lost.id, snapshot.world.sent)
     .some((one) => isCopy(one, lost));
   return isResent
-    ? phrase`${formatAddress(lost.from)} sent it again, and ${value} is chosen in ${place}.`
+    ? phrase`${formatAddress(lost.from)} sent its ${getMessageNoun(lost.message)} again, and ${value} is chosen in ${place}.`
     : phrase`The others were still a majority, so ${value} is chosen in ${place}.`;
 }
 

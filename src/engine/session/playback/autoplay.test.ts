@@ -90,9 +90,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     while (session.playback.nextPhase()) stepped.push(caption());
     // In Multi-Paxos the catch-up takes one instant, so its stop is the last and has the outcome.
     const outcome = played.at(-1).text;
-    expect(stepped.filter((text) => anyOf(says.catchesUp(), says.caughtUp()).test(text))).toEqual(
-      protocol === 'multi' ? [outcome] : [catchUps[0].text, outcome],
-    );
+    expect(
+      stepped.filter((text) => anyOf('catches up', says.catchingUp(), says.caughtUp()).test(text)),
+    ).toEqual(protocol === 'multi' ? [outcome] : [catchUps[0].text, outcome]);
     expect(stepped.length).toBeLessThan(8);
   });
 
@@ -221,7 +221,7 @@ test('a catch-up on 100 instances takes under 5 s as well', { tags: ['slow', 'so
   session.actions.perform({ type: 'restart', node: 1 }, '');
   const [, catchUp, ...later] = playOut();
   expect(catchUp.text).toMatch(
-    wholeCaption(says.catchesUp({ server: 'S1', slots: '100 instances' })),
+    wholeCaption(says.catchingUp({ server: 'S1', slots: '100 instances' })),
   );
   expect(catchUp.ms).toBeLessThan(5000);
   expect(later.length).toBeLessThan(3);

@@ -10,7 +10,7 @@ import { ROUND_MS } from './leg';
 import { createReader } from './readingTime';
 
 const BACKLOG = /with (\d+) more queued/;
-const TURN = /^C(\d)’s (.+) (?:is answered|returns .+|finds nothing)\. It sends (.+), with/;
+const TURN = /^C(\d)’s (.+) (?:is answered|returns .+|finds nothing)\. C1 sends (.+), with/;
 const FRAME_MS = 50;
 
 function openWithRequests(options, requests) {
@@ -43,9 +43,9 @@ describe.each(PROTOCOL_NAMES)('a backlog in %s', (protocol) => {
     expect(countAnswers(sandbox)).toBe(5);
     expect(getTexts(captions.slice(0, 4))).toEqual([
       'C1 sends one request at a time: now a=x, with 4 more queued.',
-      'C1’s a=x is answered. It sends a=y, with 3 more queued.',
-      'C1’s a=y is answered. It sends a=z, with 2 more queued.',
-      'C1’s a=z is answered. It sends a=u, with 1 more queued.',
+      'C1’s a=x is answered. C1 sends a=y, with 3 more queued.',
+      'C1’s a=y is answered. C1 sends a=z, with 2 more queued.',
+      'C1’s a=z is answered. C1 sends a=u, with 1 more queued.',
     ]);
     expect(captions[4].text).toMatch(says.answered({ value: 'a=u' }));
     for (const { ms } of captions.slice(1, 4)) expect(ms).toBeLessThanOrEqual(ROUND_MS + FRAME_MS);
@@ -77,7 +77,9 @@ describe.each(PROTOCOL_NAMES)('a backlog in %s', (protocol) => {
       const [, client, answered, sent] = TURN.exec(caption()) ?? [];
       if (!client) return;
       const calls = state().snapshot.facts.calls.filter(({ clerk }) => clerk % 100 === +client);
-      expect(calls.slice(-2).map(formatClerkCall)).toEqual([answered, sent]);
+      expect(calls.slice(-2).map(formatClerkCall)).toEqual(
+        [answered, sent].map((name) => name.replace(/[“”]/g, '')),
+      );
       expect(calls.at(-2).returnedAt).not.toBeNull();
     });
     const getReadingMs = createReader();
@@ -103,7 +105,9 @@ test('Next phase keeps the phases of a request that has others behind it, and so
 
 test('the result of a Get is told, although its answer has no stop', () => {
   const { playOut } = openWithRequests({}, [['put', 'x'], ['get', ''], ...puts('yz')]);
-  expect(getTexts(playOut())).toContain('C1’s get a returns x. It sends a=y, with 1 more queued.');
+  expect(getTexts(playOut())).toContain(
+    'C1’s “get a” returns x. C1 sends a=y, with 1 more queued.',
+  );
 });
 
 test('a request that meets a fault is told phase by phase, and the next one is routine again', () => {

@@ -78,13 +78,13 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     const captions = playRecovery(sandbox, () => {
       const hasBegun = listCatchUps(state()).some(({ decisions }) => decisions.length > 0);
       const isTold =
-        hasBegun && anyOf(says.catchesUp(), 'catch up', says.caughtUp()).test(caption());
+        hasBegun && anyOf(/catch(es)? up/, says.catchingUp(), says.caughtUp()).test(caption());
       if (isTold && !/catch|caught|already chosen/.test(readPicture(sandbox)))
         undrawn.add(caption());
     });
     const slots = listCatchUps(state()).find((one) => one.server === server).missed;
     const told = captions.join('\n');
-    expect(told).toMatch(says.catchesUp({ slots: new RegExp(`${slots.length} \\w+`) }));
+    expect(told).toMatch(says.catchingUp({ slots: new RegExp(`${slots.length} \\w+`) }));
     expect(captions.at(-1), told).toMatch(inOrder(startsWith(`S${server} `), says.caughtUp()));
     expect(captions.slice(0, -1).join('\n')).not.toMatch(
       anyOf(says.forgets(), says.garbageCollects()),

@@ -182,7 +182,7 @@ test('a crash is told once, and the restart has its catch-up and then what that 
   act({ type: 'restart', node: 3 });
   expect(listCaptions(3)).toEqual([
     'S3 restarts from its disk.',
-    expect.stringMatching(wholeCaption(says.catchesUp({ server: 'S3', slots: '6 instances' }))),
+    expect.stringMatching(wholeCaption(says.catchingUp({ server: 'S3', slots: '6 instances' }))),
     expect.stringMatching(
       wholeCaption(says.caughtUp({ server: 'S3' }), /.* garbage-collected up to instance 8/),
     ),
@@ -209,10 +209,10 @@ test('a proposer’s crash is told before the next request, and again after a re
       wholeCaption(says.requestResent({ client: 'C1', value: 'a=1', server: 'S2' })),
     ),
     expect.stringMatching(
-      wholeCaption(says.hole({ place: 'Instance 0' }), ', because instance 1 is decided first'),
+      wholeCaption(says.hole({ place: 'Instance 0' }), ', because instance 1 was decided first'),
     ),
     'S2 proposes a no-op for the hole in instance 0.',
-    'S2 must propose a=1, which was already accepted in instance 0.',
+    'In instance 0, the highest-ballot vote reported is a=1, so S2 must propose it.',
     expect.stringMatching(says.appliedOnce()),
     expect.stringMatching(/^S1 is down/),
   ]);
@@ -265,7 +265,7 @@ test('followers that learn a slot as usual do not catch up because of a release'
   act({ type: 'hold', wire });
   playRequests(2);
   act({ type: 'release', wire });
-  expect(listCaptions(1).join()).not.toMatch(says.catchesUp());
+  expect(listCaptions(1).join()).not.toMatch(/catch(es|ing) up/);
 });
 
 test('the outcome names all that came of several drops', () => {

@@ -97,7 +97,9 @@ test('forgetting is told by the request that brings it about, in the story of th
   expect(run.caption()).toContain('all servers have forgotten instances 0 to 7');
   // On a laptop the log needs the width for what is forgotten.
   const wide = { width: 1640, height: 600, em: 14 };
-  expect(listBandNames(layOutCaptioned(run, wide))).toContain('S3 catches up: caught up on 0–7');
+  expect(listBandNames(layOutCaptioned(run, wide))).toContain(
+    'S3 catches up: caught up on instances 0–7',
+  );
 });
 
 test('several holes are filled by no-ops whose promises bring the values', () => {
@@ -123,7 +125,7 @@ test('a delayed accept is not told as a lost vote', () => {
   run.act({ type: 'hold', wire });
   run.goByPhase(1);
   playAfter(run, { type: 'release', wire });
-  expect(run.caption()).toBe('S1 got a=x decided without the delayed accept.');
+  expect(run.caption()).toBe('S1 got a=x chosen without waiting for the delayed accept.');
 });
 
 test.each([

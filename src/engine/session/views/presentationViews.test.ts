@@ -44,7 +44,7 @@ test.each([
   expect(tell('library.startDecided')).toBe(
     `S3 does not propose Bob${where}: it already knows the decision, Ann.`,
   );
-  expect(tell('replica.fillHole')).toContain(`it proposes no-op${where}, to learn`);
+  expect(tell('replica.fillHole')).toContain(`it proposes a no-op${where}, to learn`);
 });
 
 test('a presentation keeps a value that reads like the label of an instance', () => {

@@ -40,8 +40,7 @@ export const eventPresenter: EventPresenter<BasicTypes> = {
 
   describeLostDecision(message, sender, to) {
     if (message.kind !== 'decided') return '';
-    if (message.attempt === undefined)
-      return phrase` In this run, a decision is sent only once.`;
+    if (message.attempt === undefined) return phrase` In this run, a decision is sent only once.`;
     if (!sender) return '';
     const announcement = getAt(sender.instances, message.seq)?.proposer.context.announcement;
     return announcement && !announcement.answered.includes(to)

@@ -106,10 +106,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
         (seen, { ballot, held }) =>
           isBallotNamed(followed(seen), held) && isBallotNameHigher(ballot, held),
       ],
-      [
-        'it has promised no ballot.',
-        (seen) => !followed(seen),
-      ],
+      ['it has promised no ballot.', (seen) => !followed(seen)],
     ],
   ],
   'acceptor.passOverCleared': singlePhraseClaim(

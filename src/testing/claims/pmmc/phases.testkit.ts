@@ -80,7 +80,10 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
         (seen) => seen.outcome.explanations.some(({ because }) => because.pvalues === 0),
       ],
       ['The scout reports accepted values for 1 slot.', (seen) => slotsVotedIn(seen) > 0],
-      ['The scout reports accepted values for {n} slots.', (seen, { n }) => slotsVotedIn(seen) >= n],
+      [
+        'The scout reports accepted values for {n} slots.',
+        (seen, { n }) => slotsVotedIn(seen) >= n,
+      ],
     ],
   ],
   'scout.preempted': singlePhraseClaim(
@@ -120,7 +123,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
       sendsMessage(seen, servers, 'p2a', { slot, value, ballot }),
   ),
   'commander.askAgain': singlePhraseClaim(
-    '{me}’s commander of slot {slot} has no acceptance from {servers} and retransmits.',
+    '{me}’s commander of slot {slot} has no vote from {servers} and retransmits.',
     (seen, { servers, slot }) =>
       sendsMessage(seen, servers, 'p2a', { slot }) &&
       getServerBefore(seen).commanders?.some(({ context }) =>
@@ -150,8 +153,14 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   ],
   'commander.decide': [
     [
-      ['{me}’s commander of slot {slot} has votes for {value} at {ballot} from {n} acceptor', (_, { n }) => n === 1],
-      ['{me}’s commander of slot {slot} has votes for {value} at {ballot} from {n} acceptors', (_, { n }) => n > 1],
+      [
+        '{me}’s commander of slot {slot} has votes for {value} at {ballot} from {n} acceptor',
+        (_, { n }) => n === 1,
+      ],
+      [
+        '{me}’s commander of slot {slot} has votes for {value} at {ballot} from {n} acceptors',
+        (_, { n }) => n > 1,
+      ],
     ],
     [
       [

@@ -150,7 +150,7 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
       seen.sent('propose').every((one) => one.slot !== slot || isValueShownAs(one.value, value)),
   ),
   'replica.readLocally': singlePhraseClaim(
-    '{me}’s replica answers a read locally: it holds the lease, and has applied everything that was accepted when it requested the lease.',
+    '{me}’s replica answers a read locally: it holds the lease, and has applied every slot that had a vote when it requested the lease.',
     (seen) =>
       seen.sent('reply').length > 0 &&
       getSlotOut(seen) > (getServerAfter(seen).tenant?.context.upTo ?? Infinity),

@@ -253,7 +253,9 @@ describe('the inspector of Multi-Paxos', () => {
     );
     await act(() => stepTimes(session, STEP_SLOT_2_DECIDED));
     await act(() => session.select({ kind: 'event', depth: STEP_SLOT_2_DECIDED }));
-    expect(page.querySelector('.headline')?.textContent).toContain('S3 now knows that 2 of 3');
+    expect(page.querySelector('.headline')?.textContent).toMatch(
+      /S3 has votes for .* from 2 of 3 servers/,
+    );
     expect(getShown(page)).toBe('3 leader');
     await act(() => click(page, 'Learner'));
     expect(getMarked(page)).toContain('apply decided slots in order, up to a hole');

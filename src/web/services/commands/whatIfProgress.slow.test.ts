@@ -106,7 +106,7 @@ describe('a what-if ends with its outcome', () => {
   });
 
   test.each([
-    [[], 'x is not chosen, and its proposer S1 is down.'],
+    [[], 'x is not chosen so far, and its proposer S1 is down.'],
     [
       [{ deliver: { kind: 'prepare', to: 'S2' } }, { deliver: { kind: 'promise' } }],
       'x is chosen, but no server knows it.',
@@ -121,10 +121,7 @@ describe('a what-if ends with its outcome', () => {
 
   test.each([
     [5, 'S1 is cut off from a majority.'],
-    [
-      3,
-      'No server can reach the 2 needed for a majority: S2 is down, and the network is partitioned.',
-    ],
+    [3, 'No server can reach a majority: S2 is down, and the network is partitioned.'],
   ])('a partition of %i servers stays as it was', (peers, reason) => {
     const others = ['S2', 'S3', 'S4', 'S5'].slice(0, peers - 1);
     const script = [{ partition: [['S1'], others] }, { say: 'A' }, start('S1', 'x')];

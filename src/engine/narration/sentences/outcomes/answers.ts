@@ -8,7 +8,12 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { decodeOperation, encodeOperation } from '#protocols/shared/kv/index';
 import { listNamedValues, phrase } from '#protocols/shared/phrase';
-import { formatServers, formatShortValue, formatValue, nameValue } from '#protocols/shared/ruleText';
+import {
+  formatServers,
+  formatShortValue,
+  formatValue,
+  nameValue,
+} from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { listSentBetween } from '../../../history/traceQueries';
 import { listLatestCalls } from '../../../snapshot/latestCalls';
@@ -81,14 +86,19 @@ export function describeGetResult(scope: OutcomeScope): Sentence {
   const request = get && findRequest(get);
   if (!request) return null;
   const evidence = getAnswerEvidence(request);
-  if (!request.choice || !findObstacleClause(snapshot)) return cite(describeGet(get), evidence);
+  const { choice } = request;
+  if (!choice) return cite(describeGet(get), evidence);
+  const subject = `${formatAddress(get.clerk)}’s Get`;
   // Beside an obstacle, the bare result would suggest that a read needs no majority.
-  const atChoice = scope.records.snapshotAt(request.choice.eventIndex);
-  if (!atChoice || findObstacleClause(atChoice)) return null;
-  return cite(
-    phrase`${formatAddress(get.clerk)}’s Get was chosen earlier, and ${describeResult(get)}`,
-    evidence,
-  );
+  if (findObstacleClause(snapshot)) {
+    const atChoice = scope.records.snapshotAt(choice.eventIndex);
+    if (!atChoice || findObstacleClause(atChoice)) return null;
+    return cite(phrase`${subject} was chosen earlier, and ${describeResult(get)}`, evidence);
+  }
+  // Beside a later write, it would suggest that the write was lost.
+  const hasLaterRequest = requests.some((one) => one.choice && one.choice.slot > choice.slot);
+  const place = hasLaterRequest ? ', earlier in the log,' : '';
+  return cite(`${subject}${place} ${describeResult(get)}`, evidence);
 }
 
 export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
@@ -111,16 +121,22 @@ export function describeProposalResult(scope: OutcomeScope): Sentence {
   if (!choice) {
     const hasCrashed = snapshot.world.nodes[first.from - 1]?.status === 'crashed';
     const reason = hasCrashed ? `, and its proposer ${formatAddress(first.from)} is down` : '';
-    return cite(phrase`${nameValue(value)} is not chosen${where}${reason}`, { server: first.from, slot });
+    return cite(phrase`${nameValue(value)} is not chosen${where} so far${reason}`, {
+      server: first.from,
+      slot,
+    });
   }
   const ballots =
     again?.value === choice.value
       ? `in both ballots, ${formatBallot(choice.ballot)} and ${formatBallot(again.ballot)}`
       : `in ballot ${formatBallot(choice.ballot)}`;
-  return cite(phrase`${nameValue(choice.value)} is chosen${where && phrase`${where},`} ${ballots}`, {
-    server: choice.ballot.server,
-    slot,
-  });
+  return cite(
+    phrase`${nameValue(choice.value)} is chosen${where && phrase`${where},`} ${ballots}`,
+    {
+      server: choice.ballot.server,
+      slot,
+    },
+  );
 }
 
 /** Who answered the story's request, and what a Get returned. */
@@ -162,7 +178,7 @@ function describeAnswerTo({ snapshot }: OutcomeScope, request: RequestRoute | un
   );
 }
 
-/** What a leader saves shows only from its second slot on. */
+/** A remark that a leader has skipped phase 1. Null in its ballot's first slot, where nothing is saved yet. */
 export function describeBallotReuse(scope: OutcomeScope): string | null {
   const { snapshot, request, trace, eventIndex } = scope;
   if (!request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
@@ -174,5 +190,5 @@ export function describeBallotReuse(scope: OutcomeScope): string | null {
     ({ message }) => getMessageCategory(message) === 'prepare',
   );
   if (hasRunPhase1) return null;
-  return `${formatAddress(ballot.server)} reused ballot ${formatBallot(ballot)} without another phase 1`;
+  return `${formatAddress(ballot.server)} needed no new phase 1: ballot ${formatBallot(ballot)} covers this slot too`;
 }

@@ -101,11 +101,14 @@ function explainLoss(
   );
   const promise = winning?.responses.findLast((one) => isCountedPromise(one) && one.reply);
   if (hasVotes && winning)
-    return cite(phrase`${formatAddress(choice.ballot.server)}’s majority reported no vote for ${name}`, {
-      citations: citeMessage(promise?.reply, promise?.vote ? undefined : 'noVote').map(
-        (citation) => ({ ...citation, slot: contest.slot }),
-      ),
-    });
+    return cite(
+      phrase`${formatAddress(choice.ballot.server)}’s majority reported no vote for ${name}`,
+      {
+        citations: citeMessage(promise?.reply, promise?.vote ? undefined : 'noVote').map(
+          (citation) => ({ ...citation, slot: contest.slot }),
+        ),
+      },
+    );
   const namesWinner = ({ higherBallot = null }: AcceptorResponse): boolean =>
     isSameBallot(higherBallot, choice.ballot);
   const preempted = own.findLast(

@@ -75,7 +75,7 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
   );
 }
 
-/** A heartbeat carries no vote, so no majority explains why its loss did no harm. */
+/** Why the loss of a heartbeat did no harm. It carries no vote, so no majority explains that. */
 export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
   const lost = actions.flatMap(({ event, message }) =>
     event.type === 'drop' && message && isHeartbeat(message.message)
@@ -83,9 +83,12 @@ export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
       : [],
   );
   if (lost.length === 0 || lost.length < actions.length) return null;
-  return cite(phrase`a lost ${lost.at(-1) ?? ''} does no harm, because the next one repeats it`, {
-    citations: citeMessage(actions.at(-1)?.message),
-  });
+  return cite(
+    phrase`a single lost ${lost.at(-1) ?? ''} does no harm, because the next one repeats it`,
+    {
+      citations: citeMessage(actions.at(-1)?.message),
+    },
+  );
 }
 
 /** A single fault that took no vote away. */
@@ -135,7 +138,7 @@ export function describeLateFault({ actions: [fault], request }: OutcomeScope): 
   const cameTooLate = choice.eventIndex < fault.eventIndex && hitsRequest;
   return cameTooLate
     ? cite(
-        phrase`a majority had already accepted ${nameValue(value)}, so it stays chosen`,
+        phrase`a majority had already accepted ${nameValue(value)} in one ballot, so it stays chosen`,
         getChoiceEvidence(choice),
       )
     : null;
@@ -178,7 +181,7 @@ export function describeDelay({ request, actions }: OutcomeScope): Sentence {
     const told = awaited ?? delayed[0];
     if (!told) continue;
     return cite(
-      phrase`${formatAddress(ballot.server)} got ${nameValue(value)} chosen ${awaited ? 'with' : 'without'} the delayed ${told.view.category === 'accepted' ? 'vote' : told.view.category}`,
+      phrase`${formatAddress(ballot.server)} got ${nameValue(value)} chosen ${awaited ? 'with' : 'without waiting for'} the delayed ${told.view.category === 'accepted' ? 'vote' : told.view.category}`,
       { server: ballot.server, slot, citations: citeMessage(told) },
     );
   }
@@ -208,7 +211,7 @@ export function describeMajority(scope: OutcomeScope): Sentence {
     promisers && request.round ? getCause(scope, request.round.phase1.completedAt) : undefined;
   if (promisers && actions.every(isInPhase1))
     return cite(
-      phrase`the promises of ${formatServers(promisers)} were still a majority, so ${chosen}`,
+      phrase`the promises of ${formatServers(promisers)} were still a majority, so phase 2 went ahead, and ${chosen}`,
       { ...evidence, citations: citeMessage(promise) },
     );
   // Naming only one of them would suggest that both phases need the same majority.

@@ -121,7 +121,10 @@ export function describeRelease(scope: OutcomeScope): Sentence {
       getArrivalEvidence(released, reply),
     );
   if (answer === 'reject')
-    return cite(phrase`${name} rejected ballot ${ballot}${place}`, getArrivalEvidence(released, reply));
+    return cite(
+      phrase`${name} rejected ballot ${ballot}${place}`,
+      getArrivalEvidence(released, reply),
+    );
   const hasLearned = listDecisionsSince(scope, arrivedAt - 1).some(({ causeId }) => causeId === id);
   if (hasLearned)
     return cite(phrase`${name} learned the decision${place}`, getArrivalEvidence(released));

@@ -24,7 +24,8 @@ export function inSlotIfSeveral(scope: OutcomeScope, slot: number | undefined): 
   return hasSeveral && slot !== undefined ? phrase` in ${nameSlots(scope, slot)}` : '';
 }
 
-export const hasOrHave = ({ length }: readonly unknown[]): string => (length === 1 ? 'has' : 'have');
+export const hasOrHave = ({ length }: readonly unknown[]): string =>
+  length === 1 ? 'has' : 'have';
 
 export const itOrThem = ({ length }: readonly unknown[]): string => (length === 1 ? 'it' : 'them');
 

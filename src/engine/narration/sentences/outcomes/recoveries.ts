@@ -118,7 +118,7 @@ export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
   const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
   if (leader === undefined || deposed === undefined) return null;
   return cite(
-    `${formatAddress(leader)} leads now, but ${formatAddress(deposed)} believes that it leads too`,
+    `${formatAddress(leader)} leads now, but ${formatAddress(deposed)} also considers itself the leader`,
     { server: deposed },
   );
 }
@@ -163,9 +163,13 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
     );
   }
   const isBeforeRequest = missed.every((slot) => slot < (request?.choice?.slot ?? -1));
+  const means =
+    source.kind === 'rounds'
+      ? ` in ${missed.length === 1 ? 'a round' : 'rounds'} of its own`
+      : nameOrigin(source, missed);
   if (answerer && answer && isBeforeRequest)
     return cite(
-      phrase`${formatAddress(server)} caught up on ${slots}${nameOrigin(source, missed)} before it answered ${formatAddress(answer.to)}`,
+      phrase`${formatAddress(server)} caught up on ${slots}${means} before it answered ${formatAddress(answer.to)}`,
       { ...evidence, citations: [...report, ...citeMessage(answer)] },
     );
 

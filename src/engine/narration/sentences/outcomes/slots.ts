@@ -204,7 +204,7 @@ export function describeReversedOrder(scope: OutcomeScope): Sentence {
   if (!late || early === undefined || hasBug) return null;
   const state = chosenLate ? phrase`chosen` : phrase`decided`;
   return cite(
-    phrase`${nameNewValue(early)} was ${state} first, in ${nameSlots(scope, late.slot + 1)}, but had to wait for ${nameNewValue(late.value)} in ${nameSlots(scope, late.slot)}`,
+    phrase`${nameNewValue(early)} was ${state} first, in ${nameSlots(scope, late.slot + 1)}, but could not be applied before ${nameNewValue(late.value)} in ${nameSlots(scope, late.slot)}`,
     { server: late.server, slot: late.slot, state: 'cells' },
   );
 }

@@ -120,7 +120,7 @@ test('a hole is unfinished, is waited for, and is filled', async () => {
   const layout = await draw(crashProposerAfter(/promise/));
   expect(listBandNames(layout)).toEqual([
     'instance 0 tried a=v0: unfinished',
-    'instance 1 a=v0: ★ chosen, waits for 0',
+    'instance 1 a=v0: ★ chosen, waits for instance 0',
     'instance 0 again no-op: ★ fills the hole',
   ]);
   expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'retry', 'decided']));
