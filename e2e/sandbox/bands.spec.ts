@@ -24,7 +24,7 @@ test.describe('bands', { tag: '@ci' }, () => {
     const user = await makeHole(page);
     expect(await listBands(page)).toEqual([
       'instance 0 tried a=x: unfinished',
-      'instance 1 a=x: ★ chosen, waits for instance 0',
+      'instance 1 a=x: ★ chosen, waits for 0',
       'instance 0 again no-op: ★ fills the hole',
     ]);
     await expect(page.locator('.column-body')).toHaveCount(0);
@@ -39,7 +39,7 @@ test.describe('bands', { tag: '@ci' }, () => {
 
   test('a click on a title opens that band, and leaves a way back', async ({ page }) => {
     const user = await makeHole(page);
-    await user.button('instance 1 a=x: ★ chosen, waits for instance 0').click();
+    await user.button('instance 1 a=x: ★ chosen, waits for 0').click();
     await user.playUntil(user.cell(/^S2, instance 0, .*hole/));
     await expect(page.locator('.timeline-band[data-open]')).toContainText('instance 1');
     await user.button('Back to the latest').click();

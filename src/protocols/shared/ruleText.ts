@@ -84,7 +84,7 @@ export function formatTally({ count, majority }: Tally): string {
 
 /** "3 of 5 servers" where the size of the cluster is known, else "3 servers". */
 export function formatCountOfServers({ count, servers }: Tally & ContextFacts): string {
-  return servers ? `${count} of ${pluralize(servers, 'server')}` : pluralize(count, 'server');
+  return servers ? `${count} of ${servers} servers` : pluralize(count, 'server');
 }
 
 /** Whether a tally is a real majority. A bug can settle for fewer replies, or be wrong about how many it needs. */

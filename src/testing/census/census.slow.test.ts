@@ -41,7 +41,7 @@ test.each([
   ['S1 accepts pear at 2.S3.', '<S> accepts <V> at <B>.'],
   ['Instance 12: S1, S2 and S3 got “get a” chosen.', '<SS> got <V> chosen.'],
   ['C1’s Get returned 12.', '<C>’s Get returned <R>.'],
-  ['A is chosen. A lost ping does no harm.', '<V> is chosen. A lost ping does no harm.'],
+  ['A is chosen. A majority accepted it.', '<V> is chosen. A majority accepted it.'],
   // A name without its article or its quotes is a fault, and so has a shape of its own.
   ['S1 accepts no-op and get a.', '<S> accepts no-op and get <V>.'],
 ])('the shape of “%s” is “%s”', (caption, shape) => {

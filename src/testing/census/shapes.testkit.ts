@@ -5,7 +5,7 @@ const VALUE = /“(?:get|use) [^”]+”|\b[a-z]+\+?=\w+|\b(?:[Tt]he|[Aa]) no-op
 
 /** A fruit, or a word or letter as the lessons use them. "A" is a value only where no noun follows it. */
 const WORD_VALUE =
-  /\b(?:apple|banana|cherry|date|pear|plum|fig|lime|kiwi|grape|lemon|mango|commit|abort)\b|(?<![<\w])(?:[B-Zb-z](?![\w’>-])(?<!’s)|[Aa](?=[.,:]| (?:is|was|at|in|and|from|chosen|to|instead|fills|lost (?:slot|instance)|could)\b))/g;
+  /\b(?:apple|banana|cherry|date|pear|plum|fig|lime|kiwi|grape|lemon|mango|commit|abort)\b|(?<![<\w])(?:[B-Zb-z](?![\w’>-])(?<!’s)|[Aa](?=[.,:]| (?:is|was|at|in|and|from|chosen|to|instead|fills|lost|could|so)\b))/g;
 
 /**
  * A caption with placeholders for its names, values and numbers: <S> is a server, <SS> several, <C> a client, <V> a

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { getHighestSlot, getLogCell } from '#engine/snapshot/logCells';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
-import { getSlotFacts } from '#protocols/api/historyVariables';
 import { isLeading } from '#protocols/registry/serverQueries';
 import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { encodeOperation } from '#protocols/shared/kv/index';
@@ -264,12 +263,12 @@ const CLAUSES = [
     },
   ],
   [
-    pattern(`C(\\d) gets a reply from S(\\d) to ${VALUE}`),
-    (run, client, server, value) =>
+    pattern(`C(\\d) gets a reply to ${VALUE}`),
+    (run, client, value) =>
       run.facts.calls.some(
         (call) =>
           call.clerk === 100 + Number(client) &&
-          call.answeredBy === Number(server) &&
+          call.returnedAt !== null &&
           formatValue(encodeOperation(call)) === value,
       ),
   ],

@@ -625,11 +625,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       ['.', () => true],
       [
-        ': {from} says so, and {me} accepted that value in {from}’s ballot.',
-        (seen, { from }) =>
+        ': {from} says so, and {me} accepted that value in {to}’s ballot.',
+        (seen, { from, to }) =>
           sender(seen) === from &&
           seen.received?.kind !== 'decision' &&
-          seen.received?.ballot.server === from,
+          seen.received?.ballot.server === to,
       ],
       [
         ': {from} sent the decision.',

@@ -75,8 +75,8 @@ test('a round keeps its past phases, and tells nothing before its slide does', (
   expect(RUNS.get('why-paxos/hole').map(describeRounds)).toMatchInlineSnapshot(`
     [
       "instance 0 tried a=x |  | unfinished",
-      "instance 0 tried a=x, instance 1 a=y | Phase 1, Phase 2, Learn | unfinished, majority, ★ chosen, waits for instance 0",
-      "instance 0 tried a=x, instance 1 a=y | Phase 1, Phase 2, Learn | unfinished, majority, ★ chosen, waits for instance 0",
+      "instance 0 tried a=x, instance 1 a=y | Phase 1, Phase 2, Learn | unfinished, majority, ★ chosen, waits for 0",
+      "instance 0 tried a=x, instance 1 a=y | Phase 1, Phase 2, Learn | unfinished, majority, ★ chosen, waits for 0",
       "instance 0 again | Phase 1 | ",
       "instance 0 again no-op | Phase 1, Phase 2 | majority, ★ chosen",
       "instance 0 again no-op | Phase 1, Phase 2, Learn | majority, ★ fills the hole",

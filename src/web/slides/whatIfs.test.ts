@@ -82,7 +82,7 @@ test.each([
   ['why-paxos/ask-first', 2, 19, 'a=x was chosen in ballot 2.S1, and that stands.'],
   ['why-paxos/forgetting', 3, 24, 'S3 has learned it. Only then did its Min rise to 1.'],
   ['why-paxos/promise', 3, 7, 'a=x'],
-  ['why-paxos/hole', 5, 19, 'S2 got no-op chosen in instance 0, in ballot 2.S2.'],
+  ['why-paxos/hole', 5, 19, 'S2 got a no-op chosen in instance 0, in ballot 2.S2.'],
   [
     'why-paxos/forgetting',
     2,

@@ -118,7 +118,7 @@ test.each(['basic', 'multi'])(
       run.act({ type: 'restart', node: 3, storage: 'lost' });
       const captions = listCaptions(run);
       const claim = captions.join().match(/S3 cannot catch up: [^.,]+/);
-      expect(captions.join()).not.toMatch(/catches up|caught up|began to/);
+      expect(captions.join()).not.toMatch(/catch(es|ing) up|caught up|began to/);
       expect(findFalseSentences(`${claim}.`, observeRun(run))).toEqual([]);
     }
   },

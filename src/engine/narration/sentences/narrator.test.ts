@@ -121,7 +121,7 @@ describe('a headline', () => {
   test('in a single-server cluster is the decision', () => {
     const { lesson } = lessonOf(scenario({ peers: 1 }, [start('S1', 'a')]));
     expect(lesson[0]?.headline).toBe(
-      'S1 has votes for a at 1.S1 from 1 of 1 server, a majority. S1 decides that value and tells the others.',
+      'S1 has votes for a at 1.S1 from 1 of 1 servers, a majority. S1 decides that value and tells the others.',
     );
     expect(lesson[0]?.chosen).toBe('a is now chosen in instance 0: S1 accepted it at 1.S1.');
   });

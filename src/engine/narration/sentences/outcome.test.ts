@@ -97,7 +97,7 @@ test('a Get that was cut off says what it returned, and where it went', { tags: 
   );
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    'get a lost instance 1 to a=y, and was decided in instance 2 instead. C1’s Get returned y.',
+    '“get a” lost instance 1 to a=y, and was decided in instance 2 instead. C1’s Get returned y.',
   );
 });
 
@@ -210,7 +210,7 @@ test('a Get with which its server catches up stays in bands', {
   while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
   expect([...new Set(pictures)]).toEqual(['messages']);
   expect(close(run)).toBe(
-    'S3 caught up on instances 0 to 2 in rounds of its own before it answered C1. C1’s Get returned 3.',
+    'S3 caught up on instances 0 to 2 in rounds of its own, from S2’s promises, before it answered C1. C1’s Get returned 3.',
   );
   const { column } = run
     .layout('instances')
@@ -491,7 +491,7 @@ test('a catch-up is credited to the server whose promise had the value', { tags:
   splitAfter(2);
   const call = { op: 'get', key: 'a', value: '', servers: [5] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
-  expect(close(run)).toContain('S5 caught up on instance 0 from S3’s promise');
+  expect(close(run)).toContain('S5 caught up on instance 0 in a round of its own, from S3’s promise');
   const names = run.model('instances').columns.columns.map(({ name }) => name);
   expect(names).toContain('S5 catches up on instance 0 from S3');
 });

@@ -46,7 +46,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
         /proposes a=x/,
         ...phase1,
         says.nowChosen(),
-        /is decided/,
+        /learns that a=x is chosen/,
         ...reply,
         ANSWER,
       ].map((pattern) => expect.stringMatching(pattern)),
@@ -79,7 +79,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.actions.perform({ type: 'restart', node: 1 }, '');
     const { eventIndex } = state();
     const played = playOut();
-    const catchUps = played.filter(({ text }) => /catches up/.test(text));
+    const catchUps = played.filter(({ text }) => /catch(es|ing) up/.test(text));
     expect(catchUps.map(({ text }) => text)).toEqual([expect.stringMatching(/^S1 .* 20 /)]);
     expect(catchUps[0].ms).toBeLessThan(5000);
     expect(played.length).toBeLessThan(7);

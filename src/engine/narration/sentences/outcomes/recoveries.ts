@@ -163,13 +163,9 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
     );
   }
   const isBeforeRequest = missed.every((slot) => slot < (request?.choice?.slot ?? -1));
-  const means =
-    source.kind === 'rounds'
-      ? ` in ${missed.length === 1 ? 'a round' : 'rounds'} of its own`
-      : nameOrigin(source, missed);
   if (answerer && answer && isBeforeRequest)
     return cite(
-      phrase`${formatAddress(server)} caught up on ${slots}${means} before it answered ${formatAddress(answer.to)}`,
+      phrase`${formatAddress(server)} caught up on ${slots}${nameMeans(source, missed)} before it answered ${formatAddress(answer.to)}`,
       { ...evidence, citations: [...report, ...citeMessage(answer)] },
     );
 
@@ -219,7 +215,14 @@ function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]):
   return ` from ${name}’s ${missed.length === 1 ? 'promise' : 'promises'}`;
 }
 
-/** A promise reports a vote, which must not be taken for a decision. Null if there is nothing to add. */
+/** How a server caught up, to stand before another clause. Promises alone decide nothing, so they come with their rounds. */
+function nameMeans(source: CatchUpSource, missed: readonly number[]): string {
+  const origin = nameOrigin(source, missed);
+  if (source.kind !== 'rounds') return origin;
+  return ` in ${missed.length === 1 ? 'a round' : 'rounds'} of its own${origin && `,${origin},`}`;
+}
+
+/** A clause on how a server got the values that it had missed. Null if there is nothing to add. */
 function describeLearning(
   { snapshot }: OutcomeScope,
   { missed }: CatchUp,

@@ -56,7 +56,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     const layout = await draw(run);
     expect(choosePicture(run.branch).picture).toBe('messages');
     expect(listBandNames(layout).join()).toContain(`s ${slots}: decided without S${node}`);
-    expect(listBandNames(layout).at(-1)).toBe(`S${node} catches up: caught up on ${slots}`);
+    expect(listBandNames(layout).at(-1)).toBe(`S${node} catches up: caught up on ${protocol === 'basic' ? 'instances' : 'slots'} ${slots}`);
     expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'restarted']));
     const counts = listLabels(layout).flatMap(
       (text) => /^(?:accept )?(\d) (decision|value)/.exec(text)?.[1] ?? [],
@@ -120,7 +120,7 @@ test('a hole is unfinished, is waited for, and is filled', async () => {
   const layout = await draw(crashProposerAfter(/promise/));
   expect(listBandNames(layout)).toEqual([
     'instance 0 tried a=v0: unfinished',
-    'instance 1 a=v0: ★ chosen, waits for instance 0',
+    'instance 1 a=v0: ★ chosen, waits for 0',
     'instance 0 again no-op: ★ fills the hole',
   ]);
   expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'retry', 'decided']));
