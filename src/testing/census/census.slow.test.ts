@@ -31,7 +31,7 @@ test('every caption of generated runs has a shape that has been read', async () 
 }, 1_200_000);
 
 test('in the words of DSLabs, no caption has a word that only the papers use', () => {
-  const captions = [...collectCaptions(1, 'dslabs').keys()];
+  const captions = [...collectCaptions(0, 'dslabs').keys()];
   const papersOnly = /\b(decid\w+|decisions?|appl(y|ies|ied|ying))\b/i;
   expect(captions.filter((caption) => papersOnly.test(caption))).toEqual([]);
   expect(captions.join()).toContain('majority-accepted');

@@ -95,7 +95,7 @@ function describeProgress(source: RunSource): PhraseOrString {
   const deposed = getLeaders(snapshot.world).find((server) => !connected.includes(server));
   if (leads && deposed !== undefined)
     return `${leads} the majority, but ${formatAddress(deposed)} still believes that it leads`;
-  const majority = leads ? `${leads} and reaches a majority` : 'A majority can still decide';
+  const majority = leads ? `${leads} and reaches a majority` : phrase`A majority can still decide`;
   const holders = getStanding(source, eventIndex).minHeldBy.filter(
     (one) => !connected.includes(one),
   );

@@ -45,7 +45,7 @@ describe.each(['multi', 'pmmc'] as const)('a new run under %s', (protocol) => {
       session.playback.stepBackToChange();
       captions.push(caption());
     }
-    expect(captions.join()).toMatch(/leads with|is adopted/);
+    expect(captions.join()).toMatch(/leads with|scout for .* has promises/);
     expect(caption()).not.toMatch(says.elected());
   });
 

@@ -327,7 +327,7 @@ export function describeLags(scope: OutcomeScope): Sentence {
   const wait = describeWait(snapshot, servers);
   const slots = listLackingSlots(main);
   if (lags.some((lag) => String(listLackingSlots(lag)) !== String(slots)))
-    return cite(`${formatServers(servers)} are still behind the others${wait}`, evidence);
+    return cite(phrase`${formatServers(servers)} are still behind the others${wait}`, evidence);
   const values = slots.length === 1 ? 'value' : 'values';
   return cite(
     phrase`${formatServers(servers)} ${hasOrHave(servers)} yet to learn the ${values} of ${nameSlots(scope, ...slots)}${wait}`,
@@ -335,8 +335,8 @@ export function describeLags(scope: OutcomeScope): Sentence {
   );
 }
 
-/** What would make the servers catch up. Empty if one of them is trying to already. */
-function describeWait(snapshot: Snapshot, servers: readonly Address[]): string {
+/** A clause on what would make lagging servers catch up. Empty if one of them is trying to already. */
+function describeWait(snapshot: Snapshot, servers: readonly Address[]): PhraseOrString {
   const { world, protocol } = snapshot;
   const isTrying = world.nodes.some(
     ({ address, state }) => servers.includes(address) && state && isProposing(state),
@@ -344,5 +344,5 @@ function describeWait(snapshot: Snapshot, servers: readonly Address[]): string {
   if (isTrying) return '';
   const subject = servers.length === 1 ? 'it waits' : 'they wait';
   if (getProtocol(protocol).commandRole === 'leader') return `: ${subject} to hear from a leader`;
-  return `: ${subject} for a decision or a new ${world.clerks.length > 0 ? 'request' : 'proposal'}`;
+  return phrase`: ${subject} for a decision or a new ${world.clerks.length > 0 ? 'request' : 'proposal'}`;
 }

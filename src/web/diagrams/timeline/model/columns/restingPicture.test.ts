@@ -93,7 +93,7 @@ test('a proposal that is decided out of order ends on Instances, and its caption
     stops.push([choosePicture(run.state()).picture, run.caption()]);
   expect(stops[0][0]).toBe('messages');
   expect(stops.find(([picture]) => picture === 'instances')[1]).toContain(
-    'B is decided in instance 1, after instance 2.',
+    'B fills the hole in instance 1.',
   );
 });
 
