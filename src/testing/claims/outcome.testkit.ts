@@ -642,7 +642,10 @@ const RECOVERY_CLAIMS = {
     ),
   'NODE caught up on SLOTS(?: from NODE|( in (?:a round|rounds) of its own)(?:, from NODE’s promises?,)?)? before it answered NODE':
     (run, name, slots, teller, rounds, reporter, client) =>
-      inOrder(caughtUp(run, name, listSlots(slots), teller ?? reporter, rounds), answered(run, name, client)) &&
+      inOrder(
+        caughtUp(run, name, listSlots(slots), teller ?? reporter, rounds),
+        answered(run, name, client),
+      ) &&
       (!rounds || listSlots(slots).every((slot) => ranOwnRound(run, name, slot))),
   'NODES HAS caught up on SLOTS(, so all servers can forget (?:it|them))?': (
     run,

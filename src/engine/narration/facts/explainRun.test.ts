@@ -44,7 +44,9 @@ describe('the subject', () => {
     expect(run.caption()).toMatch(/a=2 chosen.* instances 0 and 1 .*forgotten .*S3/);
     run.act({ type: 'restart', node: 3 });
     run.rest();
-    expect(run.caption()).toBe('S3 has caught up on instances 0 and 1: it learned the values from S1.');
+    expect(run.caption()).toBe(
+      'S3 has caught up on instances 0 and 1: it learned the values from S1.',
+    );
     expect(getLabels(run)).toContain('decided a=1');
     expect(listBandNames(run.layout()).at(-1)).toMatch(/^S3 catches up: caught up/);
     const last = run.state().trace.notables.findLast(({ kind }) => kind === 'decide');
@@ -116,7 +118,7 @@ test('with uneven delays, the caption claims only that a majority remained', () 
     wholeCaption(
       'The promises of ',
       says.stillMajority({ servers: 'S1 and S3' }),
-      ', so a=x was chosen',
+      ', so phase 2 went ahead, and a=x was chosen',
     ),
   );
 });

@@ -491,7 +491,9 @@ test('a catch-up is credited to the server whose promise had the value', { tags:
   splitAfter(2);
   const call = { op: 'get', key: 'a', value: '', servers: [5] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
-  expect(close(run)).toContain('S5 caught up on instance 0 in a round of its own, from S3’s promise');
+  expect(close(run)).toContain(
+    'S5 caught up on instance 0 in a round of its own, from S3’s promise',
+  );
   const names = run.model('instances').columns.columns.map(({ name }) => name);
   expect(names).toContain('S5 catches up on instance 0 from S3');
 });

@@ -30,7 +30,8 @@ const count = (text: string, word: RegExp) => text.match(word)?.length ?? 0;
 /** Terms that only the papers' vocabulary uses. */
 const OF_THE_PAPERS = /\b(?:un)?decid|\bdecision|\bappl(?:y|ied|ies|ying)\b/gi;
 /** The papers' terms for what DSLabs calls chosen. */
-const KNOWN_TO_ONE = /\bdecided\b|\bdecides (?:so|that value)\b|accepted to chosen|one knows to be chosen/gi;
+const KNOWN_TO_ONE =
+  /\bdecided\b|\bdecides (?:so|that value)\b|accepted to chosen|one knows to be chosen/gi;
 const CHOSEN = /(?<!-)\bchosen\b/gi;
 
 test.each(sampleCases(LESSON_IDS))('%s is narrated in one vocabulary', (id) => {

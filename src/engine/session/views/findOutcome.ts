@@ -13,7 +13,7 @@ import { findIgnoredProposal } from '../../narration/facts/openRound';
 import { getAnswerEvidence } from '../../narration/facts/outcomeEvidence';
 import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcomeScope';
 import { describeHarm } from '../../narration/sentences/describeHarm';
-import { describeOutcome, type Outcome } from '../../narration/sentences/outcome';
+import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
 import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries';
 import { toSentence } from '../../narration/sentences/toSentence';
@@ -159,5 +159,5 @@ function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader):
   if (!result) return null;
   const reuse = describeBallotReuse(scope);
   const evidence = hasEnded ? getAnswerEvidence(request) : { server: election?.server ?? null };
-  return cite(reuse ? `${result} ${reuse}.` : result, evidence);
+  return cite(reuse && hasRoomFor(result, reuse) ? `${result} ${reuse}.` : result, evidence);
 }

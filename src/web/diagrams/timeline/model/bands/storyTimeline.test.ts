@@ -56,7 +56,9 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     const layout = await draw(run);
     expect(choosePicture(run.branch).picture).toBe('messages');
     expect(listBandNames(layout).join()).toContain(`s ${slots}: decided without S${node}`);
-    expect(listBandNames(layout).at(-1)).toBe(`S${node} catches up: caught up on ${protocol === 'basic' ? 'instances' : 'slots'} ${slots}`);
+    expect(listBandNames(layout).at(-1)).toBe(
+      `S${node} catches up: caught up on ${protocol === 'basic' ? 'instances' : 'slots'} ${slots}`,
+    );
     expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'restarted']));
     const counts = listLabels(layout).flatMap(
       (text) => /^(?:accept )?(\d) (decision|value)/.exec(text)?.[1] ?? [],
