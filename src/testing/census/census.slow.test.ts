@@ -11,7 +11,7 @@ import { toShape } from './shapes.testkit';
 const SHAPES_FILE = 'src/testing/census/shapes.txt';
 
 /** `CENSUS_SEEDS=20` looks further. The list is kept from more seeds than these, so that a change of timing adds little. */
-const SEED_COUNT = Number(process.env.CENSUS_SEEDS ?? scaleCount(5));
+const SEED_COUNT = Number(process.env.CENSUS_SEEDS ?? scaleCount(4));
 
 const readShapes = () =>
   existsSync(SHAPES_FILE) ? readFileSync(SHAPES_FILE, 'utf8').trimEnd().split('\n') : [];

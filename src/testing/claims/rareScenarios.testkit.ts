@@ -264,7 +264,19 @@ const MERGED_LOG_SCENARIOS = [2, 3].map((slots) => {
   );
 });
 
+/** S1 loses its round while timers are manual, so no backoff is announced. */
+const LOST_ROUND_SCENARIO = scenario(
+  [
+    start('S1'),
+    start('S3', 'B'),
+    prepare('S3', 'S2'),
+    ...['S2', 'S3'].flatMap((peer) => [prepare('S1', peer), from(peer, 'reject', 'S1')]),
+  ],
+  { delivery: 'manual' },
+);
+
 export const RARE_SCENARIOS: readonly Scenario[] = [
+  LOST_ROUND_SCENARIO,
   ...BASIC_SCENARIOS,
   ...MULTI_SCENARIOS,
   ...MERGED_LOG_SCENARIOS,
