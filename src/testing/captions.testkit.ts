@@ -25,7 +25,7 @@ const WORDINGS = {
   hadToAdopt: '[{server} wanted {wanted}, but ]had to adopt[ {value}]',
   elected: '[{server} is ]elected',
   tookOver: '[{server} ]took over',
-  catchesUp: '[{server} ]catches up[ on the {slots} that it missed]',
+  catchingUp: '[{server} is ]catching up[ on the {slots} that it missed]',
   caughtUp: '[{server} has ]caught up',
   minMoves: 'Min moves[ to {min}]',
   forgets: 'forgets',

@@ -82,7 +82,7 @@ test.each([
   ['why-paxos/ask-first', 2, 19, 'a=x was chosen in ballot 2.S1, and that stands.'],
   ['why-paxos/forgetting', 3, 24, 'S3 has learned it. Only then did its Min rise to 1.'],
   ['why-paxos/promise', 3, 7, 'a=x'],
-  ['why-paxos/hole', 5, 19, 'S2 got no-op chosen in instance 0, in ballot 2.S2.'],
+  ['why-paxos/hole', 5, 19, 'S2 got a no-op chosen in instance 0, in ballot 2.S2.'],
   [
     'why-paxos/forgetting',
     2,
@@ -126,7 +126,7 @@ test('taking back the only drop returns to the slide, although its own loss was 
 
 test.each([
   ['hole', 4, 2, 'But S2 had already voted. A no-op fills'],
-  ['one-request', 3, 1, 'a no-op (an empty value)'],
+  ['one-request', 3, 1, 'A no-op is an empty value.'],
   ['ask-first', 2, 3, 'a=x was chosen in ballot 2.S1, and that stands.'],
 ])(
   'on the tour’s %s, slide %i, a crash of S%i is explained',

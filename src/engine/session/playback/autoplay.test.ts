@@ -46,7 +46,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
         /proposes a=x/,
         ...phase1,
         says.nowChosen(),
-        /is decided/,
+        /learns that a=x is chosen/,
         ...reply,
         ANSWER,
       ].map((pattern) => expect.stringMatching(pattern)),
@@ -79,7 +79,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     session.actions.perform({ type: 'restart', node: 1 }, '');
     const { eventIndex } = state();
     const played = playOut();
-    const catchUps = played.filter(({ text }) => /catches up/.test(text));
+    const catchUps = played.filter(({ text }) => /catch(es|ing) up/.test(text));
     expect(catchUps.map(({ text }) => text)).toEqual([expect.stringMatching(/^S1 .* 20 /)]);
     expect(catchUps[0].ms).toBeLessThan(5000);
     expect(played.length).toBeLessThan(7);
@@ -90,9 +90,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     while (session.playback.nextPhase()) stepped.push(caption());
     // In Multi-Paxos the catch-up takes one instant, so its stop is the last and has the outcome.
     const outcome = played.at(-1).text;
-    expect(stepped.filter((text) => anyOf(says.catchesUp(), says.caughtUp()).test(text))).toEqual(
-      protocol === 'multi' ? [outcome] : [catchUps[0].text, outcome],
-    );
+    expect(
+      stepped.filter((text) => anyOf('catches up', says.catchingUp(), says.caughtUp()).test(text)),
+    ).toEqual(protocol === 'multi' ? [outcome] : [catchUps[0].text, outcome]);
     expect(stepped.length).toBeLessThan(8);
   });
 
@@ -221,7 +221,7 @@ test('a catch-up on 100 instances takes under 5 s as well', { tags: ['slow', 'so
   session.actions.perform({ type: 'restart', node: 1 }, '');
   const [, catchUp, ...later] = playOut();
   expect(catchUp.text).toMatch(
-    wholeCaption(says.catchesUp({ server: 'S1', slots: '100 instances' })),
+    wholeCaption(says.catchingUp({ server: 'S1', slots: '100 instances' })),
   );
   expect(catchUp.ms).toBeLessThan(5000);
   expect(later.length).toBeLessThan(3);

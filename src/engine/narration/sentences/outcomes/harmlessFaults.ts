@@ -7,7 +7,7 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { phrase } from '#protocols/shared/phrase';
-import { formatServers } from '#protocols/shared/ruleText';
+import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Action } from '../../../history/externalEvents';
 import { isHeartbeat } from '../../../snapshot/messageTitles';
@@ -18,7 +18,7 @@ import { getAnswerEvidence, getChoiceEvidence } from '../../facts/outcomeEvidenc
 import { isOverBefore, type OutcomeScope } from '../../facts/outcomeScope';
 import { getCause, isRepair } from '../../facts/recentEvents';
 import { isDeliverable, type Messages, type Phase } from '../../facts/rounds';
-import { nameValue } from '../nameValue';
+import { getMessageNoun } from '../faultWords';
 import { inSlotIfSeveral, type Sentence } from './names';
 
 /** The requests of a phase that were answered in time to count. */
@@ -57,7 +57,7 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
   const subject = { server: ballot.server, slot: choice.slot };
   const resend = getCounted(phase2).find(({ view }) => view.routine === 'retry');
   if (resend)
-    return cite(phrase`${proposer} sent its accept again, and got ${value} decided`, {
+    return cite(phrase`${proposer} sent its accept again, and got ${value} chosen`, {
       ...subject,
       citations: citeMessage(resend),
     });
@@ -70,22 +70,25 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
   );
   if (!prepare || prepare.view.coversAllSlots || !hasFailed) return null;
   return cite(
-    phrase`${proposer} tried again with ballot ${formatBallot(ballot)}, and got ${value} decided`,
+    phrase`${proposer} tried again with ballot ${formatBallot(ballot)}, and got ${value} chosen`,
     { ...subject, citations: citeMessage(getCounted(phase1)[0]) },
   );
 }
 
-/** A heartbeat carries no vote, so no majority explains why its loss did no harm. */
+/** Why the loss of a heartbeat did no harm. It carries no vote, so no majority explains that. */
 export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
   const lost = actions.flatMap(({ event, message }) =>
     event.type === 'drop' && message && isHeartbeat(message.message)
-      ? describeMessage(message.message).name
+      ? getMessageNoun(message.message)
       : [],
   );
   if (lost.length === 0 || lost.length < actions.length) return null;
-  return cite(phrase`a lost ${lost.at(-1) ?? ''} does no harm, because the next one repeats it`, {
-    citations: citeMessage(actions.at(-1)?.message),
-  });
+  return cite(
+    phrase`a single lost ${lost.at(-1) ?? ''} does no harm, because the next one repeats it`,
+    {
+      citations: citeMessage(actions.at(-1)?.message),
+    },
+  );
 }
 
 /** A single fault that took no vote away. */
@@ -135,7 +138,7 @@ export function describeLateFault({ actions: [fault], request }: OutcomeScope): 
   const cameTooLate = choice.eventIndex < fault.eventIndex && hitsRequest;
   return cameTooLate
     ? cite(
-        phrase`a majority had already accepted ${nameValue(value)}, so it stays chosen`,
+        phrase`a majority had already accepted ${nameValue(value)} in one ballot, so it stays chosen`,
         getChoiceEvidence(choice),
       )
     : null;
@@ -178,7 +181,7 @@ export function describeDelay({ request, actions }: OutcomeScope): Sentence {
     const told = awaited ?? delayed[0];
     if (!told) continue;
     return cite(
-      phrase`${formatAddress(ballot.server)} got ${nameValue(value)} decided ${awaited ? 'with' : 'without'} the delayed ${told.view.category === 'accepted' ? 'vote' : told.view.category}`,
+      phrase`${formatAddress(ballot.server)} got ${nameValue(value)} chosen ${awaited ? 'with' : 'without waiting for'} the delayed ${told.view.category === 'accepted' ? 'vote' : told.view.category}`,
       { server: ballot.server, slot, citations: citeMessage(told) },
     );
   }
@@ -208,7 +211,7 @@ export function describeMajority(scope: OutcomeScope): Sentence {
     promisers && request.round ? getCause(scope, request.round.phase1.completedAt) : undefined;
   if (promisers && actions.every(isInPhase1))
     return cite(
-      phrase`the promises of ${formatServers(promisers)} were still a majority, so ${chosen}`,
+      phrase`the promises of ${formatServers(promisers)} were still a majority, so phase 2 went ahead, and ${chosen}`,
       { ...evidence, citations: citeMessage(promise) },
     );
   // Naming only one of them would suggest that both phases need the same majority.

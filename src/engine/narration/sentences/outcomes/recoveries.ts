@@ -5,7 +5,7 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getProtocol } from '#protocols/registry/protocols';
 import { isProposing } from '#protocols/registry/serverQueries';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatServers } from '#protocols/shared/ruleText';
+import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import { type Address, formatAddress } from '#simulator/address';
 import { listLackingSlots } from '../../../history/lagTrace';
@@ -28,8 +28,7 @@ import type { OutcomeScope } from '../../facts/outcomeScope';
 import { getCause } from '../../facts/recentEvents';
 import { getDecidedValue, isForgottenByAll } from '../../facts/slotFacts';
 import { describeLostSlot } from '../describeLostSlot';
-import { nameValue } from '../nameValue';
-import { itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
+import { hasOrHave, itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
 
 export function describeTakeover(scope: OutcomeScope): Sentence {
   const { takeover, requests } = scope;
@@ -95,7 +94,10 @@ export function describeLatestElection(scope: OutcomeScope): Sentence {
   return cite(`${formatAddress(leader)} won the latest election${belief}`, { server: leader });
 }
 
-/** A cut-off leader hears nothing, and in PMMC a leader finds out only when it next proposes. */
+/**
+ * A second server that believes that it leads. A cut-off leader hears nothing, and in PMMC a leader finds out only
+ * when it next proposes.
+ */
 export function describeDeposedLeader(scope: OutcomeScope): Sentence {
   const { snapshot, since, takeover } = scope;
   const leader = findConnectedLeader(snapshot);
@@ -108,6 +110,17 @@ export function describeDeposedLeader(scope: OutcomeScope): Sentence {
     : `${takeover ? 'also won' : 'won'} an election, and believes that it leads`;
   const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
   return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
+}
+
+/** Both servers that believe that they lead, for an outcome whose first sentence names neither. */
+export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
+  const leader = findConnectedLeader(snapshot);
+  const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
+  if (leader === undefined || deposed === undefined) return null;
+  return cite(
+    `${formatAddress(leader)} leads now, but ${formatAddress(deposed)} also considers itself the leader`,
+    { server: deposed },
+  );
 }
 
 /**
@@ -152,12 +165,12 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
   const isBeforeRequest = missed.every((slot) => slot < (request?.choice?.slot ?? -1));
   if (answerer && answer && isBeforeRequest)
     return cite(
-      phrase`${formatAddress(server)} caught up on ${slots}${nameOrigin(source, missed)} before it answered ${formatAddress(answer.to)}`,
+      phrase`${formatAddress(server)} caught up on ${slots}${nameMeans(source, missed)} before it answered ${formatAddress(answer.to)}`,
       { ...evidence, citations: [...report, ...citeMessage(answer)] },
     );
 
   const servers = catchUps.map((one) => one.server);
-  const subject = `${formatServers(servers)} ${servers.length === 1 ? 'has' : 'have'}`;
+  const subject = `${formatServers(servers)} ${hasOrHave(servers)}`;
   if (catchUps.some((one) => String(one.missed) !== String(missed)))
     return cite(
       `${subject} caught up on the ${getProtocol(snapshot.protocol).slotName}s that they missed`,
@@ -202,7 +215,14 @@ function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]):
   return ` from ${name}’s ${missed.length === 1 ? 'promise' : 'promises'}`;
 }
 
-/** A promise reports a vote, which must not be taken for a decision. Null if there is nothing to add. */
+/** How a server caught up, to stand before another clause. Promises alone decide nothing, so they come with their rounds. */
+function nameMeans(source: CatchUpSource, missed: readonly number[]): string {
+  const origin = nameOrigin(source, missed);
+  if (source.kind !== 'rounds') return origin;
+  return ` in ${missed.length === 1 ? 'a round' : 'rounds'} of its own${origin && `,${origin},`}`;
+}
+
+/** A clause on how a server got the values that it had missed. Null if there is nothing to add. */
 function describeLearning(
   { snapshot }: OutcomeScope,
   { missed }: CatchUp,
@@ -212,7 +232,7 @@ function describeLearning(
   const origin = nameOrigin(source, missed);
   if (source.kind !== 'rounds')
     return origin
-      ? phrase`it learned ${value === undefined ? 'them' : nameValue(value)}${origin}`
+      ? phrase`it learned ${value === undefined ? 'the values' : nameValue(value)}${origin}`
       : null;
   if (value === undefined) return 'it ran rounds of its own';
   if (!origin) return 'it ran a round of its own';
@@ -288,7 +308,7 @@ export function describeLostDisk({ snapshot }: Pick<OutcomeScope, 'snapshot'>): 
   return null;
 }
 
-/** It is plain that a server which is down or cut off falls behind, so one of them must be neither. */
+/** The running servers that lack decisions. Null if all of them are cut off, since it is plain that those fall behind. */
 export function describeLags(scope: OutcomeScope): Sentence {
   const { snapshot } = scope;
   const lags = sort(
@@ -303,24 +323,20 @@ export function describeLags(scope: OutcomeScope): Sentence {
     slot: listLackingSlots(main)[0] ?? null,
     state: 'cells',
   } as const;
-  const wait = describeWait(
-    snapshot,
-    lags.map(({ server }) => server),
+  const servers = lags.map(({ server }) => server);
+  const wait = describeWait(snapshot, servers);
+  const slots = listLackingSlots(main);
+  if (lags.some((lag) => String(listLackingSlots(lag)) !== String(slots)))
+    return cite(phrase`${formatServers(servers)} are still behind the others${wait}`, evidence);
+  const values = slots.length === 1 ? 'value' : 'values';
+  return cite(
+    phrase`${formatServers(servers)} ${hasOrHave(servers)} yet to learn the ${values} of ${nameSlots(scope, ...slots)}${wait}`,
+    evidence,
   );
-  const [first = '', second, third] = lags.map(
-    (lag) =>
-      phrase`${formatAddress(lag.server)} has yet to learn ${nameSlots(scope, ...listLackingSlots(lag))}`,
-  );
-  if (third)
-    return cite(
-      `${formatServers(lags.map(({ server }) => server))} are still behind the others${wait}`,
-      evidence,
-    );
-  return cite(second ? phrase`${first}, and ${second}${wait}` : phrase`${first}${wait}`, evidence);
 }
 
-/** What would make the servers catch up. Empty if one of them is trying to already. */
-function describeWait(snapshot: Snapshot, servers: readonly Address[]): string {
+/** A clause on what would make lagging servers catch up. Empty if one of them is trying to already. */
+function describeWait(snapshot: Snapshot, servers: readonly Address[]): PhraseOrString {
   const { world, protocol } = snapshot;
   const isTrying = world.nodes.some(
     ({ address, state }) => servers.includes(address) && state && isProposing(state),
@@ -328,5 +344,5 @@ function describeWait(snapshot: Snapshot, servers: readonly Address[]): string {
   if (isTrying) return '';
   const subject = servers.length === 1 ? 'it waits' : 'they wait';
   if (getProtocol(protocol).commandRole === 'leader') return `: ${subject} to hear from a leader`;
-  return `: ${subject} for a decision or a new ${world.clerks.length > 0 ? 'request' : 'proposal'}`;
+  return phrase`: ${subject} for a decision or a new ${world.clerks.length > 0 ? 'request' : 'proposal'}`;
 }
