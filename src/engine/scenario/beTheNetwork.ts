@@ -8,7 +8,8 @@ export const BE_THE_NETWORK_SIZES: readonly number[] = [3, 5];
 
 /**
  * Whether the user decides who proposes and which message arrives. Only the key turns this on.
- * A recording or a lesson that was made from such a run inherits the key, but is played by its script.
+ * A recording or a lesson that was made from such a run inherits the key, but is played by its
+ * script, unless `resumeNetworkRun` turns that into clicks.
  */
 export function isBeTheNetwork({ playback, cluster, script, challenge }: Scenario): boolean {
   if (playback?.beTheNetwork !== true || script.length > 0 || challenge) return false;

@@ -26,6 +26,8 @@ export interface CardRow {
   readonly isFoot?: boolean;
   /** A card that is too small for all rows keeps those with the highest priority. */
   readonly priority: number;
+  /** It is a promise above the server's vote. Without it, the server would seem ready to accept a lower ballot. */
+  readonly isHigherPromise?: boolean;
   readonly tone?:
     | 'decided'
     | 'violation'

@@ -8,12 +8,14 @@ const KEY_STEP = 0.04;
 interface EdgeGripProps {
   /** The log's share of the picture's width. */
   readonly share: number;
+  /** The id of the log's element. */
+  readonly logId: string;
   /** Null returns to the run's own edge. */
   onChange(share: number | null): void;
 }
 
 /** Moves the edge between the timeline and the log. It must be a child of the box that holds both. */
-export function EdgeGrip({ share, onChange }: EdgeGripProps): ReactElement {
+export function EdgeGrip({ share, logId, onChange }: EdgeGripProps): ReactElement {
   const { least, most } = DRAGGED_SHARES;
   const grab = useRef({ x: 0, share });
   const moveTo = (wanted: number): void => onChange(clamp(wanted, least, most));
@@ -35,6 +37,8 @@ export function EdgeGrip({ share, onChange }: EdgeGripProps): ReactElement {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     if (event.key === 'ArrowLeft') moveTo(share + KEY_STEP);
     else if (event.key === 'ArrowRight') moveTo(share - KEY_STEP);
+    else if (event.key === 'Home') moveTo(least);
+    else if (event.key === 'End') moveTo(most);
     else if (event.key === 'Enter') onChange(null);
     else return;
     event.preventDefault();
@@ -47,6 +51,7 @@ export function EdgeGrip({ share, onChange }: EdgeGripProps): ReactElement {
       role="separator"
       tabIndex={0}
       aria-label="Log width"
+      aria-controls={logId}
       aria-orientation="vertical"
       aria-valuemin={toPercent(least)}
       aria-valuemax={toPercent(most)}

@@ -13,6 +13,7 @@ export const BarePanelsContext = createContext(false);
 
 interface PanelProps {
   readonly name: string;
+  readonly id?: string | undefined;
   /** The heading, if it is not the name. */
   readonly title?: string;
   /** Shown to the right of the heading. */
@@ -26,6 +27,7 @@ interface PanelProps {
 
 export function Panel({
   name,
+  id,
   title = name,
   tools,
   fixed = false,
@@ -36,7 +38,7 @@ export function Panel({
   const isBare = useContext(BarePanelsContext);
   const panel = fixed ? undefined : parsePanelName(name);
   return (
-    <section className="panel" aria-label={isRegion ? name : undefined} data-region={name}>
+    <section id={id} className="panel" aria-label={isRegion ? name : undefined} data-region={name}>
       {!isBare && (
         <header className="panel-head">
           <h2 className={tabs ? 'visually-hidden' : undefined}>

@@ -1,3 +1,4 @@
+import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { formatParseError } from '#engine/scenario/format/parseError';
 import type { Recording } from '#engine/scenario/sharing/record/recordAsScenario';
 import { downloadFile } from '../../design-system/downloadFile';
@@ -6,7 +7,9 @@ import { createExportFileName, recordSession } from './sessionExport';
 
 /** Downloads the current run as a scenario file. Returns a status message. */
 export function downloadRecording(session: PageSession, title: string): string {
-  return downloadScenario(recordSession(session, session.draft.getState(), title ? { title } : {}));
+  const keepsMode = isBeTheNetwork(session.store.getState().scenario);
+  const options = { keepsMode, ...(title && { title }) };
+  return downloadScenario(recordSession(session, session.draft.getState(), options));
 }
 
 export function downloadScenario({ text, scenario, ending, refused }: Recording): string {

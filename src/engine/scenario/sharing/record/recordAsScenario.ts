@@ -3,6 +3,7 @@ import { decodeScenario, type Scenario, type ScenarioPlayback, type Step } from 
 import { encodeScenario } from '../../format/encode';
 import { MAX_TITLE_LENGTH } from '../../format/limits';
 import type { Run } from '../../run';
+import { markAsContinuable } from '../../savedNetworkRun';
 import { type ReplayEnd, type ReplayedEvent, type RunPath, replayRunPath } from '../replay';
 import { createScriptWriter, type RecordedText } from './scriptWriter';
 
@@ -14,6 +15,8 @@ export interface RecordingOptions {
   /** Discard the scenario's own captions and questions, and use only `narration`. */
   readonly replacesNarration?: boolean;
   readonly playback?: ScenarioPlayback;
+  /** A run of *Be the network* without slides is to open in that mode again. */
+  readonly keepsMode?: boolean;
 }
 
 /** A run saved as a standalone scenario. */
@@ -74,7 +77,7 @@ function finished(
 ): Recording {
   const recordedSummary = options.summary ?? summary;
   const playback = options.playback ?? rest.playback;
-  const scenario: Scenario = {
+  const scripted: Scenario = {
     ...rest,
     title: options.title ?? `${title} (recorded)`.slice(0, MAX_TITLE_LENGTH),
     ...(recordedSummary === undefined ? {} : { summary: recordedSummary }),
@@ -82,6 +85,7 @@ function finished(
     script,
     origin: script.map((_, i) => `/script/${i}`),
   };
+  const scenario = options.keepsMode ? markAsContinuable(scripted) : scripted;
   const text = encodeScenario(scenario);
   const read = decodeScenario(text);
   const refused = read.ok ? null : { pointer: read.pointer, reason: read.reason };

@@ -3,7 +3,7 @@ import { getNamedServer } from '#engine/narration/sentences/violationSummaries';
 import { formatStatus } from '#engine/snapshot/statusLabel';
 import type { BallotVotes, SlotFacts } from '#protocols/api/historyVariables';
 import type { Violation } from '#protocols/api/properties/property';
-import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { type Ballot, compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { ALL_SERVER_ROLES } from '#protocols/shared/presenterHelpers';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import type { Value } from '#protocols/shared/value';
@@ -60,9 +60,10 @@ const PRIORITY = {
   scout: 6,
   overwritten: 6.5,
   value: 7,
+  higherPromise: 9.5,
 } as const;
 
-/** On a disc, these rank above all that the server holds. */
+/** The rows that only a disc has. They rank above what the server holds, apart from a higher promise. */
 const DISC_PRIORITY = { intent: 8, tally: 9, fault: 10 } as const;
 
 /**
@@ -212,11 +213,14 @@ function getStateRows(
   if (gone === 'lost') return [{ parts: [{ text: 'disk lost' }], priority: PRIORITY.value }];
   const isAcceptor = roles.includes('acceptor') && !showsOnlyDecisions;
   const rows: CardRow[] = [];
+  const shownVote = gone || decided !== null ? null : accepted;
+  const isHigherPromise = shownVote && compareBallots(promised, shownVote.ballot) > 0;
   // A leader's ballot is promised for all slots, so it outlives a garbage-collected one.
   if (isAcceptor && (promised || !gone))
     rows.push({
       parts: [term(terms.promised), promised ? ballotPart(promised) : NONE],
       priority: promised ? PRIORITY.promised : PRIORITY.nothingPromised,
+      ...(isHigherPromise && { isHigherPromise, priority: PRIORITY.higherPromise }),
     });
   if (gone) {
     const held = showsForgottenValue ? findLastHeld(facts, address) : null;

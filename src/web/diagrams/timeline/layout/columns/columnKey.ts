@@ -8,10 +8,10 @@ import type { PlacedColumn } from './placeColumn';
 import { type PlacedText, placeText } from './placeTexts';
 
 const CLIENTS_GAP = 1.5;
-/** A longer key is not read. */
+/** The most symbols that the key explains. Nobody reads a longer one. */
 const MAX_SIGNS = 3;
 
-/** Clients begin the key's line. Above the columns, they would seem to belong to a slot or a moment. */
+/** Places the clients' requests at the start of the key's line. Above the columns, they would seem to belong to a slot or a moment. */
 export function placeClients(
   { clients = [], namesSlots }: ColumnsModel,
   columns: readonly PlacedColumn[],
@@ -35,7 +35,7 @@ export function placeClients(
   return fitting && placeText('client', fitting, 0, keyTop);
 }
 
-/** The line below the panels. It explains the marks that have no word, and stands in for a missing bar. */
+/** Places the key below the panels. It explains the marks that have no word, and names the slot if no bar does. */
 export function placeKey(
   model: ColumnsModel,
   columns: readonly PlacedColumn[],
@@ -76,13 +76,15 @@ export function placeKey(
     ...(columns.some(({ dots }) => dots) ? ['● said yes'] : []),
   ];
   const axis = columns.length > 1 && !clients ? ['time →'] : [];
+  const left = clients ? clients.box.width + CLIENTS_GAP : 0;
+  const fits = (label: Label): boolean => getLabelWidth(label) <= width - left;
+  const lead = model.keyLead?.map((sign) => getText([fits([sign]) ? [sign] : shorten([sign])]));
   const parts = [
-    ...(lacksBar && slotName ? [getText([slotName])] : axis),
+    ...(lacksBar && slotName ? [getText([slotName])] : (lead ?? axis)),
     ...signs.slice(0, MAX_SIGNS),
   ];
-  const left = clients ? clients.box.width + CLIENTS_GAP : 0;
   const label = parts
     .map((_, i): Label => [{ text: parts.slice(0, i + 1).join(SIGN_GAP) }])
-    .findLast((one) => getLabelWidth(one) <= width - left);
+    .findLast(fits);
   return label ? [placeText('key', label, left, keyTop)] : [];
 }

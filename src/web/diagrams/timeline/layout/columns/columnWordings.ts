@@ -17,25 +17,25 @@ import { type Rows, TOLERANCE } from './columnRows';
 
 type Lines = readonly Label[];
 
-/** How much a column is sure to say. */
+/** The wording that a column's width must hold. A wider column may say more. */
 export type Fullness = 'full' | 'plain' | 'brief';
 
 export const SYMBOL_SIZE = 1.2;
 /** The width of a text that reads upwards, with its margins. */
 export const UPRIGHT_WIDTH = 1.5;
-/** The sender's disc before a heading, with the gap after it. */
+/** The width of the sender's disc before a heading, with the gap after it. */
 export const DISC_WIDTH = 1.9;
 export const DISC_RADIUS = 0.86;
 export const MARK_PADDING = 0.1;
 const STRONG_MARK_PADDING = 0.4;
-/** From a panel's edge to its marks. */
-export const MARK_INSET = { full: 0.6, plain: 0.45, brief: 0.3 };
+/** The distance from a panel's edge to its marks. Brief marks have the rows' `leastInset`. */
+const MARK_INSET = { full: 0.6, plain: 0.45 };
 const TEXT_INSET = { full: 0.3, plain: 0, brief: 0 };
 
 export const measureLines = (lines: Lines): number =>
   lines.reduce((widest, line) => Math.max(widest, getLabelWidth(line)), 0);
 
-/** A text that may be left out is shown only if it fits. */
+/** The line of an optional text, shortened if need be. Empty if it does not fit. */
 export function fitOptional(label: Label | undefined, width: number): Lines {
   const wordings = label ? [label, shorten(label)] : [];
   return wordings.filter((one) => getLabelWidth(one) <= width).slice(0, 1);
@@ -67,8 +67,8 @@ export const listFooters = ({ footer, brief }: Column): Lines[] =>
   [footer, brief?.footer].flatMap((label) => (label ? [[label]] : []));
 
 export function listMarkWordings(mark: ColumnMark, { markLines }: Rows): Lines[] {
-  const { fullLabel, label, briefLabel, reply } = mark;
-  const wordings = [fullLabel, label && [label], briefLabel && [briefLabel]].filter(
+  const { fullLabel, narrowLabel, label, briefLabel, reply } = mark;
+  const wordings = [fullLabel, narrowLabel, label && [label], briefLabel && [briefLabel]].filter(
     (lines) => lines !== undefined,
   );
   if (reply === 'lost' && wordings[0]) wordings.unshift([...wordings[0], LOST_REPLY]);
@@ -94,7 +94,8 @@ export function measureColumn(column: Column, rows: Rows, fullness: Fullness): n
     const text = measureWordings(listMarkWordings(mark, rows), fullness);
     const isStrong = fullness !== 'brief' && (mark.isReport || mark.brokenRule);
     const padding = isStrong ? STRONG_MARK_PADDING : MARK_PADDING;
-    return Math.max(word, text + 2 * (padding + MARK_INSET[fullness]));
+    const inset = fullness === 'brief' ? rows.leastInset : MARK_INSET[fullness];
+    return Math.max(word, text + 2 * (padding + inset));
   }
   const headings = listHeadings(column, rows);
   const hasDisc = fullness === 'full' && getDiscServer(column, rows) !== undefined;
@@ -113,11 +114,11 @@ export function measureColumn(column: Column, rows: Rows, fullness: Fullness): n
   );
 }
 
-/** Between a tally's dots and the footer beside them. */
+/** The gap between a tally's dots and the footer beside them. */
 export const DOTS_GAP = 0.25;
-/** From both to their panel's edge, so that neighbouring footers do not run together. */
+/** The distance from a footer and its dots to their panel's edge, so that neighbouring footers do not run together. */
 export const FOOTER_INSET = 0.3;
-/** Dots that are this far apart can be counted at a glance. */
+/** The distance between a tally's dots at which they can be counted at a glance. */
 export const LEGIBLE_DOT_SPACING = 0.58;
 
 /** The width that a column needs for its tally, if the picture has no row for the tallies. */
@@ -127,10 +128,10 @@ export function measureTallyBesideFooter(column: Column, rows: Rows, fullness: F
   return column.tally.size * LEGIBLE_DOT_SPACING + DOTS_GAP + footer + 2 * FOOTER_INSET;
 }
 
-/** A disc is higher than a line of text. */
+/** The least distance between a heading's rows that holds a disc, which is higher than a line of text. */
 const MIN_PITCH_FOR_DISC = 1.42;
 
-/** In a lower heading, the ballot shares the first line and names the sender. */
+/** The sender whose disc begins a heading. A low heading has none, since its ballot names the sender. */
 export function getDiscServer({ proposer, repliesTo }: Column, rows: Rows): number | undefined {
   const hasRoom = rows.headingCount > 2 && rows.headingPitch >= MIN_PITCH_FOR_DISC;
   return hasRoom ? (proposer ?? repliesTo) : undefined;

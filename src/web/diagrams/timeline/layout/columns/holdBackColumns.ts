@@ -5,8 +5,9 @@ import type { PlacedMark } from './placeColumn';
 /** The columns in the middle of a transition. A mark is still pending while its request travels. */
 export function holdBackColumns(layout: ColumnsLayout, hop: Hop): ColumnsLayout {
   function holdBack(placed: PlacedMark): PlacedMark {
-    const { lane, message, request, answer } = placed.mark;
-    if (!request || getTravelState(request, hop) === 'ended') return placed;
+    const { kind, lane, message, request, answer } = placed.mark;
+    const isEarlierVote = kind === 'accepted' && request?.status === 'pending';
+    if (!request || isEarlierVote || getTravelState(request, hop) === 'ended') return placed;
     return { ...placed, mark: { kind: 'pending', lane, message, request, answer }, lines: [] };
   }
   const columns = layout.columns.map((placed) => ({

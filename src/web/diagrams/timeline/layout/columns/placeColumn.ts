@@ -23,7 +23,6 @@ import {
   listFooters,
   listHeadings,
   listMarkWordings,
-  MARK_INSET,
   MARK_PADDING,
   measureLines,
   SYMBOL_SIZE,
@@ -38,7 +37,7 @@ import {
 
 export interface PlacedColumn extends Extent {
   readonly column: Column;
-  /** Its axis. */
+  /** The middle of the column, where its line runs. */
   readonly x: number;
   readonly marks: readonly PlacedMark[];
   readonly texts: readonly PlacedText[];
@@ -63,7 +62,7 @@ const MAX_MARK_WIDTH = 7.5;
 const ROOMY_MARK_PADDING = 0.6;
 const MAX_DISC_GAP = 0.25;
 
-/** Panels share the spare room anew at most steps, and their contents should not tremble with that. */
+/** Rounds a width down to half an em. Panels change a little at most steps, and their contents should not tremble. */
 const snap = (width: number): number => Math.floor(2 * width) / 2;
 
 function placeColumn(
@@ -94,10 +93,10 @@ function placeColumn(
   return { column, x, x1, x2, marks, texts, top, bottom, dots, disc };
 }
 
-/** In em. Dots that are closer together could not be counted. */
+/** The least distance between a tally's dots, in em. Closer ones could not be counted. */
 const MIN_DOT_SPACING = 0.5;
 
-/** Dots beside only some footers would suggest that the other columns have no votes. */
+/** Places the columns' contents. All tallies have their dots or none has, since dots beside only some footers would suggest that the other columns have no votes. */
 export function placeColumns(
   places: readonly (Extent & { readonly column: Column })[],
   rows: Rows,
@@ -127,7 +126,7 @@ function placeSubheading(
   );
 }
 
-/** The tally stands above the footer. In a low picture it precedes the footer, if both fit. */
+/** Places a column's footer under its tally. In a low picture the tally precedes the footer, if both fit. */
 function placeFoot(
   column: Column,
   x: number,
@@ -184,9 +183,9 @@ function placeHead(
   };
 }
 
-/** The boxes of a column are of one width. Only the first of its dropped messages has the word. */
+/** Places a column's marks, in boxes of one width. Only the first of its dropped messages has the word. */
 function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows): PlacedMark[] {
-  const textRoom = panelWidth - 2 * (MARK_INSET.brief + MARK_PADDING);
+  const textRoom = panelWidth - 2 * (rows.leastInset + MARK_PADDING);
   const firstLoss = marks.find(({ kind, label }) => kind === 'lost' && label === LOST_MARK.label);
   const worded = marks.map((mark) => {
     const lines = chooseWording(listMarkWordings(mark, rows), textRoom);
@@ -213,7 +212,7 @@ function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows
   });
 }
 
-/** A word stands above its symbol. In a narrow column it is upright, on the side that has room. */
+/** Places a symbol's word above it. In a narrow column it is upright, on the side that has room. */
 function placeWord(
   { mark, box }: PlacedMark,
   x: number,

@@ -39,7 +39,7 @@ export function buildBallotColumns(
   contest: Contest,
   options: BallotOptions,
 ): ColumnsModel {
-  const { entries, start, changes } = getPhaseHistory(source, contest);
+  const { entries, start, changes } = getPhaseHistory(source, contest, options.isSteady);
   const context = createBallotContext(source, contest, entries, options);
   const entryColumns = entries.map((entry, position) => getEntryColumn(context, entry, position));
   const columns = entryColumns.filter((column) => column !== null);
@@ -57,7 +57,8 @@ export function buildBallotColumns(
     unit: 'ballot',
     earlierCount: 0,
     pannedBy: options.pannedBy,
-    key: getKey(contest, columns, stretches),
+    isSteady: options.isSteady,
+    key: getKey(context, columns, stretches),
   };
 }
 
@@ -111,15 +112,16 @@ function listDelays(entries: readonly PhaseHistoryEntry[], entryColumns: EntryCo
 
 /** Explains only the symbols that are in the picture. */
 function getKey(
-  { ballots }: Contest,
+  { contest, isSteady }: BallotContext,
   columns: readonly Column[],
   stretches: readonly Stretch[],
 ): string[] {
   const key = ['▸ proposer', ...explainThickLanes(stretches)];
   const hasLateReply = columns.some(({ marks }) => marks.some(({ reply }) => reply === 'late'));
-  if (hasLateReply) key.push('pale: late or routine');
+  // Steady columns need the key's room for what can be clicked.
+  if (hasLateReply && !isSteady) key.push('pale: late or routine');
   // The first ballot serves as the example, because it stays the same while the contest goes on.
-  const example = ballots[0]?.ballot;
+  const example = contest.ballots[0]?.ballot;
   if (example?.server)
     key.push(
       `${formatBallot(example)}: ballot ${example.round} of ${formatAddress(example.server)}`,

@@ -12,6 +12,8 @@ export interface BallotOptions {
   readonly hidesChosen?: boolean;
   /** Leaves out where each value comes from. */
   readonly hidesOrigins?: boolean;
+  /** The user clicks in the columns, so a mark stays in its request's column wherever it can. */
+  readonly isSteady?: boolean;
   isHidden?(message: TracedMessage): boolean;
 }
 

@@ -104,6 +104,7 @@ function blame(column: Column, { lane, deed, duty }: Breach): Column {
     ...(column.marks.find((mark) => mark.lane === lane) ?? { lane, kind: 'proposed' }),
     fullLabel: [[{ text: `⚠ ${deed}`, tone: 'warning' }], [{ text: duty, tone: 'strong' }]],
     label: [{ text: `⚠ ${duty}`, tone: 'warning' }],
+    narrowLabel: undefined,
     briefLabel: undefined,
     brokenRule: `${VIOLATION_TITLES.rule}: ${deed}, but ${duty}`,
   };

@@ -45,7 +45,7 @@ function listSteps(source, column, mark) {
   if (mark.own) return [mark.own.step];
   const message = source.trace.messages[(mark.request ?? mark.message)?.id - 1];
   if (!message) return [column.firstStep];
-  const hasArrived = mark.kind !== 'lost' && mark.kind !== 'pending';
+  const hasArrived = !['lost', 'pending'].includes(mark.kind) && mark.request?.status !== 'pending';
   return [hasArrived ? message.endEventIndex : message.sentEventIndex];
 }
 

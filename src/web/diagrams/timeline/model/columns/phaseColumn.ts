@@ -52,6 +52,10 @@ export function getPhaseColumn(
   const firstStep = isLate ? Math.min(...steps) : phase.startedAt;
 
   const heading = getPhaseHeading(context, entry);
+  // Steady columns all narrow at once, and the order of their phases must still be seen.
+  const briefHeading = context.isSteady
+    ? heading.brief.with(0, [{ text: kind, tone: PHASE_TONES[kind] }])
+    : heading.brief;
   const marks = listPhaseMarks(context, entry);
   const responsesSoFar = listResponsesUpTo(context, phase, position);
   const tally = getPhaseTally(context, contest, phase, responsesSoFar);
@@ -66,6 +70,7 @@ export function getPhaseColumn(
   const lacksMajority = !tally.isInProgress && countMissing(tally) > 0;
   return {
     key: `${kind} ${ballotName} ${firstStep}`,
+    phase: kind,
     name: formatName([...heading.usual, footer]),
     firstStep,
     lastStep: Math.max(firstStep, ...steps),
@@ -77,7 +82,7 @@ export function getPhaseColumn(
     marks,
     footer: hasFooter ? footer : undefined,
     tally: hasFooter ? tally : undefined,
-    brief: { heading: heading.brief, footer: hasFooter ? briefFooter : undefined },
+    brief: { heading: briefHeading, footer: hasFooter ? briefFooter : undefined },
     line: getLine(context, phase),
     proposer: isLate ? undefined : ballot.proposer,
     repliesTo: ballot.proposer,

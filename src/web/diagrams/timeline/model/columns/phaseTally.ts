@@ -5,6 +5,7 @@ import type { Contest } from '#engine/narration/facts/contest';
 import {
   type AcceptorResponse,
   type BallotPhase,
+  getPromisedBallot,
   isCountedPromise,
   isVote,
 } from '#engine/narration/facts/phases';
@@ -47,6 +48,17 @@ function isDefeated({ snapshot }: TimelineSource, phase: BallotPhase): boolean {
   const isOnItsWay = ({ result, replyFate }: AcceptorResponse): boolean =>
     result === 'inFlight' || (result === 'promised' && replyFate === 'inFlight');
   return responses.filter((one) => agrees(phase, one) || isOnItsWay(one)).length < majority;
+}
+
+/** Whether the counted answers, those in flight and the acceptors that have promised nothing higher make a majority. */
+function isWithinReach({ snapshot }: TimelineSource, slot: number, phase: BallotPhase): boolean {
+  const { acceptors, responses, ballot, majority } = phase;
+  const hasAgreed = (one: AcceptorResponse): boolean =>
+    agrees(phase, one) || (one.result === 'promised' && one.replyFate === 'inFlight');
+  const agreed = responses.filter(hasAgreed).map(({ acceptor }) => acceptor);
+  const mayAgree = (acceptor: number): boolean =>
+    compareBallots(getPromisedBallot(snapshot, acceptor, slot), ballot.ballot) <= 0;
+  return acceptors.filter((one) => agreed.includes(one) || mayAgree(one)).length >= majority;
 }
 
 /** Whether a partition has kept the phase from so many acceptors that the others are no majority. */
@@ -129,6 +141,10 @@ export function getPhaseTally(
         ? getValuePart(ballot.proposal.value, source)
         : undefined,
     isInProgress:
-      !hasMajority && isComplete && !isStuck(source, phase) && !isAbandoned(source, contest, phase),
+      !hasMajority &&
+      isComplete &&
+      isWithinReach(source, contest.slot, phase) &&
+      !isStuck(source, phase) &&
+      !isAbandoned(source, contest, phase),
   };
 }

@@ -30,6 +30,10 @@ const TURNING_POINTS: readonly SlotEvent['kind'][] = [
 
 export const isTurningPoint = ({ kind }: SlotEvent): boolean => TURNING_POINTS.includes(kind);
 
+/** Whether a fault, a repair or an election comes after the first event and no later than the second. */
+export const hasTurningPoint = ({ trace }: RunSource, after: number, until: number): boolean =>
+  listBetween(trace.slotEvents, after + 1, until).some(isTurningPoint);
+
 /** What a request leaves in the column in which it was sent, once it has arrived in a later one. */
 export const LATE_MARK: Omit<ColumnMark, 'lane'> = { kind: 'pending', label: [{ text: 'late' }] };
 

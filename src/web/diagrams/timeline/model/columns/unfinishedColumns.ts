@@ -3,7 +3,6 @@
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { ProposalEvent } from '#engine/history/slotTrace';
-import { listBetween } from '#engine/history/traceQueries';
 import { findContest, findReply } from '#engine/narration/facts/contest';
 import {
   type AcceptorResponse,
@@ -35,7 +34,7 @@ import { wasIgnored } from './rejections';
 import {
   type ColumnPiece,
   cutAtTurningPoints,
-  isTurningPoint,
+  hasTurningPoint,
   LATE_MARK,
   type TimedMark,
 } from './turningPoints';
@@ -46,9 +45,6 @@ export interface UnfinishedOptions {
   /** No arrows are drawn, so a round's messages travel along its column. */
   readonly showsMessages?: boolean;
 }
-
-const hasTurningPoint = ({ trace }: ColumnSource, after: number, until: number): boolean =>
-  listBetween(trace.slotEvents, after + 1, until).some(isTurningPoint);
 
 export function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
   const { reason, server, slot, value, eventIndex, refusedAt } = entry;

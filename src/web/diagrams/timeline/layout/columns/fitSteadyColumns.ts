@@ -1,0 +1,51 @@
+/*
+ * The widths of columns in which the user clicks. What a mark says must not move them, so all panels
+ * have the usual width while they fit, then all narrow at once, and only then do the oldest fold.
+ * All lengths are in em.
+ */
+
+import { sum } from 'd3-array';
+import { type ColumnsModel, hasPanel } from '../../types/columns';
+import { PANEL_GAP, type Rows, TOLERANCE } from './columnRows';
+import { type Fullness, measureColumn, UPRIGHT_WIDTH } from './columnWordings';
+import { type FittedColumn, NARROW_PLOT } from './fitColumns';
+import { foldColumns } from './foldColumns';
+
+/** The width of a panel whose marks offer a reply in their full words. */
+const USUAL_WIDTH = 7.3;
+/** The width of a narrow panel. A mark of one line has its offer beside its word, and so needs more. */
+const NARROW_WIDTH = { oneLine: 6.2, twoLines: 5.3 };
+
+export function fitSteadyColumns(
+  model: ColumnsModel,
+  rows: Rows,
+  plotWidth: number,
+): FittedColumn[] {
+  const room = plotWidth + PANEL_GAP;
+  const foldWidth = UPRIGHT_WIDTH + PANEL_GAP;
+
+  /** Widens a panel until as many as fit fill the plot, so that no sliver is left. */
+  function stretch(width: number): number {
+    const count = Math.max(1, Math.floor(room / (width + PANEL_GAP)));
+    return room / count - PANEL_GAP - TOLERANCE;
+  }
+  /** The width of each column, with the gap after it. */
+  const measure = (panelWidth: number, faults: Fullness): number[] =>
+    model.columns.map((column) => {
+      if (!hasPanel(column)) return measureColumn(column, rows, faults) + PANEL_GAP;
+      return Math.max(panelWidth, measureColumn(column, rows, 'brief')) + PANEL_GAP;
+    });
+
+  const narrow = rows.markLines > 1 ? NARROW_WIDTH.twoLines : NARROW_WIDTH.oneLine;
+  const roomy = [
+    measure(stretch(USUAL_WIDTH), 'plain'),
+    measure(USUAL_WIDTH, 'brief'),
+    measure(stretch(narrow), 'brief'),
+  ];
+  const widths = roomy.find((all) => sum(all) <= room) ?? measure(narrow, 'brief');
+  const isNarrow = plotWidth < NARROW_PLOT;
+  return foldColumns(model, { widths, foldWidth, width: room, isNarrow }).map((shown) => ({
+    ...shown,
+    width: (shown.fold ? foldWidth : (widths[shown.first] as number)) - PANEL_GAP,
+  }));
+}

@@ -1,0 +1,82 @@
+/*
+ * Paxos is safe because any two majorities share a server. When a ballot ends phase 1 after a lower
+ * one has chosen a value, this frames the voters of the one and the promises of the other.
+ */
+
+import { greatest } from 'd3-array';
+import { findContest } from '#engine/narration/facts/contest';
+import {
+  type AcceptorResponse,
+  type BallotPhase,
+  findDecidingVote,
+  listPhases,
+} from '#engine/narration/facts/phases';
+import { compareBallots } from '#protocols/shared/ballot';
+import { type Column, type ColumnMark, type ColumnsModel, getMarkStep } from '../../types/columns';
+import type { LabelPart } from '../../types/marks';
+import { type ColumnSource, formatSorted } from './columnParts';
+import { agrees } from './phaseTally';
+
+/** Frames both majorities if the latest event has ended such a phase 1, and names what they share in the key. */
+export function frameMajorities(
+  source: ColumnSource,
+  slot: number,
+  model: ColumnsModel,
+): ColumnsModel {
+  const contest = findContest(source, slot, 1);
+  const phases = contest ? listPhases(source, contest) : [];
+  const prepare = phases.find(
+    ({ kind, ballot }) => kind === 'prepare' && ballot.proposal?.eventIndex === source.eventIndex,
+  );
+  const choice = prepare && findLowerChoice(phases, prepare);
+  if (!prepare || !choice) return model;
+
+  const members = { prepare: listMembers(prepare), accept: listMembers(choice) };
+  const shared = members.prepare
+    .map(({ acceptor }) => acceptor)
+    .filter((server) => members.accept.some(({ acceptor }) => acceptor === server));
+  const columns = model.columns.map((column) =>
+    column.phase ? frameMembers(column, members[column.phase], shared) : column,
+  );
+  return { ...model, columns, keyLead: [explainFrames(shared), ...(model.keyLead ?? [])] };
+}
+
+/** The highest ballot below this phase's that a majority has voted for. */
+function findLowerChoice(
+  phases: readonly BallotPhase[],
+  { ballot: { ballot } }: BallotPhase,
+): BallotPhase | undefined {
+  const choices = phases.filter(
+    (one) => findDecidingVote(one) !== undefined && compareBallots(one.ballot.ballot, ballot) < 0,
+  );
+  return greatest(choices, (a, b) => compareBallots(a.ballot.ballot, b.ballot.ballot));
+}
+
+/** The responses that made a phase's majority. With a bug, a proposer may go on with fewer. */
+const listMembers = (phase: BallotPhase): readonly AcceptorResponse[] =>
+  phase.responses.filter((one) => agrees(phase, one)).slice(0, phase.majority);
+
+/** A majority with a late member lies in several columns, and each frames its own part. */
+function frameMembers(
+  column: Column,
+  members: readonly AcceptorResponse[],
+  shared: readonly number[],
+): Column {
+  const isMember = (mark: ColumnMark): boolean =>
+    members.some((one) => one.acceptor === mark.lane && one.eventIndex === getMarkStep(mark));
+  const quorum = column.marks.filter(isMember).map(({ lane }) => lane);
+  if (quorum.length === 0) return column;
+  const marks = column.marks.map((mark) =>
+    isMember(mark) && shared.includes(mark.lane) ? { ...mark, isEmphasized: true } : mark,
+  );
+  return { ...column, marks, quorum, importance: 'pointed' };
+}
+
+function explainFrames(shared: readonly number[]): LabelPart {
+  if (shared.length === 0) return { text: 'framed: the two groups share no server' };
+  const servers = formatSorted(shared);
+  return {
+    text: `framed: any two majorities share a server, here ${servers}`,
+    narrowText: `framed: both majorities have ${servers}`,
+  };
+}
