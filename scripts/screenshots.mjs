@@ -145,22 +145,36 @@ function puzzle() {
   return open('view=sandbox&scenario=puzzles/pear');
 }
 
-/** S3 has adopted the value that was chosen in S1's ballot, and messages of both ballots still wait. */
+/** A duel of four ballots, in which each accept reaches S2 just after the rival's next prepare. */
 async function beTheNetwork() {
   const page = await open('view=sandbox');
-  const clicks = [
-    'Be the network',
-    'S1 proposes apple',
-    'Deliver prepare 1.S1, S1 to S2',
-    'Deliver promise 1.S1, S2 to S1',
-    'Deliver accept 1.S1, S1 to S2',
-    'S3 proposes cherry',
-    'Deliver prepare 1.S3, S3 to S2',
-    'Deliver promise 1.S3, S2 to S3',
+  const ballots = ['1.S1', '1.S3', '2.S1', '2.S3'];
+  const buttons = ['S1 proposes apple', 'S3 proposes cherry', 'S1 retries', 'S3 retries'];
+  const duel = buttons.flatMap((button, i) => {
+    const ballot = ballots[i] ?? '';
+    const rival = ballots[i - 1];
+    const rejection = rival ? [toS2('accept', rival), fromS2('reject', rival)] : [];
+    return [button, toS2('prepare', ballot), ...rejection, fromS2('promise', ballot)];
+  });
+  const decision = [
+    toS2('accept', '2.S3'),
+    fromS2('accepted', '2.S3'),
+    toS2('decided', '2.S3'),
+    'Deliver decided 2.S3, S3 to S1',
   ];
-  for (const name of clicks) await press(page, name);
+  for (const name of ['Be the network', 'Present', ...duel, ...decision]) await press(page, name);
   await page.mouse.move(0, 0);
   return page;
+}
+
+/** @param {string} type @param {string} ballot */
+function toS2(type, ballot) {
+  return `Deliver ${type} ${ballot}, ${ballot.slice(2)} to S2`;
+}
+
+/** @param {string} type @param {string} ballot */
+function fromS2(type, ballot) {
+  return `Deliver ${type} ${ballot}, S2 to ${ballot.slice(2)}`;
 }
 
 /** One round without a fault. */

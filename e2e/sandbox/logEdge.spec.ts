@@ -72,6 +72,13 @@ test('the keyboard moves the edge without stepping, and Details has no grip', as
   await expect.poll(sandbox.getEdge).toBeLessThan(usual);
   await expect(sandbox.grip).toHaveAttribute('aria-valuenow', '37');
   await expect(sandbox.position).toHaveValue(position);
+  const { grip } = sandbox;
+  await grip.press('Home');
+  await expect(grip).toHaveAttribute('aria-valuenow', await grip.getAttribute('aria-valuemin'));
+  await grip.press('End');
+  await expect(grip).toHaveAttribute('aria-valuenow', await grip.getAttribute('aria-valuemax'));
+  await expect(sandbox.position).toHaveValue(position);
+  await expect(sandbox.panel('Log')).toHaveId(await grip.getAttribute('aria-controls'));
   await sandbox.grip.press('Enter');
   await sandbox.expectEdge(usual);
   await sandbox.openDetails();

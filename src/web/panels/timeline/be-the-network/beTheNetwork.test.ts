@@ -1,7 +1,10 @@
+import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { decodeScenario } from '#engine/scenario/format/decode';
 import { encodeScenario } from '#engine/scenario/format/encode';
+import { recordAsScenario } from '#engine/scenario/sharing/record/recordAsScenario';
+import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import {
   beginBallot,
   createNetworkScenario,
@@ -10,16 +13,26 @@ import {
 import { openNewRun } from '#engine/session/sandbox/newRun';
 import { getHoldUp } from '#engine/session/views/holdUp';
 import {
+  getAcceptorState,
   getNextBallot,
+  haveAllDecided,
   listWaitingMessages,
   nameWaitingMessage,
 } from '#engine/snapshot/singleValue';
 import { boxesOverlap } from '#lib/geometry';
+import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { SentenceChecker } from '#testing/claims/sentenceChecker.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
+import { layOutCluster } from '#testing/web/diagrams/clusterFaults.testkit';
 import { PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
+import { fitCardContent } from '../../../diagrams/cluster/layout/textLayout';
+import {
+  buildSandboxCluster,
+  getClusterSource,
+} from '../../../diagrams/cluster/model/sandboxCluster';
+import { toPlainText } from '../../../diagrams/cluster/types';
 import { layoutSharedRows } from '../../../diagrams/rowScale';
 import { layoutTimeline } from '../../../diagrams/timeline/layout/layout';
 import { fitPlotInBox } from '../../../diagrams/timeline/layout/plotInBox';
@@ -28,17 +41,26 @@ import { checkBallots } from '../../../diagrams/timeline/model/columns/columnTru
 import { getText } from '../../../diagrams/timeline/types/marks';
 import { planTimeline } from '../planTimeline';
 import { DEFAULT_SETTINGS, getTimelineOptions } from '../timelineOptions';
+import { checkNetworkPicture } from './networkPicture.testkit';
 import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom';
 import { listWaitingBoxes, listWaitingFolds } from './waitingTargets';
 
 const SANDBOX = PICTURE_BOXES['1280×720'];
 const PRESENTED = { width: 1220, height: 440, em: 18 };
 const PHONE = { width: 378, height: 280, em: 14 };
+/** Its marks have one line. */
+const LOW = { width: 1000, height: 240, em: 14 };
+/** The cluster's panel in em, in *Present* and on a phone. */
+const CLUSTER_SIZES = [
+  { width: 68, height: 25 },
+  { width: 27.4, height: 20.7 },
+];
 
-function openNetwork(peers = 3) {
+function openNetwork(peers = 3, broken = []) {
   const sandbox = openTestSandbox({});
   const { session, state } = sandbox;
-  session.open(createNetworkScenario(peers), null);
+  const scenario = createNetworkScenario(peers);
+  session.open({ ...scenario, cluster: { ...scenario.cluster, broken } }, null);
   const source = () => ({ ...state(), records: session.record, vocabulary: 'papers' });
   const listWaiting = () => listWaitingMessages(state().snapshot);
   const getName = (envelope) => renderPhrase(nameWaitingMessage(envelope), 'papers');
@@ -94,7 +116,37 @@ function checkPicture(run, box) {
     parts.slice(i + 1).some((b) => boxesOverlap(a.box, b.box, -0.02)),
   );
   expect(overlapping).toEqual([]);
+  checkNetworkPicture(run.source(), layout);
+  checkEnding(run, layout);
   return layout;
+}
+
+/** A promise above a running server's vote shows on the card or beside the disc. */
+function checkCluster(run, size) {
+  const model = buildSandboxCluster(getClusterSource(run.state(), run.session.record, true));
+  const { scene } = layOutCluster(model, size, false);
+  for (const [i, server] of model.servers.entries()) {
+    const { promised, vote, decided } = getAcceptorState(run.state().snapshot, server.id);
+    if (
+      server.status === 'crashed' ||
+      !vote ||
+      decided !== null ||
+      compareBallots(promised, vote.ballot) <= 0
+    )
+      continue;
+    const { rows } = scene.discTexts[i] ?? fitCardContent(server, null, scene.servers[i]);
+    expect(toPlainText(rows.map(({ parts }) => parts))).toContain(
+      `promised ${formatBallot(promised)}`,
+    );
+  }
+}
+
+/** The run is over exactly when the picture has a decision on every lane. */
+function checkEnding(run, layout) {
+  const { snapshot } = run.state();
+  const marks = layout.model.columns.columns.flatMap((column) => column.marks);
+  const deciders = new Set(marks.filter(({ kind }) => kind === 'learned').map(({ lane }) => lane));
+  expect(haveAllDecided(snapshot)).toBe(deciders.size === snapshot.world.nodes.length);
 }
 
 /** Delivers a request, and returns whether its reply is then offered elsewhere although the request was not late. */
@@ -145,12 +197,14 @@ function clickAtRandom(seed, clickCount) {
     expect(getHoldUp(state(), session.record)?.text ?? 'majority').toContain('majority');
     checker.step(session.record.getCurrentRun().run, before, session.record.eventAt(eventIndex));
     expect(run.caption()).toContain(narration.headline.split(' after a backoff')[0]);
-    const layout = checkPicture(run, [SANDBOX, PRESENTED, PHONE][i % 3]);
+    const layout = checkPicture(run, [SANDBOX, PRESENTED, PHONE, LOW][i % 4]);
+    if (i % 5 === 4) checkCluster(run, CLUSTER_SIZES[i % 2]);
     if (layout.model.columns.columns.length === 0) continue;
     checkTimes(run.source(), layout.model.columns);
     checkBallots(run.source(), 0);
   }
   expect(checker.falsehoods).toEqual([]);
+  return run;
 }
 
 describe('random clicks', () => {
@@ -179,11 +233,117 @@ describe('a duel of four ballots', () => {
     }
   });
 
-  it('gives a late rejection its reason as its result', () => {
+  it.each([
+    [3, 3],
+    [5, 2],
+    [5, 5],
+  ])('fits in Present with its decision, with %i servers and S%i as the rival', (peers, rival) => {
+    const run = openNetwork(peers);
+    // Present has smaller text for five servers.
+    const box = peers === 3 ? PRESENTED : { ...PRESENTED, em: 16.1 };
+    const shared = peers === 3 ? 'S2' : 'S3';
+    const ballots = ['1.S1', `1.S${rival}`, '2.S1', `2.S${rival}`];
+    const accept = (ballot, to, reply) => {
+      const from = ballot.split('.')[1];
+      return [`accept ${ballot}, ${from} to ${to}`, `${reply} ${ballot}, ${to} to ${from}`];
+    };
+    const acceptors = peers === 3 ? [shared] : [shared, 'S4'];
+    const clicks = ballots.flatMap((ballot, i) => [
+      Number(ballot.at(-1)),
+      ...acceptors.flatMap((to) => prepare(ballot, to)),
+      ...(i > 0 ? accept(ballots[i - 1], shared, 'reject') : []),
+    ]);
+    const last = acceptors.flatMap((to) => accept(ballots[3], to, 'accepted'));
+    for (const target of [...clicks, ...last]) {
+      run.click(target);
+      expect(checkPicture(run, box).columns.folds, String(target)).toEqual([]);
+    }
+    expect(run.layOut(box).columns.columns).toHaveLength(9);
+  });
+});
+
+describe('the picture', () => {
+  const getKey = (run) => getText(run.layOut(PRESENTED).columns.texts.map(({ label }) => label));
+  const SECOND_BALLOT = [3, ...prepare('1.S3', 'S2')];
+
+  it.each([
+    ['a lower promise', [1, 2, 'prepare 1.S2, S2 to S3', 3, 'prepare 1.S1, S1 to S3']],
+    [
+      'a decision by another’s count',
+      [
+        ...ROUND.slice(0, 4),
+        ...SECOND_BALLOT,
+        'accept 1.S3, S3 to S1',
+        ROUND[4],
+        'accepted 1.S3, S1 to S3',
+      ],
+    ],
+    ['a ballot without a chance', [...ROUND.slice(0, 3), ...SECOND_BALLOT]],
+    ['replies in both directions', [2, 'prepare 1.S2, S2 to S1', 'prepare 1.S2, S2 to S3']],
+    ['all decisions', [...ROUND, 'decided 1.S1, S1 to S2', 'decided 1.S1, S1 to S3']],
+  ])('is true with %s', (_, clicks) => {
     const run = openNetwork();
-    run.click(1, ...prepare('1.S1', 'S2'), 3, 'prepare 1.S3, S3 to S2', 'accept 1.S1, S1 to S2');
-    const { columns } = run.layOut().model.columns;
-    expect(getText([columns.at(-1).footer])).toBe('1.S3 is higher');
+    for (const target of clicks) {
+      run.click(target);
+      checkTimes(run.source(), checkPicture(run, LOW).model.columns);
+    }
+  });
+
+  it('frames two majorities for one click, and names the server that they share', () => {
+    const run = openNetwork();
+    run.click(...ROUND.slice(0, 4), ...SECOND_BALLOT);
+    checkPicture(run, PRESENTED);
+    expect(getKey(run)).toMatch(/^framed: .* S2/);
+    run.click('accept 1.S3, S3 to S2');
+    expect(getKey(run)).toMatch(/^time →/);
+  });
+
+  it('says so if a bug lets the two share no server', () => {
+    const run = openNetwork(5, ['small-quorum']);
+    run.click(...ROUND.slice(0, 4), 'accept 1.S1, S1 to S3', 5, ...prepare('1.S5', 'S4'));
+    expect(getKey(run)).toMatch(/^framed: .* no server/);
+  });
+
+  it.each(CLUSTER_SIZES)('of the cluster shows a promise above a vote in $width em', (size) => {
+    const run = openNetwork(5);
+    run.click(...ROUND.slice(0, 3), ...prepare('1.S1', 'S3'), ROUND[3], 5);
+    run.click(...prepare('1.S5', 'S2'), ...prepare('1.S5', 'S4'));
+    checkCluster(run, size);
+  });
+});
+
+describe('a saved file', () => {
+  function save(run, options) {
+    const { run: played, path } = run.session.record.getCurrentRun();
+    return decodeScenario(runGeneratorToEnd(recordAsScenario(played, path, options)).text).scenario;
+  }
+  function reopen(scenario) {
+    const run = openNetwork();
+    run.session.open(scenario, null);
+    return run;
+  }
+
+  it.each(range(1, 4))('opens at its last click, until Start over (seed %i)', (seed) => {
+    const run = clickAtRandom(seed, 12);
+    const { session, state } = reopen(save(run, { keepsMode: true }));
+    expect(isBeTheNetwork(state().scenario)).toBe(true);
+    expect(state().eventIndex).toBe(run.state().eventIndex);
+    expect(state().snapshot.world).toEqual(run.state().snapshot.world);
+    expect(session.record.getCurrentRun().path).toEqual(run.session.record.getCurrentRun().path);
+    openNewRun(session, {});
+    expect([isBeTheNetwork(state().scenario), state().length]).toEqual([true, 0]);
+  });
+
+  it.each([
+    ['without the key', {}],
+    ['with a slide', { keepsMode: true, narration: [{ eventIndex: 1, text: 'S1 begins.' }] }],
+  ])('is played by its script %s', (_, options) => {
+    const run = openNetwork();
+    run.click(...ROUND);
+    const saved = save(run, options);
+    expect(saved.playback.continueByHand).toBeUndefined();
+    const { scenario, eventIndex } = reopen(saved).state();
+    expect([isBeTheNetwork(scenario), eventIndex]).toEqual([false, 0]);
   });
 });
 

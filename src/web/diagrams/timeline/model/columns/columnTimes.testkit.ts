@@ -135,9 +135,47 @@ function findEarlyAnswers(source, columns) {
   });
 }
 
+/** No rejection is followed on its lane by a promise or a vote for a ballot below the one that it saw. */
+function findBrokenPromises({ trace, snapshot }, columns) {
+  if (snapshot.violations.length > 0) return [];
+  const describe = (journey) => journey && describeMessage(trace.messages[journey.id - 1].message);
+  const marks = columns.flatMap((column) => column.marks.map((mark) => ({ ...mark, column })));
+  return marks.flatMap(({ kind, lane, answer, column }, at) => {
+    const seen = kind === 'rejected' && column.phase && describe(answer)?.higherBallot;
+    if (!seen) return [];
+    return marks
+      .slice(at + 1)
+      .filter((one) => one.lane === lane && one.column.phase && one.request)
+      .filter((one) => one.kind === 'promised' || one.kind === 'accepted')
+      .filter((one) => compareBallots(describe(one.request).ballot, seen) < 0)
+      .map((one) => `S${lane} rejects “${column.name}” and then agrees to “${one.column.name}”`);
+  });
+}
+
+/** Under a sender's name, each other server that decides was told by that sender, and a round has a majority. */
+function findFalseSenders({ trace, snapshot }, columns) {
+  return columns.flatMap(({ name, marks, proposer, fullHeading, decidedValue }) => {
+    const untold = marks
+      .filter(({ kind, lane }) => kind === 'learned' && proposer !== undefined && lane !== proposer)
+      .filter(({ request }) => trace.messages[request?.id - 1]?.from !== proposer)
+      .map(({ lane }) => `S${proposer} has not told S${lane} in “${name}”`);
+    const isRound = decidedValue !== undefined && fullHeading?.[0][0].narrowText === 'round';
+    const voters = marks.filter(({ kind }) => kind === 'accepted' || kind === 'decided');
+    const lacksMajority = isRound && 2 * voters.length <= snapshot.world.nodes.length;
+    return lacksMajority ? [...untold, `“${name}” has no majority`] : untold;
+  });
+}
+
 export function checkTimes(source, { columns }) {
+  const finders = [
+    findMisplacedMarks,
+    findEarlyAnswers,
+    findFalseWords,
+    findBrokenPromises,
+    findFalseSenders,
+  ];
   deepStrictEqual(
-    [findMisplacedMarks, findEarlyAnswers, findFalseWords].flatMap((find) => find(source, columns)),
+    finders.flatMap((find) => find(source, columns)),
     [],
   );
 }

@@ -162,9 +162,10 @@ function describeResult(
     };
     return { footer: describeFailure(context, phaseSoFar, count), briefFooter: count };
   }
+  // In steady columns, each rejection names the higher ballot itself.
   return {
     footer: [{ text: `${formatBallot(higher)} is higher`, tone: 'fault' }],
-    briefFooter: [{ text: 'too low', tone: 'fault' }],
+    briefFooter: context.isSteady ? count : [{ text: 'too low', tone: 'fault' }],
   };
 }
 

@@ -39,26 +39,39 @@ export function findHigherBallot(
   return greatest(higher, compareBallots);
 }
 
-/** A rejection ends a phase only if the others can no longer make a majority, or once a leader has heard it. */
-function isDefeated({ snapshot }: TimelineSource, phase: BallotPhase): boolean {
-  const { responses, majority } = phase;
-  if (!findHigherBallot(phase, responses)) return false;
-  const heard = responses.filter(({ replyFate }) => replyFate === 'counted');
-  if (getProtocol(snapshot.protocol).hasLeader && findHigherBallot(phase, heard)) return true;
-  const isOnItsWay = ({ result, replyFate }: AcceptorResponse): boolean =>
-    result === 'inFlight' || (result === 'promised' && replyFate === 'inFlight');
-  return responses.filter((one) => agrees(phase, one) || isOnItsWay(one)).length < majority;
+/** Whether a leader has heard of a higher ballot, which ends its phase whatever the others answer. */
+function isPreempted({ snapshot }: TimelineSource, phase: BallotPhase): boolean {
+  const heard = phase.responses.filter(({ replyFate }) => replyFate === 'counted');
+  return getProtocol(snapshot.protocol).hasLeader && findHigherBallot(phase, heard) !== undefined;
 }
 
-/** Whether the counted answers, those in flight and the acceptors that have promised nothing higher make a majority. */
-function isWithinReach({ snapshot }: TimelineSource, slot: number, phase: BallotPhase): boolean {
-  const { acceptors, responses, ballot, majority } = phase;
-  const hasAgreed = (one: AcceptorResponse): boolean =>
-    agrees(phase, one) || (one.result === 'promised' && one.replyFate === 'inFlight');
-  const agreed = responses.filter(hasAgreed).map(({ acceptor }) => acceptor);
-  const mayAgree = (acceptor: number): boolean =>
-    compareBallots(getPromisedBallot(snapshot, acceptor, slot), ballot.ballot) <= 0;
-  return acceptors.filter((one) => agreed.includes(one) || mayAgree(one)).length >= majority;
+/**
+ * Whether the counted answers, those in flight and the acceptors that have promised nothing higher
+ * make a majority. A phase that has been rejected no longer counts on an acceptor that it has missed.
+ */
+function isWithinReach(
+  { snapshot }: TimelineSource,
+  { slot, choices }: Contest,
+  phase: BallotPhase,
+): boolean {
+  const { acceptors, responses, majority } = phase;
+  const isHigher = (other: Ballot | null): boolean =>
+    compareBallots(other, phase.ballot.ballot) > 0;
+  // A server that has forgotten the slot no longer shows the promise that came with its vote.
+  const higherVoters = choices
+    .filter(({ ballot }) => isHigher(ballot))
+    .flatMap((choice) => choice.acceptors);
+  const isRejected = findHigherBallot(phase, responses) !== undefined;
+  function mayCount(acceptor: number): boolean {
+    const response = responses.find((one) => one.acceptor === acceptor);
+    const isPromiseInFlight = response?.result === 'promised' && response.replyFate === 'inFlight';
+    if (isPromiseInFlight || (response && agrees(phase, response))) return true;
+    if (isRejected && response?.result !== 'inFlight') return false;
+    return (
+      !higherVoters.includes(acceptor) && !isHigher(getPromisedBallot(snapshot, acceptor, slot))
+    );
+  }
+  return acceptors.filter(mayCount).length >= majority;
 }
 
 /** Whether a partition has kept the phase from so many acceptors that the others are no majority. */
@@ -90,9 +103,7 @@ function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhas
   const { ballot, proposal, supersededAt, abandonedAt } = phase.ballot;
   const hasGoneOn = phase.kind === 'prepare' && proposal !== null;
   if (hasGoneOn || supersededAt !== null || abandonedAt !== null) return true;
-  // A majority has promised the ballot that chose, so a lower one can never get its own.
-  const hasLost = contest.choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
-  if (hasLost || isDefeated(source, phase) || wasGivenUp(source, phase.ballot)) return true;
+  if (isPreempted(source, phase) || wasGivenUp(source, phase.ballot)) return true;
 
   const state = snapshot.world.nodes[ballot.server - 1]?.state;
   if (!state) return true;
@@ -143,7 +154,7 @@ export function getPhaseTally(
     isInProgress:
       !hasMajority &&
       isComplete &&
-      isWithinReach(source, contest.slot, phase) &&
+      isWithinReach(source, contest, phase) &&
       !isStuck(source, phase) &&
       !isAbandoned(source, contest, phase),
   };

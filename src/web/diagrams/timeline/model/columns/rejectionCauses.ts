@@ -35,22 +35,22 @@ export function nameRejectionCauses(model: ColumnsModel, step: number): ColumnsM
 function findLaterCause(
   columns: readonly Column[],
   position: number,
-  { lane, higherBallot }: ColumnMark,
+  { lane, seenBallot }: ColumnMark,
 ): ColumnMark | undefined {
-  if (higherBallot === undefined) return undefined;
+  if (seenBallot === undefined) return undefined;
   const isAgreement = (mark: ColumnMark): boolean =>
     mark.lane === lane && (mark.kind === 'promised' || mark.kind === 'accepted');
   const causePosition = columns.findIndex(
-    ({ group, marks }) => group === higherBallot && marks.some(isAgreement),
+    ({ group, marks }) => group === seenBallot && marks.some(isAgreement),
   );
   return causePosition > position ? columns[causePosition]?.marks.find(isAgreement) : undefined;
 }
 
 /** Every wording has the cause, since the lane would mislead without it. */
 function nameCause(mark: ColumnMark, isTooLate: boolean): ColumnMark {
-  if (mark.higherBallot === undefined) return mark;
+  if (mark.seenBallot === undefined) return mark;
   const result = isTooLate ? 'too late:' : 'rejected:';
-  const cause = `saw ${mark.higherBallot}`;
+  const cause = `saw ${mark.seenBallot}`;
   return {
     ...mark,
     fullLabel: [[{ text: result }], [{ text: cause }]],
