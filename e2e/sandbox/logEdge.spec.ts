@@ -74,9 +74,9 @@ test('the keyboard moves the edge without stepping, and Details has no grip', as
   await expect(sandbox.position).toHaveValue(position);
   const { grip } = sandbox;
   await grip.press('Home');
-  await expect(grip).toHaveAttribute('aria-valuenow', await grip.getAttribute('aria-valuemin'));
+  await expect.poll(sandbox.getEdge).toBeGreaterThan(usual + 50);
   await grip.press('End');
-  await expect(grip).toHaveAttribute('aria-valuenow', await grip.getAttribute('aria-valuemax'));
+  await expect.poll(sandbox.getEdge).toBeLessThan(usual - 200);
   await expect(sandbox.position).toHaveValue(position);
   await expect(sandbox.panel('Log')).toHaveId(await grip.getAttribute('aria-controls'));
   await sandbox.grip.press('Enter');

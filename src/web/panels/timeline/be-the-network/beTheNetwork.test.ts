@@ -66,10 +66,10 @@ function openNetwork(peers = 3, broken = []) {
   const getName = (envelope) => renderPhrase(nameWaitingMessage(envelope), 'papers');
   const findId = (name) => listWaiting().find((one) => getName(one) === name).id;
 
-  function layOut(box = SANDBOX) {
+  function layOut(box = SANDBOX, vocabulary = 'papers') {
     const settings = { ...DEFAULT_SETTINGS, picture: 'ballots' };
     const options = getTimelineOptions(state(), session.record, settings);
-    const { model } = planTimeline(source(), options, session.record);
+    const { model } = planTimeline({ ...source(), vocabulary }, options, session.record);
     const lanes = model.lanes.map(({ id }) => id);
     const rows =
       box === PHONE
@@ -296,6 +296,17 @@ describe('the picture', () => {
     expect(getKey(run)).toMatch(/^framed: .* S2/);
     run.click('accept 1.S3, S3 to S2');
     expect(getKey(run)).toMatch(/^time →/);
+  });
+
+  it('follows the reader’s vocabulary', () => {
+    const run = openNetwork();
+    run.click(...ROUND);
+    const id = run.findId('decided 1.S1, S1 to S2');
+    run.session.actions.performByHand({ type: 'duplicate', wire: id }, '');
+    const { columns } = run.layOut(SANDBOX, 'dslabs').columns;
+    const words = columns.map(({ column, texts }) => `${column.name} ${getText(texts.map(({ label }) => label))}`);
+    expect(words.join()).not.toMatch(/decided|★ chosen/);
+    expect(words.at(-1)).toMatch(/^chosen/);
   });
 
   it('says so if a bug lets the two share no server', () => {
