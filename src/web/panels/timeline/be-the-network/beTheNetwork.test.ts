@@ -304,7 +304,9 @@ describe('the picture', () => {
     const id = run.findId('decided 1.S1, S1 to S2');
     run.session.actions.performByHand({ type: 'duplicate', wire: id }, '');
     const { columns } = run.layOut(SANDBOX, 'dslabs').columns;
-    const words = columns.map(({ column, texts }) => `${column.name} ${getText(texts.map(({ label }) => label))}`);
+    const words = columns.map(
+      ({ column, texts }) => `${column.name} ${getText(texts.map(({ label }) => label))}`,
+    );
     expect(words.join()).not.toMatch(/decided|★ chosen/);
     expect(words.at(-1)).toMatch(/^chosen/);
   });
