@@ -72,6 +72,13 @@ test('the keyboard moves the edge without stepping, and Details has no grip', as
   await expect.poll(sandbox.getEdge).toBeLessThan(usual);
   await expect(sandbox.grip).toHaveAttribute('aria-valuenow', '37');
   await expect(sandbox.position).toHaveValue(position);
+  const { grip } = sandbox;
+  await grip.press('Home');
+  await expect.poll(sandbox.getEdge).toBeGreaterThan(usual + 50);
+  await grip.press('End');
+  await expect.poll(sandbox.getEdge).toBeLessThan(usual - 200);
+  await expect(sandbox.position).toHaveValue(position);
+  await expect(sandbox.panel('Log')).toHaveId(await grip.getAttribute('aria-controls'));
   await sandbox.grip.press('Enter');
   await sandbox.expectEdge(usual);
   await sandbox.openDetails();
