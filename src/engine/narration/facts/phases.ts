@@ -13,7 +13,7 @@ import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 import { getMessageFateAt, type TracedMessage } from '../../history/runTrace';
 import type { Snapshot } from '../../scenario/run';
-import { type Contest, type ContestBallot, findReply } from './contest';
+import { type Contest, type ContestBallot, findReply, listDecisions } from './contest';
 import { selectCountedPromises } from './countedPromises';
 import type { RunSource } from './recentEvents';
 
@@ -92,11 +92,15 @@ function getPhase(
   const asksOthers = kind === 'accept' && receivers.some((one) => !members.includes(one));
   const acceptors = asksOthers ? receivers : members;
   const majority = majoritySize(acceptors.length);
-  // A leader goes on resending its prepare, which no longer matters once it has proposed.
+  // A leader goes on resending its prepare, which seldom matters once it has proposed.
   const endedAt = kind === 'prepare' ? (ballot.proposal?.eventIndex ?? Infinity) : Infinity;
-  const relevant = requests.filter(({ sentEventIndex }) => sentEventIndex <= endedAt);
+  const relevant = requests.filter(
+    (one) => one.sentEventIndex <= endedAt || makesUpForLoss(source, slot, one, requests),
+  );
   const sent = groups(relevant, ({ to }) => to).filter(([to]) => acceptors.includes(to));
-  const responses = sent.map(([, copies]) => getResponse(source, slot, copies));
+  const responses = sent
+    .map(([, copies]) => getResponse(source, slot, copies))
+    .map((one) => ((one.request?.sentEventIndex ?? 0) > endedAt ? omitReply(one) : one));
   const asksItselfDirectly =
     acceptors.includes(first.from) && !sent.some(([to]) => to === first.from);
   if (asksItselfDirectly) responses.unshift(getOwnResponse(source, slot, ballot.ballot, first));
@@ -113,6 +117,35 @@ function getPhase(
     majority,
   };
 }
+
+/**
+ * Whether a resent prepare has reached an acceptor whose first one was lost, before that learned the
+ * slot's value. An acceptor votes only in a ballot that it has promised, so this explains its later votes.
+ */
+function makesUpForLoss(
+  source: RunSource,
+  slot: number,
+  resent: TracedMessage,
+  prepares: readonly TracedMessage[],
+): boolean {
+  if (getMessageFateAt(resent, source.eventIndex) !== 'received') return false;
+  const original = prepares.find(({ to }) => to === resent.to) as TracedMessage;
+  const decision = listDecisions(source, slot).find(({ server }) => server === resent.to);
+  const precedesDecision = (resent.endEventIndex as number) < (decision?.eventIndex ?? Infinity);
+  return isLost(source, original) && precedesDecision;
+}
+
+/** The response without its reply, which a leader no longer reads once it has proposed. */
+const omitReply = (response: AcceptorResponse): AcceptorResponse => ({
+  ...response,
+  reply: undefined,
+  replyFate: undefined,
+  vote: undefined,
+});
+
+/** Whether the network has lost a message. One that found its receiver down does not count. */
+const isLost = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
+  !['received', 'underWay', 'crashed'].includes(getMessageFateAt(message, eventIndex) ?? '');
 
 /** Of a request's resends and duplicates, the one that got furthest first speaks for all. */
 function getResponse(
@@ -142,7 +175,7 @@ function getResponse(
   }
 
   const { request, reply } = answer;
-  const wasLost = !['received', 'underWay', 'crashed'].includes(getFate(original) ?? '');
+  const wasLost = isLost(source, original);
   const about = {
     acceptor,
     eventIndex: request.endEventIndex as number,

@@ -9,6 +9,7 @@ import type {
   ClerkName,
   ClusterSettings,
   Condition,
+  MessagePattern,
   PeerName,
   Scenario,
   ScriptHighlightTarget,
@@ -142,6 +143,26 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
 export function dropBroadcast(script: ScriptBuilder, kind: MessageKindName, from: PeerName): void {
   script.add('run', { ms: 4 });
   for (const to of script.servers) if (to !== from) script.add('drop', { kind, from, to, nth: 1 });
+}
+
+/** Lets a millisecond pass, and delivers the matching message to each server. Arrivals at one instant would be one stop. */
+export function deliverBroadcast(
+  script: ScriptBuilder,
+  pattern: MessagePattern,
+  receivers: readonly PeerName[],
+): void {
+  script.add('run', { ms: 1 });
+  for (const to of receivers) script.add('deliver', { ...pattern, to, nth: 1 });
+}
+
+/** Lets a millisecond pass, and delivers the matching message from each server. */
+export function deliverReplies(
+  script: ScriptBuilder,
+  pattern: MessagePattern,
+  senders: readonly PeerName[],
+): void {
+  script.add('run', { ms: 1 });
+  for (const from of senders) script.add('deliver', { ...pattern, from, nth: 1 });
 }
 
 /** PMMC's leader sends no heartbeats. The waiting leaders ping it instead. */

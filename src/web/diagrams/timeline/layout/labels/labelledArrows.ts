@@ -75,7 +75,11 @@ const bundle = (arrows: readonly TimelineArrow[]): readonly TimelineArrow[] =>
     const bearer =
       same.find(({ isCited }) => isCited) ?? same.at(same[0]?.status === 'pending' ? -1 : 0);
     if (!bearer || same.length === 1 || same.length > MAX_BUNDLED) return same;
-    const rest = same.toSorted((a, b) => a.id - b.id).flatMap(({ lines }) => lines.slice(1));
+    // Each message has one line, so that no value is parted from its slot.
+    const rest = same
+      .toSorted((a, b) => a.id - b.id)
+      .map(({ lines }) => lines.slice(1).flat())
+      .filter((line) => line.length > 0);
     const unique = new Map(rest.map((line) => [getText([line]), line]));
     return { ...bearer, lines: [...bearer.lines.slice(0, 1), ...unique.values()] };
   });

@@ -2,13 +2,14 @@
 
 import { group } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
-import { isUnscripted } from '#engine/history/slides';
+import { isUnscripted, stopsOnlyAtCaptions } from '#engine/history/slides';
 import { getStanding, listFaultsBetween, listSentBetween } from '#engine/history/traceQueries';
 import { isMessageOf } from '#engine/narration/facts/activities';
 import { findConnectedLeader } from '#engine/narration/facts/busyRunQueries';
 import { type Band, listBandCatchUps, listRepeats } from '#engine/narration/facts/divideIntoBands';
-import { isRoutine } from '#engine/narration/facts/traceSelections';
-import { isHeartbeat } from '#engine/snapshot/messageTitles';
+import { getCause } from '#engine/narration/facts/recentEvents';
+import { isRoutine, listMessagesSentAt } from '#engine/narration/facts/traceSelections';
+import { getMessageSlot, isHeartbeat } from '#engine/snapshot/messageTitles';
 import { isClerk } from '#protocols/api/clerkCalls';
 import {
   getMessageCategory,
@@ -18,7 +19,7 @@ import {
   isReplyMessage,
 } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
-import type { TimelineArrow } from '../../types/marks';
+import type { TimelineArrow, TimelineWait } from '../../types/marks';
 import type { TimelineModel } from '../../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from '../arrows/buildTimelineModel';
 import { nameHigherBallot } from '../arrows/citedArrows';
@@ -101,9 +102,8 @@ export function buildOpenBand(
     style: { ...options.style, slotNaming: 'never', hasFootnote: false, chosenSlots: 'all' },
   });
   const stubs = model.arrows.filter((arrow) => isStub(seen, arrow, messages));
-  const arrows = model.arrows
-    .filter((arrow) => !stubs.includes(arrow))
-    .map((arrow) => relabel(seen, arrow, open, messages));
+  const drawn = model.arrows.filter((arrow) => !stubs.includes(arrow));
+  const arrows = drawn.map((arrow) => relabel(seen, arrow, open, messages, drawn));
   const isOfSubject = ({ isBundle, from }: TimelineArrow): boolean =>
     !isBundle && (subject.kind !== 'attempt' || from === subject.attempt.server);
   const namesCauses = isUnscripted(source.scenario);
@@ -112,6 +112,9 @@ export function buildOpenBand(
   return {
     ...model,
     arrows,
+    ...(stopsOnlyAtCaptions(source.scenario) && {
+      waits: (model.waits ?? []).map(fadeRunningWait),
+    }),
     notes: [...model.notes, ...ignored, ...noteLeapingMin(seen, band)].sort(
       (a, b) => a.at.step - b.at.step,
     ),
@@ -124,6 +127,10 @@ export function buildOpenBand(
     namesPhases: true,
   };
 }
+
+/** A timer that has yet to run out has caused nothing that a script's caption could be about. */
+const fadeRunningWait = (wait: TimelineWait): TimelineWait =>
+  wait.status === 'running' ? { ...wait, isPast: true } : wait;
 
 /** The subject's messages and those that the caption cites are strong. What happens beside them is pale. */
 function createEmphasis(
@@ -181,6 +188,7 @@ function createEmphasis(
       bundles.has(one.id) && one.sentEventIndex === sentEventIndex;
     if (cited.includes(traced) && !cited.some(hasBundle)) return asEvidence;
     if (role === 'touched' || role === 'carrier') return 'evidence';
+    if (stopsOnlyAtCaptions(source.scenario) && isNeedlessRetry(source, traced)) return 'pale';
     if (closed && !role) return wanted === 'evidence' ? wanted : 'pale';
     const isBundled = bundles.size > 0 && !role && [from, to].some((one) => lagging.includes(one));
     if (isBundled) return 'absent';
@@ -216,6 +224,20 @@ function createEmphasis(
       ? 'absent'
       : wanted;
   };
+}
+
+/** Whether a message is a retry of a request that is applied already, or the answer to that. Neither is part of a round. */
+function isNeedlessRetry(source: ColumnSource, traced: TracedMessage): boolean {
+  const { trace, futureTrace = trace } = source;
+  const isAnswer = isClerk(traced.to);
+  const request = isAnswer ? getCause(source, traced.sentEventIndex) : traced;
+  if (!request || !isClerk(request.from) || !isRoutine(request)) return false;
+  const arrival = futureTrace?.messages[request.id - 1]?.endEventIndex ?? null;
+  return (
+    isAnswer ||
+    (arrival !== null &&
+      listMessagesSentAt(futureTrace, arrival).some(({ to }) => to === request.from))
+  );
 }
 
 const isOnlyCopy = ({ trace }: ColumnSource, { from, sentEventIndex }: TracedMessage): boolean =>
@@ -265,6 +287,7 @@ function relabel(
   arrow: TimelineArrow,
   { band, slot, closedArrows }: OpenBand,
   { bundles, depositions }: BandMessages,
+  drawn: readonly TimelineArrow[],
 ): TimelineArrow {
   const traced = source.trace.messages[arrow.id - 1] as TracedMessage;
   const bundle = bundles.get(arrow.id);
@@ -288,6 +311,7 @@ function relabel(
   const isCrowding =
     arrow.category === 'heartbeat' && closedArrows.length > 0 && arrow.focus !== 'pointed';
   if (isCrowding) return { ...arrow, lines: arrow.lines.slice(0, 2) };
+  if (sharesStepWithOtherSlot(source, arrow, drawn)) return nameSlot(source, arrow);
   if (band.subject.kind === 'catchUp') return arrow;
   if (arrow.status === 'delivered' && isLateProposal(traced, band))
     return { ...arrow, lines: [...arrow.lines, [{ text: 'too late', tone: 'fault' }]] };
@@ -297,9 +321,28 @@ function relabel(
   // A forgotten slot is rejected whatever its ballot, so the promise would suggest a false reason.
   const isForgotten = own < getStanding(source, traced.sentEventIndex).min;
   const lines = arrow.category === 'reject' && isForgotten ? arrow.lines.slice(0, 1) : arrow.lines;
-  return {
-    ...arrow,
-    keepsColor: false,
-    lines: [...lines, [{ text: `in ${source.terms.position} ${own}`, tone: 'strong' }]],
-  };
+  return nameSlot(source, { ...arrow, lines, keepsColor: false });
+}
+
+const getArrowSlot = ({ trace }: ColumnSource, { id }: TimelineArrow): number | null =>
+  getMessageSlot((trace.messages[id - 1] as TracedMessage).message);
+
+/** Whether an accept is labelled together with one for another slot, as a new leader's are. Each then needs its slot. */
+function sharesStepWithOtherSlot(
+  source: ColumnSource,
+  arrow: TimelineArrow,
+  drawn: readonly TimelineArrow[],
+): boolean {
+  const isLabelledAccept = ({ category, focus, sent }: TimelineArrow): boolean =>
+    category === 'accept' && focus !== 'past' && sent.step === arrow.sent.step;
+  const slot = getArrowSlot(source, arrow);
+  return (
+    isLabelledAccept(arrow) &&
+    drawn.some((other) => isLabelledAccept(other) && getArrowSlot(source, other) !== slot)
+  );
+}
+
+function nameSlot(source: ColumnSource, arrow: TimelineArrow): TimelineArrow {
+  const text = `in ${source.terms.position} ${getArrowSlot(source, arrow)}`;
+  return { ...arrow, lines: [...arrow.lines, [{ text, tone: 'strong' }]] };
 }

@@ -2,6 +2,7 @@
 
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { DecisionEvent } from '#engine/history/slotTrace';
+import { type AcceptorResponse, isVote } from '#engine/narration/facts/phases';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { formatAddress } from '#simulator/address';
 import type { Column, ColumnMark } from '../../types/columns';
@@ -37,7 +38,8 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
   ];
   // A server that catches up later must not fold the ballots that explain the choice.
   const isFirst = context.entries.find(({ kind }) => kind === 'decisions') === entry;
-  const isRepetition = !isFirst && contest.choices.length === 1;
+  const replacesVote = decisions.some((one) => replacesOtherVote(context, one));
+  const isRepetition = !isFirst && !replacesVote && contest.choices.length === 1;
   return {
     key: `decided ${first.eventIndex}`,
     name: `${terms.decided} ${formatValueLabel(first.value)}`,
@@ -49,12 +51,24 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
     slotName: getSlotName(context, contest.slot),
     marks: keepFirstOnEachLane(marks).sort((a, b) => a.lane - b.lane),
     line: { kind: 'solid', tone: 'decided', styleIndex: chip.styleIndex ?? null },
-    importance: isFirst ? 'kept' : 'minor',
+    importance: isFirst || replacesVote ? 'kept' : 'minor',
     noise: isRepetition ? 'message' : undefined,
     isRoutine: isRepetition,
     decidedValue: isFirst ? first.value : undefined,
     proposer: announcements[0]?.from,
   };
+}
+
+/** Whether the server's latest vote was for another value, which would otherwise be the last mark on its lane. */
+function replacesOtherVote({ entries }: BallotContext, decision: DecisionEvent): boolean {
+  const isEarlierVote = (response: AcceptorResponse): boolean =>
+    response.acceptor === decision.server &&
+    response.eventIndex < decision.eventIndex &&
+    isVote(response);
+  const latest = entries
+    .filter((entry) => entry.kind === 'phase')
+    .findLast(({ responses }) => responses.some(isEarlierVote));
+  return latest !== undefined && latest.phase.ballot.proposal?.value !== decision.value;
 }
 
 /** A server that has learned the value some other way has no use for the announcement that it missed. */

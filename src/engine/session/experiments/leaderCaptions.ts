@@ -1,0 +1,29 @@
+/* The stops that several experiments with a leader have in common. */
+
+import type { PeerName } from '../../scenario/format';
+import { sent } from './points';
+import { hasPings, type ScriptBuilder, timeOutFirst } from './scriptBuilder';
+
+/** Lets a server time out after its leader's crash, and stops at its prepare. */
+export function startElection(script: ScriptBuilder, candidate: PeerName, old: PeerName): void {
+  const oldBallot = script.getPromisedBallot(candidate);
+  timeOutFirst(script, candidate);
+  script.waitFor({ not: { promised: { peer: candidate, ballot: oldBallot } } });
+  script.say(
+    hasPings(script)
+      ? `${old} no longer answers pings. So ${candidate} starts a scout, which runs phase 1 once for all slots.`
+      : `${candidate} hears no more heartbeats. To lead, it must first run phase 1, once for all slots.`,
+  );
+  const voters = script.servers.filter((server) => server !== candidate && server !== old);
+  script.point(...voters.map((to) => sent({ kind: 'p1a', from: candidate, to })));
+}
+
+/** The caption for the promise of a server that has missed the leader's election. */
+export function sayLatePromise(script: ScriptBuilder, leader: PeerName, late: PeerName): void {
+  const ballot = script.getPromisedBallot(leader);
+  script.say(
+    `${leader} resends the prepare that ${late} missed. Once ${late} has promised ${ballot}, it may vote in later slots.`,
+    { promised: { peer: late, ballot } },
+  );
+  script.point(sent({ kind: 'p1a', from: leader, to: late }));
+}
