@@ -83,7 +83,7 @@ test('Servers and Protocol keep the client and the speed, and a leader can be cr
   await expect(user.button('Put')).toBeVisible();
   await expect(list('Speed')).toHaveValue('0.02');
   await user.activate(user.button('Crash the leader'));
-  await user.playUntil(caption(user, /S\d took over/));
+  await user.playUntil(caption(user, /S\d is now the stable leader/));
   await expect(list('Servers')).toHaveValue('5');
   await user.playUntil(user.request('b=2 ok'));
 });

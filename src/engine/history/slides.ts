@@ -197,9 +197,18 @@ export function findFirstUserAction({
   return first !== undefined && first <= eventIndex ? first : null;
 }
 
-/** The caption of the stop that the run is heading for. Its messages have yet to be sent, so it points at none. */
-function getComingCaption({ text, point = [] }: Slide): Pick<Slide, 'text' | 'point'> {
-  return { text, point: point.filter((target) => 'server' in target) };
+/**
+ * The caption of the stop that the run is heading for. Most of its messages have yet to be sent, so
+ * it points only at those that the last caption has pointed at too, which keeps their labels in place.
+ */
+function getComingCaption(
+  { text, point = [] }: Slide,
+  last: Slide | undefined,
+): Pick<Slide, 'text' | 'point'> {
+  const earlier = new Set(last?.point?.map((target) => JSON.stringify(target)));
+  const isKept = (target: ScriptHighlightTarget): boolean =>
+    'server' in target || earlier.has(JSON.stringify(target));
+  return { text, point: point.filter(isKept) };
 }
 
 /** If several slides begin at the cursor, uses the requested one. */
@@ -220,7 +229,9 @@ export function getLessonPosition(
   const slide = isThere ? requested : arrived;
   const hasLeftStop = stepping === 'events' && eventIndex > 0 && !isAtSlideStart;
   const coming = hasLeftStop && stopsOnlyAtCaptions(branch.run.scenario) && slides[slide + 1];
-  const { text = null, point = null } = coming ? getComingCaption(coming) : (slides[slide] ?? {});
+  const { text = null, point = null } = coming
+    ? getComingCaption(coming, slides[slide])
+    : (slides[slide] ?? {});
   const show = slides[slide]?.show ?? null;
   const firstUserAction = findFirstUserAction(branch);
   const divertedAt = (action: number): number =>

@@ -4,6 +4,9 @@ import type { PeerName } from '../../scenario/format';
 import { sent } from './points';
 import { hasPings, type ScriptBuilder, timeOutFirst } from './scriptBuilder';
 
+/** The end of a conclusion in Multi-Paxos, whose old leader drops the request that has lost slot 1. */
+export const RETRIES_IN_SLOT_2 = 'A client has to retry **a=x**, which goes to slot 2.';
+
 /** Lets a server time out after its leader's crash, and stops at its prepare. */
 export function startElection(script: ScriptBuilder, candidate: PeerName, old: PeerName): void {
   const oldBallot = script.getPromisedBallot(candidate);
@@ -22,7 +25,7 @@ export function startElection(script: ScriptBuilder, candidate: PeerName, old: P
 export function sayLatePromise(script: ScriptBuilder, leader: PeerName, late: PeerName): void {
   const ballot = script.getPromisedBallot(leader);
   script.say(
-    `${leader} resends the prepare that ${late} missed. Once ${late} has promised ${ballot}, it may vote in later slots.`,
+    `${leader} resends the prepare that ${late} missed. ${late}’s promise comes too late to change slot 1, but lets ${late} vote in ${ballot}.`,
     { promised: { peer: late, ballot } },
   );
   script.point(sent({ kind: 'p1a', from: leader, to: late }));

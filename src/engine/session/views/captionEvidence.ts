@@ -6,6 +6,7 @@ import { getScriptEvidence } from '../../narration/facts/scriptEvidence';
 import { findMainPart } from '../../narration/sentences/describeMilestone';
 import { getPartEvidence } from '../../narration/sentences/milestoneEvidence';
 import type { MilestoneKind, MilestonePart } from '../../narration/stops/milestoneParts';
+import type { LogPartName, ScriptHighlightTarget } from '../../scenario/format/types';
 import { getMessageSlot } from '../../snapshot/messageTitles';
 import { findMinStanding } from '../../snapshot/minStanding';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
@@ -60,15 +61,21 @@ export function getPointedEvidence(
   if (!pointed) return stop;
   const { citations } = pointed.messages.length > 0 ? pointed : stop;
   const evidence = { ...stop, slot: pointed.slot ?? stop.slot, citations };
-  const minOwners = point.flatMap((target) =>
-    'part' in target && target.part === 'min' ? (parseAddress(target.server) ?? []) : [],
-  );
+  const [waiter] = listOwners(point, 'waiting');
+  if (waiter !== undefined) return { ...evidence, server: waiter, state: 'cells' };
+  const minOwners = listOwners(point, 'min');
   const standing = minOwners.length > 0 ? findMinStanding(snapshot, scenario.cluster) : null;
   if (!standing) return evidence;
   // A caption on one server's Min has that server's numbers beside it.
   const server = minOwners.length === 1 ? (minOwners[0] as Address) : standing.observer;
   return { ...evidence, server, state: 'min' };
 }
+
+/** The servers at whose part of the log a caption points. */
+const listOwners = (point: readonly ScriptHighlightTarget[], part: LogPartName): Address[] =>
+  point.flatMap((target) =>
+    'part' in target && target.part === part ? (parseAddress(target.server) ?? []) : [],
+  );
 
 function getStopEvidence(state: SessionState, records: CurrentBranchReader): CaptionEvidence {
   const { captionTopic, eventIndex, playing } = state;

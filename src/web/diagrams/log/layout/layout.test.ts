@@ -108,6 +108,13 @@ test('a promise on one line keeps its ballot however narrow it is', () => {
   expect([8, 5, 2].map(fit)).toEqual(['promised 1.S3', '1.S3', '1.S3']);
 });
 
+test('a replica’s proposal never looks like a bare, decided value', () => {
+  const cell = { kind: 'proposed', value: { text: 'a=x' }, status: 'proposed' } as LogCell;
+  const narrow = (lines: number) => [7, 5, 4, 3.2].map((width) => word(cell, width, lines));
+  expect(narrow(2)).toEqual(['a=x / proposed', 'a=x / proposed', 'a=x / prop.', 'a=x / prop.']);
+  expect(narrow(1)).toEqual(['a=x proposed', 'a=x prop.', 'a=x ?', 'a=x ?']);
+});
+
 test('uses single-line cells before it overflows, and never shrinks the text', () => {
   expect(layOutPanel(3, 50, 16)).toMatchObject({ cellLines: 2, overflows: false });
   expect(layOutPanel(5, 50, 16)).toMatchObject({ cellLines: 1, overflows: false });

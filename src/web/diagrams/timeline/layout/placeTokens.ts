@@ -250,7 +250,7 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     const chip = getChip(route, layout);
     // A transition ends this flight, so it only passes by.
     if (route.journey.status !== 'pending') return { ...route, chip, rest: RESTS[0] };
-    if (chip && !labels.some((label) => listsValuesSentWith(route, label))) {
+    if (chip && !areValuesListed(route, layout.labels)) {
       const shortened = labels.map((label) =>
         isLabelOf(route, label) ? omitChip(label, route, chip) : label,
       );
@@ -275,10 +275,19 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   return { tokens, labels };
 }
 
-/** Such a label keeps all its values, which chips on the arrows would only repeat. */
-const listsValuesSentWith = ({ journey }: Route, { request }: PlacedLabel): boolean =>
-  request.arrow?.sent.step === journey.sent.step &&
-  request.rows.flat().filter(({ kind }) => kind === 'value').length > 1;
+/**
+ * Whether the labels name several values that were sent in the step of this message. They then keep
+ * them all, because a chip on one arrow could be read with the slot in another's label.
+ */
+function areValuesListed({ journey }: Route, labels: readonly PlacedLabel[]): boolean {
+  const values = labels
+    .filter(
+      ({ request: { arrow } }) =>
+        arrow?.sent.step === journey.sent.step && arrow.category === journey.category,
+    )
+    .flatMap(({ request }) => request.rows.flat().filter(({ kind }) => kind === 'value'));
+  return values.length > 1;
+}
 
 const isLabelOf = ({ journey }: Route, { request }: PlacedLabel): boolean =>
   request.kind === 'arrow' && request.arrow?.id === journey.id;

@@ -276,7 +276,7 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
         return;
       }
       expect(lesson.point).toContainEqual({ chosen: getCurrentSlot() });
-      const afterCrash = title === 'Crash the leader' ? 'a=1' : 'a=x';
+      const afterCrash = title === 'Crash the leader' ? 'b=2' : 'a=x';
       const value = { R: 'b=y', M: 'no-op', C: afterCrash, S: 'b=y' }[title[0]];
       expect(lesson.text).toContain(`**${value}**`);
       const { picture, contestedSlot } = choosePicture(run.state());
@@ -290,12 +290,12 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
         return;
       }
       expect(run.labels(options)).toMatch(new RegExp(`(accept|accepted|A) [^|]*${value}`));
+      expect(run.labels(options)).toContain('★');
+      if (title !== 'Crash the leader') return;
       // A round in a slot that is already chosen has its star only in its band's result.
-      if (title === 'Crash the leader')
-        expect(
-          JSON.stringify(run.model({ ...options, drawsBands: true }).story.open.result),
-        ).toMatch(/★ already.*chosen/);
-      else expect(run.labels(options)).toContain('★');
+      const { story, phases } = run.model({ ...options, drawsBands: true });
+      expect(JSON.stringify(story.closed.map(({ result }) => result))).toMatch(/★ already.*chosen/);
+      expect(JSON.stringify(phases)).not.toContain('prepare');
     },
   );
 });

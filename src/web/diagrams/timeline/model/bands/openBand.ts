@@ -19,7 +19,7 @@ import {
   isReplyMessage,
 } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
-import type { TimelineArrow, TimelineWait } from '../../types/marks';
+import type { TimelineArrow } from '../../types/marks';
 import type { TimelineModel } from '../../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from '../arrows/buildTimelineModel';
 import { nameHigherBallot } from '../arrows/citedArrows';
@@ -97,8 +97,11 @@ export function buildOpenBand(
     showsWait: (wait, kind, matters) =>
       (matters && wait.endEventIndex === subject.start) ||
       (repeats.length === 0 && (options.showsWait?.(wait, kind, matters) ?? matters)),
-    showsNote: ({ at, kinds }) =>
-      at.step < (repeats[0]?.startedAt ?? Infinity) || !kinds.includes('proposal'),
+    showsNote({ at, kinds }) {
+      const cause = getCause(seen, at.step);
+      if (cause && isUntoldRetry(seen, cause)) return false;
+      return at.step < (repeats[0]?.startedAt ?? Infinity) || !kinds.includes('proposal');
+    },
     style: { ...options.style, slotNaming: 'never', hasFootnote: false, chosenSlots: 'all' },
   });
   const stubs = model.arrows.filter((arrow) => isStub(seen, arrow, messages));
@@ -112,9 +115,6 @@ export function buildOpenBand(
   return {
     ...model,
     arrows,
-    ...(stopsOnlyAtCaptions(source.scenario) && {
-      waits: (model.waits ?? []).map(fadeRunningWait),
-    }),
     notes: [...model.notes, ...ignored, ...noteLeapingMin(seen, band)].sort(
       (a, b) => a.at.step - b.at.step,
     ),
@@ -127,10 +127,6 @@ export function buildOpenBand(
     namesPhases: true,
   };
 }
-
-/** A timer that has yet to run out has caused nothing that a script's caption could be about. */
-const fadeRunningWait = (wait: TimelineWait): TimelineWait =>
-  wait.status === 'running' ? { ...wait, isPast: true } : wait;
 
 /** The subject's messages and those that the caption cites are strong. What happens beside them is pale. */
 function createEmphasis(
@@ -188,7 +184,7 @@ function createEmphasis(
       bundles.has(one.id) && one.sentEventIndex === sentEventIndex;
     if (cited.includes(traced) && !cited.some(hasBundle)) return asEvidence;
     if (role === 'touched' || role === 'carrier') return 'evidence';
-    if (stopsOnlyAtCaptions(source.scenario) && isNeedlessRetry(source, traced)) return 'pale';
+    if (isUntoldRetry(source, traced)) return 'pale';
     if (closed && !role) return wanted === 'evidence' ? wanted : 'pale';
     const isBundled = bundles.size > 0 && !role && [from, to].some((one) => lagging.includes(one));
     if (isBundled) return 'absent';
@@ -226,18 +222,18 @@ function createEmphasis(
   };
 }
 
-/** Whether a message is a retry of a request that is applied already, or the answer to that. Neither is part of a round. */
-function isNeedlessRetry(source: ColumnSource, traced: TracedMessage): boolean {
-  const { trace, futureTrace = trace } = source;
-  const isAnswer = isClerk(traced.to);
-  const request = isAnswer ? getCause(source, traced.sentEventIndex) : traced;
+/**
+ * Whether a message is the retry of a request that is applied already, or its answer, in a script that
+ * writes every stop. It belongs to no round, so no caption tells of it.
+ */
+function isUntoldRetry(source: ColumnSource, traced: TracedMessage): boolean {
+  if (!stopsOnlyAtCaptions(source.scenario)) return false;
+  const request = isClerk(traced.to) ? getCause(source, traced.sentEventIndex) : traced;
   if (!request || !isClerk(request.from) || !isRoutine(request)) return false;
-  const arrival = futureTrace?.messages[request.id - 1]?.endEventIndex ?? null;
-  return (
-    isAnswer ||
-    (arrival !== null &&
-      listMessagesSentAt(futureTrace, arrival).some(({ to }) => to === request.from))
-  );
+  const trace = source.futureTrace ?? source.trace;
+  const arrival = trace.messages[request.id - 1]?.endEventIndex ?? null;
+  const effects = arrival === null ? [] : listMessagesSentAt(trace, arrival);
+  return effects.some(({ to }) => to === request.from);
 }
 
 const isOnlyCopy = ({ trace }: ColumnSource, { from, sentEventIndex }: TracedMessage): boolean =>

@@ -36,7 +36,7 @@ test('a takeover shows the election that won, and a click on the fold shows the 
   const layOut = (pannedBy) => layoutTimeline(buildBallotsTimeline(source, 1, { pannedBy }), PLOT);
   const listElections = (layout) => listNames(layout).filter((name) => name.startsWith('prepare'));
   const layout = layOut(0);
-  expect(listElections(layout)).toEqual(['prepare 1.S5, election, S5 is leader']);
+  expect(listElections(layout)).toEqual(['prepare 1.S5, all slots, S5 is leader']);
   const { folds } = layout.columns;
   expect(folds.map(({ rows }) => rows.join(' '))).toEqual(['2 other elections']);
   expect(listElections(layOut(folds[0].pannedBy))).toHaveLength(3);
