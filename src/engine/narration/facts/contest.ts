@@ -280,8 +280,11 @@ function explainBallot(
   const replies = requests.flatMap((request) => findReply(source, request) ?? []);
   const messages = [...requests, ...replies].sort((a, b) => a.id - b.id);
   const proposal = explainProposal(source, slot, ballot, messages);
+  // The network's copy of an older request does not mean that its sender has moved on.
+  const isCopy = ({ uncounted, from, to }: TracedMessage): boolean => !!uncounted && from !== to;
   const successor = all.find(
-    (one) => one.from === first.from && one.id > first.id && !requests.includes(one),
+    (one) =>
+      one.from === first.from && one.id > first.id && !requests.includes(one) && !isCopy(one),
   );
   return {
     ballot,

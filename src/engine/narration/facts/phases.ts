@@ -12,6 +12,7 @@ import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 import { getMessageFateAt, type TracedMessage } from '../../history/runTrace';
+import { countSent } from '../../history/traceQueries';
 import type { Snapshot } from '../../scenario/run';
 import { type Contest, type ContestBallot, findReply, listDecisions } from './contest';
 import { selectCountedPromises } from './countedPromises';
@@ -192,11 +193,11 @@ function getResponse(
       replyFate: getReplyFate(source, reply),
       higherBallot,
     };
-  // A lost reply is made up for if the request is answered again.
+  // A lost reply is made up for if the request is answered again, or if a copy of the reply arrives.
   const replies = answers.flatMap((one) => one.reply ?? []);
-  const heard = replies.find(
-    (one) => getFate(one) === 'received' && getMessageCategory(one.message) === category,
-  );
+  const isHeard = (one: TracedMessage): boolean =>
+    getFate(one) === 'received' && getMessageCategory(one.message) === category;
+  const heard = replies.find(isHeard) ?? listCopies(source, reply).find(isHeard);
   const report = reports.find((one) => one.slot === slot);
   return {
     ...about,
@@ -206,6 +207,16 @@ function getResponse(
     vote: report ? { ballot: report.ballot, value: report.value } : null,
   };
 }
+
+/** The copies that the network or the user has made of a message. */
+const listCopies = (
+  { trace, eventIndex }: RunSource,
+  { id, from, to, message }: TracedMessage,
+): readonly TracedMessage[] =>
+  trace.messages
+    .slice(id, countSent(trace.messages, eventIndex))
+    .filter((one) => one.uncounted && one.from === from && one.to === to)
+    .filter((one) => JSON.stringify(one.message) === JSON.stringify(message));
 
 function getReplyFate(
   { eventIndex }: RunSource,
@@ -250,7 +261,7 @@ function getOwnResponse(
 }
 
 /** A promise to a leader covers all slots, also those of which the acceptor has not heard. */
-function getPromisedBallot(
+export function getPromisedBallot(
   { world, protocol }: Snapshot,
   acceptor: Address,
   slot: number,

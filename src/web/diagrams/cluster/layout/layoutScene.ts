@@ -41,7 +41,9 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, density: De
   if (!lacksCitedPill(brief)) return brief;
   // So do the running discs' lines, since the log also shows what they hold.
   const servers = model.servers.map((one) =>
-    one.status === 'up' ? { ...one, discRows: [] } : one,
+    one.status === 'up'
+      ? { ...one, discRows: one.discRows?.filter((row) => row.isHigherPromise) ?? [] }
+      : one,
   );
   return placeAll({ ...model, clients, servers }, layout, options);
 }

@@ -98,9 +98,10 @@ export function placeDiscTexts(
     return Math.max(width, (side > 0 ? bounds.width - x : x) + width / 2 - 2 * GAP);
   }
 
-  function getMaxRows({ id, isActive }: ServerModel): number {
+  function getMaxRows({ id, isActive, discRows = [] }: ServerModel): number {
     if (id === model.subject) return MAX_DISC_ROWS.subject;
-    return isActive ? MAX_DISC_ROWS.proposer : MAX_DISC_ROWS.other;
+    const promiseRows = discRows.filter((row) => row.isHigherPromise).length;
+    return promiseRows + (isActive ? MAX_DISC_ROWS.proposer : MAX_DISC_ROWS.other);
   }
   const texts = lines.map((box): DiscText => ({ box, rows: [] }));
   const rim = [...servers, ...servers.slice(0, 1)];

@@ -19,6 +19,7 @@ import {
   listAnnouncements,
 } from './columnParts';
 import type { DecisionsEntry } from './phaseHistory';
+import { LATE_MARK } from './turningPoints';
 
 /** Null if a slide hides all its messages. */
 export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry): Column | null {
@@ -90,12 +91,18 @@ function getLearnedMark(context: BallotContext, decision: DecisionEvent): Column
   };
 }
 
-/** For an announcement that is in flight or was dropped. A crashed server's lane already says why it hears nothing. */
+/** The mark of an announcement that is in flight, was dropped, or tells its server in a later column. A crashed server's lane already says why it hears nothing. */
 function getUndeliveredMark(
   context: BallotContext,
   announcement: TracedMessage,
 ): ColumnMark | null {
   const lane = announcement.to;
+  const hasToldLater = context.entries.some(
+    (entry) =>
+      entry.kind === 'decisions' &&
+      entry.decisions.some(({ causeId }) => causeId === announcement.id),
+  );
+  if (hasToldLater) return { ...LATE_MARK, lane };
   const fate = getMessageFateAt(announcement, context.eventIndex);
   const isDown = context.snapshot.world.nodes[lane - 1]?.status === 'crashed';
   if (isDown || fate === 'received' || fate === 'crashed') return null;
