@@ -592,7 +592,7 @@ test('a partition and its new leader are named, and a request to both leaders is
       .map(({ name }) => name),
   ).toEqual([
     expect.stringMatching(/^Network: partition/),
-    'prepare 1.S3, election, S3 is leader',
+    'prepare 1.S3, all slots, S3 is leader',
     expect.stringMatching(/^accept 1.S2, new a=x/),
     'accept 1.S3, from client a=x, ★ chosen',
   ]);

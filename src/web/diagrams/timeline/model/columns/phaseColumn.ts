@@ -114,6 +114,12 @@ function findNoise(context: BallotContext, entry: PhaseEntry, position: number):
   const { phase, origin } = entry;
   if (isSupersededElection(context, phase.ballot)) return 'election';
   if (stopsLeader(context, entry)) return undefined;
+  // Without the promise of a server that has missed the election, its later votes would seem to need none.
+  const isResentElection = phase.kind === 'prepare' && phase.ballot.ownValue === null;
+  const makesUpForLoss = entry.responses.some(
+    (one) => one.result === 'promised' && one.lostRequest,
+  );
+  if (isResentElection && makesUpForLoss) return undefined;
   const earlier = context.entries.slice(0, position);
   const isTooLate = origin !== null && earlier.some(({ kind }) => kind === 'decisions');
   return isTooLate ? 'message' : undefined;

@@ -1,6 +1,9 @@
 import { listBetween } from '#engine/history/traceQueries';
+import { getNotableKind } from '#engine/history/visibleChanges';
+import { type Ballot, formatBallot } from '#protocols/shared/ballot';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Column, ColumnsModel } from '../../types/columns';
+import type { Column, ColumnMark, ColumnsModel, Stretch } from '../../types/columns';
+import type { Label } from '../../types/marks';
 import {
   type ColumnSource,
   countBegun,
@@ -21,19 +24,22 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
   return notables.reduce((current, { kind, server, eventIndex: step }) => {
     const event = kind === 'stepDown' ? records.eventAt(step) : undefined;
     const cause = event?.type === 'deliver' ? trace.messages[event.wire - 1] : undefined;
-    if (!cause || drawn.has(cause.id)) return current;
+    if (!cause) return current;
     const begun = countBegun(current, step);
     const reign = current.stretches.findIndex(
       (one) => one.kind === 'leading' && one.lane === server && one.to === begun - 0.5,
     );
     if (reign < 0) return current;
+    if (drawn.has(cause.id)) return endReignAtCause(current, reign, cause.id, step);
     const message = getColumnMessage(source, cause);
     const column: Column = {
       key: `preempted ${step}`,
       name: `${formatAddress(server)} is preempted`,
       firstStep: step,
       lastStep: step,
-      heading: [],
+      heading: describeNews(source, step),
+      // In a narrow column, the word of the mark stands upright and reaches into the heading.
+      brief: { heading: [] },
       marks: [{ lane: server, kind: 'preempted', word: 'preempted', message }],
       ...rankPreemption(current.columns.slice(0, begun), server),
     };
@@ -49,6 +55,37 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
     );
     return { ...added, stretches };
   }, model);
+}
+
+/** The heading of a preemption's column: the higher ballot of which the leader hears in this step. */
+function describeNews({ records }: ColumnSource, step: number): readonly Label[] {
+  const stepDown = records
+    .recordAt(step)
+    ?.explanations.find(({ rule }) => getNotableKind(rule) === 'stepDown');
+  const higher = stepDown?.because.higher as Ballot | undefined;
+  return higher ? [[{ text: 'hears of' }], [{ text: formatBallot(higher), tone: 'strong' }]] : [];
+}
+
+/**
+ * Ends a leader's thick lane after the column with the message that deposed it. Later columns may
+ * have begun before that message arrived, but the lane stays thick only up to its earlier marks in them.
+ */
+function endReignAtCause(
+  model: ColumnsModel,
+  reign: number,
+  causeId: number,
+  step: number,
+): ColumnsModel {
+  const stretch = model.stretches[reign] as Stretch;
+  const isEarlier = ({ lane, own, request }: ColumnMark): boolean =>
+    lane === stretch.lane && (own?.step ?? request?.end.step ?? 0) <= step;
+  const last = model.columns.findLastIndex(
+    ({ firstStep, marks }) =>
+      firstStep <= step &&
+      marks.some((mark) => isEarlier(mark) || listMessageIds(mark).includes(causeId)),
+  );
+  if (last < stretch.from) return model;
+  return { ...model, stretches: model.stretches.with(reign, { ...stretch, to: last + 0.5 }) };
 }
 
 /** A preemption is news, unless its leader had won only in passing, or a rejection has already stopped it. */
