@@ -196,7 +196,7 @@ function clickAtRandom(seed, clickCount) {
     expect(snapshot.violations).toEqual([]);
     expect(getHoldUp(state(), session.record)?.text ?? 'majority').toContain('majority');
     checker.step(session.record.getCurrentRun().run, before, session.record.eventAt(eventIndex));
-    expect(run.caption()).toContain(narration.headline.split(' after a backoff')[0]);
+    expect(run.caption()).toContain(narration.headline);
     const layout = checkPicture(run, [SANDBOX, PRESENTED, PHONE, LOW][i % 4]);
     if (i % 5 === 4) checkCluster(run, CLUSTER_SIZES[i % 2]);
     if (layout.model.columns.columns.length === 0) continue;
@@ -420,7 +420,7 @@ describe('the servers’ buttons', () => {
     run.click(1, 3, 'prepare 1.S3, S3 to S2');
     for (const to of ['S2', 'S3'])
       run.click(`prepare 1.S1, S1 to ${to}`, `reject 1.S1, ${to} to S1`);
-    expect(run.caption()).toMatch(/It will retry when you press its button\.$/);
+    expect(run.caption()).toMatch(/S\d will retry when you press its button\.$/);
   });
 });
 
