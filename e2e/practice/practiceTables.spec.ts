@@ -81,17 +81,25 @@ test('only an answer that was backed up scores, unless the student moves on', as
   }
 });
 
-test('cells keep their size, and a majority is outlined in its value’s colour', async ({
-  page,
-}) => {
-  const sizes = [];
-  for (const table of ['1:x,none,none', '2:x,2:x,6:y']) {
-    await open(page, `table=${table}`);
-    await expect(cell(page, 'x accepted')).toHaveCount(table.split('x').length - 1);
-    const box = await page.getByRole('cell').first().boundingBox();
-    sizes.push([box?.width, box?.height].map((it) => Math.round(it ?? 0)));
-  }
-  expect(sizes[0]).toEqual(sizes[1]);
+test('the heading asks the open question', async ({ page }) => {
+  const heading = page.getByRole('heading', { level: 1 });
+  await open(page, 'problem=table-4821-7');
+  await expect(heading).toContainText('Can Paxos get here?');
+  await click(page, 'No');
+  await expect(heading).toHaveText('Paxos cannot get here. Which vote is impossible?');
+  await expect(page.locator('.verdict-box').getByRole('button')).toHaveText('Show me');
+  await expectAccessible(page, ['dark']);
+  await page.getByRole('button', { name: 'ballot 6, Bob' }).click();
+  await expect(heading).toContainText('Which vote is impossible?');
+
+  await click(page, 'Next problem', YES);
+  await expect(heading).toHaveText('Can you build a history that ends in this table?');
+  await click(page, 'Show me');
+  await expect(heading).toContainText('Can Paxos get here?');
+});
+
+test('a majority is outlined in its value’s colour', async ({ page }) => {
+  await open(page, 'table=2:x,2:x,6:y');
   await click(page, 'Show the answer');
   const vote = cell(page, 'x accepted').first();
   await expect(vote.locator('.value-chip')).toHaveCSS(

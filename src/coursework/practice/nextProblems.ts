@@ -53,7 +53,7 @@ const WAIT = 'Nothing yet';
 export const formatRequest = ({ kind, ballot, value }: Request): string =>
   kind === 'prepare' ? `prepare(${ballot})` : `accept(${ballot}, ${value})`;
 
-export const formatOptionalVote = (vote: TableVote | null): string =>
+const formatOptionalVote = (vote: TableVote | null): string =>
   vote ? formatVote(vote) : 'no vote';
 
 const ask = (label: string, right: string, others: readonly string[]): Question => ({

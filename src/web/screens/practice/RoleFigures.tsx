@@ -1,0 +1,83 @@
+import type { ReactElement, ReactNode } from 'react';
+import { formatAcceptor } from '#coursework/practice/narration';
+import {
+  type AcceptorProblem,
+  formatRequest,
+  type ProposerProblem,
+} from '#coursework/practice/nextProblems';
+import type { TableVote } from '#coursework/practice/table';
+import { Subscripts } from '../../design-system/Subscripts';
+import { TableValue } from './Votes';
+import './roleFigures.css';
+
+function Vote({ vote }: { readonly vote: TableVote | null }): ReactNode {
+  if (!vote) return 'no vote';
+  return (
+    <>
+      <TableValue value={vote.value} /> at {vote.ballot}
+    </>
+  );
+}
+
+/** A request on its way to an acceptor, whose card shows what it holds. */
+export function AcceptorFigure({
+  acceptor: { promised, vote },
+  request,
+}: AcceptorProblem): ReactElement {
+  return (
+    <div className="role-figure">
+      <p className="role-message">
+        <span className="role-arrow">{formatRequest(request)}</span>
+      </p>
+      <div className="role-card">
+        <h2>Acceptor</h2>
+        <dl>
+          <dt>
+            <Subscripts text="Promise (n_p)" />
+          </dt>
+          <dd>{promised}</dd>
+          <dt>
+            <Subscripts text="Latest vote (v_a at n_a)" />
+          </dt>
+          <dd>
+            <Vote vote={vote} />
+          </dd>
+        </dl>
+      </div>
+    </div>
+  );
+}
+
+/** Promises on their way to a proposer, whose card shows its ballot and its own value. */
+export function ProposerFigure({ size, own, promises }: ProposerProblem): ReactElement {
+  return (
+    <div className="role-figure">
+      <ol className="role-message">
+        {promises.map(({ from, ballot, vote }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a duplicated promise differs only in its place
+          <li key={index}>
+            <b className="practice-server">{formatAcceptor(from)}</b>{' '}
+            <span className="role-arrow">
+              promise({ballot}, <Vote vote={vote} />)
+            </span>
+          </li>
+        ))}
+      </ol>
+      <div className="role-card">
+        <h2>Proposer</h2>
+        <dl>
+          <dt>Ballot</dt>
+          <dd>{own.ballot}</dd>
+          <dt>Own value</dt>
+          <dd>
+            <TableValue value={own.value} />
+          </dd>
+        </dl>
+      </div>
+      <p className="practice-legend">
+        There are {size} acceptors. This proposer is not one of them, so it has no promise of its
+        own to count.
+      </p>
+    </div>
+  );
+}
