@@ -182,3 +182,33 @@ test('the editor switches the machines of a slide on and off', async ({ page }) 
   await scope.choose('Draw', 'S1’s machines');
   await expect(scope.panel('State machines')).toBeHidden();
 });
+
+for (const [form, viewport, selector] of [
+  ['row', { width: 1440, height: 900 }, '.state-row-words'],
+  ['full charts', { width: 1920, height: 1080 }, '.live-chart-sentence'],
+])
+  test(`the reasons of the ${form} rest while Keep sending plays, and pausing restores them`, async ({
+    page,
+  }) => {
+    const scope = new Paxoscope(page);
+    await page.setViewportSize(viewport);
+    await page.clock.install();
+    await page.goto('./#view=sandbox');
+    const machines = scope.panel('State machines');
+    const reasons = machines.locator(selector).filter({ hasText: /\S/ });
+    await scope.button('Put').click();
+    await expect(reasons.first()).toBeVisible();
+    const place = await machines.boundingBox();
+
+    await scope.stopClock();
+    await page.getByRole('switch', { name: 'Keep sending' }).click();
+    for (let look = 0; look < 4; look++) {
+      await page.clock.runFor(500);
+      await expect(scope.button('Pause')).toBeVisible();
+      await expect(reasons).toHaveCount(0);
+    }
+    expect(await machines.boundingBox()).toEqual(place);
+    await scope.button('Pause').click();
+    await page.clock.resume();
+    await expect(reasons.first()).toBeVisible();
+  });

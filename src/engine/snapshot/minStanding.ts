@@ -11,7 +11,7 @@ import { getServerContext } from './serverView';
 
 /** How garbage collection stands. With a leader, Min is the first slot kept, and Done the last slot applied. */
 export interface MinStanding {
-  /** Each server has its own Min. This one is the best informed of those that run. */
+  /** Each server has its own Min. This one was asked for, or else is the best informed of those that run. */
   readonly observer: Address;
   readonly isObserverCutOff: boolean;
   readonly min: number;
@@ -31,14 +31,12 @@ export interface MinHolder {
 
 /**
  * Null if no running server hears of the others' progress, as during an election.
- * @param latecomers the servers that the others have waited for, whose view says least about that wait
- * @param preferred the server to take among those that are equally well informed
+ * @param candidates the first of these that has a view is the observer, instead of the best informed server
  */
 export function findMinStanding(
   snapshot: Snapshot,
   settings: ClusterSettings,
-  latecomers: readonly Address[] = [],
-  preferred?: Address,
+  candidates: readonly Address[] = [],
 ): MinStanding | null {
   const { world, protocol } = snapshot;
   const { first, hasLeader } = getProtocol(protocol);
@@ -50,14 +48,14 @@ export function findMinStanding(
     const min = getLogProgress(snapshot, observer).firstKept;
     return view.heardProgress.length > 0 ? { ...view, observer, min } : [];
   });
-  const [best] = sort(
+  const [requested] = candidates.flatMap((one) => views.filter(({ observer }) => observer === one));
+  const [bestInformed] = sort(
     views,
     ({ observer }) => cutOff.includes(observer),
     ({ min }) => -min,
-    ({ observer }) => latecomers.includes(observer),
-    ({ observer }) => observer !== preferred,
     ({ blockers }) => blockers.length || Infinity,
   );
+  const best = requested ?? bestInformed;
   if (!best) return null;
 
   const { observer, min, heardProgress, blockers } = best;

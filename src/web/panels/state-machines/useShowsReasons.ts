@@ -1,0 +1,6 @@
+import { useSession } from '../../services/hooks/useSession';
+
+/** Whether the machines give the reasons for their transitions. While Keep sending plays, these change too quickly to be read. */
+export function useShowsReasons(): boolean {
+  return useSession(({ playing, keepsSending }) => !(playing && keepsSending));
+}
