@@ -62,6 +62,7 @@ export function InspectorPanel(): ReactElement {
           role={showsSlot ? null : role}
           isPinned={subject.isPinned}
           hasChart={hasChart}
+          showsSlot={showsSlot}
         />
         {showsSlot ? <SlotInspector seq={seq} /> : <RoleButtons subject={subject} />}
         {message ? (

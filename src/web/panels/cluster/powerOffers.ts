@@ -1,0 +1,14 @@
+import { type LucideIcon, Play, Power, RotateCcw } from 'lucide-react';
+import type { SimNode } from '#simulator/world';
+
+interface PowerOffer {
+  readonly verb: string;
+  readonly Icon: LucideIcon;
+}
+
+/** What a server's power button offers, by the server's status. */
+export const POWER_OFFERS: Readonly<Record<SimNode<unknown>['status'], PowerOffer>> = {
+  up: { verb: 'Crash', Icon: Power },
+  crashed: { verb: 'Restart', Icon: RotateCcw },
+  paused: { verb: 'Resume', Icon: Play },
+};
