@@ -86,7 +86,7 @@ test('the heading asks the open question', async ({ page }) => {
   await open(page, 'problem=table-4821-7');
   await expect(heading).toContainText('Can Paxos get here?');
   await click(page, 'No');
-  await expect(heading).toHaveText('Paxos cannot get here. Which vote is impossible?');
+  await expect(heading).toHaveText('No, Paxos cannot get here. Which vote is impossible?');
   await expect(page.locator('.verdict-box').getByRole('button')).toHaveText('Show me');
   await expectAccessible(page, ['dark']);
   await page.getByRole('button', { name: 'ballot 6, Bob' }).click();

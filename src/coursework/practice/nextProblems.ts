@@ -159,7 +159,7 @@ function markLeader({ logs }: LeaderProblem): Marking {
       why: explainSlot(votes, proposals[index]),
     })),
     explanation:
-      'Each slot is its own instance of Paxos. Its highest reported vote may be chosen, so the leader proposes that value again.',
+      'Each slot is its own instance of Paxos. Its highest reported vote may already be chosen, so the leader proposes that value again.',
     shape: columns.map((votes) => getValues(votes).length).join(),
   };
 }
