@@ -198,7 +198,6 @@ for (const [form, viewport, selector] of [
     const reasons = machines.locator(selector).filter({ hasText: /\S/ });
     await scope.button('Put').click();
     await expect(reasons.first()).toBeVisible();
-    const place = await machines.boundingBox();
 
     await scope.stopClock();
     await page.getByRole('switch', { name: 'Keep sending' }).click();
@@ -207,8 +206,9 @@ for (const [form, viewport, selector] of [
       await expect(scope.button('Pause')).toBeVisible();
       await expect(reasons).toHaveCount(0);
     }
-    expect(await machines.boundingBox()).toEqual(place);
+    const place = await machines.boundingBox();
     await scope.button('Pause').click();
     await page.clock.resume();
     await expect(reasons.first()).toBeVisible();
+    expect(await machines.boundingBox()).toEqual(place);
   });
