@@ -53,7 +53,7 @@ const WAIT = 'Nothing yet';
 export const formatRequest = ({ kind, ballot, value }: Request): string =>
   kind === 'prepare' ? `prepare(${ballot})` : `accept(${ballot}, ${value})`;
 
-export const formatOptionalVote = (vote: TableVote | null): string =>
+const formatOptionalVote = (vote: TableVote | null): string =>
   vote ? formatVote(vote) : 'no vote';
 
 const ask = (label: string, right: string, others: readonly string[]): Question => ({
@@ -159,7 +159,7 @@ function markLeader({ logs }: LeaderProblem): Marking {
       why: explainSlot(votes, proposals[index]),
     })),
     explanation:
-      'Each slot is its own instance of Paxos. Its highest reported vote may be chosen, so the leader proposes that value again.',
+      'Each slot is its own instance of Paxos. Its highest reported vote may already be chosen, so the leader proposes that value again.',
     shape: columns.map((votes) => getValues(votes).length).join(),
   };
 }
