@@ -40,10 +40,24 @@ test('names the moment of a crash', async () => {
   );
 });
 
+test('suggests a bound that finds the solution, and leaves that advice out of the JSON', async () => {
+  const lowPar = writeWith('low-par', {
+    checklist: [{ text: 'Nothing is chosen', when: { not: { chosen: { ballot: '1.S1' } } } }],
+  });
+  const { status, lines } = await runCli('puzzle', lowPar);
+  expect(status).toBe(1);
+  const [, flag, bound] = /try (--faults) (\d+)/.exec(lines.at(-1));
+  const further = await runCli('puzzle', lowPar, flag, bound);
+  expect(further.lines[0]).toMatch(/par is 1, but the search found \d+ solutions with 2 faults/);
+  expect(further.lines.join('\n')).not.toContain('--faults');
+  const json = await runCliJson('puzzle', lowPar);
+  expect(json.lines).toMatchObject([{ message: 'no solution with up to 1 fault' }]);
+});
+
 test.each([
   ['puzzle', [trivial], 1, /solved without a fault/],
   ['puzzle', [highPar], 1, /par is 2, but the search found 1 solution with 1 fault/],
-  ['puzzle', [FILE, '--within', '20'], 1, /no solution with up to 1 fault/],
+  ['puzzle', [FILE, '--within', '20'], 1, /no solution with up to 1 fault.*--within 120/s],
   ['puzzle', [FILE, '--seconds', '0'], 3, /out of time/],
   ['puzzle', ['public/scenarios/opening.json'], 2, /no puzzle/],
   ['scenario', [FILE], 0, /^pass/],

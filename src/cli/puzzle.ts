@@ -24,6 +24,8 @@ type ResultLine = SearchLine | { file: string; verdict: 'invalid'; message: stri
 
 const DEFAULT_FAULTS = 3;
 const DEFAULT_SECONDS = 60;
+/** How much more time for faults is suggested when nothing was found. */
+const FURTHER_MS = 100;
 
 interface SearchResult {
   /** The number of faults that the search had got to. */
@@ -102,13 +104,15 @@ function checkFile(file: string, flags: FlagValues): ResultLine {
 function formatLine(line: ResultLine): readonly string[] {
   const heading = `${line.verdict}  ${line.file}  ${line.message}`;
   if (line.verdict === 'invalid') return [heading];
-  const { runs, withinMs, horizonMs, solutions } = line;
+  const { runs, maxFaults, withinMs, horizonMs, solutions } = line;
   const steps = solutions.flatMap((faults, index) => {
     const number = `${index + 1}.`;
     return faults.map((fault, i) => `  ${i === 0 ? number : ' '.repeat(number.length)} ${fault}`);
   });
   const bounds = `  Tried ${pluralize(runs, 'run')} with faults in the first ${withinMs} ms, and judged each at ${horizonMs} ms.`;
-  return [heading, bounds, ...steps];
+  const hasFoundNothing = line.verdict === 'fail' && solutions.length === 0;
+  const advice = `  To search further, try --faults ${maxFaults + 1}, or --within ${withinMs + FURTHER_MS}.`;
+  return [heading, bounds, ...(hasFoundNothing ? [advice] : steps)];
 }
 
 runCommand<ResultLine>({
