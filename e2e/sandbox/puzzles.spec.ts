@@ -247,3 +247,21 @@ test.describe('with a finger', () => {
     }
   });
 });
+
+test('pointing and the context menu offer only the puzzle’s moves', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#view=sandbox&scenario=puzzles/two-leaders');
+  const prepare = /^p1a 1\.S2, S2 to S1/;
+  await expect(async () => {
+    const { x, y } = await findPoint(page, prepare, 0.5);
+    await page.mouse.move(x, y);
+    await expect(page.locator('.reason-card')).toContainText('drop it', { timeout: 1000 });
+  }).toPass({ timeout: 15_000 });
+  await expect(page.locator('.reason-card')).not.toContainText('hold');
+
+  await page.mouse.down({ button: 'right' });
+  await page.mouse.up({ button: 'right' });
+  await expect(page.getByRole('menuitem')).toHaveText(['Drop it', 'Go to this moment']);
+  await page.getByRole('menuitem', { name: 'Drop it' }).click();
+  await expect(new Paxoscope(page).button('1 drop')).toBeVisible();
+});

@@ -23,15 +23,18 @@ type LogOffer = keyof typeof LOG_OFFER_LABELS;
 /**
  * What a click on a slot of the log does.
  * @param server null for the slot's number
+ * @param isInPuzzle a proposal is no move of a puzzle, so none is offered there
  */
 export function findLogOffer(
   state: SessionState,
   server: Address | null,
   slot: number,
   hasDetails: boolean,
+  isInPuzzle = false,
 ): LogOffer | null {
   const { snapshot, trace, eventIndex } = state;
-  const proposal = server === null ? null : findProposalOffer(snapshot, server, slot);
+  const mayPropose = server !== null && !isInPuzzle;
+  const proposal = mayPropose ? findProposalOffer(snapshot, server, slot) : null;
   if (proposal === 'fill') return proposal;
   if (hasDetails) return 'inspect';
   const isFilledLater = (findSlotDecision(trace, slot)?.eventIndex ?? 0) > eventIndex;

@@ -1,5 +1,6 @@
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { findReply } from '#engine/narration/facts/contest';
+import type { Challenge } from '#engine/scenario/format/index';
 import type { Session } from '#engine/session/session';
 import { getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
@@ -12,6 +13,7 @@ import { CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
 import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
 import type { ClickAction } from '../../services/clicks/clickActions';
 import { SANDBOX_CLICKS } from '../../services/clicks/clickActions';
+import { getPuzzleClicks } from '../../services/clicks/puzzleClicks';
 import { getWhatIfCommands } from '../../services/clicks/whatIfCommands';
 import {
   MESSAGE_COMMANDS,
@@ -34,6 +36,7 @@ interface Menu {
 }
 
 const WHAT_IF_HINT = 'The run goes on from there, on a new branch.';
+const GO_TO_LABEL = 'Go to this moment';
 
 const createCommand = (
   label: string,
@@ -47,13 +50,16 @@ const createCommand = (
   perform,
 });
 
+const offer = (action: ClickAction | null | undefined): readonly Command<number>[] =>
+  action ? [createCommand(capitalize(action.label), WHAT_IF_HINT, action.perform)] : [];
+
 const inspect = (target: SelectionTarget): Command<number> =>
   createCommand(SELECT_COMMAND.label, SELECT_COMMAND.hint, (session) =>
     SELECT_COMMAND.perform(session, target),
   );
 
 const goTo = (eventIndex: number, hint: string): Command<number> =>
-  createCommand('Go to this moment', hint, ({ playback }) => playback.seek(eventIndex));
+  createCommand(GO_TO_LABEL, hint, ({ playback }) => playback.seek(eventIndex));
 
 function offerProposal(
   { record }: Session,
@@ -103,8 +109,6 @@ function offerAfterArrival(
 export function getTimelineMenu(session: Session, subject: TimelineMenuSubject | null): Menu {
   const { record, store } = session;
   const { trace, preferences, eventIndex } = store.getState();
-  const offer = (action: ClickAction | null): readonly Command<number>[] =>
-    action ? [createCommand(capitalize(action.label), WHAT_IF_HINT, action.perform)] : [];
   if (subject?.kind === 'server') {
     const { server } = subject;
     return {
@@ -150,4 +154,36 @@ export function getTimelineMenu(session: Session, subject: TimelineMenuSubject |
     ],
     target: id,
   };
+}
+
+/** A puzzle's menu has only the move that a click there makes, and the way to that moment. Anything else would end the puzzle. */
+export function getPuzzleMenu(
+  session: Session,
+  subject: TimelineMenuSubject | null,
+  challenge: Challenge,
+): Menu {
+  const menu = getTimelineMenu(session, subject);
+  const move = subject && findPuzzleMove(session, subject, challenge);
+  const ways = menu.actions.filter(({ label }) => label === GO_TO_LABEL);
+  return { ...menu, actions: [...offer(move), ...ways] };
+}
+
+function findPuzzleMove(
+  { record, store }: Session,
+  subject: TimelineMenuSubject,
+  challenge: Challenge,
+): ClickAction | null | undefined {
+  const { trace, snapshot, eventIndex } = store.getState();
+  const clicks = getPuzzleClicks(challenge);
+  if (subject.kind === 'event') return null;
+  if (subject.kind === 'server') return clicks.atServer(snapshot, subject.server);
+  if (subject.kind === 'lane') {
+    const step = clamp(Math.floor(subject.step), 0, eventIndex);
+    return subject.lane < CLERK_ADDRESS_BASE ? clicks.atMoment?.(record, subject.lane, step) : null;
+  }
+  const message = trace.messages[subject.id - 1];
+  if (!message) return null;
+  return getMessageFateAt(message, eventIndex) === 'underWay'
+    ? clicks.atMessage(snapshot, message.id)
+    : clicks.atPastMessage?.(record, message);
 }

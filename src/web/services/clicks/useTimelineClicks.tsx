@@ -15,8 +15,12 @@ import { ClickActionsContext } from './clickActions';
 /**
  * The props with which a timeline takes the clicks of the screen that it is on.
  * @param canSelect whether Shift-click on a server's name selects it, and a right-click opens a menu
+ * @param menuOffersHold whether that menu can hold a message, which pointing then mentions
  */
-export function useTimelineClicks(canSelect = false): TimelineClickProps {
+export function useTimelineClicks(
+  canSelect = false,
+  menuOffersHold = canSelect,
+): TimelineClickProps {
   const session = useDiagramSession();
   const actions = useContext(ClickActionsContext);
   const snapshot = useSession((state) => state.snapshot);
@@ -61,7 +65,8 @@ export function useTimelineClicks(canSelect = false): TimelineClickProps {
     getReason,
     getAction(target) {
       const label = findAction(target)?.label;
-      const canHold = canSelect && target.kind === 'arrow' && !isHeld(snapshot.world, target.id);
+      const canHold =
+        menuOffersHold && target.kind === 'arrow' && !isHeld(snapshot.world, target.id);
       const hint = canHold ? 'Right-click to hold it' : undefined;
       return label ? { label, hint, perform: () => findAction(target)?.perform(session) } : null;
     },
