@@ -9,6 +9,9 @@ import type { TimelineModel } from '../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
 import type { TimelineSource } from './arrows/timelineSource';
 import type { Emphasis } from './arrows/timelineStyle';
+import { keepGoalValues } from './goalValues';
+import { listBugMessages, listPuzzleMessages } from './puzzleMessages';
+import { addPuzzleNotes } from './puzzleNotes';
 
 /**
  * A puzzle with two proposers is won by clicks on both of their rounds. Bands would squeeze the
@@ -28,16 +31,21 @@ const COUNTED_REPLIES: readonly MessageCategory[] = [
   'pre-vote-reply',
 ];
 
-/** Every message of a short run, without bands. Only replies that came too late to matter are pale. */
+/**
+ * A puzzle's short run, without bands. Replies that came too late to matter are pale, and a message
+ * that shows the puzzle's bug keeps its label whatever else has to give way.
+ */
 export function buildWholeRunTimeline(
   source: TimelineSource,
   options: Pick<TimelineOptions, 'filter' | 'lastStep' | 'pinned' | 'style' | 'showsWait'>,
 ): TimelineModel {
   const { messages } = source.futureTrace ?? source.trace;
   const sendingEvents = new Set(messages.map(({ sentEventIndex }) => sentEventIndex));
+  const bugMessages = listBugMessages(source);
 
   function getEmphasis(traced: TracedMessage): Emphasis {
     const { id, message } = traced;
+    if (bugMessages.includes(id)) return 'pointed';
     const { fate, endEventIndex } = messages[id - 1] ?? traced;
     const isReply = COUNTED_REPLIES.includes(getMessageCategory(message));
     if (!isReply || fate !== 'received') return 'strong';
@@ -47,12 +55,12 @@ export function buildWholeRunTimeline(
     return describeMessage(message).reports.length > 0 ? 'pointed' : 'strong';
   }
 
+  const wholeRun = { ...options, firstStep: 1, messageCount: messages.length + 1 };
   const model = buildTimelineModel(source, {
-    ...options,
-    firstStep: 1,
+    ...wholeRun,
+    pinned: listPuzzleMessages(source, wholeRun),
     focusStep: 0,
     keptStep: 1,
-    messageCount: messages.length + 1,
     getEmphasis,
     style: {
       ...options.style,
@@ -62,7 +70,12 @@ export function buildWholeRunTimeline(
   });
   // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
   const harm = model.markers.filter(({ kind }) => kind !== 'rule');
-  return { ...model, arrows: model.arrows.map(shortenReport), markers: harm };
+  const arrows = model.arrows
+    .map(shortenReport)
+    .map((arrow) => (bugMessages.includes(arrow.id) ? { ...arrow, isCited: true } : arrow));
+  const notes = addPuzzleNotes(source, model.notes, options.lastStep);
+  const currentStep = Math.max(model.currentStep, notes.at(-1)?.at.step ?? 0);
+  return keepGoalValues({ ...model, arrows, notes, markers: harm, currentStep }, source);
 }
 
 /** With both ballots, the label of a reported vote has three lines, and hides the arrows that follow. */

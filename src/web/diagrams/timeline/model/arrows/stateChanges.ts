@@ -205,7 +205,7 @@ export function describeStateChanges(
 }
 
 /** What the key/value service decides without a message or a cell to show for it. */
-function describeDecision({ rule, because }: Explanation): Label[] {
+export function describeDecision({ rule, because }: Explanation): Label[] {
   const applied = 'already applied';
   const texts: Partial<Record<keyof KvRuleFacts | 'replica.readLocally', string | false>> = {
     'replica.duplicate':

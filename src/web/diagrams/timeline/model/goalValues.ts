@@ -1,0 +1,44 @@
+/* A puzzle's picture names each value of its goal at least once, however little room it has. */
+
+import { flattenCondition } from '#engine/scenario/evaluateCondition';
+import type { Condition } from '#engine/scenario/format/index';
+import { NO_OP, type Value } from '#protocols/shared/value';
+import { getParts, type TimelineArrow, type TimelineNote } from '../types/marks';
+import type { TimelineModel } from '../types/timelineModel';
+import { getValuePart } from './arrows/labelParts';
+import type { TimelineSource } from './arrows/timelineSource';
+
+/** The values that a condition wants chosen, proposed or learned, or wants not to be. */
+export function listGoalValues(condition: Condition): readonly Value[] {
+  return flattenCondition(condition)
+    .flatMap(({ chosen, issued, learned }) => [chosen, issued, learned])
+    .flatMap((one) => one?.allowed ?? [])
+    .map((value) => value ?? NO_OP);
+}
+
+/**
+ * Makes one label the last to give way for each value of the goal that is never decided: that of its
+ * first accept, or else its first note. The log names the decided ones.
+ */
+export function keepGoalValues(model: TimelineModel, source: TimelineSource): TimelineModel {
+  const { scenario, trace, futureTrace } = source;
+  const { slotEvents } = futureTrace ?? trace;
+  const isDecided = (value: Value): boolean =>
+    slotEvents.some((event) => event.kind === 'decision' && event.value === value);
+  const named = scenario.challenge ? listGoalValues(scenario.challenge.goal) : [];
+  const values = named.filter((value) => !isDecided(value));
+  const bearers = values.map((value) => {
+    const { text } = getValuePart(value, { scenario });
+    const namesValue = ({ lines }: TimelineArrow | TimelineNote): boolean =>
+      getParts(lines).some((part) => part.kind === 'value' && part.text === text);
+    const accepts = model.arrows.filter((one) => one.category === 'accept' && namesValue(one));
+    const copies = accepts.filter(({ sent }) => sent.step === accepts[0]?.sent.step);
+    return copies.length > 0 ? copies : model.notes.filter(namesValue).slice(0, 1);
+  });
+  const kept = new Set<TimelineArrow | TimelineNote>(bearers.flat());
+  return {
+    ...model,
+    arrows: model.arrows.map((one) => (kept.has(one) ? { ...one, isCited: true } : one)),
+    notes: model.notes.map((one) => (kept.has(one) ? { ...one, importance: 'evidence' } : one)),
+  };
+}

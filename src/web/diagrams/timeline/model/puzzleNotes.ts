@@ -1,0 +1,72 @@
+/* What a puzzle's lanes say about events that the player reasons about, and that no arrow shows. */
+
+import type { Violation } from '#protocols/api/properties/property';
+import { microsToMs } from '#simulator/time';
+import type { Label, TimelineNote } from '../types/marks';
+import { getValuePart } from './arrows/labelParts';
+import { describeDecision } from './arrows/stateChanges';
+import type { TimelineSource } from './arrows/timelineSource';
+
+/** The usual notes up to the event `lastStep`, with those on refused values and on what a bug has done. */
+export function addPuzzleNotes(
+  source: TimelineSource,
+  usual: readonly TimelineNote[],
+  lastStep: number,
+): readonly TimelineNote[] {
+  const added = [...noteRefusedValues(source), ...noteBrokenRules(source)].filter(
+    ({ at }) => at.step <= lastStep,
+  );
+  // An event has one note, and the usual one may mark a crash or a chosen value.
+  const isReplaced = ({ at, kinds }: TimelineNote): boolean =>
+    kinds.every((kind) => kind === 'status') && added.some((one) => one.at.step === at.step);
+  const kept = usual.filter((note) => !isReplaced(note));
+  const free = added.filter(({ at }) => kept.every((one) => one.at.step !== at.step));
+  return [...kept, ...free].sort((a, b) => a.at.step - b.at.step);
+}
+
+function createNote(
+  { records }: TimelineSource,
+  step: number,
+  lines: readonly Label[],
+): readonly TimelineNote[] {
+  const lane = records.recordAt(step)?.node;
+  if (!lane || lines.length === 0) return [];
+  const at = { step, time: microsToMs(records.eventAt(step)?.at ?? 0) };
+  return [{ lane, at, lines, kinds: ['status'], importance: 'evidence' }];
+}
+
+/** A value that the script gives to a follower is in no message, although the goal may name it. */
+function noteRefusedValues(source: TimelineSource): readonly TimelineNote[] {
+  return source.trace.notables.flatMap(({ kind, eventIndex }) => {
+    const event = kind === 'droppedRequest' ? source.records.eventAt(eventIndex) : undefined;
+    if (event?.type !== 'call' || event.request.type !== 'propose') return [];
+    return createNote(source, eventIndex, [
+      [{ text: 'given', narrowText: 'ignores' }, getValuePart(event.request.value, source)],
+      [{ text: 'not the leader', narrowText: '' }],
+    ]);
+  });
+}
+
+/** One event may break several rules, and gets a note for the first. */
+function noteBrokenRules(source: TimelineSource): readonly TimelineNote[] {
+  const broken = source.snapshot.violations.filter(({ kind }) => kind === 'rule');
+  return broken
+    .filter(({ step }, index) => broken[index - 1]?.step !== step)
+    .flatMap((one) => createNote(source, one.step, describeBrokenRule(source, one)));
+}
+
+/** Empty if the messages that the server sent show what it did wrong. */
+function describeBrokenRule(
+  { records }: TimelineSource,
+  { event, property, step, because }: Violation,
+): readonly Label[] {
+  if (event.type === 'restart' && property === 'SD-promise-monotone') {
+    const hasLostVote = because.vote === null && Boolean(because.voted);
+    const loss = hasLostVote ? 'vote lost' : 'promise lost';
+    return [
+      [{ text: 'restarted:', narrowText: '', tone: 'strong' }],
+      [{ text: loss, tone: 'warning' }],
+    ];
+  }
+  return (records.recordAt(step)?.explanations ?? []).flatMap(describeDecision).slice(0, 1);
+}
