@@ -1,3 +1,5 @@
+import { range } from 'd3-array';
+import { type BallotVotes, getSlotFacts } from '#protocols/api/historyVariables';
 import type { MembershipConfiguration } from '#protocols/api/protocol';
 import { getConfigurations } from '#protocols/registry/members';
 import { formatList } from '#protocols/shared/ruleText';
@@ -29,6 +31,39 @@ export function getConfigurationChanges({ world }: Snapshot): readonly Configura
  */
 export const getLatestConfiguration = ({ world }: Snapshot): MembershipConfiguration | null =>
   getConfigurations(world).at(-1) ?? null;
+
+/** A value that is chosen in a slot, and the configuration whose majority has chosen it. */
+export interface ConfiguredChoice {
+  readonly choice: BallotVotes;
+  readonly configuration: MembershipConfiguration;
+  /** The log gives the slot to another configuration, which only a bug brings about. */
+  readonly isForeign: boolean;
+}
+
+/** The choices of a slot. Empty if the protocol has no reconfiguration. */
+export function listConfiguredChoices(
+  { world, facts }: Snapshot,
+  slot: number,
+): readonly ConfiguredChoice[] {
+  const configurations = getConfigurations(world);
+  const own = configurations.findLast(({ since }) => since <= slot);
+  if (!own) return [];
+  return getSlotFacts(facts, slot).chosen.flatMap((choice) => {
+    const hasVoters = ({ acceptors }: MembershipConfiguration): boolean =>
+      choice.acceptors.every((voter) => acceptors.includes(voter));
+    const configuration = hasVoters(own) ? own : configurations.findLast(hasVoters);
+    return configuration ? { choice, configuration, isForeign: configuration !== own } : [];
+  });
+}
+
+/** Only slots that were in flight during a change can have two sets of acceptors, and so many are searched. */
+const SLOTS_IN_FLIGHT = 10;
+
+/** Whether the acceptors of one configuration have chosen a value in a slot of another. */
+export const hasSlotWithTwoSets = (snapshot: Snapshot): boolean =>
+  getConfigurationChanges(snapshot)
+    .flatMap(({ slot }) => range(slot, slot + SLOTS_IN_FLIGHT))
+    .some((slot) => listConfiguredChoices(snapshot, slot).some(({ isForeign }) => isForeign));
 
 function describeChange(
   before: MembershipConfiguration,

@@ -88,10 +88,10 @@ const RAFT: SlideText = {
 
 ## Raft
 - Only an up-to-date server can lead: logs are compared by the term of their last entry, and then by length.
-- The new leader already has every chosen, or committed, command.
+- The new leader already has every committed command.
 - Its log has no gaps.`,
   notes:
-    'A Raft server refuses to vote for a candidate whose log is less up to date than its own. So Paxos repairs a leader’s log after the election, and Raft elects a leader whose log needs no repair.\n\nA Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
+    'Committed is Raft’s word for chosen, with one difference. An entry keeps its original term, so a majority that holds an entry of an older term does not yet commit it. A later entry of the leader’s own term does.\n\nSee Ongaro and Ousterhout, 2014, section 5.4.2. A Raft server refuses to vote for a candidate whose log is less up to date than its own. So Paxos repairs a leader’s log after the election, and Raft elects a leader whose log needs no repair.',
 };
 
 const FLP: SlideText = {

@@ -1,7 +1,7 @@
 import type { CoursePart, SlideText } from './types';
 
 const ALGORITHM: SlideText = {
-  heading: 'The Multi-Paxos algorithm',
+  heading: 'Multi-Paxos, as in DSLabs',
   text: `## Leader
 1. Run phase 1 once, for all slots. Step down on seeing a higher ballot.
 2. In each unfinished slot, propose the reported vote with the highest ballot, or else a no-op (next lesson).

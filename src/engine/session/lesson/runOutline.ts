@@ -5,7 +5,7 @@ import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import type { Address } from '#simulator/address';
 import type { Scenario, Step } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
-import { getConfigurationChanges } from '../../snapshot/configurations';
+import { getConfigurationChanges, hasSlotWithTwoSets } from '../../snapshot/configurations';
 import { getHighestSlot, getLogCell } from '../../snapshot/logCells';
 import { getLogProgress, getProposalWindow } from '../../snapshot/logMarkers';
 import { getProtocolLabels } from '../../snapshot/protocolLabels';
@@ -30,6 +30,8 @@ export interface RunOutline {
   /** A client sends a request again. */
   readonly hasRetries: boolean;
   readonly reconfigures: boolean;
+  /** Through a bug, a slot ends up with two sets of acceptors. */
+  readonly hasSlotWithTwoSets: boolean;
   /** The ids of the messages that arrive. */
   readonly delivered: ReadonlySet<number>;
   /** The clients that send a request, in order of their addresses. */
@@ -101,6 +103,7 @@ function runAhead(scenario: Scenario): RunOutline {
     hasRetries,
     delivered,
     reconfigures: script.some(isReconfiguration),
+    hasSlotWithTwoSets: hasSlotWithTwoSets(snapshot),
     clients: [...clients].sort((a, b) => a - b),
   };
 }

@@ -58,6 +58,8 @@ export interface SlideOptions {
   readonly chosenSlots: 'all' | readonly number[];
   /** The votes diagram marks the votes that the latest ballot's promises report. */
   readonly showsReports: boolean;
+  /** The log of a run with a reconfiguration says who the acceptors of each slot are. */
+  readonly showsAcceptors: boolean;
   /** The badge names the bugs with which the scenario starts. */
   readonly showsBug: boolean;
   readonly showsViolation: boolean;
@@ -124,6 +126,7 @@ export function resolveSlideOptions(
       logParts.includes('duplicates') || stops.some((one) => one.draw?.includes('ids')),
     chosenSlots: hidesChosen ? (pointedChosen ?? []) : 'all',
     showsReports: !hides('reports'),
+    showsAcceptors: !hides('acceptors'),
     showsBug: isBugIntroduced && !hides('bug'),
     showsViolation: !hides('violation'),
     logParts,

@@ -68,7 +68,7 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'lower-ballot-accepted': {
     summary:
-      'An acceptor accepts every P2A. It must accept only the ballot that it promised, because a promise rules out all lower ballots.',
+      'An acceptor accepts every P2A. It must reject a ballot below the one that it promised, because a promise rules out all lower ballots.',
     hint: 'Elect a second leader while a P2A of the first is in flight, then deliver that P2A.',
   },
   'stores-every-pvalue': {

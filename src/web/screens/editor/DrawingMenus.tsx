@@ -9,6 +9,7 @@ import { useSession } from '../../services/hooks/useSession';
 import { useProtocolTerms } from '../../services/hooks/useVocabulary';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 import {
+  ACCEPTORS_CHOICE,
   ACTION_CHOICES,
   BUG_CHOICE,
   createLabelChoice,
@@ -75,6 +76,7 @@ function DrawItems(props: DrawingMenusProps): ReactElement {
         choices={[
           ...MARK_CHOICES,
           ...(display.options.diagrams.includes('votes') ? VOTES_CHOICES : []),
+          ...(display.options.outline.reconfigures ? [ACCEPTORS_CHOICE] : []),
           ...(hasBug ? [BUG_CHOICE] : []),
         ]}
       />

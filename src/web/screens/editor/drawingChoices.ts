@@ -52,6 +52,12 @@ export const VOTES_CHOICES: readonly DrawingChoice[] = [
   { label: 'Reported votes', hide: 'reports', isOn: (it) => it.showsReports },
 ];
 
+export const ACCEPTORS_CHOICE: DrawingChoice = {
+  label: 'Acceptors of each slot',
+  hide: 'acceptors',
+  isOn: (it) => it.showsAcceptors,
+};
+
 export const BUG_CHOICE: DrawingChoice = {
   label: 'Name of the bug',
   draw: 'bug',

@@ -11,29 +11,35 @@ interface Stretch {
   readonly span: number;
   /** In em. */
   readonly width: number;
+  /** Two sets of acceptors have a line each, with a line break between them. */
   readonly text: string;
 }
 
 export interface Members {
   readonly stretches: readonly Stretch[];
-  /** The heading stands before the row, inside a stretch, or among the labels below. */
-  readonly headingPlace: 'before' | 'inside' | 'below';
+  /** The heading stands before the row, inside a stretch, or among the labels below. An empty row has none. */
+  readonly headingPlace: 'before' | 'inside' | 'below' | 'nowhere';
 }
 
 const FOLDED = '…';
 
-/** "S1, S2, S4" narrows to "S1,S2,S4" and then to "S1,2,4". */
-const listWordings = (members: string): readonly string[] => [
-  members,
-  members.replaceAll(', ', ','),
-  members.replaceAll(', S', ','),
-];
+/** "S1, S2, S4" narrows to "S1,S2,S4" and then to "S1,2,4". Two sets end as "S2: S3–5" or "two sets". */
+function listWordings(members: string): readonly string[] {
+  const tight = members.replaceAll(', ', ',').replaceAll(' uses', ':');
+  const brief = tight.replaceAll(/([–,])S/g, '$1');
+  const wordings = [members, tight, brief];
+  return members.includes(' or ') ? [...wordings, 'two sets'] : wordings;
+}
+
+const fitsInto = (text: string, width: number): boolean =>
+  text.split('\n').every((line) => getTextWidth(line) <= width);
 
 export function placeMembers(source: LabelSource, density: LogDensity): Members | undefined {
   const { model, layout } = source;
   const heading = model.membersHeading;
   if (!heading) return undefined;
   const stretches = listStretches(source);
+  if (stretches.every(({ text }) => text === '')) return { stretches: [], headingPlace: 'nowhere' };
 
   const besideNames = !model.hasBareNames && getTextWidth(heading) <= layout.nameWidth;
   // A slide's timeline leaves the room above its lanes free. In a run, its bands reach up to the log.
@@ -41,7 +47,7 @@ export function placeMembers(source: LabelSource, density: LogDensity): Members 
   if (besideNames || aboveLanes) return { stretches, headingPlace: 'before' };
 
   const headed = stretches.find(
-    ({ text, width }) => text !== FOLDED && getTextWidth(`${heading} ${text}`) <= width,
+    ({ text, width }) => text !== FOLDED && fitsInto(`${heading} ${text}`, width),
   );
   if (!headed) return { stretches, headingPlace: 'below' };
   return {
@@ -53,12 +59,14 @@ export function placeMembers(source: LabelSource, density: LogDensity): Members 
 }
 
 function listStretches({ tracks, layout }: LabelSource): readonly Stretch[] {
-  const texts = tracks.map(({ column, isFold }) => (isFold ? FOLDED : (column.members ?? '')));
+  const texts = tracks.map(({ column, isFold }) =>
+    isFold ? FOLDED : (column.members?.join('\n') ?? ''),
+  );
   const starts = texts.flatMap((text, i) => (text === texts[i - 1] ? [] : i));
   return starts.map((start, i) => {
     const covered = tracks.slice(start, starts[i + 1]);
     const width = sum(covered, (track) => track.width + layout.gap) - layout.gap;
-    const text = listWordings(texts[start] as string).find((one) => getTextWidth(one) <= width);
+    const text = listWordings(texts[start] as string).find((one) => fitsInto(one, width));
     return { start, span: covered.length, width, text: text ?? FOLDED };
   });
 }

@@ -302,16 +302,37 @@ describe('reconfiguration', () => {
 
   test('each slot names its acceptors, and the others are out of play', () => {
     const { model, cells } = logAt('course/13-reconfiguration-window', 2);
-    expect([1, 2].map((i) => model.getColumn(i).members)).toEqual(['S3, S4, S5', 'S4, S5, S6']);
+    expect([1, 2].flatMap((i) => model.getColumn(i).members)).toEqual(['S3, S4, S5', 'S4, S5, S6']);
     const excluded = (slot: number) =>
       cells(slot).flatMap(({ kind }, i) => (kind === 'excluded' ? i + 1 : []));
     expect([excluded(2), excluded(3)]).toEqual([[6], [3]]);
   });
 
   test('the acceptors of a slot beyond every window are not known', () => {
-    const { model, cells } = logAt('course/13-reconfiguration-window', 1);
-    expect([1, 2, 3].map((i) => model.getColumn(i).members)).toEqual(['S3, S4, S5', '?', '?']);
+    const { model, cells } = logAt('course/13-reconfiguration-window', 1, false, {
+      showsAcceptors: true,
+    });
+    expect([1, 2, 3].flatMap((i) => model.getColumn(i).members)).toEqual(['S3, S4, S5', '?', '?']);
     expect(cells(3).map(({ kind }) => kind)).not.toContain('excluded');
+  });
+
+  test.each([
+    ['course/13-window-of-two', 1],
+    ['course/13-reconfiguration-window', 1],
+    ['course/13-pmmc-window', 2],
+  ])('%s does not show where the new acceptors begin before it asks that', (id, slide) => {
+    const { model, cells } = logAt(id, slide, true);
+    expect([0, 1, 2, 3].flatMap((i) => model.getColumn(i).members ?? [])).toEqual([]);
+    expect([1, 2, 3].flatMap(cells).filter(({ kind }) => kind === 'excluded')).toEqual([]);
+  });
+
+  test.each([
+    'course/13-replacing-an-acceptor',
+    'course/13-two-values-exercise',
+    'course/13-two-majorities',
+  ])('%s heads its slot of two sets with both, and has room for them from the start', (id) => {
+    expect(logAt(id, -1).model.getColumn(1).members).toEqual(['S1 uses S4–S6', 'S2 uses S3–S5']);
+    expect(logAt(id, 1).model.hasTwoMemberLines).toBe(true);
   });
 
   test('majorities of different configurations are named, and undisputed ones are not', () => {

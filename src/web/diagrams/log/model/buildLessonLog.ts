@@ -134,6 +134,9 @@ export function buildLessonLog(slide: Slide): LessonLog {
     showsLeader: true,
     showsGarbageCollection,
     showsMembers: outline.reconfigures,
+    hidesMembers: !options.showsAcceptors,
+    // A phone needs that line's height for its rows.
+    hasTwoMemberLines: outline.hasSlotWithTwoSets && !slide.isPhone,
     showsRequestIds: options.showsRequestIds,
     minColumnCount: Math.max(focusColumn + 1, destination?.columnCount ?? 0),
     footer: { footerLines, hasLongNotes: hasLongNotes || (outline.reconfigures && !hasWindowNote) },

@@ -1,8 +1,8 @@
-import { getSlotFacts } from '#engine/safety/recordFacts';
 import type { Snapshot } from '#engine/scenario/run';
-import type { MembershipConfiguration } from '#protocols/api/protocol';
+import { type ConfiguredChoice, listConfiguredChoices } from '#engine/snapshot/configurations';
 import { getConfigurations } from '#protocols/registry/members';
 import { getProposalWindow, getServerData } from '#protocols/registry/serverQueries';
+import { abbreviateServers } from '#protocols/shared/reconfiguration';
 import { type Address, formatAddress } from '#simulator/address';
 
 /** Who votes in one slot of a log whose acceptors can change. */
@@ -13,8 +13,7 @@ export interface SlotMembership {
   readonly majorities: readonly Majority[];
 }
 
-interface Majority {
-  readonly voters: readonly Address[];
+interface Majority extends ConfiguredChoice {
   /** "majority of S3, S4, S5". */
   readonly label: string;
 }
@@ -22,22 +21,41 @@ interface Majority {
 const formatMembers = (servers: readonly Address[]): string =>
   servers.map(formatAddress).join(', ');
 
-export const formatAcceptors = ({ acceptors }: SlotMembership): string =>
-  acceptors ? formatMembers(acceptors) : '?';
+/**
+ * The heading of a slot: its acceptors, and also the other set if one has chosen a value there. With two
+ * lines, each says who uses a set, and the set that has chosen stands next to its value.
+ * @param proposers the servers that propose a value there
+ */
+export function describeAcceptors(
+  { acceptors, majorities }: SlotMembership,
+  proposers: readonly Address[],
+  hasTwoLines: boolean,
+): readonly string[] {
+  if (!acceptors) return ['?'];
+  const foreign = majorities.find(({ isForeign }) => isForeign);
+  if (!foreign) return [formatMembers(acceptors)];
+  const oldSet = abbreviateServers(foreign.configuration.acceptors);
+  const newSet = abbreviateServers(acceptors);
+  if (!hasTwoLines) return [`${oldSet} or ${newSet}`];
+  const oldUser = foreign.choice.ballot.server;
+  const newUser =
+    majorities.find(({ isForeign }) => !isForeign)?.choice.ballot.server ??
+    proposers.find((server) => server !== oldUser);
+  return [
+    newUser === undefined ? `now ${newSet}` : `${formatAddress(newUser)} uses ${newSet}`,
+    `${formatAddress(oldUser)} uses ${oldSet}`,
+  ];
+}
 
 /** According to the most advanced replica. Null if the protocol has no reconfiguration. */
-export function getSlotMembership({ world, facts }: Snapshot, slot: number): SlotMembership | null {
-  const configurations = getConfigurations(world);
-  const current = configurations.findLast(({ since }) => since <= slot);
+export function getSlotMembership(snapshot: Snapshot, slot: number): SlotMembership | null {
+  const { world } = snapshot;
+  const current = getConfigurations(world).findLast(({ since }) => since <= slot);
   if (!current) return null;
-  const choices = getSlotFacts(facts, slot).chosen.map(({ acceptors: voters }) => {
-    const hasAll = ({ acceptors }: MembershipConfiguration) =>
-      voters.every((voter) => acceptors.includes(voter));
-    return { voters, of: hasAll(current) ? current : configurations.findLast(hasAll) };
-  });
-  const majorities = choices.flatMap(({ voters, of }) =>
-    of ? { voters, label: `majority of ${formatMembers(of.acceptors)}` } : [],
-  );
+  const majorities = listConfiguredChoices(snapshot, slot).map((one) => ({
+    ...one,
+    label: `majority of ${formatMembers(one.configuration.acceptors)}`,
+  }));
   const isKnown = world.nodes.some((node) => {
     const serverData = getServerData(node);
     const window = serverData && getProposalWindow(serverData);
@@ -45,6 +63,6 @@ export function getSlotMembership({ world, facts }: Snapshot, slot: number): Slo
   });
   return {
     acceptors: isKnown ? current.acceptors : null,
-    majorities: choices.some(({ of }) => of !== current) ? majorities : [],
+    majorities: majorities.some(({ isForeign }) => isForeign) ? majorities : [],
   };
 }
