@@ -103,7 +103,7 @@ function findOmissions({ session, state }) {
 const BUG_SIGNS = {
   'puzzles/two-values': [/promise has (apple|pear)/],
   'puzzles/stale-read': [/reply \(no such key\)/],
-  'puzzles/lost-vote': [/promise \d\.S3 no vote/],
+  'puzzles/lost-vote': [/promise \d\.S3 no vote/, /vote lost/],
 };
 
 const sample = (items) => sampleCases(items, Math.min(1, DRAWN_RUNS / items.length) * TEST_SCALE);

@@ -25,7 +25,7 @@ const FOLDED = '…';
 
 /** "S1, S2, S4" narrows to "S1,S2,S4" and then to "S1,2,4". Two sets end as "S2: S3–5" or "two sets". */
 function listWordings(members: string): readonly string[] {
-  const tight = members.replaceAll(', ', ',').replaceAll(' uses', ':');
+  const tight = members.replaceAll(', ', ',').replaceAll(/ use[sd]/g, ':');
   const brief = tight.replaceAll(/([–,])S/g, '$1');
   const wordings = [members, tight, brief];
   return members.includes(' or ') ? [...wordings, 'two sets'] : wordings;

@@ -331,7 +331,7 @@ describe('reconfiguration', () => {
     'course/13-two-values-exercise',
     'course/13-two-majorities',
   ])('%s heads its slot of two sets with both, and has room for them from the start', (id) => {
-    expect(logAt(id, -1).model.getColumn(1).members).toEqual(['S1 uses S4–S6', 'S2 uses S3–S5']);
+    expect(logAt(id, -1).model.getColumn(1).members).toEqual(['S1 uses S4–S6', 'S2 used S3–S5']);
     expect(logAt(id, 1).model.hasTwoMemberLines).toBe(true);
   });
 

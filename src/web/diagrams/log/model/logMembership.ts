@@ -43,7 +43,7 @@ export function describeAcceptors(
     proposers.find((server) => server !== oldUser);
   return [
     newUser === undefined ? `now ${newSet}` : `${formatAddress(newUser)} uses ${newSet}`,
-    `${formatAddress(oldUser)} uses ${oldSet}`,
+    `${formatAddress(oldUser)} used ${oldSet}`,
   ];
 }
 

@@ -31,7 +31,9 @@ export function keepGoalValues(model: TimelineModel, source: TimelineSource): Ti
     const { text } = getValuePart(value, { scenario });
     const namesValue = ({ lines }: TimelineArrow | TimelineNote): boolean =>
       getParts(lines).some((part) => part.kind === 'value' && part.text === text);
-    const accepts = model.arrows.filter((one) => one.category === 'accept' && namesValue(one));
+    const accepts = model.arrows.filter(
+      (one) => one.category === 'accept' && one.focus !== 'past' && namesValue(one),
+    );
     const copies = accepts.filter(({ sent }) => sent.step === accepts[0]?.sent.step);
     return copies.length > 0 ? copies : model.notes.filter(namesValue).slice(0, 1);
   });

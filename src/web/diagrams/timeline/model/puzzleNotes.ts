@@ -21,7 +21,10 @@ export function addPuzzleNotes(
     kinds.every((kind) => kind === 'status') && added.some((one) => one.at.step === at.step);
   const kept = usual.filter((note) => !isReplaced(note));
   const free = added.filter(({ at }) => kept.every((one) => one.at.step !== at.step));
-  return [...kept, ...free].sort((a, b) => a.at.step - b.at.step);
+  // Where room is short, a star gives way to them, since the log has one too.
+  const demote = (note: TimelineNote): TimelineNote =>
+    free.length > 0 && note.importance === 'evidence' ? { ...note, importance: 'essential' } : note;
+  return [...kept.map(demote), ...free].sort((a, b) => a.at.step - b.at.step);
 }
 
 function createNote(

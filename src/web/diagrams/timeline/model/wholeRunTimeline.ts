@@ -4,7 +4,7 @@ import type { Scenario } from '#engine/scenario/format/index';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import type { TimelineArrow } from '../types/marks';
+import type { TimelineArrow, TimelineMarker } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
 import type { TimelineSource } from './arrows/timelineSource';
@@ -32,8 +32,8 @@ const COUNTED_REPLIES: readonly MessageCategory[] = [
 ];
 
 /**
- * A puzzle's short run, without bands. Replies that came too late to matter are pale, and a message
- * that shows the puzzle's bug keeps its label whatever else has to give way.
+ * A puzzle's short run, without bands. Replies that came too late to matter are pale, and so is what
+ * follows a violation of safety. A message that shows the puzzle's bug keeps its label.
  */
 export function buildWholeRunTimeline(
   source: TimelineSource,
@@ -42,11 +42,14 @@ export function buildWholeRunTimeline(
   const { messages } = source.futureTrace ?? source.trace;
   const sendingEvents = new Set(messages.map(({ sentEventIndex }) => sentEventIndex));
   const bugMessages = listBugMessages(source);
+  const harmedAt =
+    source.snapshot.violations.find(({ kind }) => kind === 'outcome')?.step ?? Infinity;
 
   function getEmphasis(traced: TracedMessage): Emphasis {
     const { id, message } = traced;
     if (bugMessages.includes(id)) return 'pointed';
     const { fate, endEventIndex } = messages[id - 1] ?? traced;
+    if (traced.sentEventIndex > harmedAt && fate !== 'dropped') return 'pale';
     const isReply = COUNTED_REPLIES.includes(getMessageCategory(message));
     if (!isReply || fate !== 'received') return 'strong';
     const completesMajority = endEventIndex !== null && sendingEvents.has(endEventIndex);
@@ -62,6 +65,7 @@ export function buildWholeRunTimeline(
     focusStep: 0,
     keptStep: 1,
     getEmphasis,
+    showsNote: ({ at, kinds }) => at.step <= harmedAt || !kinds.includes('proposal'),
     style: {
       ...options.style,
       chosenSlots: 'all',
@@ -69,7 +73,12 @@ export function buildWholeRunTimeline(
     },
   });
   // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
-  const harm = model.markers.filter(({ kind }) => kind !== 'rule');
+  const harm = model.markers
+    .filter(({ kind }) => kind !== 'rule')
+    .map(
+      (marker): TimelineMarker =>
+        marker.kind === 'violation' ? { ...marker, importance: 'evidence' } : marker,
+    );
   const arrows = model.arrows
     .map(shortenReport)
     .map((arrow) => (bugMessages.includes(arrow.id) ? { ...arrow, isCited: true } : arrow));
