@@ -83,7 +83,7 @@ const SOLUTIONS = {
   'Lose a command': [
     drop('p2a', 'S1', 'S2', { slot: 'slot 1' }),
     drop('p2a', 'S1', 'S3', { slot: 'slot 1' }),
-    (page: Page) => click(page, /^p2b \S+, S3 to S1, slot 2/, 'crash S1 here', 1, 20),
+    (page: Page) => click(page, /^p2a \S+, S1 to S2, slot 2/, 'crash S1 here', 0, 30),
   ],
   'Use a forgotten vote': [
     drop('accept', 'S1', 'S3'),
