@@ -83,7 +83,7 @@ const SOLUTIONS = {
   'Lose a command': [
     drop('p2a', 'S1', 'S2', { slot: 'slot 1' }),
     drop('p2a', 'S1', 'S3', { slot: 'slot 1' }),
-    (page: Page) => click(page, /^p2b \S+, S3 to S1, slot 2/, 'crash S1 here', 1, 20),
+    (page: Page) => click(page, /^p2a \S+, S1 to S2, slot 2/, 'crash S1 here', 0, 30),
   ],
   'Use a forgotten vote': [
     drop('accept', 'S1', 'S3'),
@@ -246,4 +246,22 @@ test.describe('with a finger', () => {
       await page.locator('.narration').tap();
     }
   });
+});
+
+test('pointing and the context menu offer only the puzzle’s moves', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#view=sandbox&scenario=puzzles/two-leaders');
+  const prepare = /^p1a 1\.S2, S2 to S1/;
+  await expect(async () => {
+    const { x, y } = await findPoint(page, prepare, 0.5);
+    await page.mouse.move(x, y);
+    await expect(page.locator('.reason-card')).toContainText('drop it', { timeout: 1000 });
+  }).toPass({ timeout: 15_000 });
+  await expect(page.locator('.reason-card')).not.toContainText('hold');
+
+  await page.mouse.down({ button: 'right' });
+  await page.mouse.up({ button: 'right' });
+  await expect(page.getByRole('menuitem')).toHaveText(['Drop it', 'Go to this moment']);
+  await page.getByRole('menuitem', { name: 'Drop it' }).click();
+  await expect(new Paxoscope(page).button('1 drop')).toBeVisible();
 });

@@ -4,11 +4,14 @@ import type { Scenario } from '#engine/scenario/format/index';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import type { TimelineArrow } from '../types/marks';
+import type { TimelineArrow, TimelineMarker } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
 import type { TimelineSource } from './arrows/timelineSource';
 import type { Emphasis } from './arrows/timelineStyle';
+import { keepGoalValues } from './goalValues';
+import { listBugMessages, listPuzzleMessages } from './puzzleMessages';
+import { addPuzzleNotes } from './puzzleNotes';
 
 /**
  * A puzzle with two proposers is won by clicks on both of their rounds. Bands would squeeze the
@@ -28,17 +31,25 @@ const COUNTED_REPLIES: readonly MessageCategory[] = [
   'pre-vote-reply',
 ];
 
-/** Every message of a short run, without bands. Only replies that came too late to matter are pale. */
+/**
+ * A puzzle's short run, without bands. Replies that came too late to matter are pale, and so is what
+ * follows a violation of safety. A message that shows the puzzle's bug keeps its label.
+ */
 export function buildWholeRunTimeline(
   source: TimelineSource,
   options: Pick<TimelineOptions, 'filter' | 'lastStep' | 'pinned' | 'style' | 'showsWait'>,
 ): TimelineModel {
   const { messages } = source.futureTrace ?? source.trace;
   const sendingEvents = new Set(messages.map(({ sentEventIndex }) => sentEventIndex));
+  const bugMessages = listBugMessages(source);
+  const harmedAt =
+    source.snapshot.violations.find(({ kind }) => kind === 'outcome')?.step ?? Infinity;
 
   function getEmphasis(traced: TracedMessage): Emphasis {
     const { id, message } = traced;
+    if (bugMessages.includes(id)) return 'pointed';
     const { fate, endEventIndex } = messages[id - 1] ?? traced;
+    if (traced.sentEventIndex > harmedAt && fate !== 'dropped') return 'pale';
     const isReply = COUNTED_REPLIES.includes(getMessageCategory(message));
     if (!isReply || fate !== 'received') return 'strong';
     const completesMajority = endEventIndex !== null && sendingEvents.has(endEventIndex);
@@ -47,13 +58,14 @@ export function buildWholeRunTimeline(
     return describeMessage(message).reports.length > 0 ? 'pointed' : 'strong';
   }
 
+  const wholeRun = { ...options, firstStep: 1, messageCount: messages.length + 1 };
   const model = buildTimelineModel(source, {
-    ...options,
-    firstStep: 1,
+    ...wholeRun,
+    pinned: listPuzzleMessages(source, wholeRun),
     focusStep: 0,
     keptStep: 1,
-    messageCount: messages.length + 1,
     getEmphasis,
+    showsNote: ({ at, kinds }) => at.step <= harmedAt || !kinds.includes('proposal'),
     style: {
       ...options.style,
       chosenSlots: 'all',
@@ -61,8 +73,18 @@ export function buildWholeRunTimeline(
     },
   });
   // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
-  const harm = model.markers.filter(({ kind }) => kind !== 'rule');
-  return { ...model, arrows: model.arrows.map(shortenReport), markers: harm };
+  const harm = model.markers
+    .filter(({ kind }) => kind !== 'rule')
+    .map(
+      (marker): TimelineMarker =>
+        marker.kind === 'violation' ? { ...marker, importance: 'evidence' } : marker,
+    );
+  const arrows = model.arrows
+    .map(shortenReport)
+    .map((arrow) => (bugMessages.includes(arrow.id) ? { ...arrow, isCited: true } : arrow));
+  const notes = addPuzzleNotes(source, model.notes, options.lastStep);
+  const currentStep = Math.max(model.currentStep, notes.at(-1)?.at.step ?? 0);
+  return keepGoalValues({ ...model, arrows, notes, markers: harm, currentStep }, source);
 }
 
 /** With both ballots, the label of a reported vote has three lines, and hides the arrows that follow. */
