@@ -4,10 +4,21 @@ import { MAX_SOLUTION_STEPS } from './limits';
 import { validateNodeNames } from './nodeNames';
 import { ParseError } from './parseError';
 import { parseSteps } from './parseSteps';
+import { isObject } from './primitiveSchemas';
 import { convertCondition } from './stepFromJson';
 import type { Challenge, ClusterSettings, Step } from './types';
 import { unrollScript } from './unroll';
 import type { ValueResolver } from './valueResolver';
+
+/** Refuses any move that a puzzle cannot allow. It runs before the schema, whose advice lists all actions of an exercise. */
+export function checkPuzzleMoves(raw: unknown): void {
+  const challenge = isObject(raw) ? raw.challenge : undefined;
+  if (!isObject(challenge) || !Array.isArray(challenge.allow)) return;
+  const isPuzzle = challenge.checklist !== undefined && challenge.goal === undefined;
+  const otherMove = challenge.allow.findIndex((verb) => verb !== 'drop' && verb !== 'kill');
+  if (isPuzzle && otherMove >= 0)
+    throw new ParseError(`/challenge/allow/${otherMove}`, 'a puzzle allows only "drop" and "kill"');
+}
 
 /** @param texts the script's resolver, so that the goal can refer to the script's fills */
 export function parseChallenge(
@@ -38,9 +49,6 @@ function parsePuzzle(
   for (const [key, value] of Object.entries({ timers, solution, decoys, explore }))
     if (value !== undefined)
       throw new ParseError(`/challenge/${key}`, `a puzzle has no "${key}"; that is for exercises`);
-  const otherMove = rest.allow.findIndex((verb) => verb !== 'drop' && verb !== 'kill');
-  if (otherMove >= 0)
-    throw new ParseError(`/challenge/allow/${otherMove}`, 'a puzzle allows only "drop" and "kill"');
   if (script.some(({ verb }) => verb === 'say' || verb === 'ask'))
     throw new ParseError('/script', 'a puzzle has no "say" or "ask" step; use its "summary"');
   validateNodeNames(rawChecklist, 'checklist', '/challenge/checklist', cluster);

@@ -62,3 +62,16 @@ test.each([
 ])('a puzzle with %j and %j is refused at %s', (challenge, rest, pointer) => {
   expect(decode(challenge, rest)).toMatchObject({ ok: false, pointer });
 });
+
+test.each(['partition', 'crash', 7])('a puzzle that allows %j is told its two moves', (move) => {
+  expect(decode({ allow: ['drop', move] })).toEqual({
+    ok: false,
+    pointer: '/challenge/allow/1',
+    reason: 'a puzzle allows only "drop" and "kill"',
+  });
+});
+
+test('an exercise that allows an unknown action is told all actions', () => {
+  const exercise = { checklist: undefined, goal: { safe: false }, allow: ['crash'] };
+  expect(decode(exercise).reason).toMatch(/^expected an action: .*partition/);
+});
