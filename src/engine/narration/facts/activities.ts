@@ -38,19 +38,14 @@ export interface AttemptActivity extends Period {
   readonly attempt: Attempt;
   /** The later attempts that also lacked a majority. They are counted, and not drawn. */
   readonly repeats: readonly Attempt[];
-  /**
-   * Whether an earlier attempt at this slot lacked a majority, and this one has finished it or
-   * still may.
-   */
+  /** Whether an earlier attempt at this slot lacked a majority, and this one has finished it or still may. */
   readonly isAfterRepair?: boolean;
 }
 
 export interface CatchUpActivity extends Period {
   readonly kind: 'catchUp';
   readonly lag: Lag;
-  /**
-   * The missed slots that the server has learned. Empty if it is back, but has learned none yet.
-   */
+  /** The missed slots that the server has learned. Empty if it is back, but has learned none yet. */
   readonly learned: readonly LearnedSlot[];
   /** The server's own rounds in slots that it has missed. */
   readonly rounds: readonly Attempt[];
@@ -199,10 +194,7 @@ function countRepeats(
   return kept;
 }
 
-/**
- * Splits a catch-up at the end of an election that it overlaps. The first part shares the
- * election's band, and the rest gets its own.
- */
+/** Splits a catch-up at the end of an election that it overlaps. The first part shares the election's band, and the rest gets its own. */
 function splitAtElection(
   catchUp: CatchUpActivity,
   attempts: readonly AttemptActivity[],
@@ -264,10 +256,7 @@ function splitAtRepair(
 const getLastLanding = ({ startedAt, proposedAt, landings }: Attempt): number =>
   Math.max(Number.isFinite(proposedAt) ? proposedAt : startedAt, ...landings);
 
-/**
- * The activity of an attempt, which lasts until its proposer has a majority, or else until its
- * first messages arrive.
- */
+/** The activity of an attempt, which lasts until its proposer has a majority, or else until its first messages arrive. */
 function toActivity(
   { trace, snapshot: { world }, eventIndex }: Position,
   attempt: Attempt,
@@ -286,10 +275,7 @@ function toActivity(
   return { kind: 'attempt', attempt, repeats: [], start, end, isRunning };
 }
 
-/**
- * Whether an attempt was needless: its server timed out on a slot just before the decision arrived
- * as usual.
- */
+/** Whether an attempt was needless: its server timed out on a slot just before the decision arrived as usual. */
 function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
   if (!attempt.isRedundant || !attempt.followsTimeout || hasSucceeded(attempt)) return false;
   return !lags.some(

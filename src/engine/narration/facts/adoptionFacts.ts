@@ -12,10 +12,7 @@ export const isAdopted = ({ explanations }: ClusterOutcome, slot: number): boole
     ({ because }) => getAdoptedBallot(because) && Number(because.seq ?? because.slot) === slot,
   );
 
-/**
- * The votes that a newly elected leader adopts in this step, and the holes that it fills. Null if
- * there are none.
- */
+/** The votes that a newly elected leader adopts in this step, and the holes that it fills. Null if there are none. */
 export function findTakeover(outcome: ClusterOutcome): AdoptionFact | null {
   const accepts = outcome.posted
     .map(({ wire }) => describeMessage(wire.message))
@@ -32,10 +29,7 @@ export function findTakeover(outcome: ClusterOutcome): AdoptionFact | null {
   return { kind: 'takeover', leader: outcome.node ?? 0, adopted, filled };
 }
 
-/**
- * The fact that a proposer began phase 2 at this event with the highest of several votes for
- * different values. Null otherwise.
- */
+/** The fact that a proposer began phase 2 at this event with the highest of several votes for different values. Null otherwise. */
 export function findHighestVote(source: RunSource, eventIndex: number): AdoptionFact | null {
   const ballot = findLatestContest(source)?.ballots.find(
     ({ proposal }) => proposal?.eventIndex === eventIndex,

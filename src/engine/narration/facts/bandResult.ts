@@ -38,10 +38,7 @@ const indexFirstDecisions = createAppendOnlyIndex((event: SlotEvent) =>
 const listChoices = ({ choices }: RunTrace, slot: number | null): readonly TracedChoice[] =>
   slot === null ? [] : getItemsAt(choices, indexChoices(choices).get(slot));
 
-/**
- * The event at which a band's result is judged: its last step, or the end of its main activity,
- * which may already begin the next band.
- */
+/** The event at which a band's result is judged: its last step, or the end of its main activity, which may already begin the next band. */
 export const getResultStep = ({ lastStep, subject }: Band): number =>
   Math.max(lastStep, subject.end);
 

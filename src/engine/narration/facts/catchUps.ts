@@ -15,10 +15,7 @@ export interface CatchUp {
   readonly server: Address;
   /** Whether the server has come back, or the network has changed, while it was behind. */
   readonly followsRepair: boolean;
-  /**
-   * The event of the latest repair while the server was behind, or else the one at which it fell
-   * behind.
-   */
+  /** The event of the latest repair while the server was behind, or else the one at which it fell behind. */
   readonly since: number;
   /** The slots that the server has missed, in ascending order. */
   readonly missed: readonly number[];
@@ -32,15 +29,10 @@ export interface CatchUp {
 
 const MAX_SHORT_CATCH_UP = 3;
 
-/**
- * Whether a catch-up on this many slots is long, and so gets one column, one stop and one caption.
- */
+/** Whether a catch-up on this many slots is long, and so gets one column, one stop and one caption. */
 export const isLongCatchUp = (slotCount: number): boolean => slotCount > MAX_SHORT_CATCH_UP;
 
-/**
- * The period of being behind in which the server had missed this decision's slot. Null if it
- * learned the slot as usual.
- */
+/** The period of being behind in which the server had missed this decision's slot. Null if it learned the slot as usual. */
 export function findLagOf(
   trace: RunTrace,
   { server, slot, eventIndex }: DecisionEvent,
@@ -75,9 +67,7 @@ export const awaitsLongCatchUp = (position: Position): boolean =>
 
 /** How a server got the slots that it had missed. */
 export interface CatchUpSource {
-  /**
-   * Whether the server received the decisions, decided in rounds of its own, or did some of each.
-   */
+  /** Whether the server received the decisions, decided in rounds of its own, or did some of each. */
   readonly kind: 'decisions' | 'rounds' | 'mixed';
   /** The one other server whose decisions or promises brought all the values, if there is one. */
   readonly server: Address | null;

@@ -37,18 +37,13 @@ export interface ContestBallot {
   /** The ballot's server, unless a bug lets servers share ballots. */
   readonly proposer: Address;
   readonly startedAt: number;
-  /**
-   * The value that the proposer set out to propose. Null for a leader, whose phase 1 is not about
-   * one value.
-   */
+  /** The value that the proposer set out to propose. Null for a leader, whose phase 1 is not about one value. */
   readonly ownValue: Value | null;
   /** The ballot's prepares and accepts, and the replies to them. */
   readonly messages: readonly TracedMessage[];
   /** What the ballot proposed in phase 2. Null until then. */
   readonly proposal: ContestProposal | null;
-  /**
-   * The event at which the ballot's proposer learned the decision and so left out phase 2, or null.
-   */
+  /** The event at which the ballot's proposer learned the decision and so left out phase 2, or null. */
   readonly abandonedAt: number | null;
   /** The event at which the ballot's proposer began its next ballot, or null. */
   readonly supersededAt: number | null;
@@ -61,10 +56,7 @@ interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
   readonly beaten: Vote | null;
 }
 
-/**
- * The greatest age, in events, of a slot's competing ballots that are still examined. A duel may
- * never end.
- */
+/** The greatest age, in events, of a slot's competing ballots that are still examined. A duel may never end. */
 const MAX_CONTEST_EVENTS = 3000;
 const MAX_EVENTS_SINCE_REQUEST = 300;
 /** How many of the latest slots are searched for competing ballots. */
@@ -85,10 +77,7 @@ const indexRestarts = createAppendOnlyIndex(({ kind, server }: NotableEvent) =>
   kind === 'restart' ? server : null,
 );
 
-/**
- * A key that is equal for the prepares and accepts that one server sends in one ballot, without a
- * restart between them.
- */
+/** A key that is equal for the prepares and accepts that one server sends in one ballot, without a restart between them. */
 function getBallotKey(
   { trace }: RunSource,
   { message, from, sentEventIndex }: TracedMessage,
@@ -148,10 +137,7 @@ function searchRecentSlots(source: RunSource): Contest | null {
 
 type ExplainedSlot = Pick<RunSource, 'snapshot' | 'eventIndex'> & Pick<Contest, 'slot' | 'ballots'>;
 
-/**
- * The ballots of the slot that was explained last, cached because the caption and the picture ask
- * about the same slot at each step.
- */
+/** The ballots of the slot that was explained last, cached because the caption and the picture ask about the same slot at each step. */
 const LAST_EXPLAINED = new WeakMap<RunSource['trace'], ExplainedSlot>();
 
 function explainBallotsOnce(
@@ -169,10 +155,7 @@ function explainBallotsOnce(
   return ballots;
 }
 
-/**
- * How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority
- * knew its decision.
- */
+/** How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority knew its decision. */
 export function findContest(source: RunSource, slot: number, minBallots = 2): Contest | null {
   const { records, eventIndex, snapshot } = source;
   const own = listRequests(source, slot);
@@ -265,10 +248,7 @@ function findRequestBefore({ trace }: RunSource, eventIndex: number): number {
 const hasArrived = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
   getMessageFateAt(message, eventIndex) === 'received';
 
-/**
- * Describes what one ballot did in a slot. `requests` are its own prepares and accepts, and `all`
- * those of every ballot.
- */
+/** Describes what one ballot did in a slot. `requests` are its own prepares and accepts, and `all` those of every ballot. */
 function explainBallot(
   source: RunSource,
   slot: number,
@@ -324,10 +304,7 @@ export function findReply(source: RunSource, request: TracedMessage): TracedMess
   );
 }
 
-/**
- * The value that each ballot's proposer wanted, cached by its first prepare because reading an old
- * event may replay it.
- */
+/** The value that each ballot's proposer wanted, cached by its first prepare because reading an old event may replay it. */
 const OWN_VALUES = new WeakMap<TracedMessage, Value | null>();
 
 /**

@@ -191,10 +191,7 @@ function keepCurrent(
   return bands.filter(({ lastStep }) => lastStep >= firstStep);
 }
 
-/**
- * An activity's rank among those that overlap it. The one with the lowest rank gives their band its
- * title.
- */
+/** An activity's rank among those that overlap it. The one with the lowest rank gives their band its title. */
 function getRank(activity: Activity, currentSlot: number | null): number {
   const attempt = activity.kind === 'attempt' ? activity.attempt : null;
   const isWinner = attempt !== null && hasSucceeded(attempt);
@@ -226,10 +223,7 @@ function isOutrun(activity: Activity, next: Activity | undefined, trace: RunTrac
   );
 }
 
-/**
- * The winner's band, for a candidate that times out just after a higher ballot has won. Its failed
- * election must not close that band.
- */
+/** The winner's band, for a candidate that times out just after a higher ballot has won. Its failed election must not close that band. */
 function findBandOfLoser(
   trace: RunTrace,
   groups: readonly Group[],
@@ -279,10 +273,7 @@ function groupOverlapping(
   return sort(groups.map(preferWholeRound), ({ subject }) => subject.start);
 }
 
-/**
- * Makes a round the main activity of its band, in place of a catch-up that is only a single
- * decision.
- */
+/** Makes a round the main activity of its band, in place of a catch-up that is only a single decision. */
 function preferWholeRound(group: Group): Group {
   const { subject, others } = group;
   const isSingleDecision =
@@ -298,10 +289,7 @@ function preferWholeRound(group: Group): Group {
   return { subject: round, others: [subject, ...others.filter((one) => one !== round)] };
 }
 
-/**
- * The activities that open a band before anything has come of them: a new request, or the return of
- * a server that is behind.
- */
+/** The activities that open a band before anything has come of them: a new request, or the return of a server that is behind. */
 function listAwaited({ trace, eventIndex }: Position, since: number): readonly Activity[] {
   const request = listBetween(trace.requests, since, eventIndex, 1)[0];
   if (request) return [{ kind: 'request', request, start: request.eventIndex, end: eventIndex }];
@@ -316,10 +304,7 @@ function listAwaited({ trace, eventIndex }: Position, since: number): readonly A
   });
 }
 
-/**
- * The first step of a band, which includes what led to it: a request, or a fault or repair after
- * the previous band was over.
- */
+/** The first step of a band, which includes what led to it: a request, or a fault or repair after the previous band was over. */
 function findFirstStep(trace: RunTrace, { subject, others }: Group, previous: Activity): number {
   const earliest = previous.end + 1;
   const triggerIds = subject.kind === 'attempt' ? subject.attempt.triggerIds : [];
@@ -335,10 +320,7 @@ function findFirstStep(trace: RunTrace, { subject, others }: Group, previous: Ac
   return Math.min(subject.start, ...causes.filter((at) => at >= earliest));
 }
 
-/**
- * Whether a fault affects an attempt: that has messages in flight, or is unfinished and the fault
- * stops its proposer.
- */
+/** Whether a fault affects an attempt: that has messages in flight, or is unfinished and the fault stops its proposer. */
 function hits(trace: RunTrace, fault: FaultOrRepair, activity: Activity): boolean {
   if (activity.kind !== 'attempt' || fault.kind === 'restart' || fault.kind === 'resume')
     return false;

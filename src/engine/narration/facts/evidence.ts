@@ -16,9 +16,7 @@ export interface Evidence {
 /** A message, or the copies of a broadcast, which share a label. */
 export interface Citation {
   readonly ids: readonly number[];
-  /**
-   * The detail of the message that the sentence mentions, and that its label must therefore show.
-   */
+  /** The detail of the message that the sentence mentions, and that its label must therefore show. */
   readonly fact?: 'ballot' | 'higherBallot' | 'done' | 'noVote' | undefined;
   /** The slot in which a promise that covers all slots has no vote. */
   readonly slot?: number | null;
@@ -44,9 +42,7 @@ interface Message {
   readonly id: number;
 }
 
-/**
- * The citation of one message. Empty if there is none, as when a server has asked its own acceptor.
- */
+/** The citation of one message. Empty if there is none, as when a server has asked its own acceptor. */
 export const citeMessage = (
   message: Message | undefined,
   fact?: Citation['fact'],
@@ -55,9 +51,7 @@ export const citeMessage = (
 export const citeCopies = (copies: readonly Message[]): readonly Citation[] =>
   copies.length > 0 ? [{ ids: copies.map(({ id }) => id) }] : [];
 
-/**
- * Combines the evidence of two statements in one caption. The first gives the server and the slot.
- */
+/** Combines the evidence of two statements in one caption. The first gives the server and the slot. */
 export function joinEvidence(first: Evidence, second: Evidence): Evidence {
   const known = first.citations.flatMap(({ ids }) => ids);
   const further = second.citations.filter(({ ids }) => !ids.some((id) => known.includes(id)));

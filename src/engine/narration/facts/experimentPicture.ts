@@ -7,10 +7,7 @@ import type { TimelinePicture } from './pictures';
 
 /** Each experiment's picture, cached because every change of the session's state reads it. */
 const PICTURES = new WeakMap<Scenario, TimelinePicture>();
-/**
- * The most events that are simulated to choose an experiment's picture. A file may call any script
- * an experiment.
- */
+/** The most events that are simulated to choose an experiment's picture. A file may call any script an experiment. */
 const MAX_EVENTS = 2000;
 
 /** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else *Messages*, in which its rounds can be seen to travel. */

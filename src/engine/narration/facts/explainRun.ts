@@ -75,9 +75,7 @@ export function explainRun(source: RunSource, slot: number | null = null): RunEx
 interface Subject extends Pick<RunExplanation, 'actions' | 'requests' | 'firstStep'> {
   /** Phase 1 of an election that came after the requests. */
   readonly election: Messages;
-  /**
-   * What is explained: the latest requests, or the `aftermath`, a repair or an election after them.
-   */
+  /** What is explained: the latest requests, or the `aftermath`, a repair or an election after them. */
   readonly kind: 'requests' | 'aftermath';
 }
 
@@ -285,10 +283,7 @@ function selectAdoptionRound(
   return [...(prepare ? [prepare] : []), ...accepts.filter(({ fate }) => fate !== 'crashed')];
 }
 
-/**
- * The messages of the latest round, for when its request is no longer recent, as in a duel of
- * proposers.
- */
+/** The messages of the latest round, for when its request is no longer recent, as in a duel of proposers. */
 function selectLatestRound(recent: Messages): Messages {
   const slot = recent.findLast(({ view }) => view.slots)?.view.slots?.[0] ?? -1;
   const about = recent.filter(({ message }) => isMessageAboutSlot(message, slot));

@@ -18,9 +18,7 @@ export interface MinView {
   readonly holders: readonly Address[];
 }
 
-/**
- * The fact that a server cannot forget these slots while the servers in `holders` are out of reach.
- */
+/** The fact that a server cannot forget these slots while the servers in `holders` are out of reach. */
 export interface SlotsHeld {
   readonly kind: 'slotsHeld';
   readonly observer: Address;
@@ -55,9 +53,7 @@ interface CollectionHeld {
 export type MinReason = MinView &
   (
     | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
-    /**
-     * The brief form of any reason: the server waits to hear more from those that hold Min back.
-     */
+    /** The brief form of any reason: the server waits to hear more from those that hold Min back. */
     | { readonly kind: 'progressAwaited' }
     | { readonly kind: 'newerDoneUnheard'; readonly done: number }
   );
@@ -68,14 +64,9 @@ export interface Forgetting {
   readonly servers: readonly Address[];
   readonly from: number;
   readonly min: number;
-  /**
-   * Whether this is the run's first move of Min or a leap over several slots, whose cause is then
-   * told.
-   */
+  /** Whether this is the run's first move of Min or a leap over several slots, whose cause is then told. */
   readonly isNotable: boolean;
-  /**
-   * The message that brought the Done from which the new Min follows. Null if no single one did.
-   */
+  /** The message that brought the Done from which the new Min follows. Null if no single one did. */
   readonly carrier: DoneCarrier | null;
 }
 

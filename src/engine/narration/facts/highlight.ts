@@ -37,10 +37,7 @@ export const NO_HIGHLIGHT: Highlight = {
 /** Looks up an event of the current branch. */
 export type EventLookup = (eventIndex: number) => ClusterEvent | undefined;
 
-/**
- * What to highlight for a selected target. For a safety property that is its proof, from the
- * `violations` at the cursor.
- */
+/** What to highlight for a selected target. For a safety property that is its proof, from the `violations` at the cursor. */
 export function getHighlight(
   target: SelectionTarget | null,
   trace: RunTrace,
@@ -187,10 +184,7 @@ function directCauses(
   return trigger ? [trigger, ...quorum] : quorum;
 }
 
-/**
- * The replies of the majority that let a server send this message. All count as its causes, not
- * only the last.
- */
+/** The replies of the majority that let a server send this message. All count as its causes, not only the last. */
 function quorumBehind(result: TracedMessage, trace: RunTrace): TracedMessage[] {
   const kind = describeMessage(result.message).quorumReplyKind;
   if (!kind) return [];

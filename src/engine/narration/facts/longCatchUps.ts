@@ -51,10 +51,7 @@ function movePosition(position: number, kept: readonly number[]): number {
   return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
 }
 
-/**
- * Groups the entries that are pieces of one server's long catch-up. A fault or an election ends a
- * group.
- */
+/** Groups the entries that are pieces of one server's long catch-up. A fault or an election ends a group. */
 function groupPieces(entries: readonly HistoryEntry[], trace: RunTrace): readonly CatchUpEntry[][] {
   const groups: CatchUpEntry[][] = [];
   const open = new Map<Address, CatchUpEntry[]>();

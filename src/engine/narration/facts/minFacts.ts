@@ -42,10 +42,7 @@ export function findNotableMove(steps: readonly BranchStep[]): MinMove | undefin
   return isFirstOfRun ? moves[0] : findMinLeap(moves);
 }
 
-/**
- * Which servers have forgotten which slots, and why. `moves` are simultaneous steps, in each of
- * which a server has moved its Min.
- */
+/** Which servers have forgotten which slots, and why. `moves` are simultaneous steps, in each of which a server has moved its Min. */
 export function findForgetting(moves: readonly BranchStep[]): Forgetting {
   const min = Math.max(...moves.map(getMinAfter));
   const lastMoves = moves.filter((step) => getMinAfter(step) === min);
@@ -78,10 +75,7 @@ function findDoneCarrier({ outcome, before }: BranchStep, min: number): DoneCarr
   };
 }
 
-/**
- * Why a server's Min is no higher. Null if a leader has cleared nothing yet, or has done so on its
- * predecessor's word.
- */
+/** Why a server's Min is no higher. Null if a leader has cleared nothing yet, or has done so on its predecessor's word. */
 export function findMinReason(
   snapshot: Snapshot,
   view: MinView,
@@ -128,10 +122,7 @@ export function findHolderFact(
   return { kind: 'holderUnheard', observer, heard: holder.heard };
 }
 
-/**
- * The slots that a server is done with but must keep for another that is out of reach. Null if
- * there are none.
- */
+/** The slots that a server is done with but must keep for another that is out of reach. Null if there are none. */
 export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsHeld | null {
   const holders = listHolders(standing, 'fault');
   const { observer } = standing;
@@ -142,10 +133,7 @@ export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsH
     : null;
 }
 
-/**
- * Why a running acceptor keeps a slot that others have forgotten. Null unless that is only because
- * it has heard less.
- */
+/** Why a running acceptor keeps a slot that others have forgotten. Null unless that is only because it has heard less. */
 export function findLowerMin(snapshot: Snapshot, settings: ClusterSettings): MinReason | null {
   const { world, protocol } = snapshot;
   const getMin = (server: Address): number => getLogProgress(snapshot, server).firstKept;

@@ -13,9 +13,7 @@ import type { RunSource } from './recentEvents';
 const isAboutOtherSlot = (event: SlotEvent, slot: number | null): boolean =>
   'slot' in event && event.slot !== slot;
 
-/**
- * The slot of the latest proposal, if the run has moved on to it from `slot`. Undefined otherwise.
- */
+/** The slot of the latest proposal, if the run has moved on to it from `slot`. Undefined otherwise. */
 export function findLaterSlot(
   { trace, eventIndex, snapshot }: Omit<RunSource, 'records'>,
   slot: number | null,

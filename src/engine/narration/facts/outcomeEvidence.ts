@@ -19,10 +19,7 @@ export const getChoiceEvidence = ({ ballot, slot, accepts }: Choice): Evidence =
   citations: citeMessage(accepts.at(-1)),
 });
 
-/**
- * The evidence that a value was adopted: the promise that reported it or, for the proposer's own
- * vote, its accept.
- */
+/** The evidence that a value was adopted: the promise that reported it or, for the proposer's own vote, its accept. */
 export const getAdoptionEvidence = ({ proposer, slot, promise, accepts }: Adoption): Evidence => ({
   server: proposer,
   slot,

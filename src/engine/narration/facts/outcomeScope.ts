@@ -113,10 +113,7 @@ function isAwaitedBy(request: RequestRoute, { slot, value, eventIndex }: Adoptio
   return isItsSubject && eventIndex <= request.endedAt;
 }
 
-/**
- * Whether the user has asked the proposer, since the event `since`, to propose in the slot in which
- * it adopts a value.
- */
+/** Whether the user has asked the proposer, since the event `since`, to propose in the slot in which it adopts a value. */
 function answersProposal(
   { trace, records }: ExplainedRun,
   adoption: Adoption,
@@ -129,10 +126,7 @@ function answersProposal(
   });
 }
 
-/**
- * The election that a fault has caused, for as long as it is news: until its winner has served a
- * request.
- */
+/** The election that a fault has caused, for as long as it is news: until its winner has served a request. */
 function findTakeover(
   source: ExplainedRun,
   recent: readonly SlotEvent[],

@@ -23,16 +23,19 @@ export interface BallotPhase {
   readonly kind: 'prepare' | 'accept';
   readonly ballot: ContestBallot;
   readonly startedAt: number;
-  /** At most one for each acceptor, in the order in which they happened. */
+  /** What each acceptor did about the broadcast, in the order in which they did it. */
   readonly responses: readonly AcceptorResponse[];
-  /** In the order of their lanes. */
+  /** The slot's acceptors, in the order of their lanes. */
   readonly acceptors: readonly Address[];
   readonly majority: number;
 }
 
 export interface AcceptorResponse {
   readonly acceptor: Address;
-  /** An `unreachable` acceptor was down, and one that has forgotten the slot leaves it `ignored`. */
+  /**
+   * What came of the prepare or accept. `unreachable` means that the acceptor was down, and
+   * `ignored` that it did not reply, as for a forgotten slot.
+   */
   readonly result:
     | 'promised'
     | 'accepted'
@@ -43,16 +46,16 @@ export interface AcceptorResponse {
     | 'unreachable';
   /** When the request arrived, or else when it was sent. */
   readonly eventIndex: number;
-  /** Null where the proposer asked its own acceptor by a function call. */
+  /** The prepare or accept. Null where the proposer asked its own acceptor by a function call. */
   readonly request: TracedMessage | null;
   /** The first attempt, if that was lost and `request` is a resend. */
   readonly lostRequest?: TracedMessage | undefined;
   readonly reply?: TracedMessage | undefined;
-  /** A `late` reply arrived when the proposer no longer needed it. */
+  /** What became of the reply. A `late` one arrived when the proposer no longer needed it. */
   readonly replyFate?: 'counted' | 'late' | 'inFlight' | 'lost' | undefined;
   /** The vote that a promise reports. */
   readonly vote?: Vote | null | undefined;
-  /** With a bug, an acceptor may answer that it has accepted, and keep this other value. */
+  /** The other value that an acceptor kept although it answered that it had accepted, which takes a bug. */
   readonly keptValue?: Value | undefined;
   /** The higher ballot that caused a rejection. */
   readonly higherBallot?: Ballot | null | undefined;
@@ -148,7 +151,7 @@ const omitReply = (response: AcceptorResponse): AcceptorResponse => ({
 const isLost = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
   !['received', 'underWay', 'crashed'].includes(getMessageFateAt(message, eventIndex) ?? '');
 
-/** Of a request's resends and duplicates, the one that got furthest first speaks for all. */
+/** One acceptor's response to a prepare or accept. Of its resends and duplicates, the first that got furthest counts. */
 function getResponse(
   source: RunSource,
   slot: number,
@@ -227,7 +230,7 @@ function getReplyFate(
   return fate === 'received' ? 'counted' : 'lost';
 }
 
-/** Reading an old snapshot may replay events, so that is done once for each broadcast. */
+/** The response of a proposer's own acceptor to each broadcast, cached because reading an old snapshot may replay events. */
 const OWN_RESPONSES = new WeakMap<TracedMessage, AcceptorResponse>();
 
 function getOwnResponse(
@@ -260,7 +263,7 @@ function getOwnResponse(
   return response;
 }
 
-/** A promise to a leader covers all slots, also those of which the acceptor has not heard. */
+/** The ballot that an acceptor has promised for a slot. A promise to a leader covers every slot. */
 export function getPromisedBallot(
   { world, protocol }: Snapshot,
   acceptor: Address,
@@ -272,7 +275,10 @@ export function getPromisedBallot(
   return getSlotState(data, slot)?.promised ?? null;
 }
 
-/** With a bug, the reply to an accept may differ from what the acceptor has stored. */
+/**
+ * Corrects a response to an accept by the votes that were really cast. With a bug, an acceptor's
+ * reply may differ from what it has stored.
+ */
 function checkAgainstVotes(
   { snapshot, records }: RunSource,
   slot: number,

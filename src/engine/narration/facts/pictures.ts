@@ -6,10 +6,7 @@ export type PictureName = (typeof PICTURE_NAMES)[number];
 /** The pictures that are drawn on the timeline's lanes. */
 export type TimelinePicture = Exclude<PictureName, 'cluster'>;
 
-/**
- * Parses a picture's name in any letter case. `slots` means `instances`, as it is called with a
- * leader.
- */
+/** Parses a picture's name in any letter case. `slots` means `instances`, as it is called with a leader. */
 export function parsePictureName(text: string): PictureName | null {
   const name = text.toLowerCase();
   if (name === 'slots') return 'instances';
@@ -21,17 +18,11 @@ export interface OpenedRound {
   readonly slot: number;
   /** The round's last event. */
   readonly lastStep: number;
-  /**
-   * Set if the user has chosen a picture since the click, which then draws the round instead of its
-   * arrows.
-   */
+  /** Set if the user has chosen a picture since the click, which then draws the round instead of its arrows. */
   readonly isRedrawn?: true;
 }
 
-/**
- * The round whose arrows are shown: that of a clicked column or, once the user steps on, the
- * latest.
- */
+/** The round whose arrows are shown: that of a clicked column or, once the user steps on, the latest. */
 export type ShownRound = OpenedRound | 'latest';
 
 /** How the user has chosen to see a run. */

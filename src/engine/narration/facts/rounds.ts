@@ -32,10 +32,7 @@ export interface Round {
 export const ofCategory = (messages: Messages, category: MessageCategory): Messages =>
   messages.filter(({ view }) => view.category === category);
 
-/**
- * Whether a message was dropped or lost by the network. One to a crashed or unreachable server is
- * not.
- */
+/** Whether a message was dropped or lost by the network. One to a crashed or unreachable server is not. */
 export const isDropped = ({ fate }: RecentMessage): boolean =>
   fate === 'dropped' || fate === 'lost';
 

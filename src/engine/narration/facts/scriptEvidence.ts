@@ -18,14 +18,14 @@ export interface ScriptPoint {
 }
 
 export interface ScriptEvidence {
-  /** That of the last message that has one, or else the slot that the script names. */
+  /** The slot of the last pointed-at message that has one, or else the slot that the script names. */
   readonly slot: number | null;
-  /** A script may point at a whole round. All of it is strong, but not every label is sure of a place. */
+  /** All messages that the caption points at. Only those in `citations` are sure of a label. */
   readonly messages: readonly TracedMessage[];
   readonly citations: readonly Citation[];
 }
 
-/** Null before the caption's event. */
+/** The slot and the messages that a script's caption points at. Null before the caption's event. */
 export function getScriptEvidence(
   { trace, records, eventIndex }: RunSource,
   { point, at }: ScriptPoint,
@@ -42,7 +42,7 @@ export function getScriptEvidence(
   return { slot, messages, citations: selectCitations(messages, slot) };
 }
 
-/** The rejections that one ballot gets in one slot say the same, so they are one citation. */
+/** Cites rejections, with one citation for all that one ballot gets in one slot. */
 function citeRejections(rejections: readonly TracedMessage[]): readonly Citation[] {
   const getKey = ({ message }: TracedMessage): string => {
     const { ballot, higherBallot } = describeMessage(message);
@@ -54,7 +54,10 @@ function citeRejections(rejections: readonly TracedMessage[]): readonly Citation
   }));
 }
 
-/** In a whole round, the headings and tallies tell all but the rejections, the heartbeats and what the promises have reported. */
+/**
+ * Chooses which of the messages that a script points at get labels. Of a whole round, those are its
+ * rejections and heartbeats, or else a telling promise. The phases' headings show the rest.
+ */
 function selectCitations(
   messages: readonly TracedMessage[],
   slot: number | null,

@@ -44,10 +44,7 @@ export function isAppliedOnce(snapshot: Snapshot, slot: number): boolean {
   return isPassed && broken.length === 0;
 }
 
-/**
- * Whether a value was proposed in a slot. That includes a PMMC replica's proposal that no leader
- * took up.
- */
+/** Whether a value was proposed in a slot. That includes a PMMC replica's proposal that no leader took up. */
 export function wasProposedIn(
   { snapshot, trace }: ExplainedRun,
   slot: number,

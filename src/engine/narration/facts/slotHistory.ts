@@ -62,16 +62,11 @@ export interface CatchUpEntry {
 export interface UnfinishedEntry {
   readonly kind: 'unfinished';
   readonly proposal: ProposalEvent;
-  /**
-   * The event of the fault or decision that overtook the proposal. Infinite while it is running.
-   */
+  /** The event of the fault or decision that overtook the proposal. Infinite while it is running. */
   readonly overtakenAt: number;
   /** The event up to which the entry shows the proposal's progress. */
   lastEvent: number;
-  /**
-   * Whether the proposer has finished the proposal after all. The entry of that decision tells the
-   * rest.
-   */
+  /** Whether the proposer has finished the proposal after all. The entry of that decision tells the rest. */
   hasSucceeded?: boolean;
 }
 
@@ -83,9 +78,7 @@ export interface RefusedEntry {
   readonly slot: number;
   readonly value: Value;
   readonly eventIndex: number;
-  /**
-   * The event from which the refusal is known. For a lost proposal, that is its slot's decision.
-   */
+  /** The event from which the refusal is known. For a lost proposal, that is its slot's decision. */
   readonly refusedAt: number;
 }
 
@@ -101,10 +94,7 @@ export interface SlotHistory {
   readonly changes: readonly StandingChange[];
 }
 
-/**
- * A change in the servers' status or progress. Its `position` is the index of its entry, or lies
- * halfway between two if it has none.
- */
+/** A change in the servers' status or progress. Its `position` is the index of its entry, or lies halfway between two if it has none. */
 export interface StandingChange {
   readonly position: number;
   readonly after: ClusterStanding;
@@ -226,10 +216,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     });
   }
 
-  /**
-   * The server whose ballot led to a decision. It may not be the first to decide, which in PMMC is
-   * a replica that a leader has told.
-   */
+  /** The server whose ballot led to a decision. It may not be the first to decide, which in PMMC is a replica that a leader has told. */
   function findProposer({ server, slot, value, causeId }: DecisionEvent): Address {
     const cause = causeId === null ? undefined : trace.messages[causeId - 1];
     const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
@@ -291,10 +278,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     return fits ? first + latest.indexOf(entry) : -1;
   }
 
-  /**
-   * Whether another server's decision may join a catch-up entry, whose one heading must describe
-   * them all.
-   */
+  /** Whether another server's decision may join a catch-up entry, whose one heading must describe them all. */
   function mayShare(
     entry: CatchUpEntry,
     decision: DecisionEvent,
@@ -321,10 +305,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   }
 
   return {
-    /**
-     * Adds an event to the history. Returns the index of its entry, or a position between two if it
-     * has none.
-     */
+    /** Adds an event to the history. Returns the index of its entry, or a position between two if it has none. */
     add(event: SlotEvent): number {
       if (event.kind === 'decision') {
         const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);

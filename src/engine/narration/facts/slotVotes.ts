@@ -22,10 +22,7 @@ export interface BallotPromise {
   readonly acceptor: Address;
   /** The vote in this slot that the promise reports. */
   readonly vote: Vote | null;
-  /**
-   * What became of the promise. A `counted` one reached the proposer in time, and a `late` one
-   * after phase 1 ended.
-   */
+  /** What became of the promise. A `counted` one reached the proposer in time, and a `late` one after phase 1 ended. */
   readonly fate: 'counted' | 'late' | 'inFlight' | 'dropped';
 }
 
@@ -58,10 +55,7 @@ export interface SlotVotes {
   readonly slot: number;
   readonly acceptors: readonly Address[];
   readonly majority: number;
-  /**
-   * The slot's ballots, ascending. A leader's phase 1 covers every slot, so its ballot is listed in
-   * each.
-   */
+  /** The slot's ballots, ascending. A leader's phase 1 covers every slot, so its ballot is listed in each. */
   readonly ballots: readonly SlotBallot[];
 }
 
@@ -77,10 +71,7 @@ export interface RunPosition {
   snapshotAt?(eventIndex: number): Snapshot | undefined;
 }
 
-/**
- * A promise with the event of its arrival. One that has arrived is `late` until it is found to have
- * been counted.
- */
+/** A promise with the event of its arrival. One that has arrived is `late` until it is found to have been counted. */
 interface Arrival extends BallotPromise {
   readonly arrivedAt: number;
 }

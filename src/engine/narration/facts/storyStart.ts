@@ -25,22 +25,13 @@ import {
 import { getCutOffByPartition } from '../../snapshot/cutOff';
 import { getRequestedAt } from './openRound';
 
-/**
- * The most requests that are searched for the start of the bands, which bounds the work in a long
- * run.
- */
+/** The most requests that are searched for the start of the bands, which bounds the work in a long run. */
 const MAX_REQUESTS = 120;
 const MAX_MESSAGES_PER_REQUEST = 200;
-/**
- * The number of slots that are drawn beside the first election, to show that one phase 1 serves
- * them all.
- */
+/** The number of slots that are drawn beside the first election, to show that one phase 1 serves them all. */
 const SLOTS_WITH_ELECTION = 3;
 
-/**
- * The number of requests that Min needs to move after a recovery: one brings the server's Done to
- * the proposer, and the next moves Min.
- */
+/** The number of requests that Min needs to move after a recovery: one brings the server's Done to the proposer, and the next moves Min. */
 const REQUESTS_FOR_MIN = 2;
 
 /** The number of overlapping requests without a fault after which the first no longer matters. */
@@ -50,10 +41,7 @@ interface StoryStart {
   readonly at: number;
   /** Whether the start lies even earlier, beyond the requests that were searched. */
   readonly isCut: boolean;
-  /**
-   * Whether requests overlap without end and without a fault, so that nothing earlier explains the
-   * latest round.
-   */
+  /** Whether requests overlap without end and without a fault, so that nothing earlier explains the latest round. */
   readonly isStream: boolean;
 }
 
@@ -82,10 +70,7 @@ const isHealthy = (trace: RunTrace, at: number): boolean =>
   getStanding({ trace }, at).servers.every((server) => isPresent(server) && !server.holes) &&
   listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
 
-/**
- * Whether a server has recovered from an outage since the event `since`, and the slots that it
- * missed are still kept.
- */
+/** Whether a server has recovered from an outage since the event `since`, and the slots that it missed are still kept. */
 function awaitsMin({ trace, snapshot }: Position, at: number, since: number): boolean {
   const { min } = getStanding({ trace }, at);
   const { hasLeader } = getProtocol(snapshot.protocol);
@@ -97,10 +82,7 @@ function awaitsMin({ trace, snapshot }: Position, at: number, since: number): bo
   });
 }
 
-/**
- * Whether a request can begin a new picture, because the previous one has left nothing to finish or
- * to show.
- */
+/** Whether a request can begin a new picture, because the previous one has left nothing to finish or to show. */
 function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
   const before = request.eventIndex - 1;
   const { servers } = getStanding({ trace }, before);

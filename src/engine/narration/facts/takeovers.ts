@@ -74,10 +74,7 @@ export function createTakeoverTracker(): TakeoverTracker {
   };
 }
 
-/**
- * The time at which a leader was lost: when it crashed or last reached a majority, whether or not
- * it knew.
- */
+/** The time at which a leader was lost: when it crashed or last reached a majority, whether or not it knew. */
 function getLossTime(
   term: LeaderTerm,
   messages: Messages,
@@ -120,10 +117,7 @@ function lastMajorityContact(
   return Math.max(term.at, latest ?? term.at);
 }
 
-/**
- * The time until which a PMMC leader led. It sends no heartbeats, so that is when too many
- * acceptors followed another ballot.
- */
+/** The time until which a PMMC leader led. It sends no heartbeats, so that is when too many acceptors followed another ballot. */
 function lastFollowed(term: LeaderTerm, during: Messages, acceptors: readonly Address[]): Micros {
   const departed = departures(term, during, term.ballot);
   const left = acceptors.flatMap((one) => departed.get(one) ?? []).sort((a, b) => a - b);

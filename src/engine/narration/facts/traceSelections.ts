@@ -23,10 +23,7 @@ export const concernsSlot = ({ message }: TracedMessage, slot: number | null): b
 export const matchesFilter = (message: TracedMessage, filter: TimelineFilter): boolean =>
   (filter.showsRoutine || !isRoutine(message)) && concernsSlot(message, filter.slot);
 
-/**
- * Creates an indexed view of the items of an append-only list that match, addressed by their rank
- * among those.
- */
+/** Creates an indexed view of the items of an append-only list that match, addressed by their rank among those. */
 export function createSelection<T>(matches: (item: T) => boolean, stepOf: (item: T) => number) {
   const index = createAppendOnlyIndex((item: T) => matches(item) || null);
   return (list: readonly T[]) => {
@@ -43,9 +40,7 @@ export function createSelection<T>(matches: (item: T) => boolean, stepOf: (item:
         const end = countUpTo(step);
         return getItemsAt(list, indexes.slice(Math.max(0, end - count), end));
       },
-      /**
-       * At most `limit` matching items, evenly spread over the ranks from `from` to before `to`.
-       */
+      /** At most `limit` matching items, evenly spread over the ranks from `from` to before `to`. */
       sample(from: number, to: number, limit: number): T[] {
         const count = Math.max(0, Math.min(limit, to - from));
         const rankOf = (i: number) => to - 1 - Math.floor(((count - 1 - i) * (to - from)) / count);
@@ -72,10 +67,7 @@ const createSelections = (filter: TimelineFilter) => ({
 const MAX_CACHED_FILTERS = 4;
 const selectionsByFilter = new Map<string, ReturnType<typeof createSelections>>();
 
-/**
- * The messages and notable events that pass a filter. Each is tested only once, so a step costs the
- * same in a run of any length.
- */
+/** The messages and notable events that pass a filter. Each is tested only once, so a step costs the same in a run of any length. */
 export function select(trace: RunTrace, filter: TimelineFilter) {
   const key = `${filter.slot} ${filter.showsRoutine} ${filter.showsPolls}`;
   const selections = selectionsByFilter.get(key) ?? createSelections(filter);

@@ -31,10 +31,7 @@ export interface Adoption {
   readonly accepts: Messages;
 }
 
-/**
- * Where and by which accepts a slot's value was first chosen. Null if none is, or if that was too
- * long ago.
- */
+/** Where and by which accepts a slot's value was first chosen. Null if none is, or if that was too long ago. */
 export function findChoice({ snapshot, messages }: RecentEvents, slot: number): Choice | null {
   const [chosen] = getSlotFacts(snapshot.facts, slot).chosen;
   if (!chosen) return null;

@@ -31,9 +31,7 @@ export interface ProofView {
   readonly calls: ViolationProof['calls'];
 }
 
-/**
- * Prepares a violation's evidence for display. `majority` is the quorum size in the proof's slot.
- */
+/** Prepares a violation's evidence for display. `majority` is the quorum size in the proof's slot. */
 export function getProofView(
   { proof, step }: Violation,
   trace: RunTrace,

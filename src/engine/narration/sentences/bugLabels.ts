@@ -8,7 +8,7 @@ export function getBugTitles(protocol: Protocol, broken: readonly string[]): rea
   return broken.map((id) => findBug(protocol, id)?.title ?? id);
 }
 
-/** “Decided, so it must be mine”, “Leads with one promise”. */
+/** Lists the titles of these bugs in quotes, such as “Leads with one promise”. */
 export function formatQuotedBugTitles(
   protocol: Protocol,
   broken: readonly string[],

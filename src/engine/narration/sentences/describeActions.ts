@@ -4,7 +4,7 @@ import type { Action } from '../../history/externalEvents';
 import type { LeftBehind } from '../../history/whatIf';
 import { nameMessage } from './faultWords';
 
-/** The sentences on what a what-if could not keep of the user's later actions. */
+/** The sentences that say which of the user's later actions were lost when they changed the past. */
 export function describeLeftBehind({ impossible, later }: LeftBehind): readonly string[] {
   const sentences = impossible.map(({ event, message }) =>
     message

@@ -27,7 +27,7 @@ export function describeBacklog(source: RunSource): PhraseOrString | null {
     : `${name} pauses before its first request, with ${queued}.`;
 }
 
-/** Null unless the latest request has waited in a queue for the answer to the one before it. */
+/** Says that a client got its answer and sends its next request. Null unless that request has waited in a queue. */
 function describeTurn({ trace, records, eventIndex, snapshot }: RunSource): PhraseOrString | null {
   const request = trace.requests[countRequests(trace, eventIndex) - 1];
   if (!request?.call || records.eventAt(request.eventIndex)?.type === 'call') return null;

@@ -60,7 +60,10 @@ function describeHealth(snapshot: Snapshot): string {
   return losesMessages(snapshot) ? `${servers}, but the network loses messages.` : `${servers}.`;
 }
 
-/** @param start the request's first event. A lag that opens later may close before it can be read. */
+/**
+ * Says which servers are behind or cannot catch up, or null. A server that fell behind after the
+ * event `start` is left out, since it may catch up before that can be read.
+ */
 function describeLag(source: RunSource, start: number): string | null {
   const catchUps = listCatchUps(source);
   const [loss] = catchUps.flatMap(({ server }) => describeLostSlot(source.snapshot, server) ?? []);

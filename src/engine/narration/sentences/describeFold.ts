@@ -36,7 +36,7 @@ export function describeFold({ parts }: Milestone, source: RunSource): Statement
   );
 }
 
-/** Empty unless the milestone has nothing but the first of several slots that servers have missed. */
+/** The servers that have missed several slots, with those slots, if the milestone is only about their catching up. */
 function listShortLags(
   parts: readonly MilestonePart[],
   catchUps: readonly CatchUp[],
@@ -50,7 +50,7 @@ function listShortLags(
   return tellsNothingElse ? told.map(({ server, missed }) => ({ server, missing: missed })) : [];
 }
 
-/** @param leader was elected just before the catch-up, without a stop of its own */
+/** The start of a sentence on servers that catch up. It first names `leader`, if that was elected just before without a stop of its own. */
 function describeSubject(servers: readonly Address[], leader: Address | null): string {
   if (leader === null) return formatServers(servers);
   const election = `${formatAddress(leader)} is elected leader`;
@@ -58,7 +58,7 @@ function describeSubject(servers: readonly Address[], leader: Address | null): s
   return isOwnCatchUp ? `${election} and` : `${election}, and ${formatServers(servers)}`;
 }
 
-/** A server has not missed a slot that was proposed after its return, although it may not know that one yet. */
+/** The number of slots that a server has missed, without those that were proposed after its return. */
 function countMissed({ server, missing }: Backlog, catchUps: readonly CatchUp[]): number {
   const own = catchUps.find(
     (one) => one.server === server && one.missed.includes(missing[0] ?? -1),

@@ -3,7 +3,7 @@ import { type Address, formatAddress } from '#simulator/address';
 import type { Snapshot } from '../../scenario/run';
 import { findLostSlot } from '../../snapshot/missingSlots';
 
-/** A server that has lost its disk may learn later decisions, and still apply none of them. Null for any other. */
+/** Says that a server cannot catch up, because the others have garbage-collected a slot that it lacks. Null if it can. */
 export function describeLostSlot(snapshot: Snapshot, server: Address): string | null {
   const slot = findLostSlot(snapshot, server);
   if (slot === null) return null;

@@ -28,21 +28,21 @@ import {
 import { describeSummaryItem } from './narrator';
 import { countWords, toSentence } from './toSentence';
 
-/** A second part is left out if it would make the sentence longer than this. A no-op counts as one word. */
+/** The most words in a caption that tells two events. "A no-op" counts as one word. */
 const MAX_WORDS = 14;
 
-/** A remark on a copied reply, or the reason for a rejection, may make it this long. */
+/** The most words in a caption with a remark on a copied reply, or the reason for a rejection. */
 const MAX_WORDS_WITH_REMARK = 16;
 
 /** A sentence, and the parts of its milestone that it tells. */
 interface Summary {
   readonly text: PhraseOrString;
   readonly told: readonly MilestonePart[];
-  /** It says that the first part's copied reply counts once. */
+  /** Whether the sentence says that a duplicated reply counts once. */
   readonly tellsOfCopy?: boolean;
 }
 
-/** A milestone's caption stays for many events. */
+/** Each milestone's sentence, cached because its caption stays for many events. */
 const SUMMARIES = new WeakMap<Milestone, Summary>();
 
 function summarize(milestone: Milestone): Summary {
@@ -55,7 +55,7 @@ function summarize(milestone: Milestone): Summary {
 export const describeMilestone = (milestone: Milestone, vocabulary: VocabularyName): string =>
   renderPhrase(summarize(milestone).text, vocabulary);
 
-/** The same with its evidence. If a proposer has heard of votes for different values, it compares them instead. */
+/** A milestone's caption with its evidence. If a proposer has heard of votes for different values, the caption compares them. */
 export function explainMilestone(milestone: Milestone, source: RunSource): Statement {
   const first = selectNews(milestone.parts)[0] as MilestonePart;
   const beginsPhase2 = first.kind === 'accept' && !isVainAttempt(first);
@@ -97,7 +97,7 @@ function summarizeParts(all: readonly MilestonePart[]): Summary {
   return { ...summary, text: toSentence(summary.text) };
 }
 
-/** Null if no other part fits. */
+/** A sentence that tells the milestone's main part together with a second one. Null if no other part fits. */
 function addSecondPart(
   first: Wording,
   main: MilestonePart,
@@ -117,7 +117,10 @@ function addSecondPart(
   return null;
 }
 
-/** The main part may take its brief wording to make room. An adoption, or another event, is bigger news. */
+/**
+ * Adds to a sentence that a duplicated reply counts once, shortening the rest if need be. Null if
+ * it does not fit, or would displace an adoption or another event.
+ */
 function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart): Summary | null {
   const { copiedReply, step, slot = -1 } = main;
   if (!copiedReply || !brief) return null;
@@ -130,7 +133,10 @@ function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart)
   return fitting ?? null;
 }
 
-/** A hole is bigger news than the decision that leaves it, and a notable forgetting than a routine phase. */
+/**
+ * The part of a milestone that its caption leads with: the most important, except that a hole
+ * precedes the decision that leaves it, and a notable move of Min a routine phase.
+ */
 export function findMainPart(all: readonly MilestonePart[]): MilestonePart {
   const parts = selectNews(all);
   const first = parts[0] as MilestonePart;

@@ -38,7 +38,7 @@ export function describeOpenedRound(
     : toSentence(choice);
 }
 
-/** For example, "S3 was down". Empty if no server was. */
+/** A clause on the servers that were in a condition, such as "S3 was down". Empty if none was. */
 function describeServers(
   servers: readonly ServerStanding[],
   condition: string,

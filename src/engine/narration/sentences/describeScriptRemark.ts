@@ -1,7 +1,7 @@
 import type { Scenario, ScriptVerb } from '../../scenario/format';
 import type { ScriptFailure } from '../../scenario/scriptRunner';
 
-/** Replaces the raw failure messages of checking steps, which are meant for script authors. */
+/** The reasons shown when a script's check fails, in place of the messages for script authors. */
 const REASONS: Partial<Record<ScriptVerb, string>> = {
   say: 'this caption no longer matches the run',
   expect: 'an expectation does not hold',

@@ -21,8 +21,8 @@ import { toSentence } from './toSentence';
 import { describeViolation } from './violationSummaries';
 
 /**
- * The answer to a slide's "What if …?". It is the sandbox's outcome of what followed the actions.
- * @param hidden the messages that the slide leaves out
+ * The caption that answers a slide's "What if …?": the outcome of what followed the user's actions.
+ * `hidden` matches the messages that the slide leaves out.
  */
 export function describeWhatIfEnd(
   branch: Branch,
@@ -51,7 +51,7 @@ export function describeWhatIfEnd(
   );
 }
 
-/** The outcome explains a race by what the winner's promises reported, which means nothing if they were never drawn. */
+/** Says only which value was chosen, if the slide hides the winner's promises, on which the usual explanation rests. Null otherwise. */
 function describeChoiceWithHiddenPhase1(
   { trace, snapshot }: Branch,
   leftAt: number,

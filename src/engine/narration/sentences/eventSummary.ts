@@ -41,7 +41,7 @@ export interface EventSummary {
 /** A rule that fired at a node, with its facts, or a ready-made phrase. */
 export type EventSummaryItem =
   | { readonly rule: string; readonly node: Address; readonly because: RuleFacts }
-  /** `rule` is the id of a violated property, or `network.` plus a message's fate. */
+  /** A ready-made phrase, whose `rule` is the id of a violated property, or `network.` plus a message's fate. */
   | { readonly rule: string; readonly said: PhraseOrString };
 
 interface Step {
@@ -51,10 +51,10 @@ interface Step {
   readonly after: Snapshot;
 }
 
-/** Keyed by the snapshot after the event, so an entry lives as long as the history caches that snapshot. */
+/** Each event's summary, cached by the snapshot after it for as long as the history keeps that snapshot. */
 const SUMMARIES = new WeakMap<Snapshot, EventSummary>();
 
-/** Undefined if the branch has no such event. */
+/** The summary of an event of the branch. Undefined if it has no such event. */
 export function getEventSummary(
   records: BranchRecords,
   eventIndex: number,
@@ -107,7 +107,7 @@ function headlineOf(
   return toHeadline(first ?? { rule: 'environment', said: describeEnvironment(step) }, step);
 }
 
-/** An item that stands alone has to name its instance. */
+/** Makes an item the headline of its event, with its instance if it has to name that. */
 export function toHeadline(
   headline: EventSummaryItem,
   step: Step,
@@ -125,7 +125,7 @@ export function describeEnvironment({ event, outcome, before, after }: Step): Ph
   });
 }
 
-/** A single instance needs no label. */
+/** Whether a headline must be preceded by its instance: it names none, and the run has several. */
 function needsInstanceLabel({ rule }: EventSummaryItem, { after }: Step): boolean {
   const { events } = getPresenter(after.protocol);
   return after.facts.instances.size > 1 && (events.omitsSlot?.(rule) ?? false);
@@ -193,7 +193,7 @@ const toSummaryItem = (violation: Violation, { protocol }: Snapshot): EventSumma
   said: describeViolation(violation, protocol),
 });
 
-/** A later ballot that carries the already chosen value does not count. */
+/** Says which value this event made chosen, or null. A later ballot with the already chosen value does not count. */
 function chosenBy({ event, outcome, before, after }: Step): PhraseOrString | null {
   if (outcome.node === null || isClerk(outcome.node)) return null;
   const step = { event, outcome, before: before.world, after: after.world };

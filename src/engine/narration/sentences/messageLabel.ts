@@ -17,18 +17,18 @@ export type MessageLabelLine = readonly MessageLabelPart[];
 export interface MessageLabelOptions {
   readonly terms: ProtocolLabels;
   formatValue(value: Value): ValueBadge;
-  /** "slot 2" or "slots 2–4"; null where the diagram makes the slot evident. */
+  /** Names a range of slots, as "slot 2" or "slots 2–4". Returns null where the diagram makes the slot evident. */
   formatSlots(first: number, last: number): string | null;
-  /** Says so if a promise reports nothing. */
+  /** Whether a promise without votes says "nothing accepted". */
   readonly isVerbose: boolean;
   /** Adds the Done, or the last decided slot, that rides along on a message about something else. */
   readonly showsPiggyback: boolean;
   readonly showsRequestIds: boolean;
-  /** A promise's votes and decisions in these slots are left out, unless it has no other votes. */
+  /** The slots whose votes and decisions a promise's label leaves out, unless it has no other votes. */
   readonly hiddenSlots?: readonly number[];
 }
 
-/** Further values of one message are only counted. */
+/** The most values that a message's label lists. Further ones are only counted. */
 const MAX_VALUES = 2;
 
 const term = (text: string): MessageLabelPart => ({ text, kind: 'term' });
@@ -50,7 +50,10 @@ export function getMessageLabel(
   return lines.filter((line) => line.length > 0);
 }
 
-/** Beside a slot's decision, its vote would suggest that one reported vote is enough to decide. */
+/**
+ * The votes that a promise reports, without those in slots that it reports as decided. Side by
+ * side, one vote would seem enough to decide.
+ */
 export const listUndecidedVotes = ({
   reports,
   reportedDecisions,

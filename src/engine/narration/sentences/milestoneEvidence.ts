@@ -22,7 +22,7 @@ import { getAdoptedBallot } from '../facts/valueRoute';
 import { isSameReply } from '../stops/copiedReplies';
 import type { MilestonePart } from '../stops/milestoneParts';
 
-/** Bounds the search for the promise that reported a vote. */
+/** The most messages that are searched for the promise that reported a vote. */
 const MAX_PHASE_MESSAGES = 200;
 
 export function getPartEvidence(
@@ -48,7 +48,7 @@ export function getPartEvidence(
   };
 }
 
-/** The copied reply is cited instead of the like one that has completed the majority. */
+/** Changes a caption's evidence to cite a duplicated reply, instead of the reply that completed the majority. */
 export function citeCopiedReply(
   evidence: Evidence,
   { step, copiedReply }: MilestonePart,
@@ -59,7 +59,7 @@ export function citeCopiedReply(
   return { ...evidence, citations };
 }
 
-/** Min may move twice at one instant, and the caption tells the move that took it furthest. */
+/** The evidence for a caption on Min: the message that moved it. Of two moves at one instant, it takes the further. */
 function getMinEvidence(parts: readonly MilestonePart[]): Evidence {
   const moves = parts.filter(({ kind }) => kind === 'min');
   const { min, isNotable } = findForgetting(moves.map(({ step }) => step));
@@ -155,7 +155,7 @@ function citeReceivedRejections(
   return citeCopies([last, ...earlier]);
 }
 
-/** A rejection comes with what it rejects. A leader may also see a higher ballot in any other message. */
+/** Cites a rejection together with the message that it rejects, or else the message in which a server saw a higher ballot. */
 function citeRejection({ step: { outcome } }: MilestonePart): readonly Citation[] {
   const arrived = outcome.ended?.wire;
   const rejection = outcome.posted.find(

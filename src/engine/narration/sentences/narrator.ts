@@ -17,14 +17,14 @@ export interface EventNarration {
 }
 
 export interface NarrationDetail {
-  /** As in {@link EventSummaryItem}. */
+  /** The id of the rule that fired or the property that was violated, or `network.` plus a message's fate. */
   readonly rule: string;
   readonly text: string;
   /** Whether this detail is the one that the headline tells. */
   readonly isHeadline: boolean;
 }
 
-/** Uses the vocabulary of the papers. */
+/** The sentences that describe one event, in the vocabulary of the papers. */
 export function narrateEvent(
   event: ClusterEvent,
   outcome: ClusterOutcome,
@@ -34,7 +34,7 @@ export function narrateEvent(
   return narrateSummary(summarizeEvent(event, outcome, before, after), 'papers');
 }
 
-/** Cached because the event list rerenders its rows on every event. */
+/** Each event's sentences in each vocabulary, cached because the event list rerenders on every event. */
 const NARRATION_CACHE: Readonly<Record<VocabularyName, WeakMap<EventSummary, EventNarration>>> = {
   papers: new WeakMap(),
   dslabs: new WeakMap(),

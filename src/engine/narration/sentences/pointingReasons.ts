@@ -9,7 +9,10 @@ import { narrateSummary } from './narrator';
 
 // What pointing at a part of the timeline says. The sentences are those of the rules that fired.
 
-/** @param prefersAnswer tells what an acceptor has answered, even if the event did something more notable */
+/**
+ * The sentence for an event of the branch. With `prefersAnswer`, it tells what an acceptor
+ * answered, even if the event did something more notable.
+ */
 function narrateAt(
   records: BranchRecords,
   eventIndex: number,
@@ -29,7 +32,7 @@ function narrateAt(
   return narrateSummary(told, vocabulary).headline;
 }
 
-/** Why a server acted as it did in an event. An acceptor's answer comes first, since a mark stands for that. */
+/** The sentence on why a server acted as it did in an event, preferring what its acceptor answered. */
 export function explainEvent(
   records: BranchRecords,
   eventIndex: number,

@@ -26,9 +26,7 @@ export type News =
   | `catchUp ${number}`
   | 'min';
 
-/**
- * The kind of news in a milestone's part, between a fault and its outcome. Null if it is routine.
- */
+/** The kind of news in a milestone's part, between a fault and its outcome. Null if it is routine. */
 export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step } = part;
   const node = step.outcome.node ?? 0;

@@ -21,9 +21,7 @@ interface Arrival {
   readonly eventIndex: number;
 }
 
-/**
- * For each kind of milestone that needs a majority, the category of the replies that are counted.
- */
+/** For each kind of milestone that needs a majority, the category of the replies that are counted. */
 const COUNTED_REPLIES: Partial<Record<MilestoneKind, string>> = {
   accept: 'promise',
   elected: 'promise',

@@ -5,15 +5,9 @@ import { hasBusyClient } from '../../history/visibleChanges';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 const PHASES: readonly MilestoneKind[] = ['prepare', 'accept', 'chosen', 'decided'];
-/**
- * The milestones of a client's answer. An experiment omits them, since its last caption gives the
- * answers.
- */
+/** The milestones of a client's answer. An experiment omits them, since its last caption gives the answers. */
 const ANSWERS: readonly MilestoneKind[] = ['reply', 'answered'];
-/**
- * The milestones that say nothing on which value a slot gets: a client's retry, who learns the
- * value, and garbage collection.
- */
+/** The milestones that say nothing on which value a slot gets: a client's retry, who learns the value, and garbage collection. */
 const SIDE_EFFECTS: readonly MilestoneKind[] = ['request', 'decided', 'min'];
 
 /**

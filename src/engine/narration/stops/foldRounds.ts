@@ -18,10 +18,7 @@ interface OpenFold {
   lags: readonly Backlog[];
   /** The time at which a server last learned one of the missed slots. */
   advancedAt: Micros;
-  /**
-   * An election during the catch-up. It is told at the end, since a stop would interrupt the
-   * catch-up.
-   */
+  /** An election during the catch-up. It is told at the end, since a stop would interrupt the catch-up. */
   election: MilestonePart | undefined;
 }
 
@@ -31,13 +28,9 @@ interface FoldedCatchUp {
   readonly isCatchingUp: boolean;
 }
 
-/**
- * The time without progress after which a catch-up counts as over, so that it hides nothing later.
- */
+/** The time without progress after which a catch-up counts as over, so that it hides nothing later. */
 const MAX_STALL = msToMicros(1000);
-/**
- * The most events in one stop's catch-up, which bounds what a press of Next phase has to simulate.
- */
+/** The most events in one stop's catch-up, which bounds what a press of Next phase has to simulate. */
 const MAX_CATCH_UP_EVENTS = 6000;
 const INTERRUPTIONS: readonly MilestoneKind[] = ['action', 'violation', 'caption'];
 
@@ -50,15 +43,9 @@ export function createCatchUpFolder(): (
   parts: Parts,
 ) => FoldedCatchUp {
   let current: OpenFold | null = null;
-  /**
-   * Whether the scan has passed an action or the run's start. Until then, it may have begun in the
-   * middle of a catch-up.
-   */
+  /** Whether the scan has passed an action or the run's start. Until then, it may have begun in the middle of a catch-up. */
   let hasSeenStart = false;
-  /**
-   * Whether the last catch-up stalled. Further attempts then begin none, or the run would never
-   * rest.
-   */
+  /** Whether the last catch-up stalled. Further attempts then begin none, or the run would never rest. */
   let hasStalled = false;
 
   function advance(fold: OpenFold, group: readonly BranchStep[]): void {
@@ -109,10 +96,7 @@ export function createCatchUpFolder(): (
   };
 }
 
-/**
- * The last election among these parts whose winner leads afterwards. In PMMC, a candidate may be
- * preempted as it is elected.
- */
+/** The last election among these parts whose winner leads afterwards. In PMMC, a candidate may be preempted as it is elected. */
 const findElection = (parts: Parts): MilestonePart | undefined =>
   parts.findLast(
     ({ kind, step: { after, outcome } }) =>
@@ -131,10 +115,7 @@ const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
   outcome.node === server &&
   outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'decide');
 
-/**
- * The servers that have missed many slots, with those slots, if the part's own server is among
- * them. They all share its stop.
- */
+/** The servers that have missed many slots, with those slots, if the part's own server is among them. They all share its stop. */
 function listLongLags({ backlogs = [], step }: MilestonePart): readonly Backlog[] {
   const long = backlogs.filter(({ missing }) => isLongCatchUp(missing.length));
   return long.some(({ server }) => server === step.outcome.node) ? long : [];

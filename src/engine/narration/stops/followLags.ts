@@ -29,10 +29,7 @@ export interface StepLags {
   listBacklogs(): readonly Backlog[];
 }
 
-/**
- * How many earlier messages and slot events are read. Only a recent one can still leave a server
- * behind.
- */
+/** How many earlier messages and slot events are read. Only a recent one can still leave a server behind. */
 const MAX_EARLIER = 200;
 
 /**

@@ -24,9 +24,7 @@ import { getLeaders } from '../../snapshot/requestOutlook';
 import type { CopiedReply } from './copiedReplies';
 import type { Backlog, StepLags } from './followLags';
 
-/**
- * The kinds of event that get a caption, most important first. A long caption omits the later ones.
- */
+/** The kinds of event that get a caption, most important first. A long caption omits the later ones. */
 export const MILESTONE_KINDS = [
   'violation', // A safety property fails.
   'action', // The user or a script does something, such as a request or a crash.
@@ -86,18 +84,13 @@ export function findParts(step: BranchStep, lags: StepLags): readonly MilestoneP
   );
 }
 
-/**
- * Whether the step comes before the last caption of an experiment that stops only at its captions.
- */
+/** Whether the step comes before the last caption of an experiment that stops only at its captions. */
 export function leadsToOnlyStop({ experiment, before }: BranchStep): boolean {
   if (!experiment?.stopsOnlyAtCaptions || experiment.conclusion === undefined) return false;
   return before.cue.saying !== experiment.conclusion;
 }
 
-/**
- * Whether a step gets no stop because an experiment's next caption follows before any message
- * moves, and would say the same.
- */
+/** Whether a step gets no stop because an experiment's next caption follows before any message moves, and would say the same. */
 function isLeftToScript(step: BranchStep): boolean {
   const { cue, world } = step.after;
   if (showsNewCaption(step) || !step.experiment?.stepsBeforeCaption.has(cue.step)) return false;

@@ -6,10 +6,7 @@ import { findLastAction } from '../facts/busyRunQueries';
 import { getRequestedAt } from '../facts/openRound';
 import { type BusyState, findBusyStop, isPhaseStop, passStop, ROUTINE_STATE } from './busyStops';
 
-/**
- * The most events that one press of Previous reads again. That covers a recovery from a fault, and
- * the requests after it.
- */
+/** The most events that one press of Previous reads again. That covers a recovery from a fault, and the requests after it. */
 const MAX_EARLIER_EVENTS = 500;
 
 export interface BusyPlace {

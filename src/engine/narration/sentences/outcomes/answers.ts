@@ -110,7 +110,7 @@ export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
     : null;
 }
 
-/** What a slot holds is the result of a value that was proposed directly at a server. */
+/** Says what is chosen in the slot of a value that was proposed directly at a server. */
 export function describeProposalResult(scope: OutcomeScope): Sentence {
   const { request, snapshot } = scope;
   if (!request || request.attempts.length > 0) return null;

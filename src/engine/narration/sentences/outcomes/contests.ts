@@ -25,7 +25,7 @@ function findRivalry(scope: OutcomeScope): Contest | null {
   return isSettled && contest.lastEvent >= scope.since ? contest : null;
 }
 
-/** A value has lost although it looks chosen, because its votes in all ballots add up to a majority. */
+/** Explains why a value lost although a majority accepted it: its votes were in different ballots. */
 export function describeScatteredVotes(scope: OutcomeScope): Sentence {
   const { facts, world } = scope.snapshot;
   const contest = findRivalry(scope);
@@ -62,7 +62,7 @@ export function describeWinner(scope: OutcomeScope): Sentence {
   );
 }
 
-/** A proposer that receives the decision during phase 1 has no need to go on. */
+/** Says that the losing proposer learned the decision during phase 1, and so gave up its value. */
 function describeAbandonedValue(scope: OutcomeScope, contest: Contest, loser: Value): Sentence {
   const ballot = contest.ballots.findLast(({ ownValue }) => ownValue === loser);
   const decision = ballot?.abandonedAt ? getCause(scope, ballot.abandonedAt) : undefined;

@@ -91,7 +91,7 @@ export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
   );
 }
 
-/** A single fault that took no vote away. */
+/** Explains why a single fault did no harm, when it took no vote away. */
 export function describeMissedFault(scope: OutcomeScope): Sentence {
   const { actions, request, snapshot } = scope;
   if (!request?.choice || !Number.isFinite(request.endedAt)) return null;
@@ -161,7 +161,7 @@ const isInPhase1 = ({ message }: Action): boolean =>
 
 const listMessages = ({ requests, replies }: Phase): Messages => [...requests, ...replies];
 
-/** A delayed message is not lost. Either its phase has waited for it, or the other replies were enough. */
+/** Says whether a value was decided with or without a delayed message, if delays were the only faults. */
 export function describeDelay({ request, actions }: OutcomeScope): Sentence {
   const hasOnlyDelays = actions.every(({ event }) =>
     ['hold', 'delay', 'release'].includes(event.type),

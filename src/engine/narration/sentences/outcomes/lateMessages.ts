@@ -29,14 +29,17 @@ const listServerNames = (messages: readonly TracedMessage[]): string =>
 
 const getSlot = ({ message }: TracedMessage): number | undefined => getMessageSlots(message)?.[0];
 
-/** It cites the late message and the reply to it. */
+/** The evidence for a sentence on a late message: that message, and the reply to it. */
 const getArrivalEvidence = (late: TracedMessage, reply?: TracedMessage): Evidence => ({
   server: isClerk(late.to) ? null : late.to,
   slot: getSlot(late) ?? null,
   citations: [...citeMessage(late, 'ballot'), ...citeMessage(reply)],
 });
 
-/** The last released message that passes the test, with those of the same ballot and slot. With a bug, they may count. */
+/**
+ * The last released message that passes the test, with those of the same ballot and slot. Empty
+ * under a bug, when late messages may count.
+ */
 function listLate(
   scope: OutcomeScope,
   isLate: (scope: OutcomeScope, one: TracedMessage) => boolean,

@@ -8,7 +8,7 @@ import type { Statement } from '../../facts/evidence';
 import type { OutcomeScope, Takeover } from '../../facts/outcomeScope';
 import { formatSlots } from '../factWords';
 
-/** A whole sentence without its capital and full stop, or null if it does not apply. */
+/** A sentence of an outcome with its evidence, without its capital and full stop. Null if it does not apply. */
 export type Sentence = Statement | null;
 
 export const nameSlots = (

@@ -42,7 +42,7 @@ export function describeReadiness({ snapshot, actions }: OutcomeScope): Statemen
   return cite(`${formatServers(connected)} can still reach a majority`, { server: crashed });
 }
 
-/** A server in a minority has begun to try since the requests ended. That is often the run's last stop. */
+/** Says that a server in a minority has begun a round or an election since the requests ended. */
 export function describeVainAttempt(scope: OutcomeScope): Sentence {
   const { snapshot, trace, since, eventIndex, requests } = scope;
   const { world } = snapshot;
@@ -76,7 +76,7 @@ const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[]
     ? clerks.filter(({ state }) => state && !state.context.operation).map(({ address }) => address)
     : [];
 
-/** Tries a request at each idle client, without recording it. Null if one would be answered, or if none is idle. */
+/** Says that no request would be answered, after simulating one at each idle client. Null if one would be, or if no client is idle. */
 export function describeStall({ run, snapshot, request }: OutcomeScope): Sentence {
   const { world } = snapshot;
   // Crashes alone never stall a majority.

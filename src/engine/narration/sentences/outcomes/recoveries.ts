@@ -78,7 +78,7 @@ export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentenc
 export const describeLaterLeader = (scope: OutcomeScope): Sentence =>
   scope.takeover?.leader === findConnectedLeader(scope.snapshot) ? null : describeNewLeader(scope);
 
-/** An election that no action has caused, as after lost heartbeats, is no takeover. It is still news if it came last, or left two leaders. */
+/** Says who won an election that no action caused, as after lost heartbeats, if it came last or left two leaders. */
 export function describeLatestElection(scope: OutcomeScope): Sentence {
   const { takeover, events, requests, snapshot, trace } = scope;
   const election = events.findLast(({ kind }) => kind === 'lead');
@@ -124,8 +124,8 @@ export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
 }
 
 /**
- * A catch-up that the user has brought a server back for includes the elections and adoptions on the way.
- * If it is about one slot that a request has competed for, that request says more.
+ * Describes the catch-up of a server that the user has brought back. Null if that is about one slot
+ * that a request has just competed for, which says more.
  */
 export function describeReturn(scope: OutcomeScope): Sentence {
   const { actions, decisions } = scope;
@@ -207,7 +207,10 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
   return cite(phrase`${subject} caught up on ${slots}${how ? phrase`: ${how}` : ''}`, evidence);
 }
 
-/** " from S2" for decisions, " from S2’s promises" for votes, or nothing without a single source. */
+/**
+ * Names where a server learned what it missed: " from S2" for decisions, " from S2’s promises" for
+ * votes, or nothing without a single source.
+ */
 function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]): string {
   if (server === null) return '';
   const name = formatAddress(server);
@@ -263,7 +266,7 @@ function hasProposedNoOps(
 const hasVoted = ({ facts }: Snapshot, server: Address, slot: number): boolean =>
   getSlotFacts(facts, slot).ballots.some(({ acceptors }) => acceptors.includes(server));
 
-/** Every server's Min has passed the missed slots, and did not do so without this server. */
+/** Whether every server has forgotten the slots of this catch-up, and had kept them until it ended. */
 export function canBeForgotten(scope: OutcomeScope, { missed, until }: CatchUp): boolean {
   const last = missed.at(-1) as number;
   const wasKept = getStanding(scope, (until as number) - 1).min <= last;

@@ -60,7 +60,7 @@ export function describeAdoption(scope: OutcomeScope): Sentence {
   );
 }
 
-/** A slot that was decided before any later one has never been a hole, unless a new leader found it empty. */
+/** Whether a slot was a hole, with a later one decided before it. With a leader, any later decision up to now counts. */
 function wasHole(scope: OutcomeScope, { slot, after }: DecisionEvent): boolean {
   const { hasLeader } = getProtocol(scope.snapshot.protocol);
   const { servers } = hasLeader ? getStanding(scope, scope.eventIndex) : after;
@@ -70,7 +70,7 @@ function wasHole(scope: OutcomeScope, { slot, after }: DecisionEvent): boolean {
 const getChosenAt = ({ facts }: Snapshot, slot: number): number =>
   getSlotFacts(facts, slot).chosen[0]?.at ?? Infinity;
 
-/** It cites the accept whose vote let the server decide. */
+/** The evidence that a hole was filled: the accept whose vote let the server decide. */
 function getFillingEvidence(
   scope: OutcomeScope,
   { server, slot, eventIndex }: DecisionEvent,
@@ -124,10 +124,10 @@ function isDuplicate({ facts }: Snapshot, { slot, value }: DecisionEvent): boole
   return firstSlot >= 0 && firstSlot < slot;
 }
 
-/** A request loses at most one slot to each other client. */
+/** How many of the latest decisions are searched for a slot that a request has lost to another. */
 const MAX_LOST_SLOTS = 8;
 
-/** Slots that are lost in a catch-up or a takeover are part of that. */
+/** Says that a value lost its slot to another, and was decided in a later one. Null in a takeover, which has its own sentence. */
 export function describeDisplacement(scope: OutcomeScope): Sentence {
   const { snapshot, decisions, takeover } = scope;
   if (takeover) return null;
@@ -218,7 +218,7 @@ export function describeUnknownChoice(scope: OutcomeScope): Sentence {
   );
 }
 
-/** A reconfiguration changes nothing at once, so its outcome says when it will. */
+/** Says that a reconfiguration is decided, and from which slot on it takes effect. */
 export function describeReconfiguration(scope: OutcomeScope): Sentence {
   const { snapshot, decisions, run } = scope;
   const decision = decisions.findLast(({ value }) => decodeReconfiguration(value));
@@ -241,7 +241,7 @@ export function describeReconfiguration(scope: OutcomeScope): Sentence {
   );
 }
 
-/** More do not fit in a sentence. */
+/** The most values whose order in the log fits in a sentence. */
 const MAX_ORDERED_VALUES = 4;
 
 export function describeLogOrder(scope: OutcomeScope): Sentence {

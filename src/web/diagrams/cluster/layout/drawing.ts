@@ -31,9 +31,7 @@ export interface Arrow {
   /** The sender's and the receiver's boxes. */
   readonly ends: readonly [CenteredBox, CenteredBox];
   readonly preferredSide: number;
-  /**
-   * Whether the arrow ends at a partition's line, because the partition has stopped its message.
-   */
+  /** Whether the arrow ends at a partition's line, because the partition has stopped its message. */
   readonly isBlocked: boolean;
   readonly path: Path;
   readonly pill?: Pill;

@@ -132,10 +132,7 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
   return null;
 }
 
-/**
- * Finds the best form and place for a message's label that covers no node, text or arrowhead. Null
- * if each costs `maxCost` or more.
- */
+/** Finds the best form and place for a message's label that covers no node, text or arrowhead. Null if each costs `maxCost` or more. */
 export function findPill(
   arrow: Arrow,
   drawing: Drawing,

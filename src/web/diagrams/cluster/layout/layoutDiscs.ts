@@ -28,35 +28,23 @@ import { LINE_HEIGHT } from './textLayout';
 const DIAMETERS = [5.8, 5.2, 4.6, 4, 3.5];
 const SMALLEST_DIAMETER = 3;
 const LINK_LENGTH = { comfortable: 5, least: 1.6 };
-/**
- * The width of the text at a server's disc. A full line fits "accepted 1.S1 a=x", and a short one
- * "promised 1.S1".
- */
+/** The width of the text at a server's disc. A full line fits "accepted 1.S1 a=x", and a short one "promised 1.S1". */
 const LINE_WIDTH = { full: 10.5, short: 7.2 };
 /** The gap between a disc and its text. The wide one clears the shape around a majority. */
 const LINE_GAP = { wide: 0.7, narrow: 0.45 };
-/**
- * How far the text of a disc at the ring's side moves outwards in a narrow picture, to clear the
- * arrows to its neighbours.
- */
+/** How far the text of a disc at the ring's side moves outwards in a narrow picture, to clear the arrows to its neighbours. */
 const SIDE_SHIFT = 2.7;
 const EDGE_GAP = 0.4;
 /** The share of the height that stays free under the ring, to balance the title above it. */
 const FOOT_SHARE = 0.09;
 /** How much wider than high the ring may be, and the reverse. */
 const MAX_STRETCH = { width: 1.7, height: 1.1 };
-/**
- * How far the second and fifth of five discs are lowered, as a share of the ring's height, to make
- * room for a partition's line.
- */
+/** How far the second and fifth of five discs are lowered, as a share of the ring's height, to make room for a partition's line. */
 const SHOULDER_DROP = 0.04;
 /** The least width of a picture in which the servers' texts stand beside their discs. */
 const WIDE_PICTURE = 43;
 
-/**
- * Places the servers as a ring of discs. It shrinks the discs, and then the text, only until the
- * links between them are long enough.
- */
+/** Places the servers as a ring of discs. It shrinks the discs, and then the text, only until the links between them are long enough. */
 export function layoutDiscs(size: Size, counts: NodeCounts, maxZoom = 1): NodeLayout {
   for (const diameter of DIAMETERS) {
     const layout = arrange(size, counts, diameter, maxZoom);

@@ -32,10 +32,7 @@ interface Spacing {
   readonly rowGap: number;
 }
 
-/**
- * The sizes and gaps to try, roomiest first. The first fits any card's text, and a label on a
- * straight arrow.
- */
+/** The sizes and gaps to try, roomiest first. The first fits any card's text, and a label on a straight arrow. */
 const SPACINGS: readonly [Spacing, ...Spacing[]] = [
   { plain: 11.4, boxed: 15.9, columnGap: 10, rowCardWidth: 11.4, rowLines: [9], rowGap: 5 },
   { plain: 11.4, boxed: 14.4, columnGap: 7, rowCardWidth: 7, rowLines: [9, 5, 4, 3.5], rowGap: 4 },

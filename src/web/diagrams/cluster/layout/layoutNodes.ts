@@ -32,10 +32,7 @@ const MAX_COVERAGE = 0.41;
 const ZOOMED_COVERAGE = 0.27;
 /** The width that stays free beside two cards, for the label of a message between them. */
 const LABEL_ROOM = 13.5;
-/**
- * The least width of a slide's picture, counted in cards. It limits the zoom, so that further
- * height goes to the arrows.
- */
+/** The least width of a slide's picture, counted in cards. It limits the zoom, so that further height goes to the arrows. */
 const MIN_CARDS_ACROSS = 3.5;
 const CARD_WIDTH = 13.4;
 /** The width of a card that has room to say whether it counts promises or votes. */
@@ -69,10 +66,7 @@ const SANDBOX_PADDINGS = [
   { padding: 1, spareHeight: 4 },
   { padding: 0.5, spareHeight: Number.NEGATIVE_INFINITY },
 ];
-/**
- * The greatest share of the sandbox's picture that more than three cards may cover. Their messages
- * need the rest.
- */
+/** The greatest share of the sandbox's picture that more than three cards may cover. Their messages need the rest. */
 const MAX_SANDBOX_COVERAGE = 0.21;
 /** The least gap between two of the sandbox's cards side by side, for a short label. */
 const MIN_SANDBOX_GAP = 7;
@@ -105,10 +99,7 @@ function addTitle({ zoom, bounds, servers, lines, clients, groups }: NodeLayout)
   };
 }
 
-/**
- * Gives the cards the first of the paddings that leaves room for messages, without changing their
- * rows or the size of the text.
- */
+/** Gives the cards the first of the paddings that leaves room for messages, without changing their rows or the size of the text. */
 function addPadding(
   size: Size,
   counts: NodeCounts,
@@ -131,9 +122,7 @@ function addPadding(
   return padded.find(leavesRoom) ?? tight;
 }
 
-/**
- * Places the sandbox's servers on a ring: as cards if they fit at full size, otherwise as discs.
- */
+/** Places the sandbox's servers on a ring: as cards if they fit at full size, otherwise as discs. */
 function layoutSandboxRing(size: Size, counts: NodeCounts): NodeLayout {
   const growth = Math.min(size.width / SANDBOX_SIZE.width, size.height / SANDBOX_SIZE.height);
   const zoom = clamp(growth, 1, MAX_ZOOM);

@@ -83,10 +83,7 @@ interface PlacedNodes
   readonly drawing: Drawing;
 }
 
-/**
- * Places the servers and clients with their texts, the majorities' shapes and the partition's line.
- * No message moves these.
- */
+/** Places the servers and clients with their texts, the majorities' shapes and the partition's line. No message moves these. */
 function placeNodes(model: ClusterModel, layout: NodeLayout, options: ClusterOptions): PlacedNodes {
   const servers = layout.servers.map((box, i) => trimCard(box, model.servers[i] as ServerModel));
   const clients = placeClients(model, layout);

@@ -75,10 +75,7 @@ export function placeClientsInRow(count: number, width: number, y: number): read
   }));
 }
 
-/**
- * Places cards on a ring that is stretched to touch all four sides of the area. The first is at the
- * top, but two stand side by side.
- */
+/** Places cards on a ring that is stretched to touch all four sides of the area. The first is at the top, but two stand side by side. */
 export function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
   const { width, height } = card;
   const start = count === 2 ? Math.PI : -Math.PI / 2;

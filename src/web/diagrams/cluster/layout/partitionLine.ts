@@ -93,10 +93,7 @@ const getCorners = (side: readonly number[], { servers, lines = [] }: NodeLayout
 const getPicture = ({ bounds }: NodeLayout): Path =>
   getConvexHull([{ x: bounds.width / 2, y: bounds.height / 2, ...bounds }]);
 
-/**
- * The polygon around a partition's smaller side, bounded by a line with one bend. Null if no such
- * line passes between the sides.
- */
+/** The polygon around a partition's smaller side, bounded by a line with one bend. Null if no such line passes between the sides. */
 function findBentGround(
   [smaller, larger]: Sides<number>,
   clients: Sides<Point>,
@@ -276,10 +273,7 @@ function clip(polygon: Path, { normal, limit }: HalfPlane): Path {
   });
 }
 
-/**
- * The polygon around a partition's smaller side, bounded by a horizontal line with a step in the
- * middle. It suits a narrow ring.
- */
+/** The polygon around a partition's smaller side, bounded by a horizontal line with a step in the middle. It suits a narrow ring. */
 function findSteppedGround(
   [smaller]: Sides<number>,
   { bounds, servers, lines = [] }: NodeLayout,

@@ -72,9 +72,7 @@ export function placeLinks(model: ClusterModel, drawing: Drawing): readonly Plac
   });
 }
 
-/**
- * The lines from each waiting client to the server that it has asked, where nothing is in the way.
- */
+/** The lines from each waiting client to the server that it has asked, where nothing is in the way. */
 export function placeClientLinks({ clients }: ClusterModel, drawing: Drawing): readonly Path[] {
   const { boxes } = drawing;
   return clients.flatMap(({ id, server }) => {

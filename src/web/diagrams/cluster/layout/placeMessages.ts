@@ -18,15 +18,9 @@ export interface PlacedMessage
   extends Omit<Arrow, 'pill'>,
     Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines' | 'isPlain'> {}
 
-/**
- * The size of the square to click on a message without a label. It shrinks to keep off the centre
- * of another such square.
- */
+/** The size of the square to click on a message without a label. It shrinks to keep off the centre of another such square. */
 const HANDLE = { usual: 1.8, least: 0.8, clearance: 0.15 };
-/**
- * Closely spaced positions along an arrow, for a dot or click target that the usual ones would
- * hide.
- */
+/** Closely spaced positions along an arrow, for a dot or click target that the usual ones would hide. */
 const ALL_POSITIONS = range(0.06, 0.95, 0.02);
 const DOT_CLEARANCE = 0.4;
 const MAX_MESSAGES_ALL_LABELLED = 4;
@@ -101,19 +95,14 @@ const listCopies = ({ message: cited }: Arrow, members: readonly Arrow[]): reado
       !message.isCited && message.from === cited.from && message.state === cited.state,
   );
 
-/**
- * The highest cost at which a group of messages that the caption does not cite still gets a label.
- * The first group has rank 0.
- */
+/** The highest cost at which a group of messages that the caption does not cite still gets a label. The first group has rank 0. */
 function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Drawing): number {
   if (!options.insistsOnPills) return rank === 0 ? MAX_COST.context : MAX_COST.optional;
   const isContext = members.every(({ message }) => message.isFaint);
   return isContext ? MAX_COST.context : MAX_COST.needed;
 }
 
-/**
- * Labels the one arrow of a group on which that costs least, unless each costs `maxCost` or more.
- */
+/** Labels the one arrow of a group on which that costs least, unless each costs `maxCost` or more. */
 function labelOneOf(
   members: readonly Arrow[],
   drawing: Drawing,
@@ -140,10 +129,7 @@ function labelOneOf(
   return drawing;
 }
 
-/**
- * The messages as they are drawn. One without a label gets a square to click, where its arrow is
- * least crowded.
- */
+/** The messages as they are drawn. One without a label gets a square to click, where its arrow is least crowded. */
 export function placeMessages(drawing: Drawing): PlacedMessage[] {
   const covers = [...drawing.nodes, ...drawing.labels];
   const handles: CenteredBox[] = [];
@@ -183,9 +169,7 @@ const getHandle = ({ x, y }: Point, side: number): CenteredBox => ({
   height: side,
 });
 
-/**
- * The side of the largest square around a point that covers the centre of no other click target.
- */
+/** The side of the largest square around a point that covers the centre of no other click target. */
 function getHandleRoom({ x, y }: Point, handles: readonly CenteredBox[]): number {
   const nearest = min(handles, (one) => Math.max(Math.abs(one.x - x), Math.abs(one.y - y)));
   return 2 * ((nearest ?? Infinity) - HANDLE.clearance);

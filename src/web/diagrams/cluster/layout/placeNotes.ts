@@ -19,17 +19,11 @@ import { getNoteSize, wrapLine } from './textLayout';
 /** The cost of each line of a note, counted like a distance in em. */
 const WRAP_COST = 2.5;
 const CROSSING_COST = 18;
-/**
- * How much nearer a note must be to one of its own cards than to any other node, to avoid
- * `STRAY_COST`.
- */
+/** How much nearer a note must be to one of its own cards than to any other node, to avoid `STRAY_COST`. */
 const STRAY_MARGIN = 1.5;
 const STRAY_COST = 50;
 const OFF_GROUND_COST = 7;
-/**
- * The distance within which an unrelated node adds to the cost of a note outside its majority's
- * shape.
- */
+/** The distance within which an unrelated node adds to the cost of a note outside its majority's shape. */
 const STRANGER_REACH = 10;
 const EDGE_GAP = 0.3;
 
@@ -73,10 +67,7 @@ interface NoteSearch
 }
 
 const MAX_CACHED_SEARCHES = 8;
-/**
- * Finds a note's place, with a cache. A search tries thousands of places, and most steps of a run
- * would repeat the last search.
- */
+/** Finds a note's place, with a cache. A search tries thousands of places, and most steps of a run would repeat the last search. */
 const searchOnce = memoize((json) => searchForPlace(JSON.parse(json)), MAX_CACHED_SEARCHES);
 
 function searchForPlace(search: NoteSearch): NotePlace | null {

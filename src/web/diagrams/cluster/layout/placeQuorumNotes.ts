@@ -15,10 +15,7 @@ const ROUTE_ROOM = { width: 3, height: 4 };
 
 const getPillRoom = (route: Path): CenteredBox => ({ ...getPointOnPath(route, 0.5), ...PILL_ROOM });
 
-/**
- * Places the notes that say which value is chosen. They outlast the messages, so they keep off the
- * paths that later arrows will take.
- */
+/** Places the notes that say which value is chosen. They outlast the messages, so they keep off the paths that later arrows will take. */
 export function placeChosenNotes(choices: readonly ChosenModel[], start: Drawing): Drawing {
   const routes = listUsualRoutes(start);
   const reserved = routes.flatMap((route) => [
@@ -48,10 +45,7 @@ export const placeQuorumNotes = (quorums: readonly QuorumModel[], start: Drawing
     start,
   );
 
-/**
- * Places the note of a majority. It counts the members if it clearly belongs to their shape, and
- * otherwise names them.
- */
+/** Places the note of a majority. It counts the members if it clearly belongs to their shape, and otherwise names them. */
 function findQuorumNote(quorum: QuorumModel, ground: Path, drawing: Drawing): PlacedNote | null {
   const { options, outlines, edges, arrows } = drawing;
   const cards = getBoxes(drawing, quorum.servers);

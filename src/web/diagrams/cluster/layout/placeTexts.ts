@@ -25,10 +25,7 @@ export interface PlacedClient {
 
 export interface DiscText {
   readonly box: LineBox;
-  /**
-   * What the server's text says. The rows form a column beside a disc, and a line above or below
-   * it.
-   */
+  /** What the server's text says. The rows form a column beside a disc, and a line above or below it. */
   readonly rows: readonly CardRow[];
 }
 
@@ -83,10 +80,7 @@ export function placeClients(model: ClusterModel, layout: NodeLayout): readonly 
   });
 }
 
-/**
- * Places the text at each server's disc: one row, or more for proposers and the caption's server.
- * Empty if the servers are cards.
- */
+/** Places the text at each server's disc: one row, or more for proposers and the caption's server. Empty if the servers are cards. */
 export function placeDiscTexts(
   model: ClusterModel,
   { lines = [], bounds, servers }: NodeLayout,

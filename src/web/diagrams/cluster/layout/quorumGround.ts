@@ -14,10 +14,7 @@ import {
 /** How far a quorum's edge is from its members. */
 export const QUORUM_MARGIN = 0.6;
 
-/**
- * Extends the cards of each row down to the height of its tallest, so that the shape around a
- * majority has no slanted edge.
- */
+/** Extends the cards of each row down to the height of its tallest, so that the shape around a majority has no slanted edge. */
 export function levelFeet(cards: readonly CenteredBox[]): readonly CenteredBox[] {
   return cards.map((card) => {
     const { core } = card;

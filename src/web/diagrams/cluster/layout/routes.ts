@@ -85,10 +85,7 @@ function getOutwards(a: Point, b: Point, bounds: Size): Point {
   return { x: -dy * sign, y: dx * sign };
 }
 
-/**
- * A straight path between two nodes. `side` shifts it, from -1 at their inner side to 1 at their
- * outer side.
- */
+/** A straight path between two nodes. `side` shifts it, from -1 at their inner side to 1 at their outer side. */
 export function getStraightRoute(
   from: CenteredBox,
   to: CenteredBox,

@@ -23,9 +23,7 @@ const ROUTE_CLEARANCE = 0.2;
 /** The gap that a client should keep from an arrow's path, for that arrow's label. */
 const PILL_CLEARANCE = 1;
 const WIRE_LENGTH = 5;
-/**
- * The height below the first server that is needed for the line of a partition that cuts it off.
- */
+/** The height below the first server that is needed for the line of a partition that cuts it off. */
 const LINE_ROOM = 2;
 /** The costs of a client's place, counted like an error in em in the length of its link. */
 const COST = {
@@ -34,18 +32,12 @@ const COST = {
   blockedWire: 6,
   nearRoute: 2,
   crowding: 3,
-  /**
-   * The cost of the first client standing below its server. The top corners have more room for a
-   * partition's line to bend around it.
-   */
+  /** The cost of the first client standing below its server. The top corners have more room for a partition's line to bend around it. */
   firstBelow: 4,
   nearStranger: 0.25,
 } as const;
 
-/**
- * Moves each client to a place near its server, unless one of them finds none. `homes` has each
- * client's server, as an index.
- */
+/** Moves each client to a place near its server, unless one of them finds none. `homes` has each client's server, as an index. */
 export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeLayout {
   if (homes.length === 0 || homes.length > MAX_SEATS) return layout;
   const seats: CenteredBox[] = [];

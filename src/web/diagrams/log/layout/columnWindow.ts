@@ -50,10 +50,7 @@ export interface ColumnWindow {
 /** How many of the kept columns must be in view: a hole, and the slot that waits for it. */
 const ESSENTIAL_COLUMNS = 2;
 
-/**
- * Chooses the log's columns in view. With `hasSpareColumn`, an empty column after the last can be
- * reached, if need be by scrolling.
- */
+/** Chooses the log's columns in view. With `hasSpareColumn`, an empty column after the last can be reached, if need be by scrolling. */
 export function selectWindow(
   model: LogGridModel,
   layout: LogLayout,

@@ -34,10 +34,7 @@ export const getSumRoom = ({ titleTop, headTop }: LogPanels): number =>
 export const getSumSpacing = (panels: LogPanels): number =>
   clamp((getSumRoom(panels) - BOX.height) / 7, 0, 0.5);
 
-/**
- * Estimates a text's width with all digits equally wide, so that the chosen wording stays while the
- * numbers change.
- */
+/** Estimates a text's width with all digits equally wide, so that the chosen wording stays while the numbers change. */
 const measure = (text: string): number => REGULAR_SHARE * getTextWidth(text.replaceAll('1', '0'));
 
 type Wording = Pick<SumForm, 'lead' | 'formula' | 'ending'>;

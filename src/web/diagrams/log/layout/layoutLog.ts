@@ -56,9 +56,7 @@ export interface LogPicture extends LabelSource {
   readonly window: ColumnWindow;
   readonly labels: LogLabels;
   readonly members: Members | undefined;
-  /**
-   * The cells, by row and then by column in view. A column that stands for hidden slots has none.
-   */
+  /** The cells, by row and then by column in view. A column that stands for hidden slots has none. */
   readonly cells: readonly (readonly (PlacedCell | undefined)[])[];
   /** How Min is explained above the grid. Undefined if it is not explained there. */
   readonly sumForm: SumForm | undefined;
@@ -69,15 +67,10 @@ export interface LogPicture extends LabelSource {
 
 /** The width that the Newest button takes from the notes, in em. */
 const BUTTON_ROOM = 6;
-/**
- * The width to spare when notes wrap inside a panel, in em. Widths are estimates, and an extra line
- * would cover the last row's labels.
- */
+/** The width to spare when notes wrap inside a panel, in em. Widths are estimates, and an extra line would cover the last row's labels. */
 const WRAP_MARGIN = 1;
 
-/**
- * Lays out the whole log in a box measured in em. With an infinite height, it takes what it needs.
- */
+/** Lays out the whole log in a box measured in em. With an infinite height, it takes what it needs. */
 export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): LogPicture {
   const { density, maxColumns, isPhone = false, isInteractive = false } = options;
   const panels = layoutPanels(model, box, options);
@@ -134,9 +127,7 @@ export function layoutLog(model: LogGridModel, box: Size, options: LogOptions): 
   };
 }
 
-/**
- * Lays out the panels behind the log and the store. Undefined if the grid is drawn without them.
- */
+/** Lays out the panels behind the log and the store. Undefined if the grid is drawn without them. */
 function layoutPanels(model: LogGridModel, box: Size, options: LogOptions): LogPanels | undefined {
   const { rows, density, maxColumns, wantsPanels, isPhone } = options;
   if (rows) return layoutPanelsBesideLanes(model, { width: box.width, density, maxColumns }, rows);
@@ -177,10 +168,7 @@ function placeCells(
   );
 }
 
-/**
- * A note that explains the hatching of forgotten cells, if neither a label nor the cells have room
- * to.
- */
+/** A note that explains the hatching of forgotten cells, if neither a label nor the cells have room to. */
 function listKeys(
   { forgottenTerm }: LogGridModel,
   labels: LogLabels,

@@ -6,10 +6,10 @@ import type { LogDensity } from '../types';
 import type { LabelSource } from './placeLabels';
 
 interface Stretch {
-  /** Its first track, and the number of its tracks. */
+  /** The index of the stretch's first column in view. It covers `span` columns. */
   readonly start: number;
   readonly span: number;
-  /** In em. */
+  /** The stretch's width, in em. */
   readonly width: number;
   /** Two sets of acceptors have a line each, with a line break between them. */
   readonly text: string;

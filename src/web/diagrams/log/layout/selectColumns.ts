@@ -11,10 +11,7 @@ import { FOLD_WIDTH, getForgottenWidth, NARROW_CELL_WIDTH, SPARE_WIDTH } from '.
 import type { LogGridModel } from '../types';
 import type { LogLayout } from './layout';
 
-/**
- * A column in view. It shows one of the log's columns or, as a fold, stands for the hidden ones
- * from `first` to `last`.
- */
+/** A column in view. It shows one of the log's columns or, as a fold, stands for the hidden ones from `first` to `last`. */
 export interface Track {
   readonly first: number;
   readonly last: number;
@@ -77,10 +74,7 @@ export function addEmptyColumns(
   return needsNarrow ? [...full, toTrack(next + count, width)] : full;
 }
 
-/**
- * The columns in view for these slots. Each run of hidden slots becomes one narrow column, apart
- * from the oldest forgotten ones.
- */
+/** The columns in view for these slots. Each run of hidden slots becomes one narrow column, apart from the oldest forgotten ones. */
 function listTracks(columns: readonly number[], extent: Extent, room: Room): readonly Track[] {
   const tracks: Track[] = [];
   const narrow = columns.filter((column) => column < (extent.narrowCount ?? 0));
@@ -129,10 +123,7 @@ export function fitCellWidth(
   return mayNarrow && forLongLog >= least ? Math.min(forKept, forLongLog) : forKept;
 }
 
-/**
- * Chooses the columns of a long log: those in `kept`, the most important first, and then as many of
- * the newest as fit.
- */
+/** Chooses the columns of a long log: those in `kept`, the most important first, and then as many of the newest as fit. */
 export function foldLog(extent: Extent, kept: readonly number[], room: Room): readonly Track[] {
   const { columnCount } = extent;
   const getFree = (columns: readonly number[]): number =>

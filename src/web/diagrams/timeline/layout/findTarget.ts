@@ -11,10 +11,13 @@ import {
 import { getLoopHeight } from './geometry/geometry';
 import type { TimelineLayout } from './layout';
 
-/** In em. An arrow's tip touches a lane, where a click that just misses it would crash the server. */
+/**
+ * The distance from an arrow's tip within which a click still hits the arrow, in em. A near miss
+ * would otherwise hit the lane, and crash its server.
+ */
 const TIP_REACH = 0.9;
 
-/** The open band takes no click, because the run is there already. */
+/** What a click on a band's title leads to. Null for the open band, because the run is there already. */
 export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | null {
   if (isOpen) return null;
   return band.kind === 'earlier'
@@ -22,7 +25,10 @@ export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | nu
     : { kind: 'band', step: band.lastStep };
 }
 
-/** A column comes first, and a label stands for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
+/**
+ * What the pointer is on in the timeline. A column comes first, then a band's title, a label's
+ * arrow, the nearest arrow, and last a lane.
+ */
 export function findTarget(
   { labels, arrows, lanes, model, columns, bands, findStepAt }: TimelineLayout,
   pointer: Pointer,
@@ -60,13 +66,13 @@ export function findTarget(
   return { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? model.firstStep - 1 };
 }
 
-/** In em: how close a tap has to be to a lane, and to an arrow that crosses it. */
+/** How close a tap has to be to a lane to hit it, in em. */
 const TAP_ON_LANE = 0.45;
 const TAP_ON_CROSSING = 0.2;
 
 /**
- * A finger reaches so far that on a phone some arrow or label is near every part of a lane. A tap on
- * the lane itself therefore means the lane, unless it hits an arrow that only passes through.
+ * The lane that a finger has tapped directly, unless it hit an arrow that passes through. A finger
+ * reaches so far that some arrow or label would otherwise always win.
  */
 export function findTappedLane(
   { arrows, lanes, model, columns, findStepAt }: TimelineLayout,
@@ -88,7 +94,7 @@ function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): num
   return Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
 }
 
-/** Where a target that the keyboard has reached gets its label. */
+/** The point at which an arrow, lane, band or column shows its label when the keyboard focuses it. */
 export function getTargetPoint(
   { arrows, lanes, columns, bands, getEdgeAfter }: TimelineLayout,
   target: TimelineTarget,

@@ -7,22 +7,22 @@ import { getPointOnRoute, listTakenBoxes, type Tokens } from './placeTokens';
 
 // All lengths are in em.
 
-/** The shares of an arrow's way beside which the invitation may stand, the best first. */
+/** The fractions of an arrow's length beside which the hint to click it may stand, best first. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8] as const;
-/** From its own arrow to its nearest corner. */
+/** The distances to try between an arrow and the nearest corner of the hint to click it. */
 const DISTANCES = [0.5, 1, 1.6] as const;
-/** To all else. A lane needs more, for the dots and crosses on it. */
+/** The least gap between the hint to click an arrow and anything else that is drawn. */
 const CLEARANCE = 0.2;
 const LANE_CLEARANCE = 0.4;
 
 export interface PlacedInvitation {
   readonly arrow: TimelineArrow;
   readonly box: Box;
-  /** Where the arrow passes at the height of the box's middle. */
+  /** The arrow's x position at the height of the box's middle. */
   readonly arrowX: number;
 }
 
-/** Left and right of an arrow. */
+/** The possible boxes of a text on the left and the right of an arrow. */
 function listBoxes(placed: PlacedArrow, size: Size): readonly Box[] {
   const run = Math.abs((placed.x2 - placed.x1) / (placed.y2 - placed.y1));
   const toCorner = (run * size.height) / 2;
@@ -37,8 +37,9 @@ function listBoxes(placed: PlacedArrow, size: Size): readonly Box[] {
 }
 
 /**
- * A place beside the earliest message that has room for the invitation to click, so that it stays
- * still while later ones are sent. It covers nothing, and no other arrow is nearer to it.
+ * Places the hint that invites a click on an arrow, beside the earliest message that has room for
+ * it, so that it stays still while later ones are sent. It covers nothing, and no other arrow is
+ * nearer to it.
  */
 export function placeInvitation(
   layout: TimelineLayout,

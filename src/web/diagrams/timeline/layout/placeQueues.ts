@@ -9,7 +9,7 @@ import { listTakenBoxes, type Tokens } from './placeTokens';
 /** The requests that a client has not sent yet. */
 interface ClientQueue {
   readonly lane: number;
-  /** The first ones, in order. */
+  /** The texts of the first queued requests, in order. */
   readonly requests: readonly string[];
   readonly length: number;
 }
@@ -24,19 +24,19 @@ interface PlacedQueuePart {
 type QueuePart = Omit<PlacedQueuePart, 'box'>;
 
 const HEIGHT = 1.3;
-/** The brackets of the phases run just above the first client's lane. */
+/** How far a client's queue reaches above its lane. The phases' brackets run just above that. */
 const ABOVE_LANE = 0.35;
 const PADDING = 0.35;
 const GAP = 0.2;
 const CLEARANCE = 0.4;
-/** A queue begins this far into the open band, where it can stay between the request and the reply. */
+/** Where a client's queue usually begins, as a share of the current round's width. There it can stay between the request and the reply. */
 const USUAL_SHARE = 0.36;
 /** The distance between the places that are tried. */
 const STRIDE = 0.5;
-/** A longer chip would crowd out the others. */
+/** The greatest width of a queued request's chip. A longer one would crowd out the others. */
 const MAX_CHIP_WIDTH = 8;
 
-/** From the fullest to the shortest: "queued a=y a=z", "queued a=y +1" and "2 queued". */
+/** The ways to write a client's queue, longest first: "queued a=y a=z", "queued a=y +1" and "2 queued". */
 function listWordings({ requests, length }: ClientQueue): readonly (readonly QueuePart[])[] {
   const firstTooLong = requests.findIndex((text) => getTextWidth(text) > MAX_CHIP_WIDTH);
   const maxCount = firstTooLong < 0 ? requests.length : firstTooLong;
@@ -72,7 +72,10 @@ function isFree(layout: TimelineLayout, taken: readonly Box[], lane: number, box
   );
 }
 
-/** @param taken the boxes of all else that is drawn, apart from the arrows */
+/**
+ * Places a client's queue on its lane, in the longest wording that has room. `taken` has the boxes
+ * of all else that is drawn, apart from the arrows.
+ */
 function placeQueue(
   layout: TimelineLayout,
   taken: readonly Box[],

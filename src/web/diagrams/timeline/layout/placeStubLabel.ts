@@ -3,7 +3,7 @@ import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from './layout';
 import { placeStub } from './phases/placeStubs';
 
-/** In em. Without the clearance, it may be read as a line of another label. */
+/** The size of the label of a message to a crashed server, and its distances from its line and from other labels, in em. */
 const LABEL = { gap: 0.55, height: 1, clearance: 1.1 };
 
 interface StubLabel {
@@ -12,7 +12,10 @@ interface StubLabel {
   readonly box: Box;
 }
 
-/** A stub seems to point at the next lane, so the first one that has room names its receivers. */
+/**
+ * Places a label such as "to S3" at the first message to a crashed server that has room. Its short
+ * line would otherwise seem to point at the next lane.
+ */
 export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
   const { model, labels, phases, arrows, left, width } = layout;
   const stubs = (model.story && model.stubs) || [];

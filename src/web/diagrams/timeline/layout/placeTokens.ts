@@ -21,36 +21,36 @@ export interface Route extends Segment {
   readonly journey: Journey;
   readonly isPale: boolean;
   readonly isPointed: boolean;
-  /** Its token is not drawn, but keeps the others from its place. */
+  /** Whether the message was dropped, so that its dot is not drawn but still keeps the others from its place. */
   readonly isVacated?: boolean;
-  /** Where its trail begins. Null for a reply along a column's line, which is solid already. */
+  /** The y position at which the line behind a moving message begins. Null for a reply along a column's line, which is solid already. */
   readonly trailY: number | null;
 }
 
-/** A message in flight. It is its value's chip, or else a dot. */
+/** A message in flight, drawn as a chip with its value or else as a dot. */
 export interface PlacedToken extends Route {
   readonly chip: LabelPart | null;
-  /** The share of its way at which it stands while nothing moves. */
+  /** The fraction of its arrow at which the message stands while nothing moves. */
   readonly rest: number;
 }
 
 export const CHIP_HEIGHT = 1.45;
 const HELD_CHIP: LabelPart = { text: 'held', kind: 'value' };
 const DOT_SIZE = 0.7;
-/** With more servers or closer lanes, the chips of one broadcast would cover each other. */
+/** The most servers with which messages in flight are chips. With more, those of one broadcast would cover each other. */
 const MAX_SERVERS_WITH_CHIPS = 5;
 const MIN_GAP_FOR_CHIPS = 2.6;
-/** In em. On a shorter way, a token would hide its whole arrow. */
+/** The least length of an arrow on which a message in flight is drawn, in em. It would hide a shorter one. */
 const MIN_LENGTH = 1.4;
-/** A token rests at the first of these shares of its way at which it covers nothing. */
+/** The fractions of its arrow at which a message in flight may rest, best first. */
 const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3, 0.15] as const;
 const HELD_RESTS = [...RESTS, ...range(0.05, 0.9, 0.05)];
-/** A resting token leaves its arrow's head in sight. */
+/** The size of an arrowhead, which a resting message must not cover. */
 const HEAD_SIZE = { width: 1.2, height: 1.2 };
 const MARK_CLEARANCE = 1.5;
 const LANE_CLEARANCE = 0.3;
 const CLEARANCE = 0.08;
-/** Boxes are larger than their letters, which stay apart while the boxes overlap by this much. */
+/** How far a held message's chip may overlap a text's box as a last resort. Boxes are larger than their letters. */
 const TIGHT_CLEARANCE = -0.3;
 
 export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
@@ -64,7 +64,7 @@ export function getTokenBox(token: Omit<PlacedToken, 'rest'>, share: number): Bo
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
-/** The ways of the arrows, and of the messages in columns. */
+/** The paths along which messages move: the arrows, and the lines within columns. */
 export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly Route[] {
   const routes = arrows.map(
     ({ arrow, ...ends }): Route => ({
@@ -122,7 +122,7 @@ function getChip({ journey, isPale }: Route, { model, lanes }: TimelineLayout): 
   return hasRoom && carriesValue && !isPale ? (journey.value ?? null) : null;
 }
 
-/** The label without the chip that its token shows. The words step away from the arrow to make room. */
+/** Removes a value from an arrow's label, because the message's moving chip shows it. The remaining words move away from the arrow. */
 function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabel {
   const { request, box } = label;
   const isChip = ({ kind, text }: LabelPart): boolean => kind === 'value' && text === chip.text;
@@ -140,7 +140,7 @@ function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabe
   return { ...label, request: { ...request, rows }, box: { ...box, x, width, height } };
 }
 
-/** A chip on a lane would seem to have arrived there, and one on an earlier arrow would hide it. */
+/** Whether a message's chip lies near a lane, where it would seem to have arrived, or hides another event's arrow. */
 function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayout): boolean {
   const laneMargin = Math.max(LANE_CLEARANCE, (lanes.gap - CHIP_HEIGHT) / 4);
   // In a column, it would also seem to belong to a mark just above or below it.
@@ -153,8 +153,8 @@ function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayou
 }
 
 /**
- * A message that was dropped in flight keeps its token's place free while the rest of its broadcast
- * is on the way. Otherwise those tokens would move under the pointer that is about to drop the next.
+ * The path of a message that was dropped in flight, whose place stays free while the rest of its
+ * broadcast travels. Those would otherwise move under the pointer that is about to drop the next.
  */
 function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route | null {
   const { id, status, sent, end } = route.journey;
@@ -169,11 +169,11 @@ function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route
 
 export interface Tokens {
   readonly tokens: readonly PlacedToken[];
-  /** The layout's labels, without the chips that tokens show. */
+  /** The layout's labels, without the values that the messages in flight show as chips. */
   readonly labels: readonly PlacedLabel[];
 }
 
-/** The boxes of the texts and marks that no token changes. */
+/** The boxes of the texts and marks that do not depend on the messages in flight. */
 function listFixedTexts(layout: TimelineLayout): Box[] {
   const { columns, phases, brackets, bands } = layout;
   const texts = [
@@ -190,7 +190,7 @@ function listFixedTexts(layout: TimelineLayout): Box[] {
   ];
 }
 
-/** What anything has to keep clear of that is added to the finished picture. */
+/** The boxes of all texts, marks and messages in flight, which anything added later must avoid. */
 export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Tokens): Box[] => [
   ...listFixedTexts(layout),
   ...labels.map(({ box }) => box),
@@ -198,8 +198,8 @@ export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Token
 ];
 
 /**
- * Gives each message in flight a token. Labels never move for a token, so a chip that finds no
- * free place to rest becomes a dot, and its label keeps the value.
+ * Draws each message in flight as a chip or a dot on its arrow. Labels never move for one, so a
+ * chip that finds no free place becomes a dot, and its label keeps the value.
  */
 export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   const routes = listRoutes(layout).flatMap((route) =>
@@ -231,7 +231,7 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     });
   }
 
-  /** Only its chip says that a message is held, so that may also lie on a lane or an arrow, or touch a box. */
+  /** Places a held message's chip. Nothing else says that it is held, so the chip may also lie on a lane or an arrow, or touch a text. */
   function placeHeldToken(route: Route): PlacedToken {
     const held = { ...route, chip: HELD_CHIP };
     const findAnyRest = (clearance: number): number | undefined =>

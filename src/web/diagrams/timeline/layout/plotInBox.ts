@@ -6,7 +6,7 @@ import type { TimelineLane } from '../types/marks';
 import type { LayoutOptions } from './axis/layoutOptions';
 import { measurePlot } from './geometry/geometry';
 
-/** In px, with the smallest allowed size of text. */
+/** The size of a timeline's container and, as `em`, the smallest allowed text size, in px. */
 export interface TimelineBox extends Size {
   readonly em: number;
 }
@@ -16,13 +16,13 @@ export type TimelineDensity = 'presentation' | 'compact';
 export interface PlotInBox {
   /** The size of an em, in px. */
   readonly fontSize: number;
-  /** For an even axis that is not zoomed. */
+  /** The layout's options, for an evenly spaced axis that is not zoomed. */
   readonly options: LayoutOptions & { readonly nameWidth: number };
 }
 
 const MAX_STRETCH = 4;
 
-/** @param rows where a log beside the timeline has its rows */
+/** The text size and layout options of a timeline in this box. `rows` are those of a log beside it. */
 export function fitPlotInBox(
   box: TimelineBox,
   lanes: readonly TimelineLane[],

@@ -2,7 +2,7 @@ import { explainSigns, SIGN_GAP } from '../../keySigns';
 import { getTextWidth } from '../../textWidth';
 import type { TimelineLayout } from './layout';
 
-/** The line under the lanes. Among bands it explains the signs that are drawn, as far as they fit. */
+/** The legend under the timeline. In a picture with bands, it explains the signs that are drawn, as far as they fit. */
 export function formatTimelineKey(layout: TimelineLayout): string {
   const { model, ticks, bands, width } = layout;
   const axisName = ticks.length > 0 || model.hasOnlyColumns ? '' : 'time →';

@@ -32,10 +32,7 @@ export interface Room {
   readonly width: number;
   readonly zoom: number;
   readonly maxStretch: number;
-  /**
-   * Whether the width is what earlier rounds leave of a wider plot. The labels then keep their
-   * usual forms instead of the narrow one.
-   */
+  /** Whether the width is what earlier rounds leave of a wider plot. The labels then keep their usual forms instead of the narrow one. */
   readonly isBesideBands?: boolean;
 }
 
@@ -51,18 +48,13 @@ interface Choice {
   readonly focus?: Attempt | undefined;
 }
 
-/**
- * The share of the width that the steps before the focus should keep. Labels take two rows rather
- * than leave them less.
- */
+/** The share of the width that the steps before the focus should keep. Labels take two rows rather than leave them less. */
 const PAST_SHARE = 0.3;
 /** The width below which, as on a phone, a round that names its phases gets narrow labels. */
 const MIN_FULL_ROUND_WIDTH = 29;
 /** How many of the latest labels are kept, even if the first steps in focus are then cut off. */
 const MIN_LABELS = 3;
-/**
- * The multiple of the available width beyond which a layout is not widened further for its labels.
- */
+/** The multiple of the available width beyond which a layout is not widened further for its labels. */
 const MAX_WIDENED = 1.08;
 /** The factor by which arrows may be squeezed together before any step in focus is cut off. */
 const MAX_SQUEEZE = 1.35;
@@ -166,9 +158,7 @@ function getFullOverhang({ labels, xs, end, overhang }: Packing): number {
   return Math.max(overhang, ...trailing.map(({ box }) => box.width));
 }
 
-/**
- * Finds the longest form of labels, and then the most labels, with which the steps in focus fit.
- */
+/** Finds the longest form of labels, and then the most labels, with which the steps in focus fit. */
 function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
   room: number,

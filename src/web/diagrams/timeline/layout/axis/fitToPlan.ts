@@ -16,15 +16,10 @@ import { getLabelRequests } from '../labels/labelRequests';
 import { fitToLabels, type Room } from './fitToLabels';
 import type { LayoutOptions } from './layoutOptions';
 
-/**
- * The width in em of a message or timer that the plan, the picture that the run will grow into,
- * lacks.
- */
+/** The width in em of a message or timer that the plan, the picture that the run will grow into, lacks. */
 const UNPLANNED_WIDTH = 3;
 
-/**
- * The layouts of each plan, the picture that a run will grow into, cached by the picture's size.
- */
+/** The layouts of each plan, the picture that a run will grow into, cached by the picture's size. */
 const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
 
 /**
@@ -42,10 +37,7 @@ export function fitToPlan(
   return followPlan(whole, plan, lanes, room.width);
 }
 
-/**
- * Whether the planned picture reaches back to the current step, and has every message that the
- * caption cites.
- */
+/** Whether the planned picture reaches back to the current step, and has every message that the caption cites. */
 function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineModel): boolean {
   if (getMoments(plan).length < 2 || currentStep < plan.firstStep) return false;
   return arrows.every(
@@ -53,9 +45,7 @@ function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineMod
   );
 }
 
-/**
- * Puts each step where it stands in `plan`, the layout of the picture that the run will grow into.
- */
+/** Puts each step where it stands in `plan`, the layout of the picture that the run will grow into. */
 export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
   const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));

@@ -10,9 +10,7 @@ export interface LayoutOptions {
   readonly width: number;
   readonly height: number;
   readonly spacing: Spacing;
-  /**
-   * The factor that stretches the axis. Below 1, more events fit than have room for their labels.
-   */
+  /** The factor that stretches the axis. Below 1, more events fit than have room for their labels. */
   readonly zoom: number;
   /** How far a few events may be spread to fill the width. */
   readonly maxStretch: number;

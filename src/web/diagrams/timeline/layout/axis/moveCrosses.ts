@@ -22,10 +22,7 @@ const STRIDE = 0.2;
 const MAX_MOVE = 10;
 /** The sideways moves to try for a cross: the smallest first, and left before right. */
 const MOVES = range(0, MAX_MOVE, STRIDE).flatMap((distance) => [-distance, distance]);
-/**
- * The most dropped messages in view whose crosses are still moved. With more, no single one
- * matters.
- */
+/** The most dropped messages in view whose crosses are still moved. With more, no single one matters. */
 const MAX_MOVED = 12;
 
 /** Moves the crosses of dropped messages sideways, off other arrows. Returns the adjusted scale. */

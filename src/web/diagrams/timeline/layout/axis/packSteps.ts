@@ -38,10 +38,7 @@ const PALE_GAP_SHARE = 0.4;
 const MIN_ARROW_WIDTH = { past: 1, unlabelled: 1.5, labelled: 2.2 };
 /** The least width of an arrow, as a share of its label's width. */
 const MIN_SHARE_OF_LABEL = 0.5;
-/**
- * How much further a step may move right to keep its labels off arrows, once they have all found
- * room.
- */
+/** How much further a step may move right to keep its labels off arrows, once they have all found room. */
 const MAX_SHIFT_FOR_ARROWS = 3;
 /** The distances by which a step tries moving right to make room for its labels. */
 const SHIFTS = [0.6, 1.2, 2, 3, 4, 5, 6.5, 8, 11, 15, 22];
@@ -180,10 +177,7 @@ function getStepContents(
   return [...byStep.values()];
 }
 
-/**
- * The step that has to make room for a label. For a broadcast it is the first arrival, so that its
- * arrows stay together.
- */
+/** The step that has to make room for a label. For a broadcast it is the first arrival, so that its arrows stay together. */
 function getRoomStep({ arrow, step }: LabelRequest, { arrows }: TimelineModel): number {
   const copies = arrows.filter(
     ({ sent, end, status, category }) =>
@@ -211,10 +205,7 @@ interface Pass extends Packing {
 interface PassOptions {
   readonly gaps: ReadonlyMap<number, number>;
   readonly minWidths?: ReadonlyMap<TimelineWait, number>;
-  /**
-   * An earlier pass that differs only in its gaps, whose steps are reused up to the first
-   * difference.
-   */
+  /** An earlier pass that differs only in its gaps, whose steps are reused up to the first difference. */
   readonly previous?: Pass;
   /** The x position beyond which the pass stops. */
   readonly limit?: number;
@@ -274,10 +265,7 @@ function packSteps(
     for (const { from, width } of minSpans) leftmost = Math.max(leftmost, xOf(from) + width);
     leftmost += gap + minLead;
 
-    /**
-     * Lays the step out `shift` further right. With `needsClean`, it gives up as soon as a label or
-     * an arrow's tip is crossed.
-     */
+    /** Lays the step out `shift` further right. With `needsClean`, it gives up as soon as a label or an arrow's tip is crossed. */
     const tryAt = (shift: number, needsClean: boolean) => {
       xs.set(step, leftmost + shift);
       const added = ending.map(({ arrow }) => placeArrow(arrow, xOf, lanes));

@@ -23,9 +23,7 @@ export interface FittedBand extends PackedBand {
 }
 
 export interface StoryFit {
-  /**
-   * The layout of the arrows. Its model covers all bands in view, and its labels only the open one.
-   */
+  /** The layout of the arrows. Its model covers all bands in view, and its labels only the open one. */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
   /** Where the open band begins and ends. */
@@ -33,10 +31,7 @@ export interface StoryFit {
   readonly right: number;
 }
 
-/**
- * How far a band's edge lies before its first step, in steps. It is after the crosses of the step
- * before.
- */
+/** How far a band's edge lies before its first step, in steps. It is after the crosses of the step before. */
 const EDGE_STEP = 0.25;
 /** The width kept for the open band's faults that came before its first arrow in view. */
 const MARK_WIDTH = 1.5;

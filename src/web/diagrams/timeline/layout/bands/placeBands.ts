@@ -34,10 +34,7 @@ export interface PlacedBand {
   readonly isOpen: boolean;
   readonly ground: Box;
   readonly title: PlacedText;
-  /**
-   * The result under the band, such as "★ chosen". Null if it has none yet, or if its vote counts
-   * say it.
-   */
+  /** The result under the band, such as "★ chosen". Null if it has none yet, or if its vote counts say it. */
   readonly result: PlacedText | null;
 }
 
@@ -72,10 +69,7 @@ export function placeBands(
   };
 }
 
-/**
- * The height of the bands' backgrounds. They cover the legend's line if the results have to stand
- * there.
- */
+/** The height of the bands' backgrounds. They cover the legend's line if the results have to stand there. */
 export function getPanelHeight(lanes: LaneLayout): number {
   const isInside = getResultY(lanes) + LINE_HEIGHT <= lanes.bottom;
   return isInside ? lanes.bottom : lanes.bottom + LINE_HEIGHT - 0.1;
@@ -180,10 +174,7 @@ export function placeClosedLabels(
   return labels.slice(area.labels.length);
 }
 
-/**
- * Places a marker's label, such as a partition's, so that it hides no dropped message's cross. It
- * may move towards a lane for that.
- */
+/** Places a marker's label, such as a partition's, so that it hides no dropped message's cross. It may move towards a lane for that. */
 function placeClearOfCrosses(
   request: LabelRequest,
   xOf: StepScale,

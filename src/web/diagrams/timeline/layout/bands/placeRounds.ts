@@ -79,10 +79,7 @@ function repeatsStar(
   return result.length === 1 && stars.some(({ at }) => at.step >= firstStep && at.step <= lastStep);
 }
 
-/**
- * Removes a band's title or result if it is wider than the band, as when only a round's end is in
- * view.
- */
+/** Removes a band's title or result if it is wider than the band, as when only a round's end is in view. */
 function omitWideTexts(placed: PlacedBand): PlacedBand {
   const { ground, title, result } = placed;
   const noTitle = { rows: [], box: { ...title.box, x: ground.x, width: 0 } };

@@ -68,10 +68,7 @@ export function getPhaseSpans(model: TimelineModel): readonly MinSpan[] {
   return [...getWaitingSpans(model), ...forArrows];
 }
 
-/**
- * The least width between the first client's "waiting" note and the first phase, whose bracket
- * would otherwise cover the note.
- */
+/** The least width between the first client's "waiting" note and the first phase, whose bracket would otherwise cover the note. */
 function getWaitingSpans({ phases = [], notes, lanes }: TimelineModel): readonly MinSpan[] {
   const [first] = phases;
   const note = notes.find(({ lane, span }) => lane === lanes[0]?.id && span?.kind === 'calling');

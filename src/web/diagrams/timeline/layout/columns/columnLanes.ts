@@ -3,11 +3,11 @@ import type { ColumnsModel } from '../../types/columns';
 import { LINE_HEIGHT } from '../geometry/geometry';
 import { BAR_HEIGHT, MARK_HEIGHT, PANEL_GAP, TALLY_HEIGHT, TEXT_OFFSET } from './columnRows';
 
-/** Marks on lanes that are closer together than this would touch. In em. */
+/** The least gap between lanes at which their marks do not touch, in em. */
 const MIN_GAP = 1.9;
 const MAX_GAP = 8;
 
-/** The room for texts above the first mark and below the last, which is given if the lanes stay `gap` apart. */
+/** One choice of room for the texts above the first mark and below the last. It is used if the lanes stay at least `gap` apart. */
 interface Margins {
   readonly top: number;
   readonly bottom: number;

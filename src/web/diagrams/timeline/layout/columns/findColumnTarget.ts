@@ -5,7 +5,7 @@ import type { Column, ColumnMark } from '../../types/columns';
 import type { Pointer, TimelineTarget } from '../../types/targets';
 import type { ColumnsLayout } from './layoutColumns';
 
-/** A small symbol can be hit a little beyond its edge. In em. */
+/** How far beyond its edge a mark or text still takes a click, in em. */
 const MARGIN = 0.15;
 
 const contains = (box: Box, { x, y }: Point): boolean =>
@@ -21,7 +21,7 @@ export function getMarkTarget({ message, own, lane }: ColumnMark): TimelineTarge
   return own ? { kind: 'ownMark', lane, step: own.step } : null;
 }
 
-/** A mark stands for its message, and the rest of a column for the column. Null between columns. */
+/** What the pointer is on among the columns: a mark's message, a column, or a group of hidden columns. Null between columns. */
 export function findColumnTarget(layout: ColumnsLayout, pointer: Pointer): TimelineTarget | null {
   const { x, y } = pointer;
   const fold = layout.folds.find(
@@ -44,7 +44,7 @@ export function findColumnStepAt({ columns }: ColumnsLayout, x: number): number 
   return left ? left.column.lastStep : (columns[0]?.column.firstStep ?? 1) - 1;
 }
 
-/** Where a target that the keyboard has reached gets its label. */
+/** The point at which a column or mark shows its label when the keyboard focuses it. */
 export function getColumnTargetPoint(layout: ColumnsLayout, target: TimelineTarget): Point | null {
   const isTarget = (other: TimelineTarget | null): boolean => isJsonEqual(other, target);
   const fold = layout.folds.find(
@@ -59,7 +59,7 @@ export function getColumnTargetPoint(layout: ColumnsLayout, target: TimelineTarg
   return null;
 }
 
-/** From left to right, and within a column from top to bottom. */
+/** The columns and marks that the keyboard goes through: from left to right, and within a column from top to bottom. */
 export function listColumnTargets({ columns, folds }: ColumnsLayout): readonly TimelineTarget[] {
   return sort([...folds, ...columns], ({ x1 }) => x1).flatMap((placed): TimelineTarget[] => {
     if (!('column' in placed))

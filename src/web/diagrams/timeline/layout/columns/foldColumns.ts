@@ -11,7 +11,7 @@
 import { groups, range, sort, sum } from 'd3-array';
 import type { Column, ColumnsModel } from '../../types/columns';
 
-/** A column in view, or a fold. It stands for the columns from `first` to `last`. */
+/** A column in view. It shows one of the model's columns or, as a fold, stands for the hidden ones from `first` to `last`. */
 export interface ShownColumn {
   readonly first: number;
   readonly last: number;
@@ -19,27 +19,30 @@ export interface ShownColumn {
 }
 
 export interface Fold {
-  /** The side to which it lets the user pan. */
+  /** The side to which a click on these hidden columns pans: -1 for earlier, 1 for later. */
   readonly direction: -1 | 1;
   readonly count: number;
   readonly rows: readonly string[];
 }
 
-/** In em. */
+/** The widths that decide which columns have to be hidden, in em. */
 export interface FoldingRoom {
-  /** Of each column, and of a fold, with the gap after it. */
+  /** The width of each column, including the gap after it. */
   readonly widths: readonly number[];
   readonly foldWidth: number;
   readonly width: number;
-  /** Folds between the columns would take most of a phone's width, so it prefers neighbouring columns. */
+  /**
+   * Whether the plot is as narrow as a phone's. It then prefers to show neighbouring columns, since
+   * each gap needs a column that stands for it.
+   */
   readonly isNarrow: boolean;
 }
 
-/** A caption that points at such a column has raised its importance, and it is then no noise. */
+/** Whether a column explains nothing, such as a superseded election, and no caption points at it. */
 export const isNoise = ({ noise, importance }: Column): boolean =>
   noise !== undefined && importance === 'minor';
 
-/** Empty if not even the last column fits. */
+/** Chooses the columns in view, and replaces each run of hidden ones by a narrow column. Empty if not even the last column fits. */
 export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly ShownColumn[] {
   const { columns, pannedBy = 0 } = model;
   const end = Math.max(1, columns.length - pannedBy);
@@ -80,9 +83,8 @@ export function foldMinorColumns(
 }
 
 /**
- * @param end the columns from this one on are folded in any case
- * @param order the steps of folding, each with the indexes of its columns
- * @param noise these columns are folded in any case too
+ * Hides columns in the steps of `order`, each a list of indexes, until the rest fits. Those in
+ * `noise`, and those from `end` on, are hidden in any case.
  */
 function foldUntilFitting(
   model: ColumnsModel,
@@ -131,7 +133,10 @@ function foldUntilFitting(
   return shown;
 }
 
-/** Minor ballots go whole, and then minor columns. Other ballots lose their prepare before their votes, and the last column stays. */
+/**
+ * The order in which columns are hidden: whole minor ballots, then minor columns, then the others
+ * by importance and age. The last column stays.
+ */
 function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
   const older = range(columns.length - 1);
   const singly = older.map((index) => [index]);
@@ -178,7 +183,7 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
   return shown;
 }
 
-/** Names what the columns have in common. Null if they differ. */
+/** Describes hidden columns by what they have in common, such as "3 failed tries". Null if they differ. */
 function describeAlike(columns: readonly Column[]): Fold | null {
   const count = new Set(columns.map(({ group, key }) => group ?? key)).size;
   const describe = (...rows: string[]): Fold => ({ direction: -1, count, rows });

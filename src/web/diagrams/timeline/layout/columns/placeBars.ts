@@ -43,7 +43,7 @@ export function placeBars(
   return spans.map(placeSpan);
 }
 
-/** Without a bar for the slots, the verdict takes the key's line. */
+/** Places the text of a safety violation on the legend's line, for a picture with no bar above its columns. */
 function placeViolationBelow(
   violation: Label | undefined,
   { keyTop }: Rows,
@@ -56,7 +56,10 @@ function placeViolationBelow(
   return [{ box: { x: 0, y: keyTop, width, height: LINE_HEIGHT }, texts, isViolation: true }];
 }
 
-/** Faults and the empty rest of the plot lie under the slot to their left. A fold of several slots lies under no name. */
+/**
+ * The extent of each slot's name above the columns. Faults and the empty rest of the plot lie under
+ * the slot to their left, and hidden columns of several slots under no name.
+ */
 function listSlotSpans(
   columns: readonly Column[],
   places: readonly (ShownColumn & Extent)[],

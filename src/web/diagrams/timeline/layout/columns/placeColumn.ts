@@ -41,10 +41,10 @@ export interface PlacedColumn extends Extent {
   readonly x: number;
   readonly marks: readonly PlacedMark[];
   readonly texts: readonly PlacedText[];
-  /** The ends of its line. */
+  /** The top end of the column's vertical line. */
   readonly top: number;
   readonly bottom: number;
-  /** The middle of its tally's dots. Null if there is no room for them. */
+  /** The centre of the dots that count the column's votes. Null if there is no room for them. */
   readonly dots: (Point & { readonly spacing: number }) | null;
   /** The middle of the sender's disc, if the heading has room for it. */
   readonly disc: (Point & { readonly server: number }) | null;

@@ -10,7 +10,10 @@ export interface PlacedDelay extends Delay, Extent {
 
 const TRACK_GAP = 0.45;
 
-/** An arrow leaves its lane, so that it passes the marks in between. Arrows that overlap take different tracks. */
+/**
+ * Routes the arrows of delayed messages beside their lanes, so that they pass the marks in between.
+ * Arrows that overlap run at different heights.
+ */
 export function placeDelays(delays: readonly (Delay & Extent)[], rows: Rows): PlacedDelay[] {
   const placed: PlacedDelay[] = [];
   for (const delay of delays) {

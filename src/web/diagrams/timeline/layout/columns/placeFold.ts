@@ -19,13 +19,13 @@ export interface PlacedFold extends Extent, Fold, Omit<ShownColumn, 'fold'> {
   readonly texts: readonly PlacedText[];
   readonly top: number;
   readonly bottom: number;
-  /** What `pannedBy` becomes with a click on it. */
+  /** The model's `pannedBy` after a click on these hidden columns. */
   readonly pannedBy: number;
 }
 
 const STAR: Label = [{ text: '★', tone: 'chosen' }];
 
-/** @param inView the number of columns that are not folded */
+/** Places the texts of the narrow column that stands for hidden ones. `inView` is the number of columns that are not hidden. */
 export function placeFold(
   { columns, pannedBy = 0 }: ColumnsModel,
   { first, last, fold, x1, x2 }: ShownColumn & Extent & { readonly fold: Fold },
@@ -82,7 +82,7 @@ function getTitle({ heading, fullHeading = heading, name, slot }: Column): strin
   );
 }
 
-/** A server whose decision is folded would seem never to have learned it. */
+/** Writes a hidden decision on the lane of each server that learned it, which would otherwise seem never to have done so. */
 function placeDecisions(hidden: readonly Column[], x: number, { lanes }: Rows): PlacedText[] {
   const decision = hidden.find((column) => listLearners([column]).length > 0);
   if (!decision) return [];

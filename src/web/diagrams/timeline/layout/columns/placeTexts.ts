@@ -12,7 +12,7 @@ export interface PlacedText {
   readonly kind: 'heading' | 'footer' | 'word' | 'stretch' | 'row' | 'key' | 'slot' | 'client';
   readonly label: Label;
   readonly box: Box;
-  /** It reads from the bottom of its box to the top. */
+  /** Whether the text is rotated to read from the bottom of its box to the top. */
   readonly isUpright?: boolean;
 }
 
@@ -25,7 +25,7 @@ export function placeText(kind: Kind, label: Label, x: number, y: number): Place
 export const centreText = (kind: Kind, label: Label, x: number, y: number): PlacedText =>
   placeText(kind, label, x - getLabelWidth(label) / 2, y);
 
-/** An empty line only keeps the next one level with its neighbours. */
+/** Centres the lines of a column's heading. An empty line keeps its row, so that the next is level with its neighbours. */
 export function placeHeading(lines: readonly Label[], x: number, rows: Rows): PlacedText[] {
   const { headingTop, headingPitch } = rows;
   const firstTop = headingTop + (headingPitch - LINE_HEIGHT) / 2;
@@ -34,7 +34,7 @@ export function placeHeading(lines: readonly Label[], x: number, rows: Rows): Pl
   );
 }
 
-/** The heading of a divider or a fold that is only as wide as a line is high. */
+/** Places a vertically written heading, for a column that is only as wide as a line is high. */
 export function placeUprightHeading(label: Label, x: number, { headingTop }: Rows): PlacedText {
   const size = { width: LINE_HEIGHT, height: getLabelWidth(label) };
   const box = { x: x - LINE_HEIGHT / 2, y: headingTop, ...size };

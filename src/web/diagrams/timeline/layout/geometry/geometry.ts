@@ -47,9 +47,7 @@ export interface LaneLayout extends LaneScale {
   readonly axisY: number;
 }
 
-/**
- * The size of a plot without lanes that suits the smallest text. Each lane adds `BASE_LANE_HEIGHT`.
- */
+/** The size of a plot without lanes that suits the smallest text. Each lane adds `BASE_LANE_HEIGHT`. */
 const BASE_SIZE = { width: 48, height: 3 };
 const BASE_LANE_HEIGHT = 3.8;
 
@@ -153,9 +151,7 @@ export function getArrowSegment(
 /** The height of the arc of a message to oneself. */
 export const getLoopHeight = ({ gap }: LaneLayout): number => Math.min(1.1, gap * 0.35);
 
-/**
- * The length of a vector. `Math.hypot` is several times slower, and a layout measures thousands.
- */
+/** The length of a vector. `Math.hypot` is several times slower, and a layout measures thousands. */
 const getLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
 
 export function getPointDistance({ x1, y1, x2, y2 }: Segment, { x, y }: Point): number {

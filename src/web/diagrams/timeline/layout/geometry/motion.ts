@@ -14,9 +14,7 @@ export interface Hop {
 
 /** What moves the messages of a timeline: the run's clock, or a transition to the model's last step. */
 export interface TimelineMotion {
-  /**
-   * The parts of the running transition, as the same array throughout. Null without a transition.
-   */
+  /** The parts of the running transition, as the same array throughout. Null without a transition. */
   readonly hops: readonly Hop[] | null;
   readonly hop: Hop | null;
   /** Virtual milliseconds per real millisecond, or 0 while the clock stands still. */
@@ -37,18 +35,13 @@ export function getShownStep(hop: Hop | null): number {
 
 export type TravelState = 'unsent' | 'travelling' | 'ended';
 
-/**
- * The event at which a message ends. A lost message's fractional step counts as the event before.
- */
+/** The event at which a message ends. A lost message's fractional step counts as the event before. */
 const getEndStep = ({ end }: Journey): number => Math.floor(end.step);
 
 const isLostAtOnce = (journey: Journey): boolean =>
   journey.status === 'dropped' && getEndStep(journey) === journey.sent.step;
 
-/**
- * Whether a message reaches its receiver, or the cross where it is lost, in this half of a
- * transition's hop.
- */
+/** Whether a message reaches its receiver, or the cross where it is lost, in this half of a transition's hop. */
 function endsIn(journey: Journey, { kind, from, to }: Hop): boolean {
   const step = getEndStep(journey);
   if (journey.status === 'pending' || step <= from || step > to) return false;
@@ -63,10 +56,7 @@ export function getTravelState(journey: Journey, hop: Hop | null): TravelState {
   return isInFlight ? 'travelling' : 'ended';
 }
 
-/**
- * A stretch of a message's motion: it reaches the fraction `target` of its arrow while a clock goes
- * from `start` to `end`.
- */
+/** A stretch of a message's motion: it reaches the fraction `target` of its arrow while a clock goes from `start` to `end`. */
 export interface Leg {
   readonly start: number;
   readonly end: number;

@@ -13,9 +13,7 @@ const SPAN_TONES: Readonly<Record<TimelineSpan['kind'], Tone>> = {
   'expired-lease': 'warning',
 };
 
-/**
- * The note that names a state on a lane, such as "crashed", unless an event in view already does.
- */
+/** The note that names a state on a lane, such as "crashed", unless an event in view already does. */
 function getSpanNote(span: TimelineSpan, firstStep: number): readonly TimelineNote[] {
   const { lane, kind, from, to, label } = span;
   const isCut = from.step < firstStep;

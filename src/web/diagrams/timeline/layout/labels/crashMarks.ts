@@ -3,7 +3,7 @@ import type { TimelineModel } from '../../types/timelineModel';
 import type { LaneLayout } from '../geometry/geometry';
 import type { StepScale } from './labelCandidates';
 
-/** The middle of a crash's mark. Its own note begins just outside this, beside or above it. */
+/** The size of the middle of a crash's mark, which labels keep off. Its own note begins just outside. */
 const MARK_CORE = { width: 0.88, height: 0.58 };
 
 /** The marks of the crashes, which no label may cover. */

@@ -9,15 +9,15 @@ export interface Fit {
   /** The part of the model that is in view. */
   readonly model: TimelineModel;
   readonly requests: readonly LabelRequest[];
-  /** Positions that are known to be free. */
+  /** The labels with the positions that the axis has kept free for them. */
   readonly reserved: readonly PlacedLabel[];
   readonly xOf: StepScale;
   readonly detail: Detail;
-  /** The arrows of the plan, if the positions come from one. */
+  /** The arrows of the picture that the run will grow into, if the positions were taken from that. */
   readonly plannedArrows?: readonly TimelineArrow[];
 }
 
-/** How much is labelled. */
+/** The form that the labels take, and the keys of those that are left out. */
 export interface Detail {
   readonly form: LabelForm;
   readonly omitted?: ReadonlySet<string>;

@@ -1,7 +1,7 @@
 import { groups } from 'd3-array';
 import { getParts, getText, type Label, type TimelineArrow } from '../../types/marks';
 
-/** More values than this keep a label each. */
+/** The most messages for different slots that share one label. */
 const MAX_BUNDLED = 3;
 
 /**
@@ -66,7 +66,7 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
 const hasValue = (lines: readonly Label[]): boolean =>
   getParts(lines).some(({ kind }) => kind === 'value');
 
-/** Messages for several slots that are sent in one step share one label, which lists them. */
+/** Merges the labels of messages for several slots that are sent in one step into one that lists them. */
 const bundle = (arrows: readonly TimelineArrow[]): readonly TimelineArrow[] =>
   groups(arrows, ({ from, to, sent, status, lines }) =>
     [from, to, sent.step, status, getText(lines.slice(0, 1))].join(),

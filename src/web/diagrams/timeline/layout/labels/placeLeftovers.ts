@@ -14,13 +14,16 @@ import {
   STRONG_ARROW_COST,
 } from './placement';
 
-/** In em. */
+/** The x and y offsets to try for a label that found no place, in em. */
 const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
 
-/** A note may also stand behind the label that has its place on the lane. */
+/** The offsets to try for a note, which may also move a whole row up or down. */
 const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
 
-/** The label as it is, in one row, and shorter: a request without the value that the band's title has too, or a promise with only its votes' values. */
+/**
+ * The forms to try for a label: as it is, in one row, and shorter. A shorter request has no value,
+ * and a shorter promise only its votes' values.
+ */
 export function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
   const { arrow, kind, rows } = request;
   if (kind !== 'arrow' || !arrow) return [request, ...((kind === 'drop' && request.shorter) || [])];
@@ -62,8 +65,8 @@ export function placeLeftovers(
 }
 
 /**
- * Among the arrows, a reply's label would seem to name the next broadcast. Beyond the lane that it or
- * an equal reply leaves, it reads as what that server says.
+ * Places the label of a promise or an accepted message at its sender's lane, where it reads as what
+ * that server says. Among the arrows, it would seem to name the next broadcast.
  */
 function findAtSender(
   forms: readonly LabelRequest[],

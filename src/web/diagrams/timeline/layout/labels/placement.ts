@@ -33,7 +33,7 @@ export interface PlacedLabel {
   readonly box: LabelBox;
   /** Which of the request's candidates `box` is. */
   readonly candidate: number;
-  /** The cost of the arrows that it covers or could be taken for; below 1 if it covers no strong one. */
+  /** The cost of the arrows that the label covers or could be taken for. Below 1 if it covers no strong one. */
   readonly cost: number;
 }
 
@@ -42,12 +42,15 @@ export interface Obstacles {
   readonly arrows: readonly PlacedArrow[];
   /** Further places that no label may cover. */
   readonly blocked?: readonly Box[];
-  /** A label directly under one of these would read as its second row. */
+  /** The boxes of the phases' headings. A label directly under one would read as its second row. */
   readonly headings?: readonly Box[];
   readonly stubs?: readonly Segment[];
   /** Where the vertical lines of markers are. */
   readonly markerXs?: readonly number[];
-  /** Also keeps a label away from what it could be taken to belong to. Worth it only for final positions. */
+  /**
+   * Whether a label also keeps away from arrows and labels that it could be taken to belong to.
+   * That is worth it only for final positions.
+   */
   readonly avoidsNeighbours?: boolean;
   readonly width: number;
   readonly height: number;
@@ -68,9 +71,9 @@ export const placeArrow = (
 };
 
 /**
- * The free position that covers the fewest arrows; null if none is free. A layout calls this
- * hundreds of times, so it gives up on a candidate as early as it can.
- * @param limit a position with this cost is of no use
+ * The free position of a label that covers the fewest arrows. Null if none is free, or all cost
+ * `limit` or more. A layout calls this hundreds of times, so it gives up on a candidate as early as
+ * it can.
  */
 export function findPosition(
   request: LabelRequest,
@@ -129,7 +132,7 @@ export function findPosition(
 /** How far, in em, a cited label may move from its usual positions. */
 const LAST_RESORT_SHIFTS = cross([0, 1.5, -1.5, 3, -3, 6, -6], [0, 1.2, -1.2, 2.4, -2.4]);
 
-/** A label that the caption needs moves inwards and aside, even onto its own arrow. Null for any other. */
+/** A position for a label that the caption needs, further from its usual ones and if need be on its own arrow. Null for any other label. */
 export function findLastResort(
   request: LabelRequest,
   xOf: StepScale,
@@ -149,7 +152,7 @@ export function findLastResort(
   return null;
 }
 
-/** Stops adding once the sum has reached `limit`. */
+/** The total cost of the arrows that a label covers. It stops adding once that has reached `limit`. */
 function sumCosts(
   request: LabelRequest,
   box: Box,
@@ -162,7 +165,7 @@ function sumCosts(
   return sum;
 }
 
-/** Labels side by side need a gap, or they would read as one. */
+/** Adds a margin at both sides of a label's box, so that labels side by side do not read as one. */
 export const widen = ({ x, y, width, height }: Box): Box => ({
   x: x - 0.4,
   y,
@@ -176,7 +179,7 @@ export function overlapsAny(own: Box, labels: readonly PlacedLabel[]): boolean {
   return false;
 }
 
-/** Such a label needs no background, which would show as a patch on a band's tint. */
+/** Whether a label lies on no lane or arrow, and so needs no background. */
 export function liesOnNothing(
   box: Box,
   { arrows, lanes }: { readonly arrows: readonly PlacedArrow[]; readonly lanes: LaneLayout },
@@ -188,7 +191,7 @@ export function liesOnNothing(
 export const STRONG_ARROW_COST = 1;
 export const PAST_ARROW_COST = 0.3;
 const AT_END_COST = 0.2;
-/** A message's label that is nearer than this to another arrow or label could be taken for that one's. */
+/** The distance within which a message's label could be taken for that of another arrow. */
 const NEIGHBOUR_DISTANCE = 3;
 const NEIGHBOUR_COST = 0.1;
 export const MISLEADING_COST = 10;
@@ -216,7 +219,7 @@ function getRivals(
 const getNearness = (box: Box, placed: PlacedArrow): number =>
   Math.max(0, 1 - getBoxDistance(placed, box) / NEIGHBOUR_DISTANCE);
 
-/** A reply begins where its request ends, so a label's middle decides between two equal gaps. */
+/** The weight of the distance from a label's middle, which decides between two arrows that are equally near its edge. */
 const MIDDLE_WEIGHT = 0.01;
 
 function isNearerToAnother(
@@ -232,12 +235,12 @@ function isNearerToAnother(
   return Math.min(...others.map(measure)) < Math.min(...own.map(measure));
 }
 
-/** An arrow that ends just above or below a label seems to point at it. */
+/** The number of arrows that end just above or below a label, and so seem to point at it. */
 const countTipsAt = (box: Box, arrows: readonly PlacedArrow[]): number =>
   arrows.filter(({ x2, y2 }) => boxesOverlap(box, { x: x2, y: y2 - 0.5, width: 0.01, height: 1 }))
     .length;
 
-/** A label directly above another could be read as its first row. */
+/** Whether a label is so close to another that the two could be read as one. */
 const isStackedOn = (box: Box, { box: other }: PlacedLabel): boolean =>
   boxesOverlap(box, other, 0.8);
 
@@ -247,7 +250,7 @@ function coversTip(box: Box, { x2, y1, y2, arrow }: PlacedArrow): boolean {
   return boxesOverlap(box, { x: x2 - 0.4, y, width: 0.7, height: 0.7 });
 }
 
-/** In a diagram with a focus, a label is left out rather than cover so many arrows. */
+/** The cost of covered arrows at which a label of each importance is left out, in a diagram with a focus. */
 const MAX_COST: Readonly<Record<Importance, number>> = {
   minor: 1,
   normal: 2,
@@ -255,7 +258,7 @@ const MAX_COST: Readonly<Record<Importance, number>> = {
   evidence: Number.POSITIVE_INFINITY,
 };
 
-/** What the picture is about is placed first, and a label for which no room was kept last. */
+/** A label's place in the order of placement, lowest first: what the picture is about comes first, and optional labels last. */
 function getTurn({ importance, isOptional, arrow, kind, rows }: LabelRequest): number {
   if (isOptional) return 4;
   if (arrow?.isCited && importance === 'evidence') return -1;

@@ -13,29 +13,17 @@ import { STAR_RADIUS } from './placeStars';
 interface PhaseRoom {
   /** The least widths of the phases' arrows, by their ids. */
   readonly arrowWidths: ReadonlyMap<number, number>;
-  /**
-   * The labels for which the axis keeps room: the phases' headings, and the labels that do not
-   * repeat them.
-   */
+  /** The labels for which the axis keeps room: the phases' headings, and the labels that do not repeat them. */
   listPackedLabels(requests: readonly LabelRequest[]): readonly LabelRequest[];
 }
 
-/**
- * The range of widths for a phase's broadcast or reply, in em. The two together must fit the
- * phase's name and vote count.
- */
+/** The range of widths for a phase's broadcast or reply, in em. The two together must fit the phase's name and vote count. */
 const ARROW_WIDTH = { least: 2.6, most: 4.6 };
 /** The width of a round's client request, decision and answer, counted in phase arrows. */
 const OTHER_ARROWS = 3.5;
-/**
- * The width of a decision's arrow, relative to a phase's arrow. It has to fit only the word
- * "Learn".
- */
+/** The width of a decision's arrow, relative to a phase's arrow. It has to fit only the word "Learn". */
 const DECISION_SHARE = 0.7;
-/**
- * The least gap between lanes at which the phases' arrows get equal widths. Between closer lanes,
- * labels need that width.
- */
+/** The least gap between lanes at which the phases' arrows get equal widths. Between closer lanes, labels need that width. */
 const MIN_GAP_FOR_EVEN_WIDTHS = 3;
 const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
 

@@ -23,9 +23,7 @@ export interface PlacedBracket extends Extent {
 
 interface Bracket extends Extent {
   readonly firstStep: number;
-  /**
-   * The phase's name, such as "Phase 1 prepare". Only its first part is shown where room is short.
-   */
+  /** The phase's name, such as "Phase 1 prepare". Only its first part is shown where room is short. */
   readonly name: Label;
 }
 
@@ -40,10 +38,7 @@ export const getPhaseName = ({ kind }: TimelinePhase): Label => [
   { text: kind === 'prepare' ? 'Phase 1' : 'Phase 2' },
 ];
 
-/**
- * The "Learn" bracket, over the decisions that the proposer sends after phase 2. Empty if none is
- * drawn.
- */
+/** The "Learn" bracket, over the decisions that the proposer sends after phase 2. Empty if none is drawn. */
 function findLearning(
   { arrows }: TimelineModel,
   last: PhaseExtent | undefined,

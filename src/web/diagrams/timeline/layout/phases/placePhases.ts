@@ -55,9 +55,7 @@ interface TallyForm {
   readonly isBrief: boolean;
 }
 
-/**
- * The ways to write a phase's vote count, longest first. The name goes before the result shortens.
- */
+/** The ways to write a phase's vote count, longest first. The name goes before the result shortens. */
 const TALLY_FORMS: readonly TallyForm[] = [
   { isNamed: true, isBrief: false },
   { isNamed: false, isBrief: false },
@@ -76,10 +74,7 @@ function getTallyWidth(phase: TimelinePhase, { isNamed, isBrief }: TallyForm): n
   return nameWidth + tally.size * DOT_SPACING + TALLY_GAP + Math.max(...results.map(getLabelWidth));
 }
 
-/**
- * The horizontal extent of each phase: from its broadcast until its last reply, or until the next
- * phase begins.
- */
+/** The horizontal extent of each phase: from its broadcast until its last reply, or until the next phase begins. */
 function getExtents(
   phases: readonly TimelinePhase[],
   arrows: readonly TimelineArrow[],
@@ -95,10 +90,7 @@ function getExtents(
   return extents.map((one, i) => ({ ...one, x2: Math.min(one.x2, extents[i + 1]?.x1 ?? one.x2) }));
 }
 
-/**
- * The left edges of a row of texts, each centred on its phase and moved apart from its neighbours.
- * Null if one would leave its phase.
- */
+/** The left edges of a row of texts, each centred on its phase and moved apart from its neighbours. Null if one would leave its phase. */
 function placeRow(
   widths: readonly number[],
   extents: readonly Extent[],
@@ -125,9 +117,7 @@ function placeRow(
   return lefts;
 }
 
-/**
- * Places one text for each phase in a row, in the first of the forms that fits. Null if none does.
- */
+/** Places one text for each phase in a row, in the first of the forms that fits. Null if none does. */
 function placeBoxes<Form>(
   forms: readonly Form[],
   getWidths: (form: Form) => readonly number[],
@@ -275,10 +265,7 @@ function omitHeadingWords(
   return hasHeading && hasOneValue ? getArrowRequest(arrow, [rest], lanes, 'inline') : request;
 }
 
-/**
- * Removes from the labels what the phases' headings and vote counts already say, such as "★
- * chosen".
- */
+/** Removes from the labels what the phases' headings and vote counts already say, such as "★ chosen". */
 export function omitRepeatedLabels(
   fit: Pick<Fit, 'requests' | 'reserved'>,
   phases: readonly TimelinePhase[],

@@ -3,10 +3,7 @@ import type { TimelineStub } from '../../types/marks';
 import type { LaneLayout } from '../geometry/geometry';
 import type { StepScale } from '../labels/labelCandidates';
 
-/**
- * The length of the short line for a message to a crashed server, as a share of the gap between
- * lanes.
- */
+/** The length of the short line for a message to a crashed server, as a share of the gap between lanes. */
 const STUB_SHARE = 0.42;
 const STUB_WIDTH = 0.15;
 
