@@ -1,9 +1,9 @@
-import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import { formatParseError } from '#engine/scenario/format/parseError';
 import { describeFaults } from '#engine/scenario/puzzle/describeFaults';
 import { SOLVED_WITHOUT_FAULT } from '#engine/scenario/puzzle/findPuzzleFlaw';
 import { getTimeBounds, searchPuzzle, type TimeBounds } from '#engine/scenario/puzzle/searchPuzzle';
 import { createRun, type Run } from '#engine/scenario/run';
+import { isPuzzle } from '#engine/scenario/runKinds';
 import type { Deviation } from '#engine/scenario/sharing/deviations';
 import { pluralize } from '#protocols/shared/ruleText';
 import { type FlagValues, runCommand } from './command';

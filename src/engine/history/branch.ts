@@ -1,6 +1,7 @@
 import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
 import { createHistory, ROOT_SNAPSHOT_ID, type SnapshotId } from '#simulator/history';
 import type { Run, Snapshot } from '../scenario/run';
+import { endsWithAction } from '../scenario/runKinds';
 import { type Deviation, findDeviation } from '../scenario/sharing/deviations';
 import type { RunPath } from '../scenario/sharing/replay';
 import { isRoutineHeartbeat } from '../snapshot/heartbeats';
@@ -13,7 +14,6 @@ import { createRunTraceBuilder, type RunTrace } from './runTrace';
 import {
   createSlideTracker,
   type ExperimentTopic,
-  endsWithAction,
   findExperimentTopic,
   getSlides,
   type Slide,

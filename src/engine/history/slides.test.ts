@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { decodeScenario, type Scenario } from '../scenario/format';
+import { getDefaultSteppingMode } from '../scenario/runKinds';
 import type { Session } from '../session/session';
 import {
   createSlideTracker,
   findFirstSlideAtSameEvent,
   findPreviousSlide,
   findSlideAtEvent,
-  getDefaultSteppingMode,
 } from './slides';
 
 const say = (text: string) => ({ say: text });

@@ -1,4 +1,3 @@
-import { isPuzzle } from '../scenario/exercise/isPuzzle';
 import type {
   DrawingKeys,
   PeerName,
@@ -6,10 +5,8 @@ import type {
   ScriptHighlightTarget,
   ScriptPanelName,
 } from '../scenario/format';
+import { isExperiment, type SteppingMode, stopsOnlyAtCaptions } from '../scenario/runKinds';
 import type { QuizQuestion } from './questions';
-
-/** Whether the arrow keys and a clicker move by slides ('beats') or by single events. */
-export type SteppingMode = 'beats' | 'events';
 
 /** One `say` step of the expanded script. */
 export interface Slide extends DrawingKeys {
@@ -57,28 +54,6 @@ export function getSlides({ script }: Scenario): readonly Slide[] {
   );
 }
 
-/** Whether there is no lesson to return to: the run began empty, or as an experiment or a puzzle. */
-export function isOwnRun(scenario: Scenario): boolean {
-  const isEmpty = !scenario.challenge && scenario.script.length === 0;
-  return isEmpty || isExperiment(scenario) || isPuzzle(scenario);
-}
-
-/** An experiment has a script with captions, but the user sees only a run that plays by itself. */
-export const isExperiment = ({ challenge, playback }: Scenario): boolean =>
-  !challenge && playback?.slideButtons === false;
-
-/** An experiment whose script delivers each message itself, as most runs of a bug do. Whatever arrives is then part of what it shows. */
-export const isManualExperiment = (scenario: Scenario): boolean =>
-  isExperiment(scenario) && scenario.cluster.delivery === 'manual';
-
-/** An experiment whose captions are its only stops. Each tells of the way to its stop, too. */
-export const stopsOnlyAtCaptions = (scenario: Scenario): boolean =>
-  isExperiment(scenario) && scenario.playback?.captionsOnly === true;
-
-/** A bug's wrong answer shows only beside the requests before it, so their arrows have to stay. */
-export const comparesRequests = (scenario: Scenario): boolean =>
-  isExperiment(scenario) && scenario.cluster.clerks > 0 && scenario.cluster.broken.length > 0;
-
 /** What an experiment is about. Its rounds in other slots are routine. */
 export interface ExperimentTopic {
   /** The slot whose chosen value the last caption points at, if it does. */
@@ -113,19 +88,6 @@ export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null 
     conclusion: conclusion?.step,
     stopsOnlyAtCaptions: stopsOnlyAtCaptions(scenario),
   };
-}
-
-/** Whether the user's first action ends the script, after which the run goes on by itself. */
-export const endsWithAction = (scenario: Scenario): boolean =>
-  isLesson(scenario) || isExperiment(scenario);
-
-/** Whether the scenario is told by slides. An exercise's script only sets the scene. */
-export const isLesson = (scenario: Scenario): boolean =>
-  !scenario.challenge && getDefaultSteppingMode(scenario) === 'beats';
-
-export function getDefaultSteppingMode(scenario: Scenario): SteppingMode {
-  const wanted = scenario.playback?.step === 'beats' || scenario.challenge !== undefined;
-  return wanted && scenario.script.some(({ verb }) => verb === 'say') ? 'beats' : 'events';
 }
 
 /**
@@ -249,6 +211,3 @@ export function getLessonPosition(
     leftAtEvent: firstUserAction,
   };
 }
-
-/** Whether the user has made the whole run. A script explains its run in captions, so its pictures need fewer labels. */
-export const isUnscripted = ({ script }: Scenario): boolean => script.length === 0;

@@ -7,12 +7,12 @@ import { ImpossibleEvent } from '#simulator/events';
 import { getManualEventTime } from '#simulator/manualEventTime';
 import { type Envelope, findServer, isHeld } from '#simulator/world';
 import type { Snapshot } from '../scenario/run';
+import { isExperiment } from '../scenario/runKinds';
 import type { Branch, BranchStep } from './branch';
 import type { Action } from './externalEvents';
 import { isAction } from './externalEvents';
 import { getPendingLessonCalls } from './lessonCalls';
 import type { RunTrace, TracedMessage } from './runTrace';
-import { isExperiment } from './slides';
 import { findLastChange, getStep, hasBusyClient, hasMessageInFlight } from './visibleChanges';
 
 /** What the user does differently, and where. */

@@ -1,9 +1,9 @@
 /* A run of *Be the network* in a file. Its clicks are a script there, and become the user's own again when it is opened. */
 
 import type { ClusterEvent } from '#protocols/api/world';
-import { isBeTheNetwork } from './beTheNetwork';
 import type { Scenario } from './format';
 import { createRun } from './run';
+import { isBeTheNetwork } from './runKinds';
 import { replayRunPath } from './sharing/replay';
 
 /** The most events that a file may replay as clicks. They are replayed at once, so a longer one stays a script. */

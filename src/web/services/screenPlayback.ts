@@ -1,5 +1,5 @@
-import { isLesson, isOwnRun } from '#engine/history/slides';
 import type { Run } from '#engine/scenario/run';
+import { isLesson, isOwnRun } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 import { DEFAULT_POLICY, type PlaybackPolicy } from '#engine/session/state/playerMachine';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';

@@ -20,11 +20,11 @@ import { findPage } from './timelinePages';
 const PAGE = { width: 1150, height: 581, em: 18, captionEm: 30.2, banner: 32, controls: 220 };
 
 function getCard(scenario) {
-  const isExercise = scenario.challenge !== undefined;
-  const questions = isExercise ? [] : getQuestionsToAsk(scenario, false);
-  const heading = getHeadingHeight(getSlides(scenario), questions, false, !isExercise);
+  const hasChallenge = scenario.challenge !== undefined;
+  const questions = hasChallenge ? [] : getQuestionsToAsk(scenario, false);
+  const heading = getHeadingHeight(getSlides(scenario), questions, false, !hasChallenge);
   return {
-    width: PAGE.width - (isExercise ? PAGE.controls : 0),
+    width: PAGE.width - (hasChallenge ? PAGE.controls : 0),
     height: PAGE.height - heading * PAGE.captionEm - (canViolate(scenario) ? PAGE.banner : 0),
     em: PAGE.em,
   };

@@ -22,10 +22,10 @@ function listLayoutChanges(lesson: NumberedLesson): LayoutChange[] {
     const scenario = getBundledScenarios('.').load(`${id}.json`);
     const slides = getSlides(scenario);
     const layouts = slides.map((_, i) => {
-      const isExercise = scenario.challenge !== undefined && i === slides.length - 1;
+      const hasChallenge = scenario.challenge !== undefined && i === slides.length - 1;
       return [
         ...resolveSlideOptions(scenario, { slide: i }).diagrams,
-        ...(isExercise ? ['exercise'] : []),
+        ...(hasChallenge ? ['exercise'] : []),
       ];
     });
     return slides.flatMap(({ step }, i) => {

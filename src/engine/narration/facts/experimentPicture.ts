@@ -1,7 +1,7 @@
 import { createBranch } from '../../history/branch';
-import { isManualExperiment } from '../../history/slides';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
+import { isManualExperiment } from '../../scenario/runKinds';
 import { choosePicture } from './choosePicture';
 import type { TimelinePicture } from './pictures';
 

@@ -14,9 +14,9 @@ import type { ValueResolver } from './valueResolver';
 export function checkPuzzleMoves(raw: unknown): void {
   const challenge = isObject(raw) ? raw.challenge : undefined;
   if (!isObject(challenge) || !Array.isArray(challenge.allow)) return;
-  const isPuzzle = challenge.checklist !== undefined && challenge.goal === undefined;
+  const hasOnlyChecklist = challenge.checklist !== undefined && challenge.goal === undefined;
   const otherMove = challenge.allow.findIndex((verb) => verb !== 'drop' && verb !== 'kill');
-  if (isPuzzle && otherMove >= 0)
+  if (hasOnlyChecklist && otherMove >= 0)
     throw new ParseError(`/challenge/allow/${otherMove}`, 'a puzzle allows only "drop" and "kill"');
 }
 

@@ -1,6 +1,6 @@
-import { isPuzzle } from '../exercise/isPuzzle';
 import type { Scenario } from '../format';
 import { createRun, type ScenarioError } from '../run';
+import { isPuzzle } from '../runKinds';
 import { getTimeBounds, searchPuzzle } from './searchPuzzle';
 
 export const SOLVED_WITHOUT_FAULT: ScenarioError = {

@@ -12,8 +12,8 @@ import {
   settle,
 } from '../../scenario/exercise/attempt';
 import { createExercise, type Exercise, playSteps } from '../../scenario/exercise/exercise';
-import { isPuzzle } from '../../scenario/exercise/isPuzzle';
 import type { Snapshot } from '../../scenario/run';
+import { isPuzzle } from '../../scenario/runKinds';
 import type { UntimedClusterEvent } from '../../scenario/sharing/deviations';
 import type { SessionCore } from '../playback/sessionCore';
 import { isExerciseMove } from './exerciseMoves';

@@ -1,6 +1,7 @@
 import type { QuizQuestion } from '../../history/questions';
-import { findPreviousSlide, type RequestedStop, type SteppingMode } from '../../history/slides';
+import { findPreviousSlide, type RequestedStop } from '../../history/slides';
 import type { Snapshot } from '../../scenario/run';
+import type { SteppingMode } from '../../scenario/runKinds';
 import { playToEnd, playUntilReached } from '../playback/moves';
 import type { SessionCore } from '../playback/sessionCore';
 

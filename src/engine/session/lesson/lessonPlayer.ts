@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../history/questions';
-import { isOwnRun } from '../../history/slides';
 import type { Scenario } from '../../scenario/format';
+import { isOwnRun } from '../../scenario/runKinds';
 import { playToEnd } from '../playback/moves';
 import type { PlaybackControls } from '../playback/playback';
 import type { SessionCore } from '../playback/sessionCore';

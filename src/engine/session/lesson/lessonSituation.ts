@@ -6,7 +6,7 @@ import {
   type QuizQuestion,
 } from '../../history/questions';
 import { getSlides } from '../../history/slides';
-import { isPuzzle } from '../../scenario/exercise/isPuzzle';
+import { isExercise } from '../../scenario/runKinds';
 import type { SessionState } from '../state/state';
 import type { ExercisePlayer } from './exercisePlayer';
 import type { LessonSituation } from './lessonMoves';
@@ -54,7 +54,7 @@ export function getExerciseSituation(
 ): LessonSituation['exercise'] {
   // A text slide may have the exercise open behind it.
   const isText = playlist !== null && !isRunSlide(playlist.slides[playlist.at]);
-  if (isText || !scenario.challenge || isPuzzle(scenario)) return null;
+  if (isText || !isExercise(scenario)) return null;
   const attempt = getAttempt();
   if (!attempt) {
     const { slide, slides, question, leftAtSlide } = lesson;

@@ -1,6 +1,5 @@
 import type { Micros } from '#simulator/time';
 import type { Branch, BranchStep } from '../../history/branch';
-import { stopsOnlyAtCaptions } from '../../history/slides';
 import { getStep } from '../../history/visibleChanges';
 import type { Milestone, MilestoneFinder } from '../../narration/stops/milestones';
 import {
@@ -11,6 +10,7 @@ import {
 } from '../../narration/stops/milestones';
 import { getStopsUntilRest } from '../../narration/stops/rest';
 import type { Stop } from '../../narration/stops/stops';
+import { stopsOnlyAtCaptions } from '../../scenario/runKinds';
 import type { CaptionTopic } from '../state/state';
 import { isPassedInBacklog, turnsToNextRequest } from './backlog';
 import { ROUND_MS } from './leg';

@@ -1,4 +1,4 @@
-import { isExperiment } from '../../history/slides';
+import { isExperiment } from '../../scenario/runKinds';
 import { isClockRunning } from '../state/playerMachine';
 import { SANDBOX_SPEED } from '../state/speed';
 import type { SessionState } from '../state/state';

@@ -5,13 +5,7 @@ import { capitalize } from '#protocols/shared/protocolLabels';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Branch, createBranch } from '../../history/branch';
 import { createBranchManager } from '../../history/branchManager';
-import {
-  endsWithAction,
-  getDefaultSteppingMode,
-  getLessonPosition,
-  type LessonPosition,
-  type RequestedStop,
-} from '../../history/slides';
+import { getLessonPosition, type LessonPosition, type RequestedStop } from '../../history/slides';
 import { choosePicture } from '../../narration/facts/choosePicture';
 import { getShownSlot } from '../../narration/facts/shownSlot';
 import { assignValueStyles } from '../../narration/facts/valueBadges';
@@ -22,6 +16,7 @@ import { summarizeViolationWithSlot } from '../../narration/sentences/violationS
 import { getMainViolation } from '../../safety/mainViolation';
 import type { Scenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
+import { endsWithAction, getDefaultSteppingMode } from '../../scenario/runKinds';
 import type { SelectionTarget } from '../../snapshot/selectionTarget';
 import { getPropertyStatement } from '../../snapshot/violations';
 import { type EdgeChoices, NO_EDGE_CHOICES } from '../state/edgeChoices';

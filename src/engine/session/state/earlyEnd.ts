@@ -1,7 +1,7 @@
 import type { Branch } from '../../history/branch';
-import { isExperiment } from '../../history/slides';
 import { hasBusyClient } from '../../history/visibleChanges';
 import type { Scenario } from '../../scenario/format';
+import { isExperiment } from '../../scenario/runKinds';
 
 /**
  * Whether an experiment has made its point while a client still waits, as PMMC's race has. Playing halts there,

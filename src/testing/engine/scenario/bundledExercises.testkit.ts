@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import type { Scenario } from '#engine/scenario/format/index';
+import { isPuzzle } from '#engine/scenario/runKinds';
 import { getBundledScenarios } from './bundledScenarios.testkit';
 
 const readJson = (file: string) => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8'));

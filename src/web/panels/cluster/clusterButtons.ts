@@ -1,5 +1,5 @@
 import type { ButtonHTMLAttributes } from 'react';
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 import type { SessionState } from '#engine/session/state/state';
 import type { ClusterTarget } from '../../diagrams/cluster/types';

@@ -1,4 +1,4 @@
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import { type Forecast, getForecast } from '#engine/session/views/forecast';
 import { isRoutineMessage } from '#protocols/registry/presenters';

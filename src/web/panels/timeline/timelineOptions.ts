@@ -1,8 +1,8 @@
 /* Decides what the timeline of the sandbox and Home draws, from the session's state alone. */
 
-import { comparesRequests, isExperiment } from '#engine/history/slides';
 import type { PictureName } from '#engine/narration/facts/pictures';
 import type { TimelineFilter } from '#engine/narration/facts/traceSelections';
+import { comparesRequests, isExperiment } from '#engine/scenario/runKinds';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import { isNewRun } from '#engine/session/state/isNewRun';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';
@@ -129,10 +129,10 @@ const showsWholeRun = (state: SessionState, { isBesideLog }: TimelineSettings): 
   isBesideLog && followsScript(state) && comparesRequests(state.scenario);
 
 function showsAllSlots(state: SessionState, settings: TimelineSettings): boolean {
-  const isLesson = state.lesson.stepping === 'beats' && followsScript(state);
+  const followsSlides = state.lesson.stepping === 'beats' && followsScript(state);
   const hasOtherAxis = settings.zoom !== 1 || settings.spacing === 'time';
   const isWhole = showsWholeRun(state, settings) || isDrawnWhole(state.scenario);
-  return settings.asksForAllSlots || isLesson || hasOtherAxis || isWhole;
+  return settings.asksForAllSlots || followsSlides || hasOtherAxis || isWhole;
 }
 
 /** With all slots shown, or zoomed out, the room that the focus leaves goes to the past. */

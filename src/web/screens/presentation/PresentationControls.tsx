@@ -31,7 +31,7 @@ export function PresentationControls({ presentation, options }: PresentationCont
   const typedSlide = useStore(ui, (state) => state.typedSlide);
   const { leftAtSlide } = useSession((state) => state.lesson);
   const isTour = useStore(useSessionPart('order'), isTourDeck);
-  const isExercise = useAttempt() !== null;
+  const hasAttempt = useAttempt() !== null;
   const { slide, slides } = useSlideProgress();
   const { layout } = useSlideMode();
   const isReading = layout === 'reading';
@@ -63,7 +63,7 @@ export function PresentationControls({ presentation, options }: PresentationCont
         {!isReading && <PresentationTitle />}
         {typedSlide !== null ? (
           <GoToSlideForm typed={typedSlide} onClose={() => ui.setState({ typedSlide: null })} />
-        ) : leftAtSlide === null || isExercise ? (
+        ) : leftAtSlide === null || hasAttempt ? (
           <SlideDots />
         ) : (
           <div className="presentation-return">

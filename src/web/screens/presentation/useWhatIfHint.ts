@@ -6,10 +6,10 @@ import { useDeckSlide } from '../../services/hooks/useDeckSlide';
 /** How to start a what-if on this slide. Null where none is possible. */
 export function useWhatIfHint(options: SlideOptions): string | null {
   const { textSlide, isPending } = useDeckSlide();
-  const isExercise = useAttempt() !== null;
+  const hasAttempt = useAttempt() !== null;
   const isTouch = useMediaQuery('(hover: none)');
   const hasOnlyVotes = options.diagrams.join() === 'votes';
-  if (textSlide || isPending || isExercise || hasOnlyVotes) return null;
+  if (textSlide || isPending || hasAttempt || hasOnlyVotes) return null;
   return `${isTouch ? 'Tap' : 'Click'} ${describeTargets(options)}`;
 }
 

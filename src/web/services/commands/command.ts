@@ -1,5 +1,5 @@
-import type { SteppingMode } from '#engine/history/slides';
 import type { Snapshot } from '#engine/scenario/run';
+import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 
 /**

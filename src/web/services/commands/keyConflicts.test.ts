@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { SteppingMode } from '#engine/history/slides';
+import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';

@@ -1,4 +1,4 @@
-import type { SteppingMode } from '#engine/history/slides';
+import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Preferences } from '#engine/session/state/preferences';
 import { type Command, getCommandKeys, isCharacterKey } from './command';
 

@@ -1,4 +1,4 @@
-import { isLesson } from '#engine/history/slides';
+import { isLesson } from '#engine/scenario/runKinds';
 import { NOTHING_WILL_CHANGE } from '#engine/session/playback/playback';
 import {
   canExpandRoles,

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import { openNewRun } from '#engine/session/sandbox/newRun';
 import { haveAllDecided } from '#engine/snapshot/singleValue';
 import { useEmbeddedIn } from '../hooks/useEmbeddedIn';

@@ -1,6 +1,6 @@
-import { getDefaultSteppingMode } from '#engine/history/slides';
 import { findNamedVersion } from '#engine/scenario/course/course';
 import { decodePlaylist } from '#engine/scenario/format/playlist';
+import { getDefaultSteppingMode } from '#engine/scenario/runKinds';
 import { digestScenario } from '#engine/scenario/sharing/digests';
 import { decodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';

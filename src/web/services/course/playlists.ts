@@ -1,4 +1,3 @@
-import { getDefaultSteppingMode } from '#engine/history/slides';
 import { COURSE_LESSONS, findLesson, findNamedVersion } from '#engine/scenario/course/course';
 import type { Scenario } from '#engine/scenario/format/index';
 import { ParseError } from '#engine/scenario/format/parseError';
@@ -10,6 +9,7 @@ import {
   type ScenarioEntry,
 } from '#engine/scenario/format/playlist';
 import { findScenarioError } from '#engine/scenario/run';
+import { getDefaultSteppingMode } from '#engine/scenario/runKinds';
 import { digestScenario } from '#engine/scenario/sharing/digests';
 import type { ActivePlaylist, LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import {

@@ -1,6 +1,5 @@
-import { isOwnRun } from '#engine/history/slides';
 import { findLesson } from '#engine/scenario/course/course';
-import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
+import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import type { LivePlace, StoredPlace } from '../url/place';
 import { showsRun } from '../url/urlOptions';
@@ -23,10 +22,10 @@ export interface WayBackOffer {
 }
 
 export function afterLeaving({ puzzle, ...slides }: WayBack, place: LivePlace): WayBack {
-  const isLesson = place.view === 'stage' && place.deck !== null;
+  const presentsDeck = place.view === 'stage' && place.deck !== null;
   const leavesPuzzle = showsRun(place.view) && !place.deck && isPuzzle(place.scenario);
   if (leavesPuzzle) return { ...slides, puzzle: place };
-  return { ...afterLeavingSlide(slides, place), ...(isLesson && puzzle && { puzzle }) };
+  return { ...afterLeavingSlide(slides, place), ...(presentsDeck && puzzle && { puzzle }) };
 }
 
 /** The presentation of an experiment is part of an excursion, and does not count. */

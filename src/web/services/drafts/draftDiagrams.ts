@@ -1,5 +1,5 @@
 import type { CaptionedBranch, DraftSlide } from '#engine/history/captionedBranch';
-import { isExperiment } from '#engine/history/slides';
+import { isExperiment } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 import type { SessionState } from '#engine/session/state/state';
 

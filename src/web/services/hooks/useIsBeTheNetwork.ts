@@ -1,4 +1,4 @@
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import { useSession } from './useSession';
 
 export const useIsBeTheNetwork = (): boolean =>

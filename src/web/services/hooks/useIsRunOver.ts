@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { findNextStop } from '#engine/narration/stops/stops';
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import { usePageSession, useSession } from './useSession';
 
 /** Whether the run is at its last stop, so that there is no next phase. */

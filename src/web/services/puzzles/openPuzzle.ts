@@ -1,8 +1,8 @@
 import type { RunTrace } from '#engine/history/runTrace';
 import { findPuzzle, type Puzzle } from '#engine/scenario/course/puzzles';
-import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import type { Challenge, Scenario } from '#engine/scenario/format/index';
 import { type CheckedItem, checkItems } from '#engine/scenario/puzzle/checklist';
+import { isPuzzle } from '#engine/scenario/runKinds';
 import type { UntimedClusterEvent } from '#engine/scenario/sharing/deviations';
 import { findComingRest } from '#engine/session/playback/puzzlePlayer';
 import type { Session } from '#engine/session/session';

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { isOwnRun } from '#engine/history/slides';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
-import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
+import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import { getCaption } from '#engine/session/views/caption';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { says } from '#testing/captions.testkit';

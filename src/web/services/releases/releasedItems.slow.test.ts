@@ -3,11 +3,11 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { findProblem } from '#coursework/practice/problems';
 import { formatTable } from '#coursework/practice/table';
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { findLesson } from '#engine/scenario/course/course';
 import { createExercise } from '#engine/scenario/exercise/exercise';
 import { gradeSubmission } from '#engine/scenario/exercise/grade';
 import { createRun } from '#engine/scenario/run';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { getDraftSlides } from '#engine/session/drafts/lessonDraft';
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isExperiment } from '#engine/history/slides';
+import { isExperiment } from '#engine/scenario/runKinds';
 import { digestScenario, digestSnapshot, shortenDigest } from '#engine/scenario/sharing/digests';
 import { findFeaturedLesson } from '#engine/session/experiments/withoutBug';
 import { getShownPicture } from '#engine/session/state/lookBack';

@@ -1,5 +1,5 @@
-import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import type { Run } from '#engine/scenario/run';
+import { isPuzzle } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 import type { SessionState } from '#engine/session/state/state';
 import type { LayoutStore, PageView } from '../layout';

@@ -1,5 +1,5 @@
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { formatParseError } from '#engine/scenario/format/parseError';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { Recording } from '#engine/scenario/sharing/record/recordAsScenario';
 import { downloadFile } from '../../design-system/downloadFile';
 import type { PageSession } from '../pageSession';

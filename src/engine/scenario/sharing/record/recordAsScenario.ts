@@ -1,8 +1,8 @@
-import { isPuzzle } from '../../exercise/isPuzzle';
 import { decodeScenario, type Scenario, type ScenarioPlayback, type Step } from '../../format';
 import { encodeScenario } from '../../format/encode';
 import { MAX_TITLE_LENGTH } from '../../format/limits';
 import type { Run } from '../../run';
+import { isPuzzle } from '../../runKinds';
 import { markAsContinuable } from '../../savedNetworkRun';
 import { type ReplayEnd, type ReplayedEvent, type RunPath, replayRunPath } from '../replay';
 import { createScriptWriter, type RecordedText } from './scriptWriter';

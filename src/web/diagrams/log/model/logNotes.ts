@@ -1,8 +1,8 @@
-import { isExperiment } from '#engine/history/slides';
 import type { Fact } from '#engine/narration/facts/facts';
 import { describeFact } from '#engine/narration/sentences/factWords';
 import { toSentence } from '#engine/narration/sentences/toSentence';
 import type { LogPartName } from '#engine/scenario/format/types';
+import { isExperiment } from '#engine/scenario/runKinds';
 import { getLogCell } from '#engine/snapshot/logCells';
 import type { ClerkCall } from '#protocols/api/clerkCalls';
 import { getServerState } from '#protocols/api/world';

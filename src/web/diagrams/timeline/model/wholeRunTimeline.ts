@@ -1,6 +1,6 @@
 import type { TracedMessage } from '#engine/history/runTrace';
-import { isPuzzle } from '#engine/scenario/exercise/isPuzzle';
 import type { Scenario } from '#engine/scenario/format/index';
+import { isPuzzle } from '#engine/scenario/runKinds';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { MessageCategory } from '#protocols/shared/viewModels';

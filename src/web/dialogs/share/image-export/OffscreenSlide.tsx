@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import { isOwnRun } from '#engine/history/slides';
+import { isOwnRun } from '#engine/scenario/runKinds';
 import { getCaption, isScriptCaption } from '#engine/session/views/caption';
 import { BareTimelineAndLog } from '../../../panels/timeline/TimelineAndLogPanel';
 import { RichText } from '../../../services/components/RichText';

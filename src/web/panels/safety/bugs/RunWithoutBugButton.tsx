@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isExperiment } from '#engine/history/slides';
+import { isExperiment } from '#engine/scenario/runKinds';
 import { playExperiment } from '#engine/session/experiments/experiments';
 import { createRunWithoutBug, findFeaturedLesson } from '#engine/session/experiments/withoutBug';
 import { usePageSession, useSession } from '../../../services/hooks/useSession';

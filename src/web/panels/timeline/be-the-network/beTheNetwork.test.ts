@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { isBeTheNetwork } from '#engine/scenario/beTheNetwork';
 import { decodeScenario } from '#engine/scenario/format/decode';
 import { encodeScenario } from '#engine/scenario/format/encode';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import { recordAsScenario } from '#engine/scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import {

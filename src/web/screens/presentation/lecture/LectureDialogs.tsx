@@ -49,15 +49,15 @@ function useCurrentPlaylist(): LoadedPlaylist | null {
   const order = useStore(session.order);
   const scenario = useSession((state) => state.scenario);
   const [lesson, setLesson] = useState<LoadedPlaylist | null>(null);
-  const isLesson = order === null;
+  const lacksPlaylist = order === null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: reloads when the scenario changes
   useEffect(() => {
-    let isCurrent = isLesson;
+    let isCurrent = lacksPlaylist;
     void getCurrentPlaylist(session).then((found) => isCurrent && setLesson(found));
     return () => {
       isCurrent = false;
     };
-  }, [session, scenario, isLesson]);
+  }, [session, scenario, lacksPlaylist]);
   return (
     order ?? (lesson && getRunSlideAt(lesson.slides, 0)?.scenario === scenario ? lesson : null)
   );

@@ -13,11 +13,11 @@ import { getSpeakerNotes } from '../lecture/slideExtras';
 export function useReaderNote(): ReactElement | null {
   const deck = useStore(useSessionPart('order'));
   const { textSlide, isPending } = useDeckSlide();
-  const isExercise = useAttempt() !== null;
+  const hasAttempt = useAttempt() !== null;
   const hasLeftSlide = useSession(
     ({ lesson }) => lesson.question !== null || lesson.leftAtSlide !== null,
   );
-  const isWithheld = !textSlide && (isPending || isExercise || hasLeftSlide);
+  const isWithheld = !textSlide && (isPending || hasAttempt || hasLeftSlide);
   if (!deck || isWithheld) return null;
   const [note] = getSpeakerNotes(deck, deck.at).split('\n\n');
   if (!note) return null;

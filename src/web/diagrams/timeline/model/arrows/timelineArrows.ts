@@ -1,8 +1,8 @@
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
-import { isUnscripted } from '#engine/history/slides';
 import { getMessageEndedAt } from '#engine/narration/facts/traceSelections';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { getMessageLabel } from '#engine/narration/sentences/messageLabel';
+import { isUnscripted } from '#engine/scenario/runKinds';
 import { getMessageAccessibleName, getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';
 import { getMessageCategory, isPaxosMessage } from '#protocols/registry/messages';
 import { describeMessage, getPayloadFields } from '#protocols/registry/presenters';

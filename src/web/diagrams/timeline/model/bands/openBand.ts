@@ -2,13 +2,13 @@
 
 import { group } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
-import { isUnscripted, stopsOnlyAtCaptions } from '#engine/history/slides';
 import { getStanding, listFaultsBetween, listSentBetween } from '#engine/history/traceQueries';
 import { isMessageOf } from '#engine/narration/facts/activities';
 import { findConnectedLeader } from '#engine/narration/facts/busyRunQueries';
 import { type Band, listBandCatchUps, listRepeats } from '#engine/narration/facts/divideIntoBands';
 import { getCause } from '#engine/narration/facts/recentEvents';
 import { isRoutine, listMessagesSentAt } from '#engine/narration/facts/traceSelections';
+import { isUnscripted, stopsOnlyAtCaptions } from '#engine/scenario/runKinds';
 import { getMessageSlot, isHeartbeat } from '#engine/snapshot/messageTitles';
 import { isClerk } from '#protocols/api/clerkCalls';
 import {

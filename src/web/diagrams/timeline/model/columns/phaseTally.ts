@@ -1,5 +1,4 @@
 import { greatest, sort } from 'd3-array';
-import { isExperiment, isUnscripted } from '#engine/history/slides';
 import { countSlotEvents, getStanding } from '#engine/history/traceQueries';
 import type { Contest } from '#engine/narration/facts/contest';
 import {
@@ -9,6 +8,7 @@ import {
   isCountedPromise,
   isVote,
 } from '#engine/narration/facts/phases';
+import { isExperiment, isUnscripted } from '#engine/scenario/runKinds';
 import { getProtocol } from '#protocols/registry/protocols';
 import { isProposing, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
@@ -81,8 +81,8 @@ function isInMinority(
 ): boolean {
   const wasCutOff = getStanding(source, startedAt).servers[ballot.proposer - 1]?.isCutOff === true;
   const reached = responses.filter(({ result }) => result !== 'lost' && result !== 'unreachable');
-  const isLesson = !isUnscripted(source.scenario) && !isExperiment(source.scenario);
-  return !isLesson && wasCutOff && reached.length < majority;
+  const isAuthoredScript = !isUnscripted(source.scenario) && !isExperiment(source.scenario);
+  return !isAuthoredScript && wasCutOff && reached.length < majority;
 }
 
 /** The result of a phase that has ended without a majority, and without a rejection. */

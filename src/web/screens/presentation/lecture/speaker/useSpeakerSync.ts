@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { isOwnRun } from '#engine/history/slides';
+import { isOwnRun } from '#engine/scenario/runKinds';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { getCaption } from '#engine/session/views/caption';
 import { randomId } from '../../../../services/browser';
