@@ -1,5 +1,5 @@
 import { type Branch, createBranch } from '../src/engine/history/branch';
-import { choosePicture } from '../src/engine/narration/facts/choosePicture';
+import { choosePicture } from '../src/engine/narration/facts/focus/choosePicture';
 import { decodeScenario } from '../src/engine/scenario/format';
 import { createRun } from '../src/engine/scenario/run';
 import { getHighestSlot } from '../src/engine/snapshot/logCells';

@@ -12,7 +12,7 @@ import {
   layOutSandboxTimeline,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { explainRun } from '../narration/facts/explainRun';
-import { getOutcomeScope } from '../narration/facts/outcomeScope';
+import { getOutcomeScope } from '../narration/facts/focus/outcomeScope';
 import { describeOutcome } from '../narration/sentences/outcome';
 import { listMissingSlots } from '../snapshot/missingSlots';
 import { listLackingSlots, listLagsBetween } from './lagTrace';

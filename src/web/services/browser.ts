@@ -1,5 +1,5 @@
-import type { FrameScheduler } from '#engine/session/playback/clock';
-import type { MemoryCheck } from '#engine/session/playback/runLimits';
+import type { FrameScheduler } from '#engine/session/playback/core/clock';
+import type { MemoryCheck } from '#engine/session/playback/core/runLimits';
 import {
   isValidPreferenceEntry,
   type PreferenceStorage,

@@ -4,7 +4,7 @@ import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
 import type { LessonDraft } from '#engine/session/drafts/lessonDraft';
 import type { PlaylistStore } from '#engine/session/lesson/playlistPlayer';
 import type { SavedPlaylist } from '#engine/session/lesson/savedPlaylist';
-import type { SessionOptions } from '#engine/session/playback/sessionCore';
+import type { SessionOptions } from '#engine/session/playback/core/sessionCore';
 import type { Session } from '#engine/session/session';
 import type { ProtocolName } from '#protocols/api/settings';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';

@@ -6,7 +6,7 @@ import {
   emphasizeOverlap,
   resolveSlideHighlight,
   type SlideHighlight,
-} from '#engine/narration/facts/slideHighlight';
+} from '#engine/narration/facts/focus/slideHighlight';
 import { isBeforePaxos } from '#engine/scenario/course/isBeforePaxos';
 import type { Scenario } from '#engine/scenario/format/index';
 import type { Snapshot } from '#engine/scenario/run';
@@ -18,15 +18,15 @@ import {
 } from '#engine/session/lesson/slideTransition';
 import { getPresentationMessageName } from '#engine/session/views/presentationViews';
 import { findEnvelope } from '#simulator/world';
+import { ClickActionButton, ServerClickAction } from '../components/buttons/ClickActionButton';
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import type { DrawnMessage } from '../diagrams/cluster/model/messageModels';
 import type { ClusterTarget, MessageMotion } from '../diagrams/cluster/types';
 import { ClusterDiagram } from '../diagrams/cluster/view/ClusterDiagram';
-import { ClickActionButton, ServerClickAction } from '../services/clicks/ClickActionButton';
-import { ClickActionsContext } from '../services/clicks/clickActions';
-import { useClusterReasons } from '../services/clicks/useClusterReasons';
-import { useSession, useSessionPart } from '../services/hooks/useSession';
-import { useTransitionFrame } from '../services/hooks/useTransition';
+import { ClickActionsContext } from '../hooks/clickActionsContext';
+import { useClusterReasons } from '../hooks/useClusterReasons';
+import { useSession, useSessionPart } from '../hooks/useSession';
+import { useTransitionFrame } from '../hooks/useTransition';
 import { Glow } from './Glow';
 import {
   getTimedOutNodes,

@@ -1,12 +1,12 @@
 import { type ReactNode, useContext } from 'react';
 import { formatAddress } from '#simulator/address';
+import { ClickActionButton, ServerClickAction } from '../components/buttons/ClickActionButton';
 import { measureLog } from '../diagrams/log/sizes';
 import { getCellText, type LogGridModel } from '../diagrams/log/types';
 import { LogGrid } from '../diagrams/log/view/LogGrid';
 import type { SharedRows } from '../diagrams/rowScale';
-import { ClickActionButton, ServerClickAction } from '../services/clicks/ClickActionButton';
-import { ClickActionsContext } from '../services/clicks/clickActions';
-import { useProtocolTerms } from '../services/hooks/useVocabulary';
+import { ClickActionsContext } from '../hooks/clickActionsContext';
+import { useProtocolTerms } from '../hooks/useVocabulary';
 import { Glow } from './Glow';
 import type { SlideLog } from './useSlideLog';
 import './presentationLog.css';

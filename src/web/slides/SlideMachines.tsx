@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import type { SessionState } from '#engine/session/state/state';
 import { type Address, parseAddress } from '#simulator/address';
+import { useSession, useSessionPart } from '../hooks/useSession';
 import { MachineStrip } from '../panels/state-machines/MachineStrip';
-import { useSession, useSessionPart } from '../services/hooks/useSession';
 import type { SlideDisplay } from './useSlideDisplay';
 
 /**

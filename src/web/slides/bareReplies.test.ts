@@ -11,7 +11,7 @@ import {
   createThumbnailSession,
   getSlideState,
 } from '../screens/presentation/lecture/thumbnailSessions';
-import { buildSlideTimeline } from './slideTimeline';
+import { buildSlideTimeline } from './timeline/slideTimeline';
 
 /** How the cluster draws S3's late rejection and S4's vote. */
 function drawReplies(id: string, slide: number, density: 'presentation' | 'compact') {

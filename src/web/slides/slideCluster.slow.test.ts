@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { getSlides } from '#engine/history/slides';
-import { emphasizeOverlap, resolveSlideHighlight } from '#engine/narration/facts/slideHighlight';
+import {
+  emphasizeOverlap,
+  resolveSlideHighlight,
+} from '#engine/narration/facts/focus/slideHighlight';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { decodeScenario, type Scenario } from '#engine/scenario/format/index';
 import { resolveSlideOptions, type SlideOptions } from '#engine/session/lesson/slideOptions';

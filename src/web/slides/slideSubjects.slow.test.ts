@@ -6,8 +6,8 @@ import { buildLessonLog } from '../diagrams/log/model/buildLessonLog';
 import { withSlideFocus } from '../diagrams/log/model/slideFocus';
 import { layoutTimeline } from '../diagrams/timeline/layout/layout';
 import { getText } from '../diagrams/timeline/types/marks';
-import { getRunFrames } from './runFrames';
-import { buildSlideTimeline } from './slideTimeline';
+import { getRunFrames } from './timeline/runFrames';
+import { buildSlideTimeline } from './timeline/slideTimeline';
 
 const findFrame = (id, number) =>
   getRunFrames(loadBundled(id), 'papers').find(({ slide }) => slide === number - 1);

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { resolveSlideHighlight } from '#engine/narration/facts/slideHighlight';
+import { resolveSlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
 import { truncatePath } from '#engine/scenario/exercise/homework';
 import type { Snapshot } from '#engine/scenario/run';
 import { recordAsScenario } from '#engine/scenario/sharing/record/recordAsScenario';
@@ -7,8 +7,8 @@ import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import { type EditedLesson, resolveDraftOptions } from '#engine/session/drafts/draftDrawing';
 import { type DraftStop, isSameSlidePosition } from '#engine/session/drafts/lessonDraft';
 import { getRunOutline, type RunOutline } from '#engine/session/lesson/runOutline';
-import type { useLessonDraft } from '../services/hooks/useLessonDraft';
-import { usePageSession, useSession } from '../services/hooks/useSession';
+import type { useLessonDraft } from '../hooks/useLessonDraft';
+import { usePageSession, useSession } from '../hooks/useSession';
 import type { SlideDisplay } from './useSlideDisplay';
 
 /** A slide or question as it will be drawn, with the edits that are not in the script yet. */

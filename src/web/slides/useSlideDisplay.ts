@@ -1,8 +1,11 @@
 import { useMemo } from 'react';
-import { resolveSlideHighlight, type SlideHighlight } from '#engine/narration/facts/slideHighlight';
+import {
+  resolveSlideHighlight,
+  type SlideHighlight,
+} from '#engine/narration/facts/focus/slideHighlight';
 import { resolveSlideOptions, type SlideOptions } from '#engine/session/lesson/slideOptions';
-import { useSession, useSessionPart } from '../services/hooks/useSession';
-import { getWhatIfHighlight } from './whatIfMessages';
+import { useSession, useSessionPart } from '../hooks/useSession';
+import { getWhatIfHighlight } from './timeline/whatIfMessages';
 
 /** The settings for drawing the current slide's diagrams. */
 export interface SlideDisplay {

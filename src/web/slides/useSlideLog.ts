@@ -5,10 +5,10 @@ import { useMediaQuery } from '../design-system/useMediaQuery';
 import { buildLessonLog, type LessonLog } from '../diagrams/log/model/buildLessonLog';
 import { withSlideFocus } from '../diagrams/log/model/slideFocus';
 import type { LogGridModel } from '../diagrams/log/types';
-import { useSession, useSessionPart } from '../services/hooks/useSession';
-import { useTransitionFrame } from '../services/hooks/useTransition';
-import { useProtocolTerms } from '../services/hooks/useVocabulary';
-import { withAnsweredCells } from './answerWords';
+import { useSession, useSessionPart } from '../hooks/useSession';
+import { useTransitionFrame } from '../hooks/useTransition';
+import { useProtocolTerms } from '../hooks/useVocabulary';
+import { withAnsweredCells } from './timeline/answerWords';
 import type { SlideDisplay } from './useSlideDisplay';
 
 export interface SlideLog extends LessonLog {

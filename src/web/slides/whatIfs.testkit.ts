@@ -1,13 +1,13 @@
 import { getMessageFateAt } from '#engine/history/runTrace';
-import { resolveSlideHighlight } from '#engine/narration/facts/slideHighlight';
+import { resolveSlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { layoutTimeline } from '../diagrams/timeline/layout/layout';
 import { SLIDE_CLICKS } from '../services/clicks/clickActions';
 import { selectSlideMessages } from './slideMessages';
-import { buildSlideTimeline, findFocusStep } from './slideTimeline';
-import { getWhatIfHighlight } from './whatIfMessages';
+import { buildSlideTimeline, findFocusStep } from './timeline/slideTimeline';
+import { getWhatIfHighlight } from './timeline/whatIfMessages';
 
 /** A timeline beside a log, in em. */
 const ROOM = { width: 38, height: 20, spacing: 'even', zoom: 1, maxStretch: 4 };

@@ -3,7 +3,7 @@ import {
   formatRound,
   parsePictureName,
   parseRound,
-} from '#engine/narration/facts/pictures';
+} from '#engine/narration/facts/focus/pictures';
 import { parseSavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import { isJsonEqual } from '#lib/json';
 import { randomId } from '../services/browser';

@@ -1,11 +1,11 @@
 import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
+import { ErrorBoundary } from '../components/ErrorBoundary';
+import { SessionProvider } from '../hooks/useSession';
 import { connectToHost } from '../screens/presentation/embed/connectToHost';
 import { EmbedProblem } from '../screens/presentation/embed/EmbedProblem';
 import { openEmbed } from '../screens/presentation/embed/openEmbed';
-import { ErrorBoundary } from '../services/components/ErrorBoundary';
-import { SessionProvider } from '../services/hooks/useSession';
 import type { PageSession } from '../services/pageSession';
 import { getSlidesOption } from '../services/url/embedOptions';
 import { App } from './App';

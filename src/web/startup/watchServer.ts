@@ -1,4 +1,4 @@
-import type { WatchedFileSource } from '../screens/trace-viewer/followFiles';
+import type { WatchedFileSource } from '../screens/trace-viewer/files/followFiles';
 import { yieldToBrowser } from '../services/browser';
 
 /** Reads the files of `paxoscope watch` from the server of this page. */

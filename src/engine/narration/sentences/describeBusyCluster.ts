@@ -20,9 +20,9 @@ import {
   listNonVoters,
   losesMessages,
 } from '../facts/busyRunQueries';
-import { isInProgress, listCatchUps } from '../facts/catchUps';
 import { getRequestedAt } from '../facts/openRound';
 import type { RunSource } from '../facts/recentEvents';
+import { isInProgress, listCatchUps } from '../facts/slots/catchUps';
 import { describeLostSlot } from './describeLostSlot';
 import { describeFact } from './factWords';
 

@@ -1,9 +1,9 @@
 import { formatServers } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
 import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { type CatchUp, listCatchUps } from '../facts/catchUps';
 import { cite, type Statement } from '../facts/evidence';
 import type { RunSource } from '../facts/recentEvents';
+import { type CatchUp, listCatchUps } from '../facts/slots/catchUps';
 import type { Backlog } from '../stops/followLags';
 import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';

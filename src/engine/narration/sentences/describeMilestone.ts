@@ -8,11 +8,11 @@ import {
 import { formatServers } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import { findHighestVote, isAdopted } from '../facts/adoptionFacts';
+import { findHighestVote, isAdopted } from '../facts/ballots/adoptionFacts';
 import { joinEvidence, type Statement } from '../facts/evidence';
-import { findNotableMove } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
-import { isUndecided } from '../facts/slotFacts';
+import { findNotableMove } from '../facts/slots/minFacts';
+import { isUndecided } from '../facts/slots/slotFacts';
 import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { summarizeEvent } from './eventSummary';

@@ -4,9 +4,9 @@ import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { formatServers, nameNewValue } from '#protocols/shared/ruleText';
 import type { ServerStanding } from '../../history/slotTrace';
 import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { findSlotDecision } from '../facts/firstDecisions';
-import type { OpenedRound } from '../facts/pictures';
+import type { OpenedRound } from '../facts/focus/pictures';
 import type { RunSource } from '../facts/recentEvents';
+import { findSlotDecision } from '../facts/slots/firstDecisions';
 import { toSentence } from './toSentence';
 
 /** The caption after a click on a slot: what came of that round, and of its slot since. */

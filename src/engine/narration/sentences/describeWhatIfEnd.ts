@@ -13,7 +13,7 @@ import { matchesMessage } from '../../scenario/stepEvents';
 import { getHighestSlot } from '../../snapshot/logCells';
 import { describeProgressObstacle, isOrAre } from '../../snapshot/obstacles';
 import { explainRun } from '../facts/explainRun';
-import { getOutcomeScope } from '../facts/outcomeScope';
+import { getOutcomeScope } from '../facts/focus/outcomeScope';
 import { describeOutcome } from './outcome';
 import { describeAnswer, describeProposalResult } from './outcomes/answers';
 import { describeReadiness } from './outcomes/readiness';

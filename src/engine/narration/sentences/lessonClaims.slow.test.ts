@@ -9,7 +9,7 @@ import { getSlides } from '../../history/slides';
 import { FORMER_TOUR } from '../../scenario/course/tour';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import { runToVerdict } from '../../scenario/verdict';
-import { resolveSlideHighlight } from '../facts/slideHighlight';
+import { resolveSlideHighlight } from '../facts/focus/slideHighlight';
 
 /** The length that fits in two lines that are readable from the back row. */
 const MAX_CHARACTERS = 130;

@@ -15,9 +15,9 @@ import {
   type Evidence,
   MAX_CITATIONS,
 } from '../facts/evidence';
-import { findForgetting } from '../facts/minFacts';
 import type { RunSource } from '../facts/recentEvents';
 import { prefer } from '../facts/rounds';
+import { findForgetting } from '../facts/slots/minFacts';
 import { getAdoptedBallot } from '../facts/valueRoute';
 import { isSameReply } from '../stops/copiedReplies';
 import type { MilestonePart } from '../stops/milestoneParts';

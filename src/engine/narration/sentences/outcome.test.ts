@@ -10,7 +10,7 @@ import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { getCaptionSubject } from '../../session/views/subject';
 import { getLeaders } from '../../snapshot/requestOutlook';
-import { choosePicture } from '../facts/choosePicture';
+import { choosePicture } from '../facts/focus/choosePicture';
 
 const getWorld = (run) => run.state().snapshot.world;
 const start = (run, node, value, seq = 0) =>

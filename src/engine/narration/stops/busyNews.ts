@@ -7,10 +7,10 @@ import { listServers } from '../../snapshot/connectedServers';
 import { getLogProgress } from '../../snapshot/logMarkers';
 import { findClusterObstacle, getCutOffServers } from '../../snapshot/obstacles';
 import { getLeaders } from '../../snapshot/requestOutlook';
-import { isAdopted } from '../facts/adoptionFacts';
+import { isAdopted } from '../facts/ballots/adoptionFacts';
 import { hasAbsentServer, losesMessages } from '../facts/busyRunQueries';
-import type { CatchUp } from '../facts/catchUps';
-import { isUndecided } from '../facts/slotFacts';
+import type { CatchUp } from '../facts/slots/catchUps';
+import { isUndecided } from '../facts/slots/slotFacts';
 import type { MilestonePart } from './milestoneParts';
 
 /** A kind of event that is worth a stop under Keep sending, once after each fault or repair. */

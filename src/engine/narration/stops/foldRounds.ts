@@ -7,7 +7,7 @@ import type { BranchStep } from '../../history/branch';
 import { getNotableKind } from '../../history/visibleChanges';
 import { isMissing } from '../../snapshot/missingSlots';
 import { getLeaders } from '../../snapshot/requestOutlook';
-import { isLongCatchUp } from '../facts/catchUps';
+import { isLongCatchUp } from '../facts/slots/catchUps';
 import type { Backlog } from './followLags';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 

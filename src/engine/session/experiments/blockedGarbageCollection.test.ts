@@ -10,7 +10,7 @@ import { RUNNING_LOG_OPTIONS } from '../../../web/diagrams/log/model/runningLog'
 import { getSlides } from '../../history/slides';
 import { getLogProgress } from '../../snapshot/logMarkers';
 import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { getReadingMs } from '../playback/readingTime';
+import { getReadingMs } from '../playback/pacing/readingTime';
 import { resolveCaption } from '../views/caption';
 import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
 

@@ -12,7 +12,7 @@ import {
 } from '../../../web/diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { getSlides } from '../../history/slides';
-import { isForgottenByAll } from '../../narration/facts/slotFacts';
+import { isForgottenByAll } from '../../narration/facts/slots/slotFacts';
 import { getBugLessonId } from '../../scenario/bugLesson';
 import { createRun } from '../../scenario/run';
 import { resolveCaption } from '../views/caption';

@@ -15,7 +15,7 @@ import { createExercise, type Exercise, playSteps } from '../../scenario/exercis
 import type { Snapshot } from '../../scenario/run';
 import { isPuzzle } from '../../scenario/runKinds';
 import type { UntimedClusterEvent } from '../../scenario/sharing/deviations';
-import type { SessionCore } from '../playback/sessionCore';
+import type { SessionCore } from '../playback/core/sessionCore';
 import { isExerciseMove } from './exerciseMoves';
 
 /** The part of an exercise's state that does not follow from the run. */

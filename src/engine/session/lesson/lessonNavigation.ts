@@ -2,8 +2,8 @@ import type { QuizQuestion } from '../../history/questions';
 import { findPreviousSlide, type RequestedStop } from '../../history/slides';
 import type { Snapshot } from '../../scenario/run';
 import type { SteppingMode } from '../../scenario/runKinds';
-import { playToEnd, playUntilReached } from '../playback/moves';
-import type { SessionCore } from '../playback/sessionCore';
+import { playToEnd, playUntilReached } from '../playback/core/moves';
+import type { SessionCore } from '../playback/core/sessionCore';
 
 /** Moves the cursor between slides. */
 export interface LessonNavigation {

@@ -2,9 +2,9 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../history/questions';
 import type { Scenario } from '../../scenario/format';
 import { isOwnRun } from '../../scenario/runKinds';
-import { playToEnd } from '../playback/moves';
+import { playToEnd } from '../playback/core/moves';
+import type { SessionCore } from '../playback/core/sessionCore';
 import type { PlaybackControls } from '../playback/playback';
-import type { SessionCore } from '../playback/sessionCore';
 import type { ExercisePlayer } from './exercisePlayer';
 import {
   getLessonMove,

@@ -1,7 +1,7 @@
 import { getProtocol } from '#protocols/registry/protocols';
 import { getQuestions, type QuizQuestion } from '../../history/questions';
 import { getSlides, type Slide } from '../../history/slides';
-import type { TimelinePicture } from '../../narration/facts/pictures';
+import type { TimelinePicture } from '../../narration/facts/focus/pictures';
 import type {
   DrawingKeys,
   DrawName,

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Branch } from '../../history/branch';
 import type { LessonPosition } from '../../history/slides';
 import { isHeartbeat } from '../../snapshot/messageTitles';
-import type { SessionCore } from '../playback/sessionCore';
+import type { SessionCore } from '../playback/core/sessionCore';
 
 /**
  * Half of one hop, which covers the events after `from` up to `to`. While `arriving`, the messages

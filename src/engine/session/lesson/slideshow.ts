@@ -1,5 +1,5 @@
 import type { LessonPosition } from '../../history/slides';
-import type { SessionCore } from '../playback/sessionCore';
+import type { SessionCore } from '../playback/core/sessionCore';
 import type { TransitionPlayer } from './slideTransition';
 
 interface Presenter extends Pick<TransitionPlayer, 'transition'> {

@@ -8,7 +8,7 @@ import { getSlotFacts } from '../../safety/recordFacts';
 import { getFollowedProposer } from '../../snapshot/followedProposer';
 import { getLogCell } from '../../snapshot/logCells';
 import { DEFAULT_POLICY } from '../state/playerMachine';
-import { createReader, getReadingMs } from './readingTime';
+import { createReader, getReadingMs } from './pacing/readingTime';
 
 const ANSWER = wholeCaption(
   says.replyReceived({ client: 'C1', server: /S\d/ }),

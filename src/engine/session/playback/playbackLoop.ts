@@ -1,8 +1,8 @@
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Micros } from '#simulator/time';
 import type { Branch } from '../../history/branch';
-import { PLAYBACK_CHUNK_MS, startTimeBudget } from './chunkedWork';
-import type { FrameScheduler, VirtualClock } from './clock';
+import { PLAYBACK_CHUNK_MS, startTimeBudget } from './core/chunkedWork';
+import type { FrameScheduler, VirtualClock } from './core/clock';
 
 /** Advances virtual time while the session is playing. */
 export interface PlaybackLoop {

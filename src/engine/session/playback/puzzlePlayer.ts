@@ -8,8 +8,8 @@ import type { Fault, FirstMessage } from '../../scenario/course/puzzles';
 import type { Run, Snapshot } from '../../scenario/run';
 import { isPuzzle } from '../../scenario/runKinds';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
-import { advanceTo } from './moves';
-import type { SessionCore } from './sessionCore';
+import { advanceTo } from './core/moves';
+import type { SessionCore } from './core/sessionCore';
 import type { PerformAction, UserActions } from './userActions';
 
 /** In a puzzle, every change of the faults shows its result at once, instead of playing towards it. */

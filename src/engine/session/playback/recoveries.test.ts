@@ -7,7 +7,7 @@ import { sampleCases } from '#testing/lib/scale.testkit';
 import { LOW_BOX, layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { findConnectedLeader } from '../../narration/facts/busyRunQueries';
-import { listCatchUps } from '../../narration/facts/catchUps';
+import { listCatchUps } from '../../narration/facts/slots/catchUps';
 
 const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
   ['proposer', 'follower'].flatMap((victim) =>

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SessionState } from '../state/state';
-import { createVirtualClock, type FrameScheduler, type VirtualClock } from './clock';
-import { getApparentSpeed } from './pace';
+import { createVirtualClock, type FrameScheduler, type VirtualClock } from './core/clock';
+import { getApparentSpeed } from './pacing/pace';
 
 /**
  * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.

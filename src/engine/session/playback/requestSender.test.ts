@@ -8,7 +8,7 @@ import { FRAMES_PER_SECOND, openBusySandbox } from '#testing/engine/session/busy
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { addClient } from '../../../web/panels/key-value/addClient';
-import { getSlotHistory } from '../../narration/facts/slotHistory';
+import { getSlotHistory } from '../../narration/facts/slots/slotHistory';
 import { getReplicaViews } from '../../snapshot/keyValue';
 import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers';
 import { getShownPicture } from '../state/lookBack';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { buildCaptionedColumns } from '../../../web/diagrams/timeline/model/columns/captionedColumns';
+import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/focus/pictures';
 import { findRoundEnd } from '../../narration/facts/openRound';
-import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/pictures';
 import { resolveCaption } from '../views/caption';
 import { FOLLOWING, getDrawing, getShownPicture } from './lookBack';
 

@@ -1,6 +1,6 @@
 /* A visit takes the whole screen to an earlier moment, and remembers the one that it has left. */
 
-import { findSlotDecision } from '../../narration/facts/firstDecisions';
+import { findSlotDecision } from '../../narration/facts/slots/firstDecisions';
 import type { SessionState } from './state';
 
 /** Whether a click on this slot goes to its round. During a visit, that may lie ahead. */

@@ -2,7 +2,7 @@
 
 import { type Address, parseAddress } from '#simulator/address';
 import { type Evidence, NO_EVIDENCE } from '../../narration/facts/evidence';
-import { getScriptEvidence } from '../../narration/facts/scriptEvidence';
+import { getScriptEvidence } from '../../narration/facts/focus/scriptEvidence';
 import { findMainPart } from '../../narration/sentences/describeMilestone';
 import { getPartEvidence } from '../../narration/sentences/milestoneEvidence';
 import type { MilestoneKind, MilestonePart } from '../../narration/stops/milestoneParts';

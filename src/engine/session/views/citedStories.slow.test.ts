@@ -14,7 +14,7 @@ import {
   ROUND_OPTIONS,
 } from '../../../web/diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { choosePicture } from '../../narration/facts/choosePicture';
+import { choosePicture } from '../../narration/facts/focus/choosePicture';
 import {
   createExperimentScenario,
   getExperiments,

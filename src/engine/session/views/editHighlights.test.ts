@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { resolveSlideHighlight } from '../../narration/facts/slideHighlight';
+import { resolveSlideHighlight } from '../../narration/facts/focus/slideHighlight';
 import {
   type HighlightableTarget,
   isTargetHighlighted,

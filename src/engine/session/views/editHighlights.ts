@@ -1,7 +1,7 @@
 import { formatAddress } from '#simulator/address';
 import { findEnvelope } from '#simulator/world';
 import type { TracedMessage } from '../../history/runTrace';
-import { groupSent, resolveSlideHighlight } from '../../narration/facts/slideHighlight';
+import { groupSent, resolveSlideHighlight } from '../../narration/facts/focus/slideHighlight';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import {

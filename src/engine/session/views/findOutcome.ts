@@ -9,9 +9,9 @@ import {
 } from '../../history/visibleChanges';
 import { cite, type Statement } from '../../narration/facts/evidence';
 import { type ExplainedRun, explainRun } from '../../narration/facts/explainRun';
+import { getAnswerEvidence } from '../../narration/facts/focus/outcomeEvidence';
+import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/focus/outcomeScope';
 import { findIgnoredProposal } from '../../narration/facts/openRound';
-import { getAnswerEvidence } from '../../narration/facts/outcomeEvidence';
-import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/outcomeScope';
 import { describeHarm } from '../../narration/sentences/describeHarm';
 import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';

@@ -12,7 +12,7 @@ import {
   pickItem,
   repeatVerb,
 } from '#testing/random/randomRun.testkit';
-import { foldLines } from '../../../web/panels/inspector/foldLines';
+import { foldLines } from '../../../web/panels/inspector/code/foldLines';
 import { getRuleRole } from '../../history/branchRecords';
 import { getLogCell, getServerData } from '../../snapshot/logCells';
 import { getLogProgress } from '../../snapshot/logMarkers';

@@ -6,7 +6,7 @@ import { findServer } from '#simulator/world';
 import { getRoleInstance } from '../../history/branchRecords';
 import { getMessageFateAt } from '../../history/runTrace';
 import { getRequestedAt } from '../../narration/facts/openRound';
-import { isForgottenByAll } from '../../narration/facts/slotFacts';
+import { isForgottenByAll } from '../../narration/facts/slots/slotFacts';
 import type { Snapshot } from '../../scenario/run';
 import { getFollowedProposer } from '../../snapshot/followedProposer';
 import { getHighestSlot } from '../../snapshot/logCells';

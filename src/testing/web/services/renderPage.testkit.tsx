@@ -1,7 +1,7 @@
 import { act, type ReactElement } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { onTestFinished } from 'vitest';
-import { SessionProvider } from '../../../web/services/hooks/useSession';
+import { SessionProvider } from '../../../web/hooks/useSession';
 import type { PageSession } from '../../../web/services/pageSession';
 import { loadScenarioFromText } from '../../../web/services/scenarios/loadScenario';
 import { parseUrlOptions } from '../../../web/services/url/urlHash';

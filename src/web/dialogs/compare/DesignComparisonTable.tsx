@@ -6,7 +6,7 @@ import {
 } from '#engine/session/sandbox/compareProtocols';
 import { getInspector } from '#protocols/registry/inspectors';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { formatDuration } from './formatCounters';
 
 const TOPICS = ['Roles', 'Threads', 'Reconfiguration', 'An election begins'];

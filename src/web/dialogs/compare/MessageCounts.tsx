@@ -10,8 +10,8 @@ import { toPhrase } from '#protocols/shared/phrase';
 import { formatThousands } from '#protocols/shared/ruleText';
 import type { MessageCategory } from '#protocols/shared/viewModels';
 import { InlineMessageIcon } from '../../design-system/InlineMessageIcon';
-import { useSession } from '../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
 
 const PURPOSES: readonly { readonly purpose: MessagePurpose; readonly title: string }[] = [
   { purpose: 'agreement', title: 'Consensus' },

@@ -2,7 +2,7 @@ import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import type { RunCounters } from '#engine/narration/facts/counters';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { useDownload, usePrefetch } from '../../services/hooks/useDownload';
+import { useDownload, usePrefetch } from '../../hooks/useDownload';
 import { Counter } from './Counter';
 import '../../design-system/menu.css';
 import './messageCountsPopover.css';

@@ -1,4 +1,4 @@
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 
 const LESSONS: readonly { readonly id: string; readonly title: string }[] = [
   { id: 'multi/stable-leader', title: 'The stable leader' },

@@ -4,8 +4,8 @@ import {
   usesVariant,
 } from '#engine/session/sandbox/compareProtocols';
 import { formatMs } from '../../design-system/formatMs';
-import { useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import { createBarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';
 import { DesignComparisonTable } from './DesignComparisonTable';

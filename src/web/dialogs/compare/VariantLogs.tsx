@@ -7,8 +7,8 @@ import {
 import { getChipWidth } from '../../diagrams/log/sizes';
 import type { LogCell, LogGridModel } from '../../diagrams/log/types';
 import { LogGrid } from '../../diagrams/log/view/LogGrid';
-import { useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 
 interface VariantLogsProps {
   readonly results: ReadonlyMap<ComparedVariant, ComparisonResult>;

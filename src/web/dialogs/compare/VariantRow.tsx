@@ -3,8 +3,8 @@ import { canRunWithProtocol } from '#engine/session/sandbox/switchProtocol';
 import { getProtocol } from '#engine/snapshot/protocolLabels';
 import { pluralize } from '#protocols/shared/ruleText';
 import { formatMs } from '../../design-system/formatMs';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import type { BarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';
 

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
-import { startTimeBudget } from '#engine/session/playback/chunkedWork';
-import type { FrameScheduler } from '#engine/session/playback/clock';
+import { startTimeBudget } from '#engine/session/playback/core/chunkedWork';
+import type { FrameScheduler } from '#engine/session/playback/core/clock';
 import {
   COMPARED_VARIANTS,
   type ComparisonInput,

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { ComparedVariant, ComparisonResult } from '#engine/session/sandbox/compareProtocols';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { compareProtocolVariants } from './runComparison';
 
 /**

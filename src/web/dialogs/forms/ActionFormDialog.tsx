@@ -1,6 +1,6 @@
 import type { FormEvent, ReactNode } from 'react';
 import { Dialog } from '../../design-system/Dialog';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession';
 
 interface ActionFormDialogProps {
   readonly title: string;

@@ -4,8 +4,8 @@ import { expect, test, vi } from 'vitest';
 import type { OpenDialog } from '#engine/session/state/state';
 import { getPartitionGroups } from '#engine/snapshot/partitionGroups';
 import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
+import { useSession } from '../../hooks/useSession';
 import { SERVER_COMMANDS } from '../../services/commands/clusterCommands';
-import { useSession } from '../../services/hooks/useSession';
 import { ActiveForm } from './ActiveForm';
 
 function OpenForm(): ReactNode {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { OpenDialog } from '#engine/session/state/state';
-import { useDownload } from '../../services/hooks/useDownload';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useDownload } from '../../hooks/useDownload';
+import { useSessionPart } from '../../hooks/useSession';
 import { BreakpointForm } from './BreakpointForm';
 import { DoneForm } from './DoneForm';
 import { LinkForm } from './LinkForm';

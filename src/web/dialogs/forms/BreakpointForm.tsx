@@ -3,8 +3,8 @@ import { getBreakpointKinds } from '#engine/session/state/breakpointKinds';
 import type { Breakpoint } from '#engine/session/state/breakpoints';
 import { toPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
-import { usePhraseFormatter, useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { usePhraseFormatter, useProtocolTerms } from '../../hooks/useVocabulary';
 import { ActionFormDialog } from './ActionFormDialog';
 import { parseInstanceNumber } from './serverCalls';
 

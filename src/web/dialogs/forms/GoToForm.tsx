@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { parseJumpTarget } from '#engine/session/playback/jumpTarget';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
 
 /** Jumps to an event number or a time. */

@@ -2,9 +2,9 @@ import { type ReactElement, useState } from 'react';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { getCommand } from '../../services/commands/command';
 import { type DirectedLink, LINK_COMMANDS } from '../../services/commands/linkCommands';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
 
 const ENDS = ['from', 'to'] as const;

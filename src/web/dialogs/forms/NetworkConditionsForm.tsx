@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
 import { NumberField } from './NumberField';
 import { submitNetworkConditions } from './submitNetworkConditions';

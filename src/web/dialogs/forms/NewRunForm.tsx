@@ -5,7 +5,7 @@ import { getProtocol } from '#engine/snapshot/protocolLabels';
 import type { ClusterSettings, ProtocolName } from '#protocols/api/settings';
 import { getInspector } from '#protocols/registry/inspectors';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
 
 const CLIENT_COUNTS = [0, 1, 2, 3];

@@ -6,7 +6,7 @@ import {
 } from '#engine/session/sandbox/partitionActions';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { type Address, formatAddress } from '#simulator/address';
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePageSession } from '../../hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
 
 const SIDES = ['A', 'B', 'C'] as const;

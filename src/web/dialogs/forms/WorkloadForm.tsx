@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { formatAddress } from '#simulator/address';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { startWorkload } from '../../panels/key-value/workload';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
 import { NumberField } from './NumberField';
 

@@ -9,7 +9,7 @@ import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
 import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
 import { Timeline } from '../../diagrams/timeline/view/Timeline';
 import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import {
   getKeyBallots,
   getKeyCluster,

@@ -1,5 +1,5 @@
+import { useSession } from '../../hooks/useSession';
 import { getAllShortcutGroups } from '../../services/commands/shortcutHelp';
-import { useSession } from '../../services/hooks/useSession';
 import { HelpFrame } from './HelpFrame';
 import { RunHash } from './RunHash';
 import { ShortcutTable } from './ShortcutTable';

@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useState } from 'react';
+import { About } from '../../components/About';
 import { Dialog } from '../../design-system/Dialog';
-import { useDownload } from '../../services/hooks/useDownload';
-import { About } from '../../services/offline/About';
+import { useDownload } from '../../hooks/useDownload';
 import { FurtherReading } from './FurtherReading';
 import { Glossary } from './Glossary';
 import './helpDialog.css';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { computeScenarioRunHash } from './scenarioHash';
 
 /**

@@ -1,8 +1,8 @@
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import type { GlossaryEntry } from '#engine/scenario/course/glossary';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useEmbeddedIn } from '../../services/hooks/useEmbeddedIn';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { useEmbeddedIn } from '../../hooks/useEmbeddedIn';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
 import { createHash } from '../../services/url/urlOptions';
 import type { Definitions } from './useDefinitions';
 import './glossary.css';

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { findTerms, type TermMatch } from '#engine/scenario/course/findTerms';
+import { RichText } from '../../components/RichText';
+import { getLeadingPunctuation } from '../../components/ValueText';
 import { isInside, useWindowKeys } from '../../design-system/useWindowKeys';
-import { RichText } from '../../services/components/RichText';
-import { getLeadingPunctuation } from '../../services/components/ValueText';
 import { TermDefinition } from './TermDefinition';
 import { useDefinitions } from './useDefinitions';
 

@@ -1,4 +1,4 @@
-import { useDownload, usePrefetch } from '../../services/hooks/useDownload';
+import { useDownload, usePrefetch } from '../../hooks/useDownload';
 
 export type Definitions = Readonly<Record<string, string>>;
 

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession';
 import { LibraryDialog } from './LibraryDialog';
 
 /** Shows the library dialog when it is requested. */

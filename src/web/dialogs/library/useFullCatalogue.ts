@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession';
 import type { CatalogueEntry } from '../../services/scenarios/loadScenario';
 
 interface FullCatalogue {

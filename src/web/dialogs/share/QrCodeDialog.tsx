@@ -1,9 +1,8 @@
 import { useState } from 'react';
 import { Dialog } from '../../design-system/Dialog';
 import { useWindowKeys } from '../../design-system/useWindowKeys';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { normalizeKeyPress, withoutShift } from '../../services/commands/command';
-import { useRunTitle } from '../../services/hooks/useRunTitle';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
 import {
   FILE_LINK_NOTE,
   getPageUrl,
@@ -14,6 +13,7 @@ import { createHash } from '../../services/url/urlOptions';
 import { encodeQrCode } from './encodeQrCode';
 import { LinkTooLongNote } from './LinkTooLongNote';
 import { QrCode } from './QrCode';
+import { useRunTitle } from './useRunTitle';
 import { useShareLink } from './useShareLink';
 import './share.css';
 

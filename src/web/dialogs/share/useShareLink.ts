@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePageSession } from '../../hooks/useSession';
 import { encodePlaceLink, type PlaceLink } from '../../services/url/placeLink';
 
 /** Encodes a link to what is on the screen once, on mount. Null until it is ready. */

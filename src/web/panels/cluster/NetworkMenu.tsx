@@ -5,12 +5,12 @@ import { getPartitionGroups } from '#engine/snapshot/partitionGroups';
 import type { ClusterWorld } from '#protocols/api/world';
 import type { NetworkConditions } from '#simulator/world';
 import { Menu, MenuGroup, MenuItem } from '../../design-system/Menu';
+import { useShortcutLookup } from '../../hooks/useCommand';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import type { Command } from '../../services/commands/command';
 import { getCommand } from '../../services/commands/command';
 import { formatKey } from '../../services/commands/keyLabels';
 import { NETWORK_COMMANDS } from '../../services/commands/networkCommands';
-import { useShortcutLookup } from '../../services/hooks/useCommand';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
 
 const GROUPS = [
   { title: 'Who can reach whom', ids: ['partition', 'link', 'heal'] },

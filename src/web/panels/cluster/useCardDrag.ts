@@ -4,7 +4,7 @@ import { getPartitionGroups } from '#engine/snapshot/partitionGroups';
 import type { Point } from '#lib/geometry';
 import { type Address, formatAddress } from '#simulator/address';
 import { distance } from '../../diagrams/cluster/layout/geometry';
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePageSession } from '../../hooks/useSession';
 import { type DragZone, getDragZone, getPartitionAfterDrag } from './dragPartition';
 
 /** A shorter movement counts as a click. */

@@ -7,8 +7,8 @@ import type { Micros } from '#simulator/time';
 import { findEnvelope } from '#simulator/world';
 import { buildSandboxCluster, getClusterSource } from '../../diagrams/cluster/model/sandboxCluster';
 import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types';
-import { useRenderClock, useSession, useSessionPart } from '../../services/hooks/useSession';
-import { useTransitionFrame } from '../../services/hooks/useTransition';
+import { useRenderClock, useSession, useSessionPart } from '../../hooks/useSession';
+import { useTransitionFrame } from '../../hooks/useTransition';
 import { createProgressAtTime } from './messageProgress';
 
 /**

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { formatBreakpoint } from '#engine/session/state/breakpoints';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
-import { usePhraseFormatter, useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { usePhraseFormatter, useProtocolTerms } from '../../hooks/useVocabulary';
 
 /** A chip for each breakpoint. Clicking a chip removes the breakpoint. */
 export function BreakpointList() {

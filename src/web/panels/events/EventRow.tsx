@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import type { EventNarration } from '#engine/narration/sentences/narrator';
 import type { ClusterEvent } from '#protocols/api/world';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { EventIcon } from './EventIcon';
 import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame';
 import { type EventIconSpec, getEventIconSpec } from './eventIconSpec';

@@ -1,9 +1,9 @@
 import { bisectRight } from 'd3-array';
 import { ChevronDown, ChevronUp, Filter } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
-import { CommandButton } from '../../services/components/CommandButton';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
-import { useProtocolTraits } from '../../services/hooks/useVocabulary';
+import { CommandButton } from '../../components/buttons/CommandButton';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { useProtocolTraits } from '../../hooks/useVocabulary';
 import { BreakpointList } from './BreakpointList';
 
 /** Searches events and steps through the matches. Escape clears the field, then closes the bar. */

@@ -1,8 +1,8 @@
 import { Search } from 'lucide-react';
 import { useRef, useState } from 'react';
+import { Panel } from '../../components/Panel';
 import { restoreFocus } from '../../design-system/focusTracking';
-import { Panel } from '../../services/components/Panel';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { BreakpointList } from './BreakpointList';
 import { EventList } from './EventList';
 import { EventSearchBar } from './EventSearchBar';

@@ -1,4 +1,4 @@
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { EventIcon } from './EventIcon';
 import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame';
 import { formatMsWithoutUnit } from './formatMsWithoutUnit';

@@ -1,5 +1,5 @@
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
-import { useProtocolTraits } from '../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { useProtocolTraits } from '../../hooks/useVocabulary';
 import {
   createFoldedEventRows,
   createMatchingEventRows,

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { getBugTitles } from '#engine/narration/sentences/bugLabels';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useSession } from '../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
 import { describeProofSize } from './describeSearch';
 import { SearchButton } from './SearchButton';
 import { SearchOutcome } from './SearchOutcome';

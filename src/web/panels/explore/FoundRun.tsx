@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { narrateSummary } from '#engine/narration/sentences/narrator';
 import type { ClusterEvent } from '#protocols/api/world';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import type { OpenedRun, SearchQuery } from './exploreController';
 import { getExploreController } from './getExploreController';
 import { useExplorer } from './useExplorer';

@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import {
   type BoundField,
   getFaultBoundFields,

@@ -2,8 +2,8 @@ import { useId } from 'react';
 import { useStore } from 'zustand';
 import { getProtocol, getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useSession } from '../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
 import {
   type ExploreFormValues,
   formatGoalCondition,

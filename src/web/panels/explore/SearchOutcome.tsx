@@ -1,7 +1,7 @@
 import { CircleCheck, CircleHelp, Flag, OctagonX, TriangleAlert } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { AlternativeSearchOffer } from './AlternativeSearchOffer';
 import { BugLessonLinks } from './BugLessonLinks';
 import { formatSearchStats, type SearchSummary, summarizeSearchResult } from './describeSearch';

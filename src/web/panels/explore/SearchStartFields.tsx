@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import type { StartChoice } from './searchStarts';
 import { getDefaultStart } from './searchStarts';
 import { useExplorer } from './useExplorer';

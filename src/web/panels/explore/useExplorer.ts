@@ -1,4 +1,4 @@
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePageSession } from '../../hooks/useSession';
 import type { ExploreController } from './exploreController';
 import { getExploreController } from './getExploreController';
 

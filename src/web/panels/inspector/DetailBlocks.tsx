@@ -3,8 +3,8 @@ import type { ServerSlot } from '#engine/session/views/inspector';
 import { getReplicaViews } from '#engine/snapshot/keyValue';
 import type { DetailBlock, Fact, TableBlock, TextBlock } from '#protocols/shared/detailBlocks';
 import { type Address, formatAddress } from '#simulator/address';
-import { useSession } from '../../services/hooks/useSession';
-import { usePhraseFormatter, useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { usePhraseFormatter, useProtocolTerms } from '../../hooks/useVocabulary';
 import { SlotLists } from './SlotLists';
 
 /** Draws what a protocol's inspector reports about a server. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Address } from '#simulator/address';
-import { useDownload } from '../../services/hooks/useDownload';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useDownload } from '../../hooks/useDownload';
+import { useSessionPart } from '../../hooks/useSession';
 
 const loadRolesView = () => import('./ServerRolesView');
 

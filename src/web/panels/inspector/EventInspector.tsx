@@ -1,11 +1,11 @@
 import { getEventServer } from '#engine/session/views/eventServer';
 import { formatAddress } from '#simulator/address';
 import { formatMs } from '../../design-system/formatMs';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
-import { useNarrationLookup, useProtocolTerms } from '../../services/hooks/useVocabulary';
-import { MessageLink } from './MessageLink';
+import { usePageSession, useSession } from '../../hooks/useSession';
+import { useNarrationLookup, useProtocolTerms } from '../../hooks/useVocabulary';
+import { MessageLink } from './links/MessageLink';
+import { SelectionLink } from './links/SelectionLink';
 import { getMessageFields } from './messageFields';
-import { SelectionLink } from './SelectionLink';
 import { truncateList } from './truncateList';
 import { WhatIfButtons } from './WhatIfButtons';
 

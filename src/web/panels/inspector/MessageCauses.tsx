@@ -1,5 +1,5 @@
-import { useSession } from '../../services/hooks/useSession';
-import { MessageLink } from './MessageLink';
+import { useSession } from '../../hooks/useSession';
+import { MessageLink } from './links/MessageLink';
 import { getMessagesByIds } from './quorums';
 import { truncateList } from './truncateList';
 

@@ -3,9 +3,9 @@ import { getInspector } from '#protocols/registry/inspectors';
 import { formatBallot } from '#protocols/shared/ballot';
 import { capitalize, type ProtocolLabels } from '#protocols/shared/protocolLabels';
 import { formatAddress } from '#simulator/address';
-import { useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
-import { SelectionLink } from './SelectionLink';
+import { useSession } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
+import { SelectionLink } from './links/SelectionLink';
 
 const MAX_SLOTS_SHOWN = 3;
 

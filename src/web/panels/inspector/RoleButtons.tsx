@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { findRoleServer, getRoleCode, listActingRoles } from '#engine/session/views/roleStep';
 import { getSubject, type Subject } from '#engine/session/views/subject';
-import { usePickServer } from '../../services/hooks/usePickServer';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { usePickServer } from '../../hooks/usePickServer';
+import { usePageSession, useSession } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import { formatRole } from './roles/statechartLabels';
 
 /** PMMC's roles share one row only with this. */

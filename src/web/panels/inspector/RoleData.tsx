@@ -12,8 +12,8 @@ import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatServers } from '#protocols/shared/ruleText';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import { useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms, useProtocolTraits } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { useProtocolTerms, useProtocolTraits } from '../../hooks/useVocabulary';
 import { DetailBlocks } from './DetailBlocks';
 import { countFittingBlocks } from './fitBlocks';
 

@@ -16,9 +16,9 @@ import { pluralize } from '#protocols/shared/ruleText';
 import { formatShortEntry } from '#protocols/shared/valueLabels';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import { useCommand } from '../../services/hooks/useCommand';
-import { useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useCommand } from '../../hooks/useCommand';
+import { useSession } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import './serverRolesView.css';
 
 /** In a narrow panel the view is below the servers and may be out of sight. */

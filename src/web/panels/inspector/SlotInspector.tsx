@@ -15,9 +15,9 @@ import { formatServers } from '#protocols/shared/ruleText';
 import { formatShortEntry } from '#protocols/shared/valueLabels';
 import { formatAddress } from '#simulator/address';
 import { formatMs } from '../../design-system/formatMs';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms, useProtocolTraits } from '../../services/hooks/useVocabulary';
-import { SelectionLink } from './SelectionLink';
+import { usePageSession, useSession } from '../../hooks/useSession';
+import { useProtocolTerms, useProtocolTraits } from '../../hooks/useVocabulary';
+import { SelectionLink } from './links/SelectionLink';
 import { SlotVotesView } from './SlotVotesView';
 
 /** One instance or slot as seen by a global observer. */

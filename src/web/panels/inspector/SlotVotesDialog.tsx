@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { Dialog } from '../../design-system/Dialog';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import { SlotVotesView } from './SlotVotesView';
 
 interface SlotVotesDialogProps {

@@ -1,11 +1,11 @@
 import { type ReactElement, useMemo, useState } from 'react';
-import { getSlotVotes } from '#engine/narration/facts/slotVotes';
+import { getSlotVotes } from '#engine/narration/facts/ballots/slotVotes';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { formatBallot } from '#protocols/shared/ballot';
 import { ValueChip } from '../../design-system/ValueChip';
 import { buildSlotVotesModel } from '../../diagrams/votes/model/slotVotesModel';
 import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { describeBallot } from './describeBallot';
 import './slotVotesView.css';
 

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { getWhatIfCommands } from '../../services/clicks/whatIfCommands';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { ActionButtons } from './ActionButtons';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getSlotVotes } from '#engine/narration/facts/slotVotes';
+import { getSlotVotes } from '#engine/narration/facts/ballots/slotVotes';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { describeBallot } from './describeBallot';

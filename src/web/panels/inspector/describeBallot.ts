@@ -1,4 +1,4 @@
-import type { BallotPromise, SlotBallot } from '#engine/narration/facts/slotVotes';
+import type { BallotPromise, SlotBallot } from '#engine/narration/facts/ballots/slotVotes';
 import { formatBallot } from '#protocols/shared/ballot';
 import { formatServers } from '#protocols/shared/ruleText';
 import type { Value } from '#protocols/shared/value';

@@ -2,9 +2,9 @@ import { type FormEvent, type ReactElement, type ReactNode, useState } from 'rea
 import type { OperationKind } from '#protocols/shared/kv/index';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import { createKeptState } from '../../services/hooks/createKeptState';
-import { useIsNewRun } from '../../services/hooks/useIsNewRun';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
+import { createKeptState } from '../../hooks/createKeptState';
+import { useIsNewRun } from '../../hooks/useIsNewRun';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { submitClerkCall, suggestRequestValue } from './clerkCalls';
 import { useRequestOptions } from './useRequestOptions';
 import './keyValuePanel.css';

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePageSession } from '../../hooks/useSession';
 import { addClient } from './addClient';
 import { RequestOptionsMenu } from './RequestOptionsMenu';
 

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { formatAddress } from '#simulator/address';
-import { Panel } from '../../services/components/Panel';
-import { useSession } from '../../services/hooks/useSession';
-import { useProtocolTraits } from '../../services/hooks/useVocabulary';
+import { Panel } from '../../components/Panel';
+import { useSession } from '../../hooks/useSession';
+import { useProtocolTraits } from '../../hooks/useVocabulary';
 import { ClientCallForm } from './ClientCallForm';
 import { ClientTools } from './ClientTools';
 import { RequestList } from './RequestList';

@@ -4,7 +4,7 @@ import { memo, type ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { SessionState } from '#engine/session/state/state';
 import { type Address, formatAddress } from '#simulator/address';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { ClientCallForm } from './ClientCallForm';
 import { ClientTools } from './ClientTools';
 import { RequestList } from './RequestList';

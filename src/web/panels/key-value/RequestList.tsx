@@ -9,7 +9,7 @@ import { encodeOperation } from '#protocols/shared/kv/operation';
 import { formatAddress } from '#simulator/address';
 import { microsToMs } from '#simulator/time';
 import { ValueChip } from '../../design-system/ValueChip';
-import { useHasDetails, usePageSession, useSession } from '../../services/hooks/useSession';
+import { useHasDetails, usePageSession, useSession } from '../../hooks/useSession';
 import { useHighlightedCall } from './useHighlightedCall';
 
 const MAX_RECENT = 8;

@@ -5,8 +5,8 @@ import type { ReactElement } from 'react';
 import type { RequestOptions } from '#engine/session/state/requestOptions';
 import { formatAddress } from '#simulator/address';
 import { Menu, MenuHeading, MenuItem } from '../../design-system/Menu';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
-import { useProtocolTraits } from '../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { useProtocolTraits } from '../../hooks/useVocabulary';
 import { useRequestOptions } from './useRequestOptions';
 
 /** Where requests go, whether they play by themselves, and sending many at once. */

@@ -1,5 +1,5 @@
 import type { ClerkCall } from '#protocols/api/clerkCalls';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { findRelatedCall } from './relatedCall';
 
 /** The call that is hovered or selected, directly or through one of its messages or its slot. */

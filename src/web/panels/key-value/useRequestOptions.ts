@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { getPossibleOptions, type RequestOptions } from '#engine/session/state/requestOptions';
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePageSession } from '../../hooks/useSession';
 
 /** How requests are sent in the sandbox, with or without Details, and in Present. */
 export function useRequestOptions(): readonly [RequestOptions, (options: RequestOptions) => void] {

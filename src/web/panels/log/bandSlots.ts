@@ -4,14 +4,14 @@
  */
 
 import { listActionsBetween } from '#engine/history/traceQueries';
-import { listChosenSlots } from '#engine/narration/facts/bandResult';
+import { listChosenSlots } from '#engine/narration/facts/bands/bandResult';
 import {
   type Band,
   divideIntoBands,
   getBandSlot,
   isRecovering,
   type Story,
-} from '#engine/narration/facts/divideIntoBands';
+} from '#engine/narration/facts/bands/divideIntoBands';
 import type { Evidence } from '#engine/narration/facts/evidence';
 import { getAskedPicture, getShownPicture } from '#engine/session/state/lookBack';
 import type { SessionState } from '#engine/session/state/state';

@@ -1,4 +1,4 @@
-import { findSlotDecision } from '#engine/narration/facts/firstDecisions';
+import { findSlotDecision } from '#engine/narration/facts/slots/firstDecisions';
 import type { Snapshot } from '#engine/scenario/run';
 import type { SessionState } from '#engine/session/state/state';
 import { canVisitSlot } from '#engine/session/state/visit';

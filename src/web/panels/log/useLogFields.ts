@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { LogFieldId } from '../../diagrams/log/model/logSource';
-import { createKeptState } from '../../services/hooks/createKeptState';
-import { useSession, useSessionPart, useShowsAllDetails } from '../../services/hooks/useSession';
+import { createKeptState } from '../../hooks/createKeptState';
+import { useSession, useSessionPart, useShowsAllDetails } from '../../hooks/useSession';
 import { type FieldSettings, listLogFields } from './logFieldChoice';
 
 const useToggled = createKeptState<FieldSettings['toggled']>({});

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatMs } from '../../design-system/formatMs';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 
 interface EventLinkProps {
   /** An event index on the current branch. */

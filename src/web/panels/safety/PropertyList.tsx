@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { getSafetyView, type ReachabilityView } from '#engine/session/views/safety';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useSession } from '../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
 import { EventLink } from './EventLink';
 import { FoldedEntry } from './FoldedEntry';
 import { PropertyRow } from './PropertyRow';

@@ -1,7 +1,7 @@
 import type { SafetyView } from '#engine/session/views/safety';
 import { VIOLATION_TITLES } from '#protocols/api/properties/property';
-import { useSession } from '../../services/hooks/useSession';
-import { useNextViolation } from '../../services/hooks/useViolations';
+import { useSession } from '../../hooks/useSession';
+import { useNextViolation } from '../../hooks/useViolations';
 import { EventLink } from './EventLink';
 import { PropertyStatusIcon } from './PropertyStatusIcon';
 

@@ -2,7 +2,7 @@ import { type ReactElement, useState } from 'react';
 import type { StripSubject } from '#engine/session/views/subject';
 import { type Address, formatAddress } from '#simulator/address';
 import { memoByValue } from '../../design-system/memoByValue';
-import { useDownload } from '../../services/hooks/useDownload';
+import { useDownload } from '../../hooks/useDownload';
 import { StripRoles, StripSlot } from './StripRoles';
 import { useArrivedSubject } from './useArrivedSubject';
 

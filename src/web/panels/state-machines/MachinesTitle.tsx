@@ -5,8 +5,8 @@ import { getPickedServer, type StripSubject } from '#engine/session/views/subjec
 import { type Address, formatAddress } from '#simulator/address';
 import { Menu, MenuItem } from '../../design-system/Menu';
 import { memoByValue } from '../../design-system/memoByValue';
-import { usePickServer } from '../../services/hooks/usePickServer';
-import { useSession } from '../../services/hooks/useSession';
+import { usePickServer } from '../../hooks/usePickServer';
+import { useSession } from '../../hooks/useSession';
 import { StripSlot } from './StripRoles';
 
 /** Says whose transitions the sandbox shows, with a menu to pick another server. */

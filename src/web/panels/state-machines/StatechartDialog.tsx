@@ -5,7 +5,7 @@ import { formatAddress } from '#simulator/address';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { Dialog } from '../../design-system/Dialog';
 import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { useProtocolTerms, useProtocolTraits } from '../../services/hooks/useVocabulary';
+import { useProtocolTerms, useProtocolTraits } from '../../hooks/useVocabulary';
 import { RoleChart } from '../inspector/roles/RoleChart';
 import { useRoleVariables } from '../inspector/roles/useRoleVariables';
 import { useStripRoles } from './useStripRoles';

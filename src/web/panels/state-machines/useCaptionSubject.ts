@@ -1,6 +1,6 @@
 import { useShallow } from 'zustand/react/shallow';
 import { getCaptionSubject, type StripSubject } from '#engine/session/views/subject';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 
 /** The server and the events that the caption of a run without slides is about. */
 export function useCaptionSubject(): StripSubject {

@@ -1,6 +1,6 @@
 import type { StripRole } from '#engine/session/views/stripRoles';
 import type { StripSubject } from '#engine/session/views/subject';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { useSubjectSnapshot } from '../inspector/roles/useDiscs';
 import { fillStripPlaces, type StripPlace } from './stripPlaces';
 import { useStripRoles } from './useStripRoles';

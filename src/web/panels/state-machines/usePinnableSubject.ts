@@ -1,7 +1,7 @@
 import { getPickedServer } from '#engine/session/views/subject';
-import { usePickServer } from '../../services/hooks/usePickServer';
-import { useSession } from '../../services/hooks/useSession';
-import { useSubject } from '../../services/hooks/useSubject';
+import { usePickServer } from '../../hooks/usePickServer';
+import { useSession } from '../../hooks/useSession';
+import { useSubject } from '../../hooks/useSubject';
 import type { DiscOptions } from '../inspector/roles/useDiscs';
 import { useArrivedSubject } from './useArrivedSubject';
 

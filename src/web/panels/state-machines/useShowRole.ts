@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import { usePickServer } from '../../services/hooks/usePickServer';
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePickServer } from '../../hooks/usePickServer';
+import { usePageSession } from '../../hooks/useSession';
 import { showDetailsTab, updateDetails } from '../../services/layout';
 export interface ServerRoleChoice {
   readonly server: Address;

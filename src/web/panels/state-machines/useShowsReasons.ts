@@ -1,4 +1,4 @@
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 
 /** Whether the machines give the reasons for their transitions. While Keep sending plays, these change too quickly to be read. */
 export function useShowsReasons(): boolean {

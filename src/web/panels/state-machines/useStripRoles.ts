@@ -1,6 +1,6 @@
 import { getStripRoles, type StripRole } from '#engine/session/views/stripRoles';
 import type { StripSubject } from '#engine/session/views/subject';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { describeTrigger } from './triggerWords';
 
 /** There are none without a subject. */

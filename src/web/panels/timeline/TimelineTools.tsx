@@ -1,8 +1,8 @@
 import { LocateFixed } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { MenuItem } from '../../design-system/Menu';
-import { useSession, useSessionPart, useShowsAllDetails } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession, useSessionPart, useShowsAllDetails } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import { updateDetails } from '../../services/layout';
 import type { TimelineView } from './useTimelineView';
 

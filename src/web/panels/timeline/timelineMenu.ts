@@ -1,5 +1,5 @@
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
-import { findReply } from '#engine/narration/facts/contest';
+import { findReply } from '#engine/narration/facts/ballots/contest';
 import type { Challenge } from '#engine/scenario/format/index';
 import type { Session } from '#engine/session/session';
 import { getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';

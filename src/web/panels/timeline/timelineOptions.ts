@@ -1,6 +1,6 @@
 /* Decides what the timeline of the sandbox and Home draws, from the session's state alone. */
 
-import type { PictureName } from '#engine/narration/facts/pictures';
+import type { PictureName } from '#engine/narration/facts/focus/pictures';
 import type { TimelineFilter } from '#engine/narration/facts/traceSelections';
 import { comparesRequests, isExperiment } from '#engine/scenario/runKinds';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';

@@ -1,9 +1,9 @@
-import type { PictureName } from '#engine/narration/facts/pictures';
+import type { PictureName } from '#engine/narration/facts/focus/pictures';
 import { canVisitSlot } from '#engine/session/state/visit';
 import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
 import type { TimelineAction } from '../../diagrams/timeline/view/pointerTypes';
-import { useHasDetails, usePageSession } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useHasDetails, usePageSession } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import type { TimelineView } from './useTimelineView';
 
 /** What a click on a band's title, a column or a fold does. It changes the view, and never the run. */

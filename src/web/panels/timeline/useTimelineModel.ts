@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react';
 import { shallow } from 'zustand/shallow';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { attachPlan, planTimeline } from './planTimeline';
 import { getTimelineOptions, type TimelineOptions, type TimelineSettings } from './timelineOptions';
 import { usePlanBeforeFaults } from './usePlanBeforeFaults';

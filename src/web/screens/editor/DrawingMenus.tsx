@@ -5,8 +5,8 @@ import { LOG_PARTS, type LogPart } from '#engine/session/lesson/slideOptions';
 import { getProtocol } from '#protocols/registry/protocols';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { Menu, MenuHeading, MenuItem } from '../../design-system/Menu';
-import { useSession } from '../../services/hooks/useSession';
-import { useProtocolTerms } from '../../services/hooks/useVocabulary';
+import { useSession } from '../../hooks/useSession';
+import { useProtocolTerms } from '../../hooks/useVocabulary';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 import {
   ACCEPTORS_CHOICE,

@@ -1,9 +1,9 @@
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Scenario } from '#engine/scenario/format/index';
+import { useLessonDraft } from '../../hooks/useLessonDraft';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { forgetLinkedLesson } from '../../services/course/linkedLesson';
 import { findExercisePath } from '../../services/drafts/recordDraft';
-import { useLessonDraft } from '../../services/hooks/useLessonDraft';
-import { usePageSession, useSession } from '../../services/hooks/useSession';
 import { LessonOutline } from './LessonOutline';
 import { SlideEditor } from './SlideEditor';
 import './lessonEditor.css';

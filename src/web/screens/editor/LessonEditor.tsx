@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { useDownload } from '../../services/hooks/useDownload';
-import { usePageSession } from '../../services/hooks/useSession';
+import { useDownload } from '../../hooks/useDownload';
+import { usePageSession } from '../../hooks/useSession';
 
 const loadEditor = () => import('./EditorLayout');
 

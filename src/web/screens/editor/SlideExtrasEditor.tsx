@@ -2,7 +2,7 @@ import { Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { DraftQuestion } from '#engine/history/captionedBranch';
 import { MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
-import type { useLessonDraft } from '../../services/hooks/useLessonDraft';
+import type { useLessonDraft } from '../../hooks/useLessonDraft';
 import { QuestionDialog } from './QuestionDialog';
 
 interface SlideExtrasEditorProps {

@@ -4,9 +4,9 @@ import { comparePositions, isDraftQuestion } from '#engine/session/drafts/lesson
 import type { SlideDiagram } from '#engine/session/lesson/slideOptions';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { ClickActionsContext } from '../../services/clicks/clickActions';
-import type { useLessonDraft } from '../../services/hooks/useLessonDraft';
-import { SessionProvider, usePageSession, useSession } from '../../services/hooks/useSession';
+import { ClickActionsContext } from '../../hooks/clickActionsContext';
+import type { useLessonDraft } from '../../hooks/useLessonDraft';
+import { SessionProvider, usePageSession, useSession } from '../../hooks/useSession';
 import type { PageSession } from '../../services/pageSession';
 import { SlideFigure } from '../../slides/SlideFigure';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';

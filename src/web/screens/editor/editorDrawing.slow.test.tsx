@@ -7,8 +7,8 @@ import { resolveLinkScenario } from '#engine/scenario/sharing/link/sharedRun';
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
 import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
 import { OffscreenSlide } from '../../dialogs/share/image-export/OffscreenSlide';
+import { useLessonDraft } from '../../hooks/useLessonDraft';
 import { encodeDraftLessonLink, recordDraftAsLesson } from '../../services/drafts/recordDraft';
-import { useLessonDraft } from '../../services/hooks/useLessonDraft';
 import { selectionTargetSchema } from '../../services/url/sessionLink';
 import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
 

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react';
 import { isFocusedByPointer } from '../../design-system/focusTracking';
-import { usePageSession } from '../../services/hooks/useSession';
+import { usePageSession } from '../../hooks/useSession';
 
 /**
  * Focuses the caption when the editor opens, after an action, and after a click that leads to

@@ -6,8 +6,8 @@ import {
   isTargetHighlighted,
   toggleHighlightTarget,
 } from '#engine/session/views/editHighlights';
+import { useSession } from '../../hooks/useSession';
 import type { ClickAction, ClickActions } from '../../services/clicks/clickActions';
-import { useSession } from '../../services/hooks/useSession';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 
 /** Click actions that add an item to the highlights of a slide or question, or remove it. */

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { CHAPTERS, findFilmPosition } from './chapters';
 
 interface ChapterBarProps {

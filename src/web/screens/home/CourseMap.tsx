@@ -7,8 +7,11 @@ import {
   formatLessonTitle,
   type NumberedLesson,
 } from '#engine/scenario/course/course';
+import { LessonLink } from '../../components/LessonLink';
 import { LessonPicture } from '../../design-system/LessonPicture';
 import { ResetProgressButton } from '../../dialogs/library/ResetProgressButton';
+import { useCourseProgress } from '../../hooks/useCourseProgress';
+import { useSessionPart } from '../../hooks/useSession';
 import { getCourseSections } from '../../services/course/catalogueSections';
 import {
   estimateLessonMinutes,
@@ -18,9 +21,6 @@ import {
 } from '../../services/course/courseLength';
 import { findPlaceInLesson } from '../../services/course/coursePlace';
 import { getLessonProgress } from '../../services/course/courseProgress';
-import { LessonLink } from '../../services/course/LessonLink';
-import { useCourseProgress } from '../../services/course/useCourseProgress';
-import { useSessionPart } from '../../services/hooks/useSession';
 import { ContinueCard, PuzzlesCard, TourCard } from './StartCards';
 
 /** The parts of the course, each with its lessons and its playlist. */

@@ -1,7 +1,7 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '#engine/safety/recordFacts';
-import { createReader, getReadingMs } from '#engine/session/playback/readingTime';
+import { createReader, getReadingMs } from '#engine/session/playback/pacing/readingTime';
 import { getLogCell } from '#engine/snapshot/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { keyedHash } from '#lib/random';

@@ -1,8 +1,8 @@
 import { isAtRest } from '#engine/narration/stops/rest';
 import type { Scenario } from '#engine/scenario/format/index';
 import type { Snapshot } from '#engine/scenario/run';
-import type { FrameScheduler } from '#engine/session/playback/clock';
-import { getReadingMs } from '#engine/session/playback/readingTime';
+import type { FrameScheduler } from '#engine/session/playback/core/clock';
+import { getReadingMs } from '#engine/session/playback/pacing/readingTime';
 import type { PerformAction } from '#engine/session/playback/userActions';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { createSession, type Session } from '#engine/session/session';

@@ -3,7 +3,7 @@ import { type ReactElement, useEffect, useState } from 'react';
 import type { Frame } from '#coursework/practice/machines';
 import { type Chapter, narrate } from '#coursework/practice/narration';
 import type { BallotFormat } from '#coursework/practice/table';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
 
 const CHAPTER_MS = 2000;
 

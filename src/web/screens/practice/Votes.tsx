@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { ValueChip } from '../../design-system/ValueChip';
 import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
-import { usePhraseFormatter } from '../../services/hooks/useVocabulary';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
 import type { FigureTitle } from './ProblemLayout';
 import { buildVotesModel, toVoteValue, type VotesOptions } from './votesModel';
 import './practiceVotes.css';

@@ -1,7 +1,7 @@
 import { HelpFrame } from '../../dialogs/help/HelpFrame';
 import { ShortcutTable } from '../../dialogs/help/ShortcutTable';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { getPresentationShortcuts } from '../../services/commands/shortcutHelp';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
 
 /** Explains the diagrams and lists the presentation's shortcuts. */
 export function PresentationHelp({ showsMaps }: { readonly showsMaps: boolean }) {

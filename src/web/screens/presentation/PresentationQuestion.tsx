@@ -1,11 +1,11 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { explainAnswer } from '#engine/history/questions';
-import { RichText } from '../../services/components/RichText';
+import { RichText } from '../../components/RichText';
+import { useSlideMode } from './hooks/slideMode';
+import { type PosedQuestion, useSlideQuestions } from './hooks/useSlideQuestions';
 import { QuestionOptions } from './QuestionOptions';
 import { ChoiceVerdict, SkippedVerdict } from './reading/Verdicts';
-import { useSlideMode } from './slideMode';
-import { type PosedQuestion, useSlideQuestions } from './useSlideQuestions';
 import './presentationQuestion.css';
 
 /**

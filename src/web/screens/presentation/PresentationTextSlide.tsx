@@ -8,16 +8,16 @@ import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { LessonPicture } from '../../design-system/LessonPicture';
 import { useMediaQuery } from '../../design-system/useMediaQuery';
+import { useEmbeddedIn } from '../../hooks/useEmbeddedIn';
+import { useSessionPart } from '../../hooks/useSession';
 import { estimateLessonMinutes } from '../../services/course/courseLength';
 import { getRelatedLinkText } from '../../services/course/relatedLinks';
-import { useEmbeddedIn } from '../../services/hooks/useEmbeddedIn';
-import { useSessionPart } from '../../services/hooks/useSession';
 import { findLessonPractice } from '../../services/url/practiceLink';
+import { useSlideMode } from './hooks/slideMode';
 import { TextSlideBody } from './lecture/TextSlideBody';
 import { MissedQuestions } from './reading/MissedQuestions';
 import { NextLessons } from './reading/NextLessons';
 import { useReaderNote } from './reading/useReaderNote';
-import { useSlideMode } from './slideMode';
 import './presentationTextSlide.css';
 
 /** A title or text slide in place of the caption and the diagrams. */

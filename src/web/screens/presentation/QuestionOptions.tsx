@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
+import { RichText } from '../../components/RichText';
 import { ChoiceCard, getChoiceMark } from '../../design-system/ChoiceCard';
-import { RichText } from '../../services/components/RichText';
-import { useSessionPart } from '../../services/hooks/useSession';
-import { useSlideMode } from './slideMode';
-import type { PosedQuestion } from './useSlideQuestions';
+import { useSessionPart } from '../../hooks/useSession';
+import { useSlideMode } from './hooks/slideMode';
+import type { PosedQuestion } from './hooks/useSlideQuestions';
 
 const LETTERS = 'ABCDEFGHI';
 

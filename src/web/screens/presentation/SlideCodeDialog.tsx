@@ -2,13 +2,13 @@ import { type ReactElement, useEffect, useId, useRef, useState } from 'react';
 import { getRoleInstance } from '#engine/history/branchRecords';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { type Address, formatAddress } from '#simulator/address';
+import { RichText } from '../../components/RichText';
 import { Dialog } from '../../design-system/Dialog';
 import { getTabPanelProps, TabBar } from '../../design-system/TabBar';
 import { useWindowKeys } from '../../design-system/useWindowKeys';
-import { CodeListing } from '../../panels/inspector/CodeListing';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { CodeListing } from '../../panels/inspector/code/CodeListing';
 import { useChartText } from '../../panels/inspector/roles/useChartText';
-import { RichText } from '../../services/components/RichText';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
 import { useSlideDisplay } from '../../slides/useSlideDisplay';
 import {
   type CodePage,

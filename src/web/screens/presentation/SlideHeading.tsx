@@ -3,12 +3,12 @@ import { getQuestionsToAsk } from '#engine/history/questions';
 import { getSlides } from '#engine/history/slides';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { useSession } from '../../services/hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 import { getHeadingHeight } from './headingHeight';
+import { useSlideMode } from './hooks/slideMode';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationQuestion } from './PresentationQuestion';
 import { NoteIfRoom } from './reading/NoteIfRoom';
-import { useSlideMode } from './slideMode';
 import './slideHeading.css';
 
 const MIN_SCALE = 0.6;

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useSessionPart } from '../../hooks/useSession';
 import { randomId } from '../../services/browser';
-import { useSessionPart } from '../../services/hooks/useSession';
 import { tabStorage } from '../../services/storage';
 import { getOwnUrl } from '../../services/url/pageUrl';
 import { createSpeakerHash } from '../../services/url/urlHash';

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession';
 import { createHash } from '../../services/url/urlOptions';
 import { CheckStartPage } from './CheckStartPage';
 import { ImportedView } from './ImportedView';

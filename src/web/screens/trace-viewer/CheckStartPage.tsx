@@ -1,8 +1,8 @@
 import { FileUp } from 'lucide-react';
-import { BundledFileLink } from '../../services/components/BundledFileLink';
-import { OpenFileButton } from '../../services/components/OpenFileButton';
-import { usePageSession } from '../../services/hooks/useSession';
-import { openSampleTrace } from './openSampleTrace';
+import { BundledFileLink } from '../../components/BundledFileLink';
+import { OpenFileButton } from '../../components/buttons/OpenFileButton';
+import { usePageSession } from '../../hooks/useSession';
+import { openSampleTrace } from './files/openSampleTrace';
 import './checkStartPage.css';
 
 const TRACE_WRITERS = ['trace.go', 'Trace.java', 'trace.py', 'trace.rs'];

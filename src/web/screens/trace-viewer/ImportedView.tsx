@@ -1,4 +1,4 @@
-import { ErrorBoundary } from '../../services/components/ErrorBoundary';
+import { ErrorBoundary } from '../../components/ErrorBoundary';
 import type { ImportedContent } from '../../services/trace/traceState';
 import { ClientHistoryPage } from './ClientHistoryPage';
 import { PatternEditorPage } from './PatternEditorPage';

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { formatImportedBallot, type ImportedStep } from '#coursework/lab-checker/trace';
 import { compareBallots } from '#protocols/shared/ballot';
+import { Panel } from '../../components/Panel';
 import { ValueChip } from '../../design-system/ValueChip';
-import { Panel } from '../../services/components/Panel';
-import type { ShortNames } from './shortNames';
-import { markDifferences } from './textDifferences';
+import type { ShortNames } from './model/shortNames';
+import { markDifferences } from './model/textDifferences';
 
 const MAX_ENTRIES = 12;
 

@@ -1,7 +1,7 @@
 import type { RunVerdict } from '#coursework/lab-checker/verdict/verdict';
 import { summarizeVerdicts } from '#coursework/lab-checker/verdict/verdictText';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { getVerdictLabel } from './VerdictBadge';
+import { getVerdictLabel } from './verdict/VerdictBadge';
 
 /** Beyond this distance from the shown run, only violations and failed tests are listed. */
 const RUN_RADIUS = 100;

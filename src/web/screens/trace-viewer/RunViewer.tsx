@@ -12,14 +12,15 @@ import {
   type ImportedContent,
   type OpenedTrace,
 } from '../../services/trace/traceState';
-import { ClientCalls } from './ClientCalls';
-import { findStepOnLine, findStepsCitedIn } from './citations';
-import { NameKey } from './NameKey';
-import { type DiagramName, getOpeningDiagram } from './openingDiagram';
-import { findProofSteps } from './proofSteps';
-import { getOfferedPatterns, ReadingOptions } from './ReadingOptions';
-import { StepFilterControls } from './StepFilterControls';
-import { createShortNames } from './shortNames';
+import { ClientCalls } from './diagrams/ClientCalls';
+import { TraceDiagrams } from './diagrams/TraceDiagrams';
+import { TraceLog } from './diagrams/TraceLog';
+import { TraceTimeline } from './diagrams/TraceTimeline';
+import { TraceVotes } from './diagrams/TraceVotes';
+import { findStepOnLine, findStepsCitedIn } from './model/citations';
+import { type DiagramName, getOpeningDiagram } from './model/openingDiagram';
+import { findProofSteps } from './model/proofSteps';
+import { createShortNames } from './model/shortNames';
 import {
   filterSteps,
   getCitedSteps,
@@ -27,15 +28,14 @@ import {
   type StepFilter,
   sliceAround,
   union,
-} from './stepFilters';
-import { TraceDiagrams } from './TraceDiagrams';
+} from './model/stepFilters';
+import { NameKey } from './NameKey';
+import { getOfferedPatterns, ReadingOptions } from './patterns/ReadingOptions';
+import { StepFilterControls } from './StepFilterControls';
 import { TraceLineInspector } from './TraceLineInspector';
 import { TraceLineList } from './TraceLineList';
-import { TraceLog } from './TraceLog';
-import { TraceTimeline } from './TraceTimeline';
-import { TraceVerdict } from './TraceVerdict';
-import { TraceVotes } from './TraceVotes';
 import { useTraceNavigationKeys } from './useTraceNavigationKeys';
+import { TraceVerdict } from './verdict/TraceVerdict';
 
 interface Props {
   readonly imported: ImportedContent & OpenedTrace;

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { formatLineReference } from '#coursework/lab-checker/trace';
 import { getSourceLine, type OpenedTrace } from '../../services/trace/traceState';
-import { Sentence } from './Sentence';
-import type { ShortNames } from './shortNames';
-import { findCauses, type StepIndex } from './stepFilters';
-import { describeTraceStep } from './traceViewModel';
+import type { ShortNames } from './model/shortNames';
+import { findCauses, type StepIndex } from './model/stepFilters';
+import { describeTraceStep } from './model/traceViewModel';
+import { Sentence } from './verdict/Sentence';
 
 interface Props {
   readonly imported: OpenedTrace;

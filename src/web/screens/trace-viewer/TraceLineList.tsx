@@ -7,12 +7,12 @@ import {
 import type { Finding } from '#coursework/lab-checker/verdict/finding';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
 import { describeOffence, getViolationKind } from '#coursework/lab-checker/verdict/violationKinds';
+import { Panel } from '../../components/Panel';
 import { formatMs } from '../../design-system/formatMs';
-import { Panel } from '../../services/components/Panel';
-import { Sentence } from './Sentence';
-import type { ShortNames } from './shortNames';
-import { sliceAround } from './stepFilters';
-import { describeEvidence, describeTraceStep, matchesQuery } from './traceViewModel';
+import type { ShortNames } from './model/shortNames';
+import { sliceAround } from './model/stepFilters';
+import { describeEvidence, describeTraceStep, matchesQuery } from './model/traceViewModel';
+import { Sentence } from './verdict/Sentence';
 
 /** The number of lines listed on each side of the selected one. */
 const LINE_RADIUS = 100;

@@ -1,4 +1,4 @@
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession';
 import {
   getShownRunIndex,
   type ImportedContent,

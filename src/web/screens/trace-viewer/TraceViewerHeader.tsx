@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { OpenFileButton } from '../../services/components/OpenFileButton';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { OpenFileButton } from '../../components/buttons/OpenFileButton';
+import { useSessionPart } from '../../hooks/useSession';
 import './traceViewer.css';
 
 /** Names the imported content, with buttons to replace or close it. */

@@ -9,12 +9,12 @@ import {
 } from '#coursework/lab-checker/verdict/finding';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
-import { getOpeningDiagram } from './openingDiagram';
-import { findProofSteps } from './proofSteps';
-import { createShortNames } from './shortNames';
-import { filterSteps, indexSteps } from './stepFilters';
-import { markDifferences } from './textDifferences';
-import { buildTraceVotes } from './traceVotesModel';
+import { getOpeningDiagram } from './model/openingDiagram';
+import { findProofSteps } from './model/proofSteps';
+import { createShortNames } from './model/shortNames';
+import { filterSteps, indexSteps } from './model/stepFilters';
+import { markDifferences } from './model/textDifferences';
+import { buildTraceVotes } from './model/traceVotesModel';
 
 const FIXTURES = 'src/coursework/lab-checker/fixtures';
 const read = (name: string) => readFileSync(`${FIXTURES}/${name}`, 'utf8');

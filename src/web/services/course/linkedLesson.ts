@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Scenario } from '#engine/scenario/format/index';
 import { getRunId } from '../saving/runIds';
@@ -9,7 +8,7 @@ import { tabStorage } from '../storage';
 
 const KEY = 'linkedLesson';
 
-const linkedRunId = createStore<string | null>(() => tabStorage.read(KEY));
+export const linkedRunId = createStore<string | null>(() => tabStorage.read(KEY));
 
 function setLinkedRunId(id: string | null): void {
   tabStorage.write(KEY, id);
@@ -20,6 +19,3 @@ export const rememberLinkedLesson = (scenario: Scenario): void =>
   setLinkedRunId(getRunId(scenario));
 
 export const forgetLinkedLesson = (): void => setLinkedRunId(null);
-
-export const useIsLinkedLesson = (scenario: Scenario): boolean =>
-  useStore(linkedRunId, (id) => id === getRunId(scenario));

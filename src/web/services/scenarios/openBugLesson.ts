@@ -1,4 +1,4 @@
-import { getExperimentPicture } from '#engine/narration/facts/experimentPicture';
+import { getExperimentPicture } from '#engine/narration/facts/focus/experimentPicture';
 import type { PageSession } from '../pageSession';
 
 /** A lesson on competing ballots opens in Ballots, since the messages that its script never delivers would cross all the arrows. */

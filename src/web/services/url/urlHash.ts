@@ -3,7 +3,7 @@ import {
   parsePictureName,
   parseRound,
   type ShownRound,
-} from '#engine/narration/facts/pictures';
+} from '#engine/narration/facts/focus/pictures';
 import { repairHash } from '#engine/scenario/sharing/link/repairHash';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '#engine/session/sandbox/switchProtocol';
 import type { ProtocolName } from '#protocols/api/settings';

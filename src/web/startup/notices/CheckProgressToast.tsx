@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession';
 import './notices.css';
 
 /** Shows the progress of reading and checking a log, with a Cancel button. */

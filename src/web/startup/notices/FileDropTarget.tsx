@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { useSessionPart } from '../../services/hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession';
 import { getLinkHash } from '../../services/url/pageUrl';
 import './notices.css';
 

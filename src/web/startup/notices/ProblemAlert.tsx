@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import type { Problem as Trouble } from '#engine/session/state/state';
 import { findViolation } from '#engine/snapshot/violations';
-import { SaveRunButton } from '../../services/components/SaveRunButton';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { SaveRunButton } from '../../components/buttons/SaveRunButton';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import { showViolationProof } from '../../services/safetyPanelStore';
 import { isPageReachable } from '../../services/scenarios/bundledFiles';
 import './notices.css';

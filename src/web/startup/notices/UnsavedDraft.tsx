@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { DownloadDraftButton } from '../../services/components/DownloadDraftButton';
-import { useSession, useSessionPart } from '../../services/hooks/useSession';
+import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton';
+import { useSession, useSessionPart } from '../../hooks/useSession';
 import './notices.css';
 
 /** Warns that the browser refused to store a draft. It stays, whatever is opened, until it is dismissed. */

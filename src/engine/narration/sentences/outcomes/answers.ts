@@ -20,8 +20,8 @@ import { listLatestCalls } from '../../../snapshot/latestCalls';
 import { findObstacleClause, isOrAre } from '../../../snapshot/obstacles';
 import { cite, citeMessage, type Statement } from '../../facts/evidence';
 import type { RequestRoute } from '../../facts/explainRequest';
-import { getAnswerEvidence } from '../../facts/outcomeEvidence';
-import type { OutcomeScope } from '../../facts/outcomeScope';
+import { getAnswerEvidence } from '../../facts/focus/outcomeEvidence';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { inSlotIfSeveral, type Sentence } from './names';
 
 export function describeRetry(scope: OutcomeScope): Sentence {

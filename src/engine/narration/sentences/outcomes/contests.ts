@@ -6,11 +6,16 @@ import { phrase } from '#protocols/shared/phrase';
 import { nameNewValue, nameValue } from '#protocols/shared/ruleText';
 import type { Value } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
-import { choosePicture } from '../../facts/choosePicture';
-import { type Contest, findContest, findLatestContest, listLosers } from '../../facts/contest';
+import {
+  type Contest,
+  findContest,
+  findLatestContest,
+  listLosers,
+} from '../../facts/ballots/contest';
+import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/ballots/phases';
 import { cite, citeMessage } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/outcomeScope';
-import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/phases';
+import { choosePicture } from '../../facts/focus/choosePicture';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { getCause } from '../../facts/recentEvents';
 import { describeHigherVote } from '../factWords';
 import { inSlotIfSeveral, type Sentence } from './names';

@@ -17,11 +17,11 @@ import { formatAddress } from '#simulator/address';
 import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
 import { getLogProgress } from '../../../snapshot/logMarkers';
 import { getServerView } from '../../../snapshot/serverView';
+import { findReply } from '../../facts/ballots/contest';
+import { listReleased } from '../../facts/ballots/delayedMessages';
 import { listDecisionsSince } from '../../facts/busyRunQueries';
-import { findReply } from '../../facts/contest';
-import { listReleased } from '../../facts/delayedMessages';
 import { cite, citeMessage, type Evidence } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/outcomeScope';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { inSlotIfSeveral, type Sentence } from './names';
 
 const listServerNames = (messages: readonly TracedMessage[]): string =>

@@ -5,7 +5,7 @@ import { formatAddress } from '#simulator/address';
 import { getHighestSlot } from '../../../snapshot/logCells';
 import { getProtocolLabels } from '../../../snapshot/protocolLabels';
 import type { Statement } from '../../facts/evidence';
-import type { OutcomeScope, Takeover } from '../../facts/outcomeScope';
+import type { OutcomeScope, Takeover } from '../../facts/focus/outcomeScope';
 import { formatSlots } from '../factWords';
 
 /** A sentence of an outcome with its evidence, without its capital and full stop. Null if it does not apply. */

@@ -17,7 +17,7 @@ import {
 } from '../../../snapshot/obstacles';
 import { lookAhead } from '../../../snapshot/requestOutlook';
 import { cite, citeCopies, type Statement } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/outcomeScope';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { listMessagesSentAt } from '../../facts/traceSelections';
 import { nameSlots, type Sentence } from './names';
 

@@ -16,17 +16,17 @@ import { listConnected, listServers } from '../../../snapshot/connectedServers';
 import { isUp } from '../../../snapshot/obstacles';
 import { getLeaders } from '../../../snapshot/requestOutlook';
 import { findConnectedLeader } from '../../facts/busyRunQueries';
+import { cite, citeMessage, type Evidence, joinEvidence } from '../../facts/evidence';
+import { getTakeoverEvidence } from '../../facts/focus/outcomeEvidence';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
+import { getCause } from '../../facts/recentEvents';
 import {
   type CatchUp,
   type CatchUpSource,
   findCatchUpSource,
   listOpenLags,
-} from '../../facts/catchUps';
-import { cite, citeMessage, type Evidence, joinEvidence } from '../../facts/evidence';
-import { getTakeoverEvidence } from '../../facts/outcomeEvidence';
-import type { OutcomeScope } from '../../facts/outcomeScope';
-import { getCause } from '../../facts/recentEvents';
-import { getDecidedValue, isForgottenByAll } from '../../facts/slotFacts';
+} from '../../facts/slots/catchUps';
+import { getDecidedValue, isForgottenByAll } from '../../facts/slots/slotFacts';
 import { describeLostSlot } from '../describeLostSlot';
 import { hasOrHave, itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
 

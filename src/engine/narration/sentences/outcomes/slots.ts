@@ -14,14 +14,14 @@ import type { DecisionEvent } from '../../../history/slotTrace';
 import { getStanding } from '../../../history/traceQueries';
 import { getFirstChosenSlot } from '../../../safety/recordFacts';
 import type { Snapshot } from '../../../scenario/run';
-import { findContest } from '../../facts/contest';
+import { findContest } from '../../facts/ballots/contest';
 import { cite, citeMessage, type Evidence } from '../../facts/evidence';
 import {
   getAdoptionEvidence,
   getChoiceEvidence,
   getTakeoverEvidence,
-} from '../../facts/outcomeEvidence';
-import type { OutcomeScope } from '../../facts/outcomeScope';
+} from '../../facts/focus/outcomeEvidence';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { getCause } from '../../facts/recentEvents';
 import {
   getDecidedValue,
@@ -29,7 +29,7 @@ import {
   isUndecided,
   listHolesBelow,
   wasProposedIn,
-} from '../../facts/slotFacts';
+} from '../../facts/slots/slotFacts';
 import type { Adoption } from '../../facts/valueRoute';
 import { describeHigherVote } from '../factWords';
 import { inSlotIfSeveral, nameSlots, nameTakeover, type Sentence } from './names';

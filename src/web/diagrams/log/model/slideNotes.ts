@@ -1,7 +1,7 @@
 /* The notes under the log that only slides have. */
 
 import type { MinReason } from '#engine/narration/facts/facts';
-import { findMinFormula, findMinReason } from '#engine/narration/facts/minFacts';
+import { findMinFormula, findMinReason } from '#engine/narration/facts/slots/minFacts';
 import { listHolders } from '#engine/snapshot/minStanding';
 import type { LogColumn, LogNote } from '../types';
 import { formatFact, formatFactSentence } from './logNotes';

@@ -5,7 +5,7 @@ import type { BranchRecords } from '#engine/history/branchRecords';
 import type { RunTrace, TracedRequest } from '#engine/history/runTrace';
 import { type ClusterStanding, isPresent, type SlotEvent } from '#engine/history/slotTrace';
 import { countRequests, countSlotEvents } from '#engine/history/traceQueries';
-import { findRequestDecision } from '#engine/narration/facts/firstDecisions';
+import { findRequestDecision } from '#engine/narration/facts/slots/firstDecisions';
 
 export interface MapSource {
   readonly trace: RunTrace;

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
-import { choosePicture } from '#engine/narration/facts/choosePicture';
 import { explainRun } from '#engine/narration/facts/explainRun';
-import { resolveSlideHighlight } from '#engine/narration/facts/slideHighlight';
+import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
+import { resolveSlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
 import {
   createExperimentScenario,
   getExperiments,

@@ -1,4 +1,8 @@
-import type { BallotProposal, SlotBallot, SlotVotes } from '#engine/narration/facts/slotVotes';
+import type {
+  BallotProposal,
+  SlotBallot,
+  SlotVotes,
+} from '#engine/narration/facts/ballots/slotVotes';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import type { Scenario } from '#engine/scenario/format/index';
 import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';

@@ -1,6 +1,6 @@
 import { formatThousands } from '#protocols/shared/ruleText';
 import { formatMs } from '../../../design-system/formatMs';
-import { useProtocolTerms } from '../../../services/hooks/useVocabulary';
+import { useProtocolTerms } from '../../../hooks/useVocabulary';
 import type { ComparisonSide } from './BranchComparison';
 import { getBranchCostsAt } from './compareBranches';
 import { DifferenceMark } from './DifferenceMark';

@@ -1,5 +1,5 @@
 import type { BranchView } from '#engine/history/branchManager';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import { BranchRow } from './BranchRow';
 
 interface BranchListProps {

@@ -2,8 +2,8 @@ import { buildLogModel } from '../../../diagrams/log/model/buildLogModel';
 import { describeHoles } from '../../../diagrams/log/model/logNotes';
 import type { LogHighlight } from '../../../diagrams/log/types';
 import { LogGrid } from '../../../diagrams/log/view/LogGrid';
-import { useSession } from '../../../services/hooks/useSession';
-import { useProtocolTerms } from '../../../services/hooks/useVocabulary';
+import { useSession } from '../../../hooks/useSession';
+import { useProtocolTerms } from '../../../hooks/useVocabulary';
 import type { ComparisonSide } from './BranchComparison';
 import type { ReplicaComparison, SlotComparison } from './compareBranches';
 

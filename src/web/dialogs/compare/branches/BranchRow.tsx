@@ -4,7 +4,7 @@ import type { BranchView } from '#engine/history/branchManager';
 import type { Session } from '#engine/session/session';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { formatMs } from '../../../design-system/formatMs';
-import { usePageSession } from '../../../services/hooks/useSession';
+import { usePageSession } from '../../../hooks/useSession';
 import { RenameField } from './RenameField';
 
 interface BranchRowProps {

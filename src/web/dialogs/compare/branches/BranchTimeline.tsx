@@ -4,7 +4,7 @@ import { microsToMs } from '#simulator/time';
 import { buildTimelineModel } from '../../../diagrams/timeline/model/arrows/buildTimelineModel';
 import type { TimelineMarker } from '../../../diagrams/timeline/types/marks';
 import { Timeline } from '../../../diagrams/timeline/view/Timeline';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import type { ComparisonSide } from './BranchComparison';
 import type { ComparisonTimes } from './ComparisonTimeSlider';
 import { findEventIndexAtTime } from './compareBranches';

@@ -1,5 +1,5 @@
 import { useElementSize } from '../../../design-system/useElementSize';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import { layoutBranchTree } from './branchTreeLayout';
 
 const HEIGHT = 24;

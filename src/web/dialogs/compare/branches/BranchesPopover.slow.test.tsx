@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import { renderWithSession, stepTimes } from '../../../../testing/web/services/renderPage.testkit';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import { BranchComparison } from './BranchComparison';
 import { BranchesPopover } from './BranchesPopover';
 

@@ -1,5 +1,5 @@
 import { Dialog } from '../../../design-system/Dialog';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import { BranchComparison } from './BranchComparison';
 import './branchComparison.css';
 

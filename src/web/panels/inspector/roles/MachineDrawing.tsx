@@ -4,7 +4,7 @@ import type { RoleDisc } from '#engine/session/views/roleDiscs';
 import type { RoleView } from '#engine/session/views/roleViews';
 import type { Point, Size } from '#lib/geometry';
 import { formatSvgNumber } from '../../../design-system/roundedBox';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import { compareMarks, describeMark } from './discMarks';
 import { getLinePath, getTipPath } from './edgeGeometry';
 import type { MachineLayout, PlacedMark, PlacedState } from './machineLayout';

@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { Snapshot } from '#engine/scenario/run';
-import { getApparentSpeed } from '#engine/session/playback/pace';
+import { getApparentSpeed } from '#engine/session/playback/pacing/pace';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';
 import { getRoleDiscs, type RoleDisc } from '#engine/session/views/roleDiscs';
 import type { RoleView } from '#engine/session/views/roleViews';
 import type { StripSubject } from '#engine/session/views/subject';
 import type { Address } from '#simulator/address';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
-import { useTransitionFrame } from '../../../services/hooks/useTransition';
-import { useProtocolTraits } from '../../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useTransitionFrame } from '../../../hooks/useTransition';
+import { useProtocolTraits } from '../../../hooks/useVocabulary';
 
 /** Whose discs a machine shows, and what a click on one does. */
 export interface DiscOptions {

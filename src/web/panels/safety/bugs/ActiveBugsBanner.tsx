@@ -1,8 +1,8 @@
 import { Bug, X } from 'lucide-react';
 import { getBugTitles } from '#engine/narration/sentences/bugLabels';
 import { toPhrase } from '#protocols/shared/phrase';
-import { usePageSession, useSession } from '../../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../../services/hooks/useVocabulary';
+import { usePageSession, useSession } from '../../../hooks/useSession';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary';
 import { showDetailsTab } from '../../../services/layout';
 import { RunWithoutBugButton } from './RunWithoutBugButton';
 import { disableAllBugs, setBugEnabled } from './toggleBugs';

@@ -3,7 +3,7 @@ import { Switch } from 'radix-ui';
 import { memo, useId, useState } from 'react';
 import { findPropertyById } from '#engine/safety/properties/lookup';
 import { Subscripts } from '../../../design-system/Subscripts';
-import { usePageSession } from '../../../services/hooks/useSession';
+import { usePageSession } from '../../../hooks/useSession';
 import { openBugLesson } from '../../../services/scenarios/openBugLesson';
 import type { BugListing } from './bugListings';
 import { setBugEnabled } from './toggleBugs';

@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import { Search } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 import { BugCard } from './BugCard';
 import { getBugListingGroups } from './bugListings';
 import './bugList.css';

@@ -1,4 +1,4 @@
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 
 const EXAMPLE_SCENARIO_ID = 'life-of-an-append';
 

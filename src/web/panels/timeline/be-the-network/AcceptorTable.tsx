@@ -6,9 +6,9 @@ import { isJsonEqual, type Json } from '#lib/json';
 import { formatBallot } from '#protocols/shared/ballot';
 import { type Address, formatAddress } from '#simulator/address';
 import type { SharedRows } from '../../../diagrams/rowScale';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
-import { useTransitionFrame } from '../../../services/hooks/useTransition';
-import { useProtocolTerms } from '../../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useTransitionFrame } from '../../../hooks/useTransition';
+import { useProtocolTerms } from '../../../hooks/useVocabulary';
 import '../../../design-system/badges.css';
 import './acceptorTable.css';
 

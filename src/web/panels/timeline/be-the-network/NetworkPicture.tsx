@@ -1,8 +1,8 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { BarePanelsContext } from '../../../components/Panel';
 import { TimelineWithLog } from '../../../diagrams/TimelineWithLog';
-import { BarePanelsContext } from '../../../services/components/Panel';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import { TimelinePanel } from '../TimelinePanel';
 import { AcceptorTable } from './AcceptorTable';
 import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom';

@@ -13,8 +13,8 @@ import type { Box } from '#lib/geometry';
 import { pluralize } from '#protocols/shared/ruleText';
 import { Menu, MenuItem } from '../../../design-system/Menu';
 import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
-import { usePageSession, useSession } from '../../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../../services/hooks/useVocabulary';
+import { usePageSession, useSession } from '../../../hooks/useSession';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary';
 import { listWaitingBoxes, listWaitingFolds, type WaitingFold } from './waitingTargets';
 import './waitingMessages.css';
 

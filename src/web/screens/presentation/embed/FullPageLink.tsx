@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { onPlainClick } from '../../../design-system/onPlainClick';
-import { usePageSession } from '../../../services/hooks/useSession';
+import { usePageSession } from '../../../hooks/useSession';
 import { getFullPageHash } from '../../../services/url/embedOptions';
 import { getOwnUrl } from '../../../services/url/pageUrl';
 import { encodePlaceLink } from '../../../services/url/placeLink';

@@ -1,6 +1,6 @@
 import type { ActionVerb } from '#engine/scenario/format/index';
 import { formatList } from '#protocols/shared/ruleText';
-import { useSessionPart } from '../../../services/hooks/useSession';
+import { useSessionPart } from '../../../hooks/useSession';
 import { type ActionGroup, type ActionRow, getSandboxOnlyVerbs } from './availableActions';
 import { ExerciseButton } from './ExerciseButton';
 

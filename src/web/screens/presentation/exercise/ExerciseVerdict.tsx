@@ -2,8 +2,8 @@ import { formatActionCount } from '#engine/scenario/exercise/attempt';
 import type { DeadEnd } from '#engine/scenario/exercise/findDeadEnd';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { narrateForPresentation } from '#engine/session/views/presentationViews';
-import { RichText } from '../../../services/components/RichText';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { RichText } from '../../../components/RichText';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 import { ExerciseButton } from './ExerciseButton';
 
 interface ExerciseVerdictProps {

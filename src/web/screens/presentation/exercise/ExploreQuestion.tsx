@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
-import { useSessionPart } from '../../../services/hooks/useSession';
+import { useSessionPart } from '../../../hooks/useSession';
 import { ExerciseButton } from './ExerciseButton';
 import { ExploreAnswer } from './ExploreAnswer';
 

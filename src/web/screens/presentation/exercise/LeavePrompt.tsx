@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { hasFollowingSlide } from '#engine/session/lesson/playlistPlayer';
-import { useEmbeddedIn } from '../../../services/hooks/useEmbeddedIn';
-import { useSessionPart } from '../../../services/hooks/useSession';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
+import { useSessionPart } from '../../../hooks/useSession';
 import { ExerciseButton } from './ExerciseButton';
 
 /** Shown after one press of Next. The key names are those that a clicker sends. */

@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import type { FigureName } from '#engine/scenario/course/types';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
-import { useDownload } from '../../../services/hooks/useDownload';
-import { useSessionPart } from '../../../services/hooks/useSession';
+import { useDownload } from '../../../hooks/useDownload';
+import { useSessionPart } from '../../../hooks/useSession';
 
 interface FigureSlideProps {
   readonly figure: FigureName | undefined;

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { usePageSession } from '../../../hooks/useSession';
 import type { PresentationContext } from '../../../services/commands/presentationCommands';
-import { usePageSession } from '../../../services/hooks/useSession';
 import { loadCode } from '../../../services/loadCode';
 import type { SpeakerWindowHandle } from './speaker/useSpeakerSync';
 

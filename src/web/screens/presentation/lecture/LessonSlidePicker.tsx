@@ -4,10 +4,10 @@ import { useStore } from 'zustand';
 import { findLesson } from '#engine/scenario/course/course';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
+import { usePageSession } from '../../../hooks/useSession';
 import { getCourseSections, getScenarioGroups } from '../../../services/course/catalogueSections';
 import { loadDraftSlides, loadLessonSlides } from '../../../services/course/playlistEditing';
 import { isPlaylistDraft } from '../../../services/drafts/draftStorage';
-import { usePageSession } from '../../../services/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../../services/url/initialView';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 

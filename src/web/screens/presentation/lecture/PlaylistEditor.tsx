@@ -12,10 +12,10 @@ import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '#engine/scenario/format/limit
 import { decodePlaylist, MAX_PLAYLIST_SLIDES } from '#engine/scenario/format/playlist';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, startsNewRun, type TextSlide } from '#engine/session/lesson/playlistSlides';
+import { usePageSession } from '../../../hooks/useSession';
 import { normalizeKeyPress } from '../../../services/commands/command';
 import { updatePlaylist } from '../../../services/course/playlistEditing';
 import { serializePlaylist } from '../../../services/course/playlists';
-import { usePageSession } from '../../../services/hooks/useSession';
 import { LessonSlidePicker } from './LessonSlidePicker';
 import { PlaylistSelectionBar } from './PlaylistSelectionBar';
 import {

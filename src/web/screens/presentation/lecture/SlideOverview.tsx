@@ -4,12 +4,12 @@ import { useStore } from 'zustand';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { startsNewRun } from '#engine/session/lesson/playlistSlides';
 import { Dialog } from '../../../design-system/Dialog';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 import {
   formatPresentationTooltip,
   type PresentationContext,
 } from '../../../services/commands/presentationCommands';
 import { estimatePlaylistMinutes, LENGTH_METHOD } from '../../../services/course/courseLength';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
 import { PlaylistEditor } from './PlaylistEditor';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getQuestionsAfterSlide } from './slideExtras';

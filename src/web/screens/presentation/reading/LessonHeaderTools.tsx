@@ -1,11 +1,11 @@
 import { Maximize2 } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { HeaderTools } from '../../../components/HeaderTools';
 import { BREAKPOINTS } from '../../../design-system/breakpoints';
 import { useMediaQuery } from '../../../design-system/useMediaQuery';
 import type { PresentationContext } from '../../../services/commands/presentationCommands';
-import { HeaderTools } from '../../../services/components/HeaderTools';
-import { PresentationTools } from '../PresentationTools';
-import { useSlideMode } from '../slideMode';
+import { PresentationTools } from '../controls/PresentationTools';
+import { useSlideMode } from '../hooks/slideMode';
 
 interface LessonHeaderToolsProps {
   readonly presentation: PresentationContext;

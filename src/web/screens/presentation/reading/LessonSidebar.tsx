@@ -9,14 +9,14 @@ import {
 } from '#engine/scenario/course/course';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
+import { LessonLink } from '../../../components/LessonLink';
+import { BackToPuzzleButton } from '../../../components/puzzles/BackToPuzzleButton';
 import { onPlainClick } from '../../../design-system/onPlainClick';
-import { LessonLink } from '../../../services/course/LessonLink';
+import { useCourseProgress } from '../../../hooks/useCourseProgress';
+import { useSessionPart } from '../../../hooks/useSession';
 import { listTickedSections } from '../../../services/course/sectionTicks';
-import { useCourseProgress } from '../../../services/course/useCourseProgress';
-import { useSessionPart } from '../../../services/hooks/useSession';
-import { BackToPuzzleButton } from '../../../services/puzzles/BackToPuzzleButton';
 import { createHash, getHomeUrlOptions } from '../../../services/url/urlOptions';
-import { useWhatIfHint } from '../useWhatIfHint';
+import { useWhatIfHint } from '../hooks/useWhatIfHint';
 import './lessonSidebar.css';
 
 /** The lesson's title and outline, and the ways on from it. */

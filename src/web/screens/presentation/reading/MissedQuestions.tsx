@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { isMissed, type QuizAnswers, type QuizQuestion } from '#engine/history/questions';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
+import { RichText } from '../../../components/RichText';
 import { onPlainClick } from '../../../design-system/onPlainClick';
-import { RichText } from '../../../services/components/RichText';
-import { useSessionPart } from '../../../services/hooks/useSession';
+import { useSessionPart } from '../../../hooks/useSession';
 import { createHash } from '../../../services/url/urlOptions';
 import { getQuestionsAfterSlide } from '../lecture/slideExtras';
 

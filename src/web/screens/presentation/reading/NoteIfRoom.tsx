@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import { useSlideMode } from '../slideMode';
-import { useSlideQuestions } from '../useSlideQuestions';
+import { useSlideMode } from '../hooks/slideMode';
+import { useSlideQuestions } from '../hooks/useSlideQuestions';
 import { useReaderNote } from './useReaderNote';
 import './noteIfRoom.css';
 

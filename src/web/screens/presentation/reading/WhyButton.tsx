@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
+import { RichText } from '../../../components/RichText';
 import { Dialog } from '../../../design-system/Dialog';
-import { RichText } from '../../../services/components/RichText';
-import { useSlideProgress } from '../useSlideProgress';
-import { useSlideQuestions } from '../useSlideQuestions';
+import { useSlideProgress } from '../hooks/useSlideProgress';
+import { useSlideQuestions } from '../hooks/useSlideQuestions';
 import { useReaderNote } from './useReaderNote';
 
 /** Opens the slide's note where the screen has no room for it, after the reason for a skipped answer. */

@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
-import { RichText } from '../../../services/components/RichText';
-import { useAttempt } from '../../../services/hooks/useAttempt';
-import { useDeckSlide } from '../../../services/hooks/useDeckSlide';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { RichText } from '../../../components/RichText';
+import { useDeckSlide } from '../../../hooks/useDeckSlide';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useAttempt } from '../hooks/useAttempt';
 import { getSpeakerNotes } from '../lecture/slideExtras';
 
 /**

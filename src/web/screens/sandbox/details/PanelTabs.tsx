@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { TabBar } from '../../../design-system/TabBar';
+import { useSessionPart } from '../../../hooks/useSession';
 import type { PanelTab } from '../../../services/details';
-import { useSessionPart } from '../../../services/hooks/useSession';
 import { updateDetails } from '../../../services/layout';
 
 interface PanelTabsProps {

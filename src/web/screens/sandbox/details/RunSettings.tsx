@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { getProtocol } from '#engine/snapshot/protocolLabels';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';
-import { usePageSession, useSession } from '../../../services/hooks/useSession';
+import { usePageSession, useSession } from '../../../hooks/useSession';
 import { switchVariant } from '../toolbar/experiments/ClusterPickers';
 import { ScenarioPicker } from './ScenarioPicker';
 

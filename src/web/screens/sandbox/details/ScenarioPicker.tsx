@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { ScenarioOptions } from '../../../services/components/ScenarioOptions';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { ScenarioOptions } from '../../../components/ScenarioOptions';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 
 /** Starts the value of a draft's option. No scenario id has a colon. */
 const DRAFT = 'draft:';

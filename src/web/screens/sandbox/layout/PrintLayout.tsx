@@ -1,8 +1,8 @@
 import type { ComponentType } from 'react';
 import { useStore } from 'zustand';
-import { ErrorBoundary } from '../../../services/components/ErrorBoundary';
-import { useDownload } from '../../../services/hooks/useDownload';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { ErrorBoundary } from '../../../components/ErrorBoundary';
+import { useDownload } from '../../../hooks/useDownload';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 import type { PanelName } from '../../../services/layout';
 import { loadDetails } from '../loadDetails';
 import { PANEL_COMPONENTS } from './panelComponents';

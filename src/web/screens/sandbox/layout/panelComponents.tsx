@@ -1,11 +1,11 @@
 import type { ComponentType, ReactElement } from 'react';
 import type { RenderPace } from '#engine/session/playback/renderScheduler';
+import { ThrottledRender } from '../../../components/ThrottledRender';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
 import { ClusterPanel } from '../../../panels/cluster/ClusterPanel';
 import { KeyValuePanel } from '../../../panels/key-value/KeyValuePanel';
 import { LogPanel } from '../../../panels/log/LogPanel';
 import { TimelinePanel } from '../../../panels/timeline/TimelinePanel';
-import { ThrottledRender } from '../../../services/components/ThrottledRender';
-import { useEmbeddedIn } from '../../../services/hooks/useEmbeddedIn';
 import type { PanelName } from '../../../services/layout';
 
 export const throttled = (pace: RenderPace, View: ComponentType) => () => (

@@ -1,4 +1,4 @@
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 
 const PROJECTOR_TEXT_SCALE = 1.25;
 

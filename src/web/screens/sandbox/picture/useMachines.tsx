@@ -3,14 +3,14 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { getPickedServer } from '#engine/session/views/subject';
 import type { Size } from '#lib/geometry';
+import { ThrottledRender } from '../../../components/ThrottledRender';
 import { BREAKPOINTS } from '../../../design-system/breakpoints';
 import { useMediaQuery } from '../../../design-system/useMediaQuery';
+import { useDownload, usePrefetch } from '../../../hooks/useDownload';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 import { SandboxMachineStrip } from '../../../panels/state-machines/SandboxMachineStrip';
 import type { ServerRoleChoice } from '../../../panels/state-machines/useShowRole';
 import { useShowRole } from '../../../panels/state-machines/useShowRole';
-import { ThrottledRender } from '../../../services/components/ThrottledRender';
-import { useDownload, usePrefetch } from '../../../services/hooks/useDownload';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
 import type { PictureFit } from './fitPicture';
 import { usePictureFit } from './usePictureFit';
 

@@ -1,6 +1,6 @@
 import type { SessionState } from '#engine/session/state/state';
 import type { Size } from '#lib/geometry';
-import { useSession } from '../../../services/hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import { useTextScale } from '../layout/useTextScale';
 import { fitPicture, type PictureFit } from './fitPicture';
 

@@ -2,8 +2,8 @@ import { ChevronDown } from 'lucide-react';
 import { STOP_CONDITIONS } from '#engine/session/playback/stopConditions';
 import { formatBreakpoint } from '#engine/session/state/breakpoints';
 import { Menu, MenuHeading, MenuItem } from '../../../design-system/Menu';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
-import { usePhraseFormatter, useProtocolTerms } from '../../../services/hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { usePhraseFormatter, useProtocolTerms } from '../../../hooks/useVocabulary';
 
 /**
  * Runs until a chosen condition holds or the user pauses, and manages breakpoints.

@@ -1,7 +1,7 @@
 import { Captions, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { getRunSlideAt } from '#engine/session/lesson/playlistSlides';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 import { PlaybackButton } from './PlaybackButton';
 
 /** As wide as a digit. Pads the slide number, so that the layout does not shift. */

@@ -1,6 +1,6 @@
 import { BREAKPOINTS } from '../../../design-system/breakpoints';
 import { useMediaQuery } from '../../../design-system/useMediaQuery';
-import { useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
 
 /** Virtual seconds per real second. */
 const SPEEDS = [0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 20] as const;

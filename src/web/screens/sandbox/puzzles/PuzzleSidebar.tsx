@@ -1,9 +1,9 @@
 import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
-import { useSessionPart } from '../../../services/hooks/useSession';
-import { PuzzleLink } from '../../../services/puzzles/PuzzleLink';
-import { usePuzzleList } from '../../../services/puzzles/usePuzzleList';
+import { PuzzleLink } from '../../../components/puzzles/PuzzleLink';
+import { usePuzzleList } from '../../../hooks/usePuzzleList';
+import { useSessionPart } from '../../../hooks/useSession';
 import './puzzleSidebar.css';
 
 /** In a low window the list scrolls, and the open puzzle must not lie outside it. */

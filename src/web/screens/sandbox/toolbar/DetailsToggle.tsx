@@ -1,7 +1,7 @@
 import { PanelRight } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useCommand } from '../../../services/hooks/useCommand';
-import { useHasDetails, useSession, useSessionPart } from '../../../services/hooks/useSession';
+import { useCommand } from '../../../hooks/useCommand';
+import { useHasDetails, useSession, useSessionPart } from '../../../hooks/useSession';
 import { showDetailsTab, showPlainSandbox } from '../../../services/layout';
 
 /** Opens the side panel at its last tab, or closes it. After a violation, it opens on Safety. */

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { getBugTitles } from '#engine/narration/sentences/bugLabels';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useSession } from '../../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../../services/hooks/useVocabulary';
+import { useSession } from '../../../hooks/useSession';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary';
 
 /** Takes the form's room in a run without clients, so that the controls below it stay in place. */
 export function RunSummary(): ReactElement {

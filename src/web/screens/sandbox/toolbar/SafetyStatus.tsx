@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { VIOLATION_TITLES } from '#protocols/api/properties/property';
-import { useSessionPart } from '../../../services/hooks/useSession';
-import { useViolationKind } from '../../../services/hooks/useViolations';
+import { useSessionPart } from '../../../hooks/useSession';
+import { useViolationKind } from '../../../hooks/useViolations';
 import { hasDetails, showDetailsTab, showsOnePicture } from '../../../services/layout';
 
 /** The worst that the safety checks have found up to the current event. */

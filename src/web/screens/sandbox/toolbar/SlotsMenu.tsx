@@ -2,13 +2,13 @@ import { sort } from 'd3-array';
 import { ChevronDown } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
-import { isFirstDecision } from '#engine/narration/facts/firstDecisions';
+import { isFirstDecision } from '#engine/narration/facts/slots/firstDecisions';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { canVisitSlot } from '#engine/session/state/visit';
 import { Menu } from '../../../design-system/Menu';
 import { ValueChip } from '../../../design-system/ValueChip';
-import { usePageSession, useSession } from '../../../services/hooks/useSession';
-import { useProtocolTerms } from '../../../services/hooks/useVocabulary';
+import { usePageSession, useSession } from '../../../hooks/useSession';
+import { useProtocolTerms } from '../../../hooks/useVocabulary';
 import './slotsMenu.css';
 
 /** A phone's log shows about this many slots, and its slider has no room for their labels. */

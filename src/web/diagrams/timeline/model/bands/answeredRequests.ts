@@ -9,7 +9,7 @@ import {
   type Band,
   divideIntoBands,
   listBandCatchUps,
-} from '#engine/narration/facts/divideIntoBands';
+} from '#engine/narration/facts/bands/divideIntoBands';
 import type { Citation } from '#engine/narration/facts/evidence';
 import { getCause } from '#engine/narration/facts/recentEvents';
 import { prefer } from '#engine/narration/facts/rounds';

@@ -7,9 +7,9 @@ import {
   type Position,
   wasMessageTouched,
 } from '#engine/history/traceQueries';
-import { hasSucceeded } from '#engine/narration/facts/activities';
-import { findAttemptResult } from '#engine/narration/facts/bandResult';
-import type { Band } from '#engine/narration/facts/divideIntoBands';
+import { hasSucceeded } from '#engine/narration/facts/bands/activities';
+import { findAttemptResult } from '#engine/narration/facts/bands/bandResult';
+import type { Band } from '#engine/narration/facts/bands/divideIntoBands';
 import type { Citation } from '#engine/narration/facts/evidence';
 import { getCause } from '#engine/narration/facts/recentEvents';
 import { isRoutine, listMessagesSentAt } from '#engine/narration/facts/traceSelections';

@@ -1,8 +1,8 @@
 /* The log shows only where Min is now, so the lanes say when it had to wait and when it moved on. */
 
 import { getStanding } from '#engine/history/traceQueries';
-import type { Band } from '#engine/narration/facts/divideIntoBands';
-import { findLeapAfterLag } from '#engine/narration/facts/minLeap';
+import type { Band } from '#engine/narration/facts/bands/divideIntoBands';
+import { findLeapAfterLag } from '#engine/narration/facts/slots/minLeap';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatServers } from '#protocols/shared/ruleText';

@@ -3,9 +3,13 @@
 import { group } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { getStanding, listFaultsBetween, listSentBetween } from '#engine/history/traceQueries';
-import { isMessageOf } from '#engine/narration/facts/activities';
+import { isMessageOf } from '#engine/narration/facts/bands/activities';
+import {
+  type Band,
+  listBandCatchUps,
+  listRepeats,
+} from '#engine/narration/facts/bands/divideIntoBands';
 import { findConnectedLeader } from '#engine/narration/facts/busyRunQueries';
-import { type Band, listBandCatchUps, listRepeats } from '#engine/narration/facts/divideIntoBands';
 import { getCause } from '#engine/narration/facts/recentEvents';
 import { isRoutine, listMessagesSentAt } from '#engine/narration/facts/traceSelections';
 import { isUnscripted, stopsOnlyAtCaptions } from '#engine/scenario/runKinds';

@@ -1,6 +1,6 @@
 import type { TracedMessage } from '#engine/history/runTrace';
-import { type Contest, findContest, findElection } from '#engine/narration/facts/contest';
-import { type BallotPhase, listPhases } from '#engine/narration/facts/phases';
+import { type Contest, findContest, findElection } from '#engine/narration/facts/ballots/contest';
+import { type BallotPhase, listPhases } from '#engine/narration/facts/ballots/phases';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';

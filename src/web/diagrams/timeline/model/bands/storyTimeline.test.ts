@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { choosePicture } from '#engine/narration/facts/choosePicture';
-import { divideIntoBands } from '#engine/narration/facts/divideIntoBands';
+import { divideIntoBands } from '#engine/narration/facts/bands/divideIntoBands';
+import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
 import { segmentCrossesBox } from '#lib/geometry';
 import { OUTAGES, openBareRun, PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { listBandNames } from '#testing/engine/narration/clicks.testkit';

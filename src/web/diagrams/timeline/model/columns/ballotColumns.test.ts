@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { choosePicture } from '#engine/narration/facts/choosePicture';
-import { findContest } from '#engine/narration/facts/contest';
+import { findContest } from '#engine/narration/facts/ballots/contest';
+import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { describeMessage } from '#protocols/registry/presenters';

@@ -13,8 +13,8 @@
  * `decisionColumn.ts` build them. This file puts them together, and adds what spans several.
  */
 
-import type { Contest } from '#engine/narration/facts/contest';
-import type { StatusEntry } from '#engine/narration/facts/slotHistory';
+import type { Contest } from '#engine/narration/facts/ballots/contest';
+import type { StatusEntry } from '#engine/narration/facts/slots/slotHistory';
 import { formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import type { Column, ColumnsModel, Delay, Stretch } from '../../types/columns';

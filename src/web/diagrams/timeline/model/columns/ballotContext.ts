@@ -1,6 +1,6 @@
 import type { TracedMessage } from '#engine/history/runTrace';
-import type { Contest } from '#engine/narration/facts/contest';
-import type { AcceptorResponse } from '#engine/narration/facts/phases';
+import type { Contest } from '#engine/narration/facts/ballots/contest';
+import type { AcceptorResponse } from '#engine/narration/facts/ballots/phases';
 import type { ColumnSource } from './columnParts';
 import type { PhaseHistoryEntry } from './phaseHistory';
 

@@ -1,12 +1,12 @@
 /* Marks the step at which a server first departed from the protocol, and says what harm came of it. */
 
-import type { Contest } from '#engine/narration/facts/contest';
+import type { Contest } from '#engine/narration/facts/ballots/contest';
 import {
   type BallotPhase,
   isCountedPromise,
   isVote,
   listPhases,
-} from '#engine/narration/facts/phases';
+} from '#engine/narration/facts/ballots/phases';
 import { getMainViolationPerStep } from '#engine/safety/mainViolation';
 import { VIOLATION_TITLES, type Violation } from '#protocols/api/properties/property';
 import { pluralize } from '#protocols/shared/ruleText';

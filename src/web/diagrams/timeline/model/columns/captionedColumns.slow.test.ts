@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isForgottenByAll } from '#engine/narration/facts/slotFacts';
+import { isForgottenByAll } from '#engine/narration/facts/slots/slotFacts';
 import { resolveCaption } from '#engine/session/views/caption';
 import { getSubject } from '#engine/session/views/subject';
 import { formatAddress } from '#simulator/address';

@@ -2,8 +2,8 @@
 
 import { groups, max, sort } from 'd3-array';
 import type { DecisionEvent } from '#engine/history/slotTrace';
-import { findLagOf } from '#engine/narration/facts/catchUps';
-import type { CatchUpEntry } from '#engine/narration/facts/slotHistory';
+import { findLagOf } from '#engine/narration/facts/slots/catchUps';
+import type { CatchUpEntry } from '#engine/narration/facts/slots/slotHistory';
 import { findLostSlot } from '#engine/snapshot/missingSlots';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';

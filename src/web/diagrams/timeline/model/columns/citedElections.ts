@@ -5,7 +5,7 @@
  */
 
 import type { TracedMessage } from '#engine/history/runTrace';
-import { type Contest, findElection } from '#engine/narration/facts/contest';
+import { type Contest, findElection } from '#engine/narration/facts/ballots/contest';
 import type { RunSource } from '#engine/narration/facts/recentEvents';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';

@@ -1,13 +1,13 @@
 /* The order in which the columns of *Instances* are folded. Folding spares what the user did and what came of it. */
 
 import type { DecisionEvent } from '#engine/history/slotTrace';
-import { findLagOf } from '#engine/narration/facts/catchUps';
+import { findLagOf } from '#engine/narration/facts/slots/catchUps';
 import type {
   CatchUpEntry,
   DecidedEntry,
   HistoryEntry,
   StatusEntry,
-} from '#engine/narration/facts/slotHistory';
+} from '#engine/narration/facts/slots/slotHistory';
 import { decodeOperation } from '#protocols/shared/kv/index';
 import { NO_OP } from '#protocols/shared/value';
 import type { Column } from '../../types/columns';

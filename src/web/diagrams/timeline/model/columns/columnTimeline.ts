@@ -3,7 +3,7 @@ import {
   findContest,
   findContestWithElections,
   listDecisions,
-} from '#engine/narration/facts/contest';
+} from '#engine/narration/facts/ballots/contest';
 import { findRoundEnd } from '#engine/narration/facts/openRound';
 import { getHighestSlot } from '#engine/snapshot/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';

@@ -2,7 +2,7 @@
 
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { DecisionEvent } from '#engine/history/slotTrace';
-import { type AcceptorResponse, isVote } from '#engine/narration/facts/phases';
+import { type AcceptorResponse, isVote } from '#engine/narration/facts/ballots/phases';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { formatAddress } from '#simulator/address';
 import type { Column, ColumnMark } from '../../types/columns';

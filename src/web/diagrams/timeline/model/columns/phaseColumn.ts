@@ -1,7 +1,7 @@
 /* A column of *Ballots* for one broadcast: its heading, a mark for each acceptor, and a footer with the result. */
 
 import { countSlotEvents } from '#engine/history/traceQueries';
-import type { AcceptorResponse, BallotPhase } from '#engine/narration/facts/phases';
+import type { AcceptorResponse, BallotPhase } from '#engine/narration/facts/ballots/phases';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import { type Column, type ColumnLine, shorten } from '../../types/columns';

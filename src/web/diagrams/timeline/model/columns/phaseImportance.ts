@@ -3,8 +3,8 @@
  * These rules find the phases that explain its result, so that the layout folds the others first.
  */
 
-import type { Contest, ContestBallot } from '#engine/narration/facts/contest';
-import type { BallotPhase } from '#engine/narration/facts/phases';
+import type { Contest, ContestBallot } from '#engine/narration/facts/ballots/contest';
+import type { BallotPhase } from '#engine/narration/facts/ballots/phases';
 import { describeMessage } from '#protocols/registry/presenters';
 import { compareBallots } from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';

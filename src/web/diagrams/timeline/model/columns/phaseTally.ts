@@ -1,13 +1,13 @@
 import { greatest, sort } from 'd3-array';
 import { countSlotEvents, getStanding } from '#engine/history/traceQueries';
-import type { Contest } from '#engine/narration/facts/contest';
+import type { Contest } from '#engine/narration/facts/ballots/contest';
 import {
   type AcceptorResponse,
   type BallotPhase,
   getPromisedBallot,
   isCountedPromise,
   isVote,
-} from '#engine/narration/facts/phases';
+} from '#engine/narration/facts/ballots/phases';
 import { isExperiment, isUnscripted } from '#engine/scenario/runKinds';
 import { getProtocol } from '#protocols/registry/protocols';
 import { isProposing, isProposingInSlot } from '#protocols/registry/serverQueries';

@@ -1,7 +1,7 @@
 /* What a proposer's machine did with the rejections that reached it. */
 
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
-import type { ContestBallot } from '#engine/narration/facts/contest';
+import type { ContestBallot } from '#engine/narration/facts/ballots/contest';
 import type { RunSource } from '#engine/narration/facts/recentEvents';
 import { getMessageCategory } from '#protocols/registry/messages';
 

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { choosePicture } from '#engine/narration/facts/choosePicture';
+import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { describeMessage } from '#protocols/registry/presenters';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';

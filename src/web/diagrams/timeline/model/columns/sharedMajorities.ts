@@ -4,13 +4,13 @@
  */
 
 import { greatest } from 'd3-array';
-import { findContest } from '#engine/narration/facts/contest';
+import { findContest } from '#engine/narration/facts/ballots/contest';
 import {
   type AcceptorResponse,
   type BallotPhase,
   findDecidingVote,
   listPhases,
-} from '#engine/narration/facts/phases';
+} from '#engine/narration/facts/ballots/phases';
 import { compareBallots } from '#protocols/shared/ballot';
 import { type Column, type ColumnMark, type ColumnsModel, getMarkStep } from '../../types/columns';
 import type { LabelPart } from '../../types/marks';

@@ -3,14 +3,14 @@
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { ProposalEvent } from '#engine/history/slotTrace';
-import { findContest, findReply } from '#engine/narration/facts/contest';
+import { findContest, findReply } from '#engine/narration/facts/ballots/contest';
 import {
   type AcceptorResponse,
   type BallotPhase,
   findDecidingVote,
   listPhases,
-} from '#engine/narration/facts/phases';
-import type { RefusedEntry, UnfinishedEntry } from '#engine/narration/facts/slotHistory';
+} from '#engine/narration/facts/ballots/phases';
+import type { RefusedEntry, UnfinishedEntry } from '#engine/narration/facts/slots/slotHistory';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';

@@ -6,9 +6,9 @@ import {
   PROOF_SIZE,
   WANTED_VALUE,
 } from '#coursework/practice/proofTables';
+import { RichText } from '../../../../components/RichText';
 import type { VoteCell, VotesModel } from '../../../../diagrams/votes/types';
 import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
-import { RichText } from '../../../../services/components/RichText';
 import type { FigureProps } from '../figureProps';
 import { nameAcceptor, toVoteRow } from './proofModel';
 import './proof.css';

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { ValueChip } from '../../../../design-system/ValueChip';
 import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
-import { useSession } from '../../../../services/hooks/useSession';
+import { useSession } from '../../../../hooks/useSession';
 import { buildThreeCases } from './threeCases';
 import './proof.css';
 

@@ -10,7 +10,7 @@ import {
 } from '#coursework/practice/proofTables';
 import { type Phrase, renderPhrase } from '#protocols/shared/phrase';
 import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
-import { useSession } from '../../../../services/hooks/useSession';
+import { useSession } from '../../../../hooks/useSession';
 import type { FigureProps } from '../figureProps';
 import { MajorityList } from './MajorityList';
 import { PromiseReports } from './PromiseReports';

@@ -2,9 +2,9 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { getRunSlideAt } from '#engine/session/lesson/playlistSlides';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import type { Preferences } from '#engine/session/state/preferences';
-import { ErrorBoundary } from '../../../../services/components/ErrorBoundary';
-import { SessionProvider } from '../../../../services/hooks/useSession';
-import { useApplyTheme } from '../../../../services/hooks/useTheme';
+import { ErrorBoundary } from '../../../../components/ErrorBoundary';
+import { SessionProvider } from '../../../../hooks/useSession';
+import { useApplyTheme } from '../../../../hooks/useTheme';
 import { createThumbnailSession } from '../thumbnailSessions';
 import { type SendSpeakerCommand, SpeakerView } from './SpeakerView';
 import {

@@ -2,13 +2,13 @@ import { useEffect } from 'react';
 import { isOwnRun } from '#engine/scenario/runKinds';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { getCaption } from '#engine/session/views/caption';
+import { usePageSession } from '../../../../hooks/useSession';
 import { randomId } from '../../../../services/browser';
 import {
   type PresentationContext,
   runSpeakerCommand,
 } from '../../../../services/commands/presentationCommands';
 import { getCurrentPlaylist } from '../../../../services/course/playlists';
-import { usePageSession } from '../../../../services/hooks/useSession';
 import type { PageSession } from '../../../../services/pageSession';
 import { CONNECTION_TIMEOUT_MS } from './speakerConnection';
 import type {

@@ -4,8 +4,8 @@ import { playExperiment } from '#engine/session/experiments/experiments';
 import { getFeaturedBugs } from '#engine/session/experiments/featuredBugs';
 import { toPhrase } from '#protocols/shared/phrase';
 import { MenuItem } from '../../../../design-system/Menu';
-import { usePageSession, useSession } from '../../../../services/hooks/useSession';
-import { usePhraseFormatter } from '../../../../services/hooks/useVocabulary';
+import { usePageSession, useSession } from '../../../../hooks/useSession';
+import { usePhraseFormatter } from '../../../../hooks/useVocabulary';
 import { showDetailsTab, showPanel } from '../../../../services/layout';
 
 /** A few bugs, each of which plays a run in which it does harm, and the way to all the others. */

@@ -4,7 +4,7 @@ import { canRunWithProtocol, PROTOCOL_OPTIONS } from '#engine/session/sandbox/sw
 import type { ProtocolName } from '#protocols/api/settings';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';
 import { pluralize } from '#protocols/shared/ruleText';
-import { usePageSession, useSession } from '../../../../services/hooks/useSession';
+import { usePageSession, useSession } from '../../../../hooks/useSession';
 import type { PageSession } from '../../../../services/pageSession';
 
 /** Chooses the number of servers and the protocol. */

@@ -1,8 +1,8 @@
+import { usePageSession, useSession } from '../../../../hooks/useSession';
 import {
   type OfferedExperiment,
   offerExperiments,
 } from '../../../../services/commands/offeredExperiments';
-import { usePageSession, useSession } from '../../../../services/hooks/useSession';
 
 /** Where room is short, the later experiments are only in the menu. */
 export const MAIN_EXPERIMENT_COUNT = 3;

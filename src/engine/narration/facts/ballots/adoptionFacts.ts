@@ -1,0 +1,40 @@
+import type { ClusterOutcome } from '#protocols/api/world';
+import { describeMessage } from '#protocols/registry/presenters';
+import { NO_OP } from '#protocols/shared/value';
+import type { AdoptionFact } from '../facts';
+import type { RunSource } from '../recentEvents';
+import { getAdoptedBallot } from '../valueRoute';
+import { findLatestContest } from './contest';
+
+/** Whether a rule had to propose an earlier vote's value in this slot. */
+export const isAdopted = ({ explanations }: ClusterOutcome, slot: number): boolean =>
+  explanations.some(
+    ({ because }) => getAdoptedBallot(because) && Number(because.seq ?? because.slot) === slot,
+  );
+
+/** The votes that a newly elected leader adopts in this step, and the holes that it fills. Null if there are none. */
+export function findTakeover(outcome: ClusterOutcome): AdoptionFact | null {
+  const accepts = outcome.posted
+    .map(({ wire }) => describeMessage(wire.message))
+    .filter(({ category }) => category === 'accept');
+  const valuesBySlot = new Map(
+    accepts.flatMap(({ values }) => values.map(({ slot, value }) => [slot, value] as const)),
+  );
+  const proposals = [...valuesBySlot].map(([slot, value]) => ({ slot, value }));
+  const adopted = proposals.filter(({ slot }) => isAdopted(outcome, slot));
+  const filled = proposals
+    .filter((one) => one.value === NO_OP && !adopted.includes(one))
+    .map(({ slot }) => slot);
+  if (adopted.length + filled.length === 0) return null;
+  return { kind: 'takeover', leader: outcome.node ?? 0, adopted, filled };
+}
+
+/** The fact that a proposer began phase 2 at this event with the highest of several votes for different values. Null otherwise. */
+export function findHighestVote(source: RunSource, eventIndex: number): AdoptionFact | null {
+  const ballot = findLatestContest(source)?.ballots.find(
+    ({ proposal }) => proposal?.eventIndex === eventIndex,
+  );
+  const { highest, beaten, basis } = ballot?.proposal ?? {};
+  if (!ballot || !highest || !beaten || basis !== 'forced') return null;
+  return { kind: 'highestVote', proposer: ballot.proposer, highest, beaten };
+}

@@ -1,0 +1,369 @@
+import { group, max } from 'd3-array';
+import { type ChosenValue, getSlotFacts } from '#protocols/api/historyVariables';
+import { getConfigurations, getQuorumSizeAt } from '#protocols/registry/members';
+import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
+import { type Ballot, compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { NO_OP, type Value } from '#protocols/shared/value';
+import type { Vote } from '#protocols/shared/vote';
+import type { Address } from '#simulator/address';
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
+import { getMessageFateAt, type NotableEvent, type TracedMessage } from '../../../history/runTrace';
+import { countSent } from '../../../history/traceQueries';
+import type { Snapshot } from '../../../scenario/run';
+import { getHighestSlot } from '../../../snapshot/logCells';
+import { explainRun } from '../explainRun';
+import { getRequestedAt } from '../openRound';
+import { isRepair, type RunSource } from '../recentEvents';
+import { listMessagesSentAt } from '../traceSelections';
+import { type BallotProposal, getSlotVotes } from './slotVotes';
+
+/** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
+export interface Contest {
+  readonly slot: number;
+  /** The first event at which a prepare or an accept for the slot was sent. */
+  readonly firstEvent: number;
+  readonly lastEvent: number;
+  /** The slot's ballots, in the order in which they began. */
+  readonly ballots: readonly ContestBallot[];
+  /** The first choice of each value. Only a bug makes that more than one. */
+  readonly choices: readonly ChosenValue[];
+}
+
+/** One use of a ballot. After a lost disk or with a bug, there may be several. */
+export interface ContestBallot {
+  readonly ballot: Ballot;
+  /** The ballot's server, unless a bug lets servers share ballots. */
+  readonly proposer: Address;
+  readonly startedAt: number;
+  /** The value that the proposer set out to propose. Null for a leader, whose phase 1 is not about one value. */
+  readonly ownValue: Value | null;
+  /** The ballot's prepares and accepts, and the replies to them. */
+  readonly messages: readonly TracedMessage[];
+  /** What the ballot proposed in phase 2. Null until then. */
+  readonly proposal: ContestProposal | null;
+  /** The event at which the ballot's proposer learned the decision and so left out phase 2, or null. */
+  readonly abandonedAt: number | null;
+  /** The event at which the ballot's proposer began its next ballot, or null. */
+  readonly supersededAt: number | null;
+}
+
+interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
+  readonly eventIndex: number;
+  /** The highest vote that phase 1 found. `beaten` is the highest one for another value. */
+  readonly highest: Vote | null;
+  readonly beaten: Vote | null;
+}
+
+/** The greatest age, in events, of a slot's competing ballots that are still examined. A duel may never end. */
+const MAX_CONTEST_EVENTS = 3000;
+const MAX_EVENTS_SINCE_REQUEST = 300;
+/** How many of the latest slots are searched for competing ballots. */
+const MAX_RECENT_SLOTS = 6;
+
+/** Prepares and accepts by their slot. A leader's prepares are for all slots. */
+const indexRequests = createAppendOnlyIndex(({ message }: TracedMessage) => {
+  const { category, slots, coversAllSlots } = describeMessage(message);
+  if (category !== 'prepare' && category !== 'accept') return null;
+  return coversAllSlots ? 'all' : (slots?.[0] ?? null);
+});
+
+const indexDecisions = createAppendOnlyIndex(({ kind, seq }: NotableEvent) =>
+  kind === 'decide' ? seq : null,
+);
+
+const indexRestarts = createAppendOnlyIndex(({ kind, server }: NotableEvent) =>
+  kind === 'restart' ? server : null,
+);
+
+/** A key that is equal for the prepares and accepts that one server sends in one ballot, without a restart between them. */
+function getBallotKey(
+  { trace }: RunSource,
+  { message, from, sentEventIndex }: TracedMessage,
+): string {
+  const restarts = getItemsAt(trace.notables, indexRestarts(trace.notables).get(from) ?? []);
+  const restart = restarts.findLast(({ eventIndex }) => eventIndex <= sentEventIndex);
+  return `${formatBallot(getMessageBallot(message))} ${from} ${restart?.eventIndex}`;
+}
+
+function listRequests(
+  { trace, eventIndex }: RunSource,
+  key: number | 'all',
+): readonly TracedMessage[] {
+  const all = getItemsAt(trace.messages, indexRequests(trace.messages).get(key) ?? []);
+  return all.slice(0, countSent(all, eventIndex));
+}
+
+/** Where servers have learned the slot's decision, in order. */
+export function listDecisions(
+  { trace, eventIndex }: RunSource,
+  slot: number,
+): readonly NotableEvent[] {
+  const all = getItemsAt(trace.notables, indexDecisions(trace.notables).get(slot) ?? []);
+  return all.filter((notable) => notable.eventIndex <= eventIndex);
+}
+
+/** The latest contest at each snapshot, cached because it depends only on that snapshot's past. */
+const LATEST_CONTESTS = new WeakMap<Snapshot, Contest | null>();
+
+/**
+ * The competing ballots that the run is currently about, if any. They stay the subject while the
+ * loser tries another slot, so that the picture does not change back and forth.
+ */
+export function findLatestContest(source: RunSource): Contest | null {
+  if (!LATEST_CONTESTS.has(source.snapshot))
+    LATEST_CONTESTS.set(source.snapshot, searchRecentSlots(source));
+  return LATEST_CONTESTS.get(source.snapshot) ?? null;
+}
+
+function searchRecentSlots(source: RunSource): Contest | null {
+  const { trace, eventIndex, snapshot } = source;
+  const { slot, requests, actions } = explainRun(source);
+  const highest = getHighestSlot(snapshot);
+  const recent = Array.from({ length: MAX_RECENT_SLOTS }, (_, back) => highest - back);
+  // A repair after the last request is a new subject, unless it lets a late message of the contest through.
+  const repair =
+    requests.length === 0 ? actions.find((one) => isRepair(one) && !one.message) : undefined;
+  const since = repair?.eventIndex ?? getRequestedAt(trace, eventIndex);
+  for (const candidate of new Set([...recent, slot ?? highest])) {
+    const contest = findContest(source, candidate);
+    if (!contest) continue;
+    const isOpen = candidate === slot && contest.choices.length === 0;
+    if (isOpen || contest.lastEvent >= since) return contest;
+  }
+  return null;
+}
+
+type ExplainedSlot = Pick<RunSource, 'snapshot' | 'eventIndex'> & Pick<Contest, 'slot' | 'ballots'>;
+
+/** The ballots of the slot that was explained last, cached because the caption and the picture ask about the same slot at each step. */
+const LAST_EXPLAINED = new WeakMap<RunSource['trace'], ExplainedSlot>();
+
+function explainBallotsOnce(
+  source: RunSource,
+  slot: number,
+  requests: readonly TracedMessage[],
+): Contest['ballots'] {
+  const { trace, snapshot, eventIndex } = source;
+  const last = LAST_EXPLAINED.get(trace);
+  const isSame =
+    last?.snapshot === snapshot && last.eventIndex === eventIndex && last.slot === slot;
+  if (isSame) return last.ballots;
+  const ballots = explainBallots(source, slot, requests);
+  LAST_EXPLAINED.set(trace, { snapshot, eventIndex, slot, ballots });
+  return ballots;
+}
+
+/** How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority knew its decision. */
+export function findContest(source: RunSource, slot: number, minBallots = 2): Contest | null {
+  const { records, eventIndex, snapshot } = source;
+  const own = listRequests(source, slot);
+  const firstEvent = own[0]?.sentEventIndex;
+  if (firstEvent === undefined || eventIndex - firstEvent > MAX_CONTEST_EVENTS) return null;
+
+  // Once a majority knows the decision, a further round only helps a server to catch up.
+  const majority = getQuorumSizeAt(snapshot.world, slot);
+  const settledAt = listDecisions(source, slot)[majority - 1]?.eventIndex ?? Infinity;
+  const isInPlay = ({ sentEventIndex: sent }: TracedMessage): boolean =>
+    sent >= firstEvent && (sent <= settledAt || records.eventAt(sent)?.type === 'call');
+  const elections = listRequests(source, 'all');
+  const getKey = (request: TracedMessage): string => getBallotKey(source, request);
+  const active = new Set([...own, ...elections].filter(isInPlay).map(getKey));
+  if (active.size < minBallots) return null;
+
+  const named = new Set([...active, ...own.map(getKey)]);
+  const requests = [...elections.filter((one) => named.has(getKey(one))), ...own];
+  const ballots = explainBallotsOnce(source, slot, requests);
+  // A leader goes on resending its prepare to a server that is down, which is no part of the contest.
+  const lastEvent =
+    max([...own, ...elections.filter(isInPlay)], (one) =>
+      hasArrived(source, one) ? one.endEventIndex : one.sentEventIndex,
+    ) ?? firstEvent;
+  const { chosen } = getSlotFacts(snapshot.facts, slot);
+  // An election for which the request had to wait comes before the slot's first message.
+  const requestedAt = findRequestBefore(source, firstEvent);
+  const start = Math.min(
+    firstEvent,
+    ...ballots.map(({ startedAt }) => startedAt).filter((at) => at >= requestedAt),
+  );
+  return {
+    slot,
+    firstEvent: start,
+    lastEvent,
+    ballots,
+    choices: chosen.filter((one) => chosen.find(({ value }) => value === one.value) === one),
+  };
+}
+
+/**
+ * The election to which this prepare belongs, for a leader that has not proposed in the slot at hand.
+ * Null after a reconfiguration, since only a slot then tells who votes.
+ */
+export function findElection(source: RunSource, prepare: TracedMessage): Contest | null {
+  const { snapshot, eventIndex } = source;
+  const elections = listRequests(source, 'all');
+  const key = getBallotKey(source, prepare);
+  const requests = elections.filter((one) => getBallotKey(source, one) === key);
+  if (requests.length === 0 || getConfigurations(snapshot.world).length > 1) return null;
+  const slot = getHighestSlot(snapshot) + 1;
+  const ballot = explainBallot(source, slot, requests, elections);
+  return {
+    slot,
+    firstEvent: ballot.startedAt,
+    lastEvent: eventIndex,
+    ballots: [ballot],
+    choices: [],
+  };
+}
+
+/** The slot's contest with every election of the run, also before anything is proposed. Null if there is neither. */
+export function findContestWithElections(source: RunSource, slot: number): Contest | null {
+  const contest = findContest(source, slot, 1);
+  const elections = listRequests(source, 'all');
+  const firstEvent = elections[0]?.sentEventIndex;
+  if (firstEvent === undefined || source.eventIndex - firstEvent > MAX_CONTEST_EVENTS)
+    return contest;
+  const ballots = explainBallots(source, slot, [...elections, ...listRequests(source, slot)]);
+  return { slot, lastEvent: source.eventIndex, choices: [], ...contest, firstEvent, ballots };
+}
+
+function explainBallots(
+  source: RunSource,
+  slot: number,
+  requests: readonly TracedMessage[],
+): readonly ContestBallot[] {
+  const inOrder = requests.toSorted((a, b) => a.id - b.id);
+  const byBallot = group(inOrder, (request) => getBallotKey(source, request));
+  return [...byBallot.values()].map((sent) => explainBallot(source, slot, sent, inOrder));
+}
+
+/** The event of the request or proposal that came shortly before this event, or else this event. */
+function findRequestBefore({ trace }: RunSource, eventIndex: number): number {
+  const requestedAt = getRequestedAt(trace, eventIndex);
+  const isRecent = requestedAt > 0 && eventIndex - requestedAt <= MAX_EVENTS_SINCE_REQUEST;
+  return isRecent ? requestedAt : eventIndex;
+}
+
+const hasArrived = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
+  getMessageFateAt(message, eventIndex) === 'received';
+
+/** Describes what one ballot did in a slot. `requests` are its own prepares and accepts, and `all` those of every ballot. */
+function explainBallot(
+  source: RunSource,
+  slot: number,
+  requests: readonly TracedMessage[],
+  all: readonly TracedMessage[],
+): ContestBallot {
+  const first = requests[0] as TracedMessage;
+  const ballot = getMessageBallot(first.message) as Ballot;
+  const replies = requests.flatMap((request) => findReply(source, request) ?? []);
+  const messages = [...requests, ...replies].sort((a, b) => a.id - b.id);
+  const proposal = explainProposal(source, slot, ballot, messages);
+  // The network's copy of an older request does not mean that its sender has moved on.
+  const isCopy = ({ uncounted, from, to }: TracedMessage): boolean => !!uncounted && from !== to;
+  const successor = all.find(
+    (one) =>
+      one.from === first.from && one.id > first.id && !requests.includes(one) && !isCopy(one),
+  );
+  return {
+    ballot,
+    proposer: first.from,
+    startedAt: first.sentEventIndex,
+    ownValue: findOwnValue(source, slot, first),
+    messages,
+    proposal,
+    abandonedAt: proposal ? null : findAbandonment(source, slot, first),
+    supersededAt: successor?.sentEventIndex ?? null,
+  };
+}
+
+/**
+ * The event at which a proposer learned the slot's decision, if this prepare's ballot was its
+ * latest then. Always null for a leader, which goes on for other slots.
+ */
+function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage): number | null {
+  if (getProtocol(source.snapshot.protocol).hasLeader) return null;
+  const decision = listDecisions(source, slot).find(({ server }) => server === prepare.from);
+  if (!decision) return null;
+  const latest = listRequests(source, slot).findLast(
+    ({ from, sentEventIndex }) => from === prepare.from && sentEventIndex < decision.eventIndex,
+  );
+  const wasLatest =
+    latest !== undefined && getBallotKey(source, latest) === getBallotKey(source, prepare);
+  return wasLatest ? decision.eventIndex : null;
+}
+
+/** The promise, vote or rejection that a prepare or an accept got, if it has arrived. */
+export function findReply(source: RunSource, request: TracedMessage): TracedMessage | undefined {
+  if (!hasArrived(source, request)) return undefined;
+  return listMessagesSentAt(source.trace, request.endEventIndex as number).find(
+    ({ to, message }) =>
+      to === request.from &&
+      ['promise', 'accepted', 'reject'].includes(getMessageCategory(message)),
+  );
+}
+
+/** The value that each ballot's proposer wanted, cached by its first prepare because reading an old event may replay it. */
+const OWN_VALUES = new WeakMap<TracedMessage, Value | null>();
+
+/**
+ * The value that a prepare's sender set out to propose, or null for a leader. Only a proposer's
+ * first ballot records it, so a retry takes it from the ballot before.
+ */
+function findOwnValue(source: RunSource, slot: number, prepare: TracedMessage): Value | null {
+  if (getProtocol(source.snapshot.protocol).hasLeader) return null;
+  if (OWN_VALUES.has(prepare)) return OWN_VALUES.get(prepare) ?? null;
+  const stated = source.records
+    .recordAt(prepare.sentEventIndex)
+    ?.explanations.find(({ rule, because }) => rule === 'proposer.start' && because.seq === slot)
+    ?.because.own;
+  const earlier = listRequests(source, slot).findLast(
+    (one) => one.from === prepare.from && one.sentEventIndex < prepare.sentEventIndex,
+  );
+  const inherit = (): Value | null => (earlier ? findOwnValue(source, slot, earlier) : null);
+  const value = typeof stated === 'string' ? stated : inherit();
+  OWN_VALUES.set(prepare, value);
+  return value;
+}
+
+function explainProposal(
+  { snapshot, eventIndex, records, trace: { notables } }: RunSource,
+  slot: number,
+  ballot: Ballot,
+  messages: readonly TracedMessage[],
+): ContestProposal | null {
+  const accept = messages.find(({ message }) => getMessageCategory(message) === 'accept');
+  if (!accept) return null;
+  const trace = { messages, notables };
+  const position = { snapshot, eventIndex, trace, snapshotAt: records.snapshotAt };
+  const votes = getSlotVotes(position, slot).ballots.find((one) =>
+    isSameBallot(one.ballot, ballot),
+  );
+  const [sent] = describeMessage(accept.message).values;
+  const proposal = votes?.proposals.find(({ value }) => value === sent?.value);
+  if (!votes || !proposal) return null;
+
+  const highest = votes.highestReport;
+  const counted = votes.promises.filter(({ fate }) => fate === 'counted');
+  const [beaten = null] = counted
+    .flatMap(({ vote }) => (vote && vote.value !== highest?.value ? vote : []))
+    .sort((a, b) => compareBallots(b.ballot, a.ballot));
+  return {
+    value: proposal.value,
+    basis: proposal.basis,
+    eventIndex: accept.sentEventIndex,
+    highest,
+    beaten,
+  };
+}
+
+/** The values that were wanted or proposed in the slot, and not chosen. */
+export function listLosers({ ballots, choices }: Contest): readonly Value[] {
+  const values = ballots.flatMap(({ ownValue, proposal }) =>
+    [ownValue ?? [], proposal?.value ?? []].flat(),
+  );
+  const isLoser = (value: Value): boolean =>
+    value !== NO_OP && !choices.some((one) => one.value === value);
+  return [...new Set(values)].filter(isLoser);
+}

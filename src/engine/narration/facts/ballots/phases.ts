@@ -1,0 +1,317 @@
+import { groups } from 'd3-array';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { getServerDataAt } from '#protocols/api/serverData';
+import { getAcceptorsAt } from '#protocols/registry/members';
+import { getMessageCategory } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import { getProtocol, getProtocolOf } from '#protocols/registry/protocols';
+import { getSlotState } from '#protocols/registry/serverQueries';
+import { type Ballot, compareBallots, isSameBallot } from '#protocols/shared/ballot';
+import { majoritySize } from '#protocols/shared/quorum';
+import type { Value } from '#protocols/shared/value';
+import type { Vote } from '#protocols/shared/vote';
+import type { Address } from '#simulator/address';
+import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
+import { countSent } from '../../../history/traceQueries';
+import type { Snapshot } from '../../../scenario/run';
+import type { RunSource } from '../recentEvents';
+import { type Contest, type ContestBallot, findReply, listDecisions } from './contest';
+import { selectCountedPromises } from './countedPromises';
+
+/** One broadcast of a ballot, with what each acceptor did about it. */
+export interface BallotPhase {
+  readonly kind: 'prepare' | 'accept';
+  readonly ballot: ContestBallot;
+  readonly startedAt: number;
+  /** What each acceptor did about the broadcast, in the order in which they did it. */
+  readonly responses: readonly AcceptorResponse[];
+  /** The slot's acceptors, in the order of their lanes. */
+  readonly acceptors: readonly Address[];
+  readonly majority: number;
+}
+
+export interface AcceptorResponse {
+  readonly acceptor: Address;
+  /**
+   * What came of the prepare or accept. `unreachable` means that the acceptor was down, and
+   * `ignored` that it did not reply, as for a forgotten slot.
+   */
+  readonly result:
+    | 'promised'
+    | 'accepted'
+    | 'rejected'
+    | 'ignored'
+    | 'inFlight'
+    | 'lost'
+    | 'unreachable';
+  /** When the request arrived, or else when it was sent. */
+  readonly eventIndex: number;
+  /** The prepare or accept. Null where the proposer asked its own acceptor by a function call. */
+  readonly request: TracedMessage | null;
+  /** The first attempt, if that was lost and `request` is a resend. */
+  readonly lostRequest?: TracedMessage | undefined;
+  readonly reply?: TracedMessage | undefined;
+  /** What became of the reply. A `late` one arrived when the proposer no longer needed it. */
+  readonly replyFate?: 'counted' | 'late' | 'inFlight' | 'lost' | undefined;
+  /** The vote that a promise reports. */
+  readonly vote?: Vote | null | undefined;
+  /** The other value that an acceptor kept although it answered that it had accepted, which takes a bug. */
+  readonly keptValue?: Value | undefined;
+  /** The higher ballot that caused a rejection. */
+  readonly higherBallot?: Ballot | null | undefined;
+}
+
+/** The phases of all ballots, in the order in which they began. */
+export function listPhases(source: RunSource, { slot, ballots }: Contest): readonly BallotPhase[] {
+  const phases = ballots.flatMap((ballot) =>
+    (['prepare', 'accept'] as const).flatMap((kind) => getPhase(source, slot, ballot, kind) ?? []),
+  );
+  return phases.sort((a, b) => a.startedAt - b.startedAt);
+}
+
+/** The response with which a majority had accepted; undefined if none has. */
+export const findDecidingVote = ({
+  responses,
+  majority,
+}: BallotPhase): AcceptorResponse | undefined => responses.filter(isVote)[majority - 1];
+
+export const isVote = ({ result, keptValue }: AcceptorResponse): boolean =>
+  result === 'accepted' && keptValue === undefined;
+
+export const isCountedPromise = ({ result, replyFate }: AcceptorResponse): boolean =>
+  result === 'promised' && replyFate === 'counted';
+
+function getPhase(
+  source: RunSource,
+  slot: number,
+  ballot: ContestBallot,
+  kind: BallotPhase['kind'],
+): BallotPhase | null {
+  const requests = ballot.messages.filter(({ message }) => getMessageCategory(message) === kind);
+  const [first] = requests;
+  if (!first) return null;
+  const members = getAcceptorsAt(source.snapshot.world, slot);
+  const receivers = [...new Set(requests.map(({ to }) => to))];
+  // With a bug, a leader may ask the acceptors of another configuration.
+  const asksOthers = kind === 'accept' && receivers.some((one) => !members.includes(one));
+  const acceptors = asksOthers ? receivers : members;
+  const majority = majoritySize(acceptors.length);
+  // A leader goes on resending its prepare, which seldom matters once it has proposed.
+  const endedAt = kind === 'prepare' ? (ballot.proposal?.eventIndex ?? Infinity) : Infinity;
+  const relevant = requests.filter(
+    (one) => one.sentEventIndex <= endedAt || makesUpForLoss(source, slot, one, requests),
+  );
+  const sent = groups(relevant, ({ to }) => to).filter(([to]) => acceptors.includes(to));
+  const responses = sent
+    .map(([, copies]) => getResponse(source, slot, copies))
+    .map((one) => ((one.request?.sentEventIndex ?? 0) > endedAt ? omitReply(one) : one));
+  const asksItselfDirectly =
+    acceptors.includes(first.from) && !sent.some(([to]) => to === first.from);
+  if (asksItselfDirectly) responses.unshift(getOwnResponse(source, slot, ballot.ballot, first));
+  responses.sort((a, b) => a.eventIndex - b.eventIndex);
+  return {
+    kind,
+    ballot,
+    startedAt: first.sentEventIndex,
+    responses:
+      kind === 'prepare'
+        ? markLatePromises(responses, ballot, majority)
+        : responses.map((one) => checkAgainstVotes(source, slot, ballot, one)),
+    acceptors: acceptors.toSorted((a, b) => a - b),
+    majority,
+  };
+}
+
+/**
+ * Whether a resent prepare has reached an acceptor whose first one was lost, before that learned the
+ * slot's value. An acceptor votes only in a ballot that it has promised, so this explains its later votes.
+ */
+function makesUpForLoss(
+  source: RunSource,
+  slot: number,
+  resent: TracedMessage,
+  prepares: readonly TracedMessage[],
+): boolean {
+  if (getMessageFateAt(resent, source.eventIndex) !== 'received') return false;
+  const original = prepares.find(({ to }) => to === resent.to) as TracedMessage;
+  const decision = listDecisions(source, slot).find(({ server }) => server === resent.to);
+  const precedesDecision = (resent.endEventIndex as number) < (decision?.eventIndex ?? Infinity);
+  return isLost(source, original) && precedesDecision;
+}
+
+/** The response without its reply, which a leader no longer reads once it has proposed. */
+const omitReply = (response: AcceptorResponse): AcceptorResponse => ({
+  ...response,
+  reply: undefined,
+  replyFate: undefined,
+  vote: undefined,
+});
+
+/** Whether the network has lost a message. One that found its receiver down does not count. */
+const isLost = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
+  !['received', 'underWay', 'crashed'].includes(getMessageFateAt(message, eventIndex) ?? '');
+
+/** One acceptor's response to a prepare or accept. Of its resends and duplicates, the first that got furthest counts. */
+function getResponse(
+  source: RunSource,
+  slot: number,
+  copies: readonly TracedMessage[],
+): AcceptorResponse {
+  const getFate = (one: TracedMessage): TracedMessage['fate'] | null =>
+    getMessageFateAt(one, source.eventIndex);
+  const original = copies[0] as TracedMessage;
+  const acceptor = original.to;
+  const arrivals = copies
+    .filter((one) => getFate(one) === 'received')
+    .sort((a, b) => (a.endEventIndex ?? 0) - (b.endEventIndex ?? 0));
+  const answers = arrivals.map((request) => ({ request, reply: findReply(source, request) }));
+  const agreed = answers.find(
+    ({ reply }) => reply && getMessageCategory(reply.message) !== 'reject',
+  );
+  const answer = agreed ?? answers[0];
+  if (!answer) {
+    const isDown = source.snapshot.world.nodes[acceptor - 1]?.status === 'crashed';
+    const fate = getFate(original);
+    const about = { acceptor, eventIndex: original.sentEventIndex, request: original };
+    if (fate === 'crashed' || (fate === 'underWay' && isDown))
+      return { ...about, result: 'unreachable' };
+    return { ...about, result: fate === 'underWay' ? 'inFlight' : 'lost' };
+  }
+
+  const { request, reply } = answer;
+  const wasLost = isLost(source, original);
+  const about = {
+    acceptor,
+    eventIndex: request.endEventIndex as number,
+    request,
+    lostRequest: wasLost && request.sentEventIndex > original.sentEventIndex ? original : undefined,
+  };
+  if (!reply) return { ...about, result: 'ignored' };
+  const { category, reports, higherBallot } = describeMessage(reply.message);
+  if (category === 'reject')
+    return {
+      ...about,
+      result: 'rejected',
+      reply,
+      replyFate: getReplyFate(source, reply),
+      higherBallot,
+    };
+  // A lost reply is made up for if the request is answered again, or if a copy of the reply arrives.
+  const replies = answers.flatMap((one) => one.reply ?? []);
+  const isHeard = (one: TracedMessage): boolean =>
+    getFate(one) === 'received' && getMessageCategory(one.message) === category;
+  const heard = replies.find(isHeard) ?? listCopies(source, reply).find(isHeard);
+  const report = reports.find((one) => one.slot === slot);
+  return {
+    ...about,
+    result: category === 'promise' ? 'promised' : 'accepted',
+    reply: heard ?? reply,
+    replyFate: getReplyFate(source, heard ?? reply),
+    vote: report ? { ballot: report.ballot, value: report.value } : null,
+  };
+}
+
+/** The copies that the network or the user has made of a message. */
+const listCopies = (
+  { trace, eventIndex }: RunSource,
+  { id, from, to, message }: TracedMessage,
+): readonly TracedMessage[] =>
+  trace.messages
+    .slice(id, countSent(trace.messages, eventIndex))
+    .filter((one) => one.uncounted && one.from === from && one.to === to)
+    .filter((one) => JSON.stringify(one.message) === JSON.stringify(message));
+
+function getReplyFate(
+  { eventIndex }: RunSource,
+  reply: TracedMessage,
+): AcceptorResponse['replyFate'] {
+  const fate = getMessageFateAt(reply, eventIndex);
+  if (fate === 'underWay') return 'inFlight';
+  return fate === 'received' ? 'counted' : 'lost';
+}
+
+/** The response of a proposer's own acceptor to each broadcast, cached because reading an old snapshot may replay events. */
+const OWN_RESPONSES = new WeakMap<TracedMessage, AcceptorResponse>();
+
+function getOwnResponse(
+  { records, snapshot }: RunSource,
+  slot: number,
+  ballot: Ballot,
+  broadcast: TracedMessage,
+): AcceptorResponse {
+  const known = OWN_RESPONSES.get(broadcast);
+  if (known) return known;
+  const { from: acceptor, sentEventIndex: eventIndex, message } = broadcast;
+  const after = records.snapshotAt(eventIndex) ?? snapshot;
+  const promised = getPromisedBallot(after, acceptor, slot);
+  const about = { acceptor, eventIndex, request: null, replyFate: 'counted' } as const;
+  const rejection = { ...about, result: 'rejected', higherBallot: promised } as const;
+  if (getMessageCategory(message) === 'prepare') {
+    if (promised && compareBallots(promised, ballot) > 0) return rejection;
+    const before = records.snapshotAt(eventIndex - 1) ?? after;
+    const vote = getSlotState(getServerDataAt(before.world, acceptor), slot)?.vote ?? null;
+    const response = { ...about, result: 'promised', vote } as const;
+    // A leader's prepare serves every slot, and reports another vote in each.
+    if (!describeMessage(message).coversAllSlots) OWN_RESPONSES.set(broadcast, response);
+    return response;
+  }
+  const hasVoted = getSlotFacts(after.facts, slot).ballots.some(
+    (vote) => isSameBallot(vote.ballot, ballot) && vote.acceptors.includes(acceptor),
+  );
+  const response = hasVoted ? ({ ...about, result: 'accepted' } as const) : rejection;
+  OWN_RESPONSES.set(broadcast, response);
+  return response;
+}
+
+/** The ballot that an acceptor has promised for a slot. A promise to a leader covers every slot. */
+export function getPromisedBallot(
+  { world, protocol }: Snapshot,
+  acceptor: Address,
+  slot: number,
+): Ballot | null {
+  const data = getServerDataAt(world, acceptor);
+  if (!data) return null;
+  if (getProtocol(protocol).hasLeader) return getProtocolOf(data).getPromises(data)[0]?.[1] ?? null;
+  return getSlotState(data, slot)?.promised ?? null;
+}
+
+/**
+ * Corrects a response to an accept by the votes that were really cast. With a bug, an acceptor's
+ * reply may differ from what it has stored.
+ */
+function checkAgainstVotes(
+  { snapshot, records }: RunSource,
+  slot: number,
+  { ballot, proposal }: ContestBallot,
+  response: AcceptorResponse,
+): AcceptorResponse {
+  const { acceptor, result, eventIndex } = response;
+  const listValues = ({ facts }: Snapshot = snapshot): readonly Value[] =>
+    getSlotFacts(facts, slot)
+      .ballots.filter((one) => isSameBallot(one.ballot, ballot) && one.acceptors.includes(acceptor))
+      .map(({ value }) => value);
+  const hasVoted = (at?: Snapshot): boolean =>
+    listValues(at).some((value) => value === proposal?.value);
+  if (result === 'accepted' && !hasVoted()) return { ...response, keptValue: listValues()[0] };
+  const votesAnyway =
+    result === 'rejected' &&
+    hasVoted() &&
+    hasVoted(records.snapshotAt(eventIndex)) &&
+    !hasVoted(records.snapshotAt(eventIndex - 1));
+  return votesAnyway ? { ...response, result: 'accepted', higherBallot: null } : response;
+}
+
+function markLatePromises(
+  responses: readonly AcceptorResponse[],
+  { proposal, abandonedAt, supersededAt }: ContestBallot,
+  majority: number,
+): readonly AcceptorResponse[] {
+  const end = { proposedAt: proposal?.eventIndex ?? null, abandonedAt, supersededAt };
+  const getArrival = ({ reply, eventIndex }: AcceptorResponse): number =>
+    reply?.endEventIndex ?? eventIndex;
+  const received = responses.filter(isCountedPromise);
+  const counted = selectCountedPromises(received, getArrival, end, majority);
+  return responses.map((one) =>
+    isCountedPromise(one) && !counted.includes(one) ? { ...one, replyFate: 'late' } : one,
+  );
+}

@@ -1,0 +1,236 @@
+import { getSlotFacts, type SlotFacts } from '#protocols/api/historyVariables';
+import { getAcceptorsAt } from '#protocols/registry/members';
+import {
+  getMessageCategory,
+  getMessageSlots,
+  isMessageAboutSlot,
+  isPaxosMessage,
+} from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import { getProtocol, getProtocolOf } from '#protocols/registry/protocols';
+import { getServerDataAt, getSlotState } from '#protocols/registry/serverQueries';
+import { type Ballot, compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { majoritySize } from '#protocols/shared/quorum';
+import type { Value } from '#protocols/shared/value';
+import { isSameVote, type Vote } from '#protocols/shared/vote';
+import type { Address } from '#simulator/address';
+import { getMessageFateAt, type RunTrace, type TracedMessage } from '../../../history/runTrace';
+import type { Snapshot } from '../../../scenario/run';
+import { type Phase1End, selectCountedPromises } from './countedPromises';
+
+export interface BallotPromise {
+  readonly acceptor: Address;
+  /** The vote in this slot that the promise reports. */
+  readonly vote: Vote | null;
+  /** What became of the promise. A `counted` one reached the proposer in time, and a `late` one after phase 1 ended. */
+  readonly fate: 'counted' | 'late' | 'inFlight' | 'dropped';
+}
+
+export interface BallotProposal {
+  readonly value: Value;
+  /** Every acceptor that ever voted for this value in this ballot. */
+  readonly voters: readonly Address[];
+  readonly isChosen: boolean;
+  /**
+   * Why the ballot proposes this value. `free`: no counted promise reports a vote. `forced`: it is
+   * the value of `highestReport`. `againstRule`: it is another value, or too few promises were
+   * counted, which takes a bug.
+   */
+  readonly basis: 'free' | 'forced' | 'againstRule';
+}
+
+export interface SlotBallot {
+  readonly ballot: Ballot;
+  readonly proposer: Address;
+  /** The promise of each acceptor that made one, counted ones first and in order of arrival. */
+  readonly promises: readonly BallotPromise[];
+  /** The highest vote that a counted promise reports. */
+  readonly highestReport: Vote | null;
+  /** The values that the ballot has proposed: none until phase 2, and two only with a bug. */
+  readonly proposals: readonly BallotProposal[];
+}
+
+/** What each ballot has done in one slot. */
+export interface SlotVotes {
+  readonly slot: number;
+  readonly acceptors: readonly Address[];
+  readonly majority: number;
+  /** The slot's ballots, ascending. A leader's phase 1 covers every slot, so its ballot is listed in each. */
+  readonly ballots: readonly SlotBallot[];
+}
+
+/** A run at one of its events, as the session's state provides it. */
+export interface RunPosition {
+  readonly snapshot: Snapshot;
+  readonly trace: Pick<RunTrace, 'messages' | 'notables'>;
+  readonly eventIndex: number;
+  /**
+   * The snapshot at an earlier event. Without it, a proposer's own last vote is inferred from the
+   * history variables, which a bug can make wrong.
+   */
+  snapshotAt?(eventIndex: number): Snapshot | undefined;
+}
+
+/** A promise with the event of its arrival. One that has arrived is `late` until it is found to have been counted. */
+interface Arrival extends BallotPromise {
+  readonly arrivedAt: number;
+}
+
+interface BallotMessages {
+  readonly ballot: Ballot;
+  readonly prepares: TracedMessage[];
+  readonly promises: TracedMessage[];
+  readonly accepts: TracedMessage[];
+}
+
+export function getSlotVotes(position: RunPosition, slot: number): SlotVotes {
+  const facts = getSlotFacts(position.snapshot.facts, slot);
+  const acceptors = getAcceptorsAt(position.snapshot.world, slot);
+  const majority = majoritySize(acceptors.length);
+  const groups = groupByBallot(position, facts, slot);
+  const ballots = groups.map((messages): SlotBallot => {
+    const { ballot } = messages;
+    const arrivals = listArrivals(messages, facts, slot, position).filter(({ acceptor }) =>
+      acceptors.includes(acceptor),
+    );
+    const counted = selectCountedPromises(
+      arrivals.filter(({ fate }) => fate === 'late'),
+      ({ arrivedAt }) => arrivedAt,
+      findPhase1End(position, slot, messages, groups),
+      majority,
+    );
+    const promises = arrivals.map(
+      (one): BallotPromise => ({
+        acceptor: one.acceptor,
+        vote: one.vote,
+        fate: counted.includes(one) ? 'counted' : one.fate,
+      }),
+    );
+    const highestReport = findHighest(counted.flatMap(({ vote }) => vote ?? []));
+    const values = [...facts.asked, ...facts.ballots]
+      .filter((vote) => isSameBallot(vote.ballot, ballot))
+      .map(({ value }) => value);
+    const proposals = [...new Set(values)].map((value): BallotProposal => {
+      const isThis = (vote: Vote): boolean => isSameVote(vote, { ballot, value });
+      const voters = facts.ballots.find(isThis)?.acceptors ?? [];
+      const followsRule = counted.length >= majority && (highestReport?.value ?? value) === value;
+      return {
+        value,
+        voters,
+        isChosen: voters.filter((one) => acceptors.includes(one)).length >= majority,
+        basis: followsRule ? (highestReport ? 'forced' : 'free') : 'againstRule',
+      };
+    });
+    return { ballot, proposer: ballot.server, promises, highestReport, proposals };
+  });
+  return { slot, acceptors, majority, ballots };
+}
+
+function groupByBallot(
+  { trace, eventIndex }: RunPosition,
+  facts: SlotFacts,
+  slot: number,
+): readonly BallotMessages[] {
+  const groups = new Map<string, BallotMessages>();
+  function getGroup(ballot: Ballot): BallotMessages {
+    const key = formatBallot(ballot);
+    const group = groups.get(key) ?? { ballot, prepares: [], promises: [], accepts: [] };
+    groups.set(key, group);
+    return group;
+  }
+  for (const { ballot } of [...facts.asked, ...facts.ballots]) getGroup(ballot);
+  for (const traced of trace.messages) {
+    const { message, sentEventIndex } = traced;
+    if (sentEventIndex > eventIndex) break;
+    if (!isPaxosMessage(message) || !('ballot' in message)) continue;
+    if (getMessageSlots(message) && !isMessageAboutSlot(message, slot)) continue;
+    const { promised, voted } = getProtocolOf(message).phaseMessageKinds;
+    if (message.kind === promised[0]) getGroup(message.ballot).prepares.push(traced);
+    else if (message.kind === voted[0]) getGroup(message.ballot).accepts.push(traced);
+    else if (message.kind === promised[1] && getMessageCategory(message) === 'promise')
+      getGroup(message.ballot).promises.push(traced);
+  }
+  return [...groups.values()].sort((a, b) => compareBallots(a.ballot, b.ballot));
+}
+
+const getStart = ({ prepares, accepts }: BallotMessages): number =>
+  (prepares[0] ?? accepts[0])?.sentEventIndex ?? 0;
+
+function findPhase1End(
+  { trace, snapshot }: RunPosition,
+  slot: number,
+  messages: BallotMessages,
+  all: readonly BallotMessages[],
+): Phase1End {
+  const proposedAt = messages.accepts[0]?.sentEventIndex ?? null;
+  if (proposedAt !== null) return { proposedAt, abandonedAt: null, supersededAt: null };
+  const proposer = messages.ballot.server;
+  const startedAt = getStart(messages);
+  const next = all.find((one) => one.ballot.server === proposer && getStart(one) > startedAt);
+  // A leader goes on for other slots.
+  const decision = getProtocol(snapshot.protocol).hasLeader
+    ? undefined
+    : trace.notables.find(
+        ({ kind, server, seq, eventIndex }) =>
+          kind === 'decide' && server === proposer && seq === slot && eventIndex > startedAt,
+      );
+  return {
+    proposedAt,
+    abandonedAt: decision?.eventIndex ?? null,
+    supersededAt: next ? getStart(next) : null,
+  };
+}
+
+const FATES: readonly BallotPromise['fate'][] = ['late', 'inFlight', 'dropped'];
+
+/**
+ * One promise of this ballot for each acceptor, including the proposer's own. Of resends and
+ * duplicates, the first that got furthest counts.
+ */
+function listArrivals(
+  { ballot, prepares, promises, accepts }: BallotMessages,
+  facts: SlotFacts,
+  slot: number,
+  { eventIndex, snapshotAt }: RunPosition,
+): readonly Arrival[] {
+  function getFate(traced: TracedMessage): BallotPromise['fate'] {
+    const fate = getMessageFateAt(traced, eventIndex);
+    if (fate === 'received') return 'late';
+    return fate === 'underWay' ? 'inFlight' : 'dropped';
+  }
+  const sent = promises
+    .toSorted((a, b) => (a.endEventIndex ?? 0) - (b.endEventIndex ?? 0))
+    .map((traced): Arrival => {
+      const report = describeMessage(traced.message).reports.find((one) => one.slot === slot);
+      const vote = report ? { ballot: report.ballot, value: report.value } : null;
+      return {
+        acceptor: traced.from,
+        vote,
+        fate: getFate(traced),
+        arrivedAt: traced.endEventIndex ?? 0,
+      };
+    });
+  // Unless a server sends itself messages, it promises its own ballot in a function call.
+  const proposer = ballot.server;
+  const ownVotes = facts.ballots.filter(
+    (one) => one.acceptors.includes(proposer) && compareBallots(one.ballot, ballot) < 0,
+  );
+  function getOwnReport(): Vote | null {
+    const start = (prepares[0] ?? accepts[0])?.sentEventIndex;
+    // Looking back replays events, so only a report that decided a proposal is worth it.
+    const before = start && accepts.length > 0 && ownVotes.length > 0 && snapshotAt?.(start - 1);
+    if (!before) return findHighest(ownVotes);
+    return getSlotState(getServerDataAt(before.world, proposer), slot)?.vote ?? null;
+  }
+  const own: Arrival[] = prepares.some(({ from, to }) => from === to)
+    ? []
+    : [{ acceptor: proposer, vote: getOwnReport(), fate: 'late', arrivedAt: 0 }];
+  return [...own, ...sent]
+    .sort((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate))
+    .filter((one, i, all) => all.findIndex(({ acceptor }) => acceptor === one.acceptor) === i);
+}
+
+function findHighest(votes: readonly Vote[]): Vote | null {
+  const [highest] = votes.toSorted((a, b) => compareBallots(b.ballot, a.ballot));
+  return highest ? { ballot: highest.ballot, value: highest.value } : null;
+}

@@ -1,0 +1,356 @@
+/* What a band can be about, and from when until when it lasts. */
+
+import { groups, max, min, sort } from 'd3-array';
+import type { ClusterMessage } from '#protocols/api/world';
+import { getAcceptorsAt } from '#protocols/registry/members';
+import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
+import { isRoutineMessage } from '#protocols/registry/presenters';
+import { isSameBallot } from '#protocols/shared/ballot';
+import { majoritySize } from '#protocols/shared/quorum';
+import { type Attempt, getAttemptAt } from '../../../history/attemptTrace';
+import { type Lag, type LearnedSlot, listLagsBetween } from '../../../history/lagTrace';
+import type { RunTrace, TracedRequest } from '../../../history/runTrace';
+import { isPresent } from '../../../history/slotTrace';
+import {
+  countRequests,
+  getStanding,
+  listActionsBetween,
+  listBetween,
+  listFaultsBetween,
+  listSentBetween,
+  type Position,
+  sliceBetween,
+} from '../../../history/traceQueries';
+import { getCurrentAcceptors } from '../../../snapshot/cutOff';
+import { getMessageSlot } from '../../../snapshot/messageTitles';
+import { isLongCatchUp } from '../slots/catchUps';
+import { type LostProposal, listLostProposals } from './lostProposals';
+
+interface Period {
+  readonly start: number;
+  readonly end: number;
+  /** Whether the activity has messages in flight, and so goes on beyond the cursor. */
+  readonly isRunning?: boolean;
+}
+
+export interface AttemptActivity extends Period {
+  readonly kind: 'attempt';
+  readonly attempt: Attempt;
+  /** The later attempts that also lacked a majority. They are counted, and not drawn. */
+  readonly repeats: readonly Attempt[];
+  /** Whether an earlier attempt at this slot lacked a majority, and this one has finished it or still may. */
+  readonly isAfterRepair?: boolean;
+}
+
+export interface CatchUpActivity extends Period {
+  readonly kind: 'catchUp';
+  readonly lag: Lag;
+  /** The missed slots that the server has learned. Empty if it is back, but has learned none yet. */
+  readonly learned: readonly LearnedSlot[];
+  /** The server's own rounds in slots that it has missed. */
+  readonly rounds: readonly Attempt[];
+}
+
+/** A request that has not led to an attempt yet. */
+interface RequestActivity extends Period {
+  readonly kind: 'request';
+  readonly request: TracedRequest;
+}
+
+interface LostProposalActivity extends Period {
+  readonly kind: 'lostProposal';
+  readonly proposal: LostProposal;
+}
+
+export type Activity = AttemptActivity | CatchUpActivity | RequestActivity | LostProposalActivity;
+
+/** The most attempts that are divided into bands, which bounds the work in a long run. */
+const MAX_ATTEMPTS = 300;
+/** The number of simultaneous rounds in decided slots from which they get no bands of their own. */
+const MIN_REPEATING_ROUNDS = 3;
+/** The most events after a repair that are searched for an attempt's resend. */
+const MAX_EVENTS_TO_RESEND = 400;
+const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
+
+/** Whether `a` begins while `b` lasts. Beginning with the event that ends `b` does not count. */
+const beginsDuring = (a: Period, b: Period): boolean =>
+  a.start >= b.start && (a.start < b.end || b.isRunning === true);
+
+export const overlap = (a: Period, b: Period): boolean =>
+  a.start === b.start || beginsDuring(a, b) || beginsDuring(b, a);
+
+export const hasSucceeded = ({ succeededAt }: Attempt): boolean => Number.isFinite(succeededAt);
+
+/** Whether this is a prepare or an accept of the attempt, or a reply to one. */
+export const isMessageOf = ({ slot, ballot }: Attempt, message: ClusterMessage): boolean =>
+  isSameBallot(getMessageBallot(message), ballot) &&
+  getMessageSlot(message) === slot &&
+  PHASE_MESSAGES.includes(getMessageCategory(message));
+
+/** The event at which the latest `MAX_ATTEMPTS` attempts begin, or 0 if the run has fewer. */
+export function findOldestFollowedEvent({ trace, eventIndex }: Position): number {
+  const latest = sliceBetween(
+    trace.attempts,
+    ({ startedAt }) => startedAt,
+    0,
+    eventIndex,
+    MAX_ATTEMPTS,
+  );
+  return latest.length < MAX_ATTEMPTS ? 0 : (latest[0] as Attempt).startedAt;
+}
+
+/** The attempts, catch-ups and lost proposals since an event that deserve a band, in the order in which they began. */
+export function listActivities(position: Position, since: number): readonly Activity[] {
+  const { trace, eventIndex } = position;
+  const faults = listFaultsBetween(trace, since, eventIndex).map((one) => one.eventIndex);
+  const all = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, since, eventIndex)
+    .flatMap((attempt) => splitAtRepair(position, getAttemptAt(attempt, eventIndex), faults))
+    .sort((a, b) => a.start - b.start);
+  const redundant = all.filter(({ attempt }) => attempt.isRedundant && !isFutile(trace, attempt));
+  const repeating = new Set(
+    redundant.filter(
+      (one) => redundant.filter((other) => overlap(one, other)).length >= MIN_REPEATING_ROUNDS,
+    ),
+  );
+  const lags = listLagsBetween(trace, since, eventIndex);
+  const catchUps = lags.flatMap((lag) =>
+    listCatchUpActivities(position, since, lag, redundant, repeating),
+  );
+  const inCatchUps = new Set(catchUps.flatMap(({ rounds }) => rounds));
+  const attempts = all.filter(
+    (one) =>
+      !repeating.has(one) &&
+      !inCatchUps.has(one.attempt) &&
+      !isFurtherTry(trace, one, all) &&
+      !isNeedless(one.attempt, lags),
+  );
+  return sort(
+    [
+      ...countRepeats(position, attempts).map((one) => markIfAfterRepair(position, one, all)),
+      ...catchUps.flatMap((one) => splitAtElection(one, attempts)),
+      ...listLostProposals(position, since).map(
+        (proposal): Activity => ({
+          kind: 'lostProposal',
+          proposal,
+          start: proposal.request.eventIndex,
+          end: proposal.endedAt,
+        }),
+      ),
+    ],
+    ({ start }) => start,
+  );
+}
+
+/** Whether the attempt's server is cut off at this event, or too few of the acceptors are up. */
+export function lacksMajority(position: Position, { server, slot }: Attempt, at: number): boolean {
+  const { snapshot } = position;
+  const { servers } = getStanding(position, at);
+  if (servers.every(isPresent)) return false;
+  const acceptors =
+    slot === null ? getCurrentAcceptors(snapshot).acceptors : getAcceptorsAt(snapshot.world, slot);
+  const present = servers.filter((one, index) => acceptors.includes(index + 1) && isPresent(one));
+  return servers[server - 1]?.isCutOff === true || present.length < majoritySize(acceptors.length);
+}
+
+const isInVain = (position: Position, { attempt, end }: AttemptActivity): boolean =>
+  !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
+
+function markIfAfterRepair(
+  position: Position,
+  activity: AttemptActivity,
+  all: readonly AttemptActivity[],
+): AttemptActivity {
+  const { attempt, start } = activity;
+  const mayFinish =
+    hasSucceeded(attempt) || (attempt.rejectedAt === Infinity && !isInVain(position, activity));
+  if (attempt.slot === null || attempt.isRedundant || !mayFinish) return activity;
+  const isAfterRepair = all.some(
+    (one) => one.attempt.slot === attempt.slot && one.start < start && isInVain(position, one),
+  );
+  return isAfterRepair ? { ...activity, isAfterRepair } : activity;
+}
+
+/**
+ * Merges consecutive attempts that lack a majority into the first, as its `repeats`. Servers try
+ * for ever then, and a band for each try would keep the picture sliding.
+ */
+function countRepeats(
+  position: Position,
+  activities: readonly AttemptActivity[],
+): readonly AttemptActivity[] {
+  const kept: AttemptActivity[] = [];
+  for (const one of activities) {
+    const first = kept.at(-1);
+    const isSameGoal =
+      first?.attempt.slot === one.attempt.slot && first.attempt.ownValue === one.attempt.ownValue;
+    const isRepeat =
+      isSameGoal &&
+      isInVain(position, first) &&
+      isInVain(position, one) &&
+      listActionsBetween(position.trace, first.end + 1, one.start).length === 0;
+    if (isRepeat) kept[kept.length - 1] = { ...first, repeats: [...first.repeats, one.attempt] };
+    else kept.push(one);
+  }
+  return kept;
+}
+
+/** Splits a catch-up at the end of an election that it overlaps. The first part shares the election's band, and the rest gets its own. */
+function splitAtElection(
+  catchUp: CatchUpActivity,
+  attempts: readonly AttemptActivity[],
+): readonly CatchUpActivity[] {
+  const election = attempts.findLast(
+    (one) => one.attempt.slot === null && hasSucceeded(one.attempt) && overlap(one, catchUp),
+  );
+  if (!election || election.end >= catchUp.end) return [catchUp];
+  const early = catchUp.learned.filter(({ eventIndex }) => eventIndex < election.end);
+  const rest = { ...catchUp, start: election.end, learned: catchUp.learned.slice(early.length) };
+  return early.length > 0
+    ? [{ ...catchUp, end: election.end, learned: early, rounds: [] }, rest]
+    : [rest];
+}
+
+/**
+ * Splits an attempt that lacked a majority in two, at its first resend after the repair. As one
+ * activity it would overlap, and so absorb, all that happened in between.
+ */
+function splitAtRepair(
+  position: Position,
+  attempt: Attempt,
+  faults: readonly number[],
+): readonly AttemptActivity[] {
+  const { server, startedAt, succeededAt, landings } = attempt;
+  const repairedAt = faults.findLast(
+    (at) =>
+      startedAt < at &&
+      at < succeededAt &&
+      lacksMajority(position, attempt, at - 1) &&
+      !lacksMajority(position, attempt, at),
+  );
+  if (repairedAt === undefined) return [toActivity(position, attempt)];
+  const last = Math.min(position.eventIndex, succeededAt, repairedAt + MAX_EVENTS_TO_RESEND);
+  const sent = listSentBetween(position.trace, repairedAt, last, Infinity).filter(
+    ({ from, message }) => from === server && isMessageOf(attempt, message),
+  );
+  const [resend] = sent;
+  if (!resend || !isRoutineMessage(resend.message)) return [toActivity(position, attempt)];
+
+  const resentAt = resend.sentEventIndex;
+  const ended = getAttemptAt(attempt, resentAt - 1);
+  const arrivals = sent
+    .filter(({ sentEventIndex }) => sentEventIndex === resentAt)
+    .map(({ endEventIndex }) => Math.min(position.eventIndex, endEventIndex ?? Infinity));
+  const resumed = {
+    ...attempt,
+    startedAt: resentAt,
+    triggerIds: [],
+    followsTimeout: false,
+    landings: [...landings, ...arrivals],
+  };
+  return [
+    { kind: 'attempt', attempt: ended, repeats: [], start: startedAt, end: getLastLanding(ended) },
+    toActivity(position, resumed),
+  ];
+}
+
+const getLastLanding = ({ startedAt, proposedAt, landings }: Attempt): number =>
+  Math.max(Number.isFinite(proposedAt) ? proposedAt : startedAt, ...landings);
+
+/** The activity of an attempt, which lasts until its proposer has a majority, or else until its first messages arrive. */
+function toActivity(
+  { trace, snapshot: { world }, eventIndex }: Position,
+  attempt: Attempt,
+): AttemptActivity {
+  const { startedAt: start, succeededAt } = attempt;
+  if (hasSucceeded(attempt))
+    return { kind: 'attempt', attempt, repeats: [], start, end: succeededAt };
+  const isOnTime = (id: number): boolean => (trace.messages[id - 1]?.dueAt ?? 0) >= world.now;
+  const isRunning =
+    world.delivery !== 'manual' &&
+    world.wires.some(
+      ({ id, message }) =>
+        isOnTime(id) && isMessageOf(attempt, message) && !isRoutineMessage(message),
+    );
+  const end = isRunning ? eventIndex : getLastLanding(attempt);
+  return { kind: 'attempt', attempt, repeats: [], start, end, isRunning };
+}
+
+/** Whether an attempt was needless: its server timed out on a slot just before the decision arrived as usual. */
+function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
+  if (!attempt.isRedundant || !attempt.followsTimeout || hasSucceeded(attempt)) return false;
+  return !lags.some(
+    ({ server, missed }) =>
+      server === attempt.server && missed.some(({ slot }) => slot === attempt.slot),
+  );
+}
+
+const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
+  !hasSucceeded(attempt) &&
+  getStanding({ trace }, attempt.startedAt).servers[attempt.server - 1]?.isCutOff === true;
+
+/**
+ * Whether a cut-off server's attempt is only a further try, which gets no band. Such a server tries
+ * for as long as the partition lasts, and one failed round shows that.
+ */
+function isFurtherTry(
+  trace: RunTrace,
+  { attempt }: AttemptActivity,
+  all: readonly AttemptActivity[],
+): boolean {
+  if (!isFutile(trace, attempt)) return false;
+  if (attempt.slot === null || attempt.followsTimeout) return true;
+  const previous = all.findLast(
+    (one) => one.start < attempt.startedAt && one.attempt.server === attempt.server,
+  );
+  return previous !== undefined && !hasSucceeded(previous.attempt);
+}
+
+/**
+ * The catch-ups in which a server learns the slots that it missed. They exclude a few slots that it
+ * asks for one by one, whose rounds get bands, and a decision that is simply sent again.
+ */
+function listCatchUpActivities(
+  { trace, eventIndex }: Position,
+  since: number,
+  lag: Lag,
+  redundant: readonly AttemptActivity[],
+  repeating: ReadonlySet<AttemptActivity>,
+): readonly CatchUpActivity[] {
+  const isLong = isLongCatchUp(lag.missed.length);
+  const own = redundant.filter(
+    ({ attempt, start }) =>
+      attempt.server === lag.server &&
+      start <= (lag.closedAt ?? eventIndex) &&
+      lag.missed.some(({ slot }) => slot === attempt.slot),
+  );
+  const isSimultaneous = (one: AttemptActivity): boolean =>
+    redundant.some((other) => other.attempt.slot !== one.attempt.slot && overlap(one, other));
+  const joining = own.filter((one) => isLong || repeating.has(one) || isSimultaneous(one));
+  const toldByRounds = own
+    .filter((one) => !joining.includes(one))
+    .map(({ attempt }) => attempt.succeededAt);
+  const repairs = listFaultsBetween(trace, lag.openedAt, eventIndex)
+    .filter((event) => event.kind === 'network' || event.server === lag.server)
+    .map((event) => event.eventIndex);
+  const findRepairBefore = (at: number): number | undefined => repairs.findLast((one) => one <= at);
+  const arrivals = listBetween(lag.learned, since, eventIndex).flatMap((learned) => {
+    const end = learned.eventIndex;
+    const repairedAt = findRepairBefore(end);
+    if (toldByRounds.includes(end) || (repairedAt === undefined && !isLong)) return [];
+    const sentAt = trace.messages[(learned.causeId ?? 0) - 1]?.sentEventIndex ?? end;
+    return { learned, start: Math.max(since, sentAt, repairedAt ?? 0), end };
+  });
+  // A lag may last for many requests, and one band must not swallow them all.
+  const pieces = groups(
+    [...arrivals, ...joining],
+    ({ start }) => `${countRequests(trace, start)} ${findRepairBefore(start)}`,
+  );
+  return pieces.map(([, parts]) => ({
+    kind: 'catchUp',
+    lag,
+    learned: parts.flatMap((part) => ('learned' in part ? part.learned : [])),
+    rounds: parts.flatMap((part) => ('attempt' in part ? part.attempt : [])),
+    start: min(parts, ({ start }) => start) as number,
+    end: max(parts, ({ end }) => end) as number,
+  }));
+}

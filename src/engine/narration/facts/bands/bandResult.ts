@@ -1,0 +1,97 @@
+/* What had come of a band's attempt when the band ended. */
+
+import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
+import type { Attempt, TracedChoice } from '../../../history/attemptTrace';
+import type { RunTrace } from '../../../history/runTrace';
+import type { SlotEvent } from '../../../history/slotTrace';
+import {
+  getStanding,
+  listBetween,
+  listFaultsBetween,
+  type Position,
+} from '../../../history/traceQueries';
+import { lacksMajority } from './activities';
+import { type Band, countTries } from './divideIntoBands';
+
+export type AttemptResult =
+  | { readonly kind: 'waits'; readonly hole: number }
+  | {
+      readonly kind:
+        | 'running'
+        | 'chosen'
+        | 'unknown'
+        | 'fillsHole'
+        | 'alreadyChosen'
+        | 'twoValues'
+        | 'leads'
+        | 'preempted'
+        | 'noMajority'
+        | 'unfinished';
+    };
+
+const indexChoices = createAppendOnlyIndex(({ slot }: TracedChoice) => slot);
+const indexFirstDecisions = createAppendOnlyIndex((event: SlotEvent) =>
+  event.kind === 'decision' && event.isFirst ? event.slot : null,
+);
+
+const listChoices = ({ choices }: RunTrace, slot: number | null): readonly TracedChoice[] =>
+  slot === null ? [] : getItemsAt(choices, indexChoices(choices).get(slot));
+
+/** The event at which a band's result is judged: its last step, or the end of its main activity, which may already begin the next band. */
+export const getResultStep = ({ lastStep, subject }: Band): number =>
+  Math.max(lastStep, subject.end);
+
+/** The slots in which a value was first chosen during the band. */
+export const listChosenSlots = (
+  trace: RunTrace,
+  { firstStep, lastStep }: Band,
+): readonly number[] =>
+  listBetween(trace.choices, firstStep, lastStep)
+    .filter((choice) => listChoices(trace, choice.slot)[0] === choice)
+    .map(({ slot }) => slot);
+
+export function findAttemptResult(position: Position, band: Band, attempt: Attempt): AttemptResult {
+  const { trace, eventIndex } = position;
+  const { server, slot, ballot, startedAt, rejectedAt, succeededAt } = attempt;
+  const at = getResultStep(band);
+  if (slot === null && succeededAt <= at) return { kind: 'leads' };
+  const hasCrashed = listFaultsBetween(trace, startedAt, at).some(
+    (fault) => fault.kind === 'crash' && fault.server === server,
+  );
+  const isOver = hasCrashed || band.lastStep < eventIndex;
+  const choices = listChoices(trace, slot).filter((choice) => choice.eventIndex <= at);
+  if (new Set(choices.map(({ value }) => value)).size > 1) return { kind: 'twoValues' };
+  const own = choices.find((choice) => isSameBallot(choice.ballot, ballot));
+  if (own) {
+    // An attempt that is resumed after a repair keeps its ballot, which may have chosen long before.
+    const isNewChoice = own === choices[0] && own.eventIndex >= startedAt;
+    return isNewChoice ? judgeChoice(trace, attempt, own, at, isOver) : { kind: 'alreadyChosen' };
+  }
+
+  if (countTries(band) > 1) return { kind: 'noMajority' };
+  if (hasCrashed) return { kind: 'unfinished' };
+  if (band.subject.isRunning) return { kind: 'running' };
+  const hasLost = choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
+  if (hasLost || rejectedAt <= at) return { kind: 'preempted' };
+  if (lacksMajority(position, attempt, at)) return { kind: 'noMajority' };
+  return { kind: isOver ? 'unfinished' : 'running' };
+}
+
+function judgeChoice(
+  trace: RunTrace,
+  { server, startedAt, succeededAt }: Attempt,
+  { slot }: TracedChoice,
+  at: number,
+  isOver: boolean,
+): AttemptResult {
+  const [decision] = getItemsAt(trace.slotEvents, indexFirstDecisions(trace.slotEvents).get(slot));
+  const isKnown = Math.min(succeededAt, decision?.eventIndex ?? Infinity) <= at;
+  if (!isKnown && isOver) return { kind: 'unknown' };
+  const wasHole = getStanding({ trace }, startedAt).servers.some(
+    ({ lastDecided }) => lastDecided > slot,
+  );
+  if (wasHole) return { kind: 'fillsHole' };
+  const hole = getStanding({ trace }, at).servers[server - 1]?.holes?.[0] ?? Infinity;
+  return hole < slot ? { kind: 'waits', hole } : { kind: 'chosen' };
+}

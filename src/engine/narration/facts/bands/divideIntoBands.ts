@@ -1,0 +1,334 @@
+/*
+ * Divides the story that ends at the cursor into bands. Each event belongs to exactly one band, so
+ * drawing them side by side moves nothing out of its order:
+ *
+ *   events       request  prepare  crash | retry  prepare … decided | timeout  prepare … reply
+ *   activities            -------        |        ---------         |          ---------
+ *   bands        instance 0              | instance 1               | instance 0
+ */
+
+import { greatest, least, sort } from 'd3-array';
+import { compareBallots } from '#protocols/shared/ballot';
+import type { Attempt } from '../../../history/attemptTrace';
+import { listLagsBetween } from '../../../history/lagTrace';
+import type { RunTrace } from '../../../history/runTrace';
+import { isPresent } from '../../../history/slotTrace';
+import {
+  countRequests,
+  type FaultOrRepair,
+  getStanding,
+  listActionsBetween,
+  listBetween,
+  listFaultsBetween,
+  listSentBetween,
+  type Position,
+} from '../../../history/traceQueries';
+import type { Snapshot } from '../../../scenario/run';
+import { getRequestedAt } from '../openRound';
+import { isRoutine } from '../traceSelections';
+import {
+  type Activity,
+  type CatchUpActivity,
+  findOldestFollowedEvent,
+  hasSucceeded,
+  listActivities,
+  overlap,
+} from './activities';
+import { findStoryStart } from './storyStart';
+
+export interface Band {
+  readonly firstStep: number;
+  readonly lastStep: number;
+  /** The activity that gives the band its title, tint and result. */
+  readonly subject: Activity;
+  /** The other activities in the band, which overlap its main one. */
+  readonly others: readonly Activity[];
+}
+
+export interface Story {
+  /** The bands, oldest first. Empty until something has been requested or attempted. */
+  readonly bands: readonly Band[];
+  /** Whether the events before the first band were cut off, because there were too many. */
+  readonly isCut: boolean;
+}
+
+interface Group {
+  readonly subject: Activity;
+  readonly others: Activity[];
+}
+
+/** The most messages that are checked for having been in flight at a fault. */
+const MAX_IN_FLIGHT = 60;
+
+/** The bands at each snapshot, cached because the timeline and the log ask on every frame. */
+const STORIES = new WeakMap<Snapshot, Map<string, Story>>();
+
+/**
+ * Divides the run since its last healthy request into bands, one for each round, election or
+ * catch-up. `currentSlot` is the caption's slot. The bands reach back at least to the event
+ * `citedStep`.
+ */
+export function divideIntoBands(
+  position: Position,
+  currentSlot: number | null = null,
+  citedStep = Infinity,
+): Story {
+  const known = STORIES.get(position.snapshot) ?? new Map<string, Story>();
+  function getStory(step: number): Story {
+    const key = `${currentSlot} ${step}`;
+    const story = known.get(key) ?? divide(position, currentSlot, step);
+    STORIES.set(position.snapshot, known.set(key, story));
+    return story;
+  }
+  const latest = getStory(position.eventIndex);
+  return citedStep < (latest.bands[0]?.firstStep ?? 0) ? getStory(citedStep) : latest;
+}
+
+/** The tries without a majority that the band stands for, besides those that it draws. */
+export const listRepeats = ({ subject, others }: Band): readonly Attempt[] =>
+  [subject, ...others].flatMap((one) => (one.kind === 'attempt' ? one.repeats : []));
+
+export const countTries = ({ subject }: Band): number =>
+  1 + (subject.kind === 'attempt' ? subject.repeats.length : 0);
+
+const isElection = (activity: Activity): boolean =>
+  activity.kind === 'attempt' && activity.attempt.slot === null;
+
+export function getBandSlot({ subject }: Band): number | null {
+  if (subject.kind === 'lostProposal') return subject.proposal.slot;
+  return subject.kind === 'attempt' ? subject.attempt.slot : null;
+}
+
+export const listBandCatchUps = ({ subject, others }: Band): readonly CatchUpActivity[] =>
+  [subject, ...others].filter((one) => one.kind === 'catchUp');
+
+/** Whether a fault or repair has led to more than the latest request's own round. */
+export function isRecovering(
+  { trace, eventIndex, snapshot }: Position,
+  bands: readonly Band[],
+): boolean {
+  const requestedAt = getRequestedAt(trace, eventIndex);
+  // The election before a new leader's first request belongs with that request.
+  const recent = bands.filter(
+    ({ lastStep, subject }) => lastStep + (isElection(subject) ? 1 : 0) >= requestedAt,
+  );
+  // With several clients, a request is followed by other rounds all the time.
+  const since = snapshot.world.clerks.length > 1 ? requestedAt : (bands[0]?.firstStep ?? 0);
+  const hasActed = listActionsBetween(trace, since, eventIndex).length > 0;
+  return (
+    (hasActed && recent.length > 1) || recent.some((band) => listBandCatchUps(band).length > 0)
+  );
+}
+
+/**
+ * The last event at which the band that is open at `step` is still the latest, or else the cursor.
+ * `openedAt` is that band's first step, as it is drawn at `step`.
+ */
+export function findBandEnd(
+  position: Position,
+  slot: number | null,
+  step: number,
+  openedAt: number,
+): number {
+  const { trace, eventIndex } = position;
+  const { bands } = divideIntoBands(position, slot);
+  const requestedAt = getRequestedAt(trace, step);
+  const openings = bands.flatMap(({ firstStep, subject, others }) => {
+    // A request or a repair has opened its band already, before anything began in it.
+    const isAwaited = firstStep <= Math.max(requestedAt, openedAt);
+    const start = Math.min(subject.start, ...others.map((one) => one.start));
+    return isAwaited ? [] : Math.max(firstStep, start);
+  });
+  const nextRequest = trace.requests[countRequests(trace, step)]?.eventIndex ?? Infinity;
+  // Another client's request that arrives while this band's attempt lasts joins the band.
+  const open = bands.findLast(({ firstStep }) => firstStep <= step);
+  const activities = open ? [open.subject, ...open.others] : [];
+  const hasRivalClients = position.snapshot.world.clerks.length > 1;
+  const joinsBand = hasRivalClients && activities.some(({ end }) => nextRequest <= end);
+  const laterOpenings = openings.filter((at) => at > step);
+  return Math.min(eventIndex + 1, joinsBand ? Infinity : nextRequest, ...laterOpenings) - 1;
+}
+
+function divide(position: Position, currentSlot: number | null, keptStep: number): Story {
+  const { trace, eventIndex } = position;
+  const start = findStoryStart({ ...position, eventIndex: keptStep });
+  const since = Math.max(start.at, findOldestFollowedEvent(position));
+  const groups = groupOverlapping(trace, listActivities(position, since), currentSlot);
+  const last = groups.at(-1);
+  const lastEnd = last
+    ? Math.max(last.subject.end, ...last.others.map(({ end }) => end))
+    : since - 1;
+  const [awaited, ...alsoAwaited] = listAwaited(position, lastEnd + 1);
+  if (awaited) groups.push({ subject: awaited, others: alsoAwaited });
+  const firstSteps = groups.map((group, index) => {
+    const previous = groups[index - 1];
+    return previous ? findFirstStep(trace, group, previous.subject) : since;
+  });
+  const bands = groups.map((group, index) => ({
+    ...group,
+    firstStep: firstSteps[index] as number,
+    lastStep: (firstSteps[index + 1] ?? eventIndex + 1) - 1,
+  }));
+  return {
+    bands: start.isStream ? keepCurrent(bands, currentSlot, keptStep) : bands,
+    isCut: start.isCut || since > start.at,
+  };
+}
+
+/**
+ * Drops the bands before that of the current slot, apart from those since `keptStep`. In an endless
+ * stream of requests, earlier bands explain nothing.
+ */
+function keepCurrent(
+  bands: readonly Band[],
+  currentSlot: number | null,
+  keptStep: number,
+): readonly Band[] {
+  const index = bands.findLastIndex(
+    (band) => currentSlot !== null && getBandSlot(band) === currentSlot,
+  );
+  const firstStep = Math.min(keptStep, bands.at(index)?.firstStep ?? 0);
+  return bands.filter(({ lastStep }) => lastStep >= firstStep);
+}
+
+/** An activity's rank among those that overlap it. The one with the lowest rank gives their band its title. */
+function getRank(activity: Activity, currentSlot: number | null): number {
+  const attempt = activity.kind === 'attempt' ? activity.attempt : null;
+  const isWinner = attempt !== null && hasSucceeded(attempt);
+
+  const isNews = attempt?.isRedundant === false;
+  const isCurrent = currentSlot !== null && attempt?.slot === currentSlot;
+  return [
+    isElection(activity) && isWinner,
+    activity.kind === 'attempt' && activity.isAfterRepair === true,
+    activity.kind === 'catchUp',
+    isCurrent && isWinner,
+    isCurrent,
+    isNews && isWinner,
+    isWinner,
+    true,
+  ].indexOf(true);
+}
+
+/**
+ * Whether an activity is a failed election directly before a successful one, and so shares its
+ * band. Candidates time out at nearly the same moment.
+ */
+function isOutrun(activity: Activity, next: Activity | undefined, trace: RunTrace): boolean {
+  if (activity.kind !== 'attempt' || next?.kind !== 'attempt') return false;
+  const areElections = isElection(activity) && isElection(next);
+  const isUndisturbed = listActionsBetween(trace, activity.start, next.start).length === 0;
+  return (
+    areElections && isUndisturbed && !hasSucceeded(activity.attempt) && hasSucceeded(next.attempt)
+  );
+}
+
+/** The winner's band, for a candidate that times out just after a higher ballot has won. Its failed election must not close that band. */
+function findBandOfLoser(
+  trace: RunTrace,
+  groups: readonly Group[],
+  loser: Activity,
+): Group | undefined {
+  if (loser.kind !== 'attempt' || !isElection(loser) || hasSucceeded(loser.attempt))
+    return undefined;
+  const previous = greatest(
+    groups.filter(({ subject }) => subject.start < loser.start),
+    ({ subject }) => subject.start,
+  );
+  if (previous?.subject.kind !== 'attempt') return undefined;
+  const { attempt, start } = previous.subject;
+  const isOutbid =
+    hasSucceeded(attempt) && compareBallots(attempt.ballot, loser.attempt.ballot) > 0;
+  const isUndisturbed = listActionsBetween(trace, start, loser.start).length === 0;
+  return isOutbid && isUndisturbed && getRequestedAt(trace, loser.start) <= start
+    ? previous
+    : undefined;
+}
+
+/**
+ * Groups the activities into bands, each around one main activity. Only what overlaps that one
+ * joins it, or the rounds of several clients would chain into one endless band.
+ */
+function groupOverlapping(
+  trace: RunTrace,
+  activities: readonly Activity[],
+  currentSlot: number | null,
+): Group[] {
+  const groups: Group[] = [];
+  const latestFirst = activities.toReversed();
+  for (const activity of sort(latestFirst, (one) => getRank(one, currentSlot))) {
+    const overlapping = groups.filter(({ subject }) => overlap(subject, activity));
+    const next = least(
+      groups.filter(({ subject }) => subject.start > activity.start),
+      ({ subject }) => subject.start,
+    );
+    const winner = isOutrun(activity, next?.subject, trace) ? next : undefined;
+    const group =
+      greatest(overlapping, ({ subject }) => subject.start) ??
+      winner ??
+      findBandOfLoser(trace, groups, activity);
+    if (group) group.others.push(activity);
+    else groups.push({ subject: activity, others: [] });
+  }
+  return sort(groups.map(preferWholeRound), ({ subject }) => subject.start);
+}
+
+/** Makes a round the main activity of its band, in place of a catch-up that is only a single decision. */
+function preferWholeRound(group: Group): Group {
+  const { subject, others } = group;
+  const isSingleDecision =
+    subject.kind === 'catchUp' && subject.rounds.length === 0 && subject.lag.missed.length === 1;
+  const round = others.find(
+    (one) =>
+      one.kind === 'attempt' &&
+      one.attempt.slot !== null &&
+      !one.attempt.isRedundant &&
+      (hasSucceeded(one.attempt) || one.isRunning),
+  );
+  if (!isSingleDecision || !round) return group;
+  return { subject: round, others: [subject, ...others.filter((one) => one !== round)] };
+}
+
+/** The activities that open a band before anything has come of them: a new request, or the return of a server that is behind. */
+function listAwaited({ trace, eventIndex }: Position, since: number): readonly Activity[] {
+  const request = listBetween(trace.requests, since, eventIndex, 1)[0];
+  if (request) return [{ kind: 'request', request, start: request.eventIndex, end: eventIndex }];
+  const faults = listFaultsBetween(trace, since, eventIndex);
+  if (faults.length === 0) return [];
+  return listLagsBetween(trace, eventIndex, eventIndex).flatMap((lag): Activity | [] => {
+    const isPresentAt = (at: number): boolean =>
+      getStanding({ trace }, at).servers.some((one, i) => i + 1 === lag.server && isPresent(one));
+    const start = faults.findLast((one) => !isPresentAt(one.eventIndex - 1))?.eventIndex;
+    if (start === undefined || lag.closedAt !== null || !isPresentAt(eventIndex)) return [];
+    return { kind: 'catchUp', lag, learned: [], rounds: [], start, end: eventIndex };
+  });
+}
+
+/** The first step of a band, which includes what led to it: a request, or a fault or repair after the previous band was over. */
+function findFirstStep(trace: RunTrace, { subject, others }: Group, previous: Activity): number {
+  const earliest = previous.end + 1;
+  const triggerIds = subject.kind === 'attempt' ? subject.attempt.triggerIds : [];
+  const faults = listFaultsBetween(trace, earliest, subject.start);
+  const lastHit =
+    faults.findLast((fault) => hits(trace, fault, previous))?.eventIndex ?? previous.end;
+  const causes = [
+    ...others.map(({ start }) => start),
+    ...triggerIds.flatMap((id) => trace.messages[id - 1]?.sentEventIndex ?? []),
+    ...listBetween(trace.requests, earliest, subject.start, 1).map(({ eventIndex }) => eventIndex),
+    ...faults.map(({ eventIndex }) => eventIndex).filter((at) => at > lastHit),
+  ];
+  return Math.min(subject.start, ...causes.filter((at) => at >= earliest));
+}
+
+/** Whether a fault affects an attempt: that has messages in flight, or is unfinished and the fault stops its proposer. */
+function hits(trace: RunTrace, fault: FaultOrRepair, activity: Activity): boolean {
+  if (activity.kind !== 'attempt' || fault.kind === 'restart' || fault.kind === 'resume')
+    return false;
+  const { attempt } = activity;
+  const at = fault.eventIndex;
+  if (fault.kind !== 'network' && fault.server === attempt.server && !hasSucceeded(attempt))
+    return true;
+  return listSentBetween(trace, activity.start, Math.min(at, activity.end), MAX_IN_FLIGHT).some(
+    (one) => (one.endEventIndex ?? Infinity) > at && !isRoutine(one),
+  );
+}

@@ -1,0 +1,126 @@
+/*
+ * A story begins with the latest request that found nothing left of any fault. So it begins with the
+ * round that its first fault hit or followed, and lasts until the first request after the recovery.
+ * A request that lets Min pass what a server has missed still belongs to it.
+ */
+
+import { getProtocol } from '#protocols/registry/protocols';
+import { listLagsBetween } from '../../../history/lagTrace';
+import {
+  getMessageFateAt,
+  type RunTrace,
+  type TracedMessage,
+  type TracedRequest,
+} from '../../../history/runTrace';
+import { isPresent } from '../../../history/slotTrace';
+import {
+  getStanding,
+  listActionsBetween,
+  listBetween,
+  listFaultsBetween,
+  listSentBetween,
+  type Position,
+  sliceBetween,
+} from '../../../history/traceQueries';
+import { getCutOffByPartition } from '../../../snapshot/cutOff';
+import { getRequestedAt } from '../openRound';
+
+/** The most requests that are searched for the start of the bands, which bounds the work in a long run. */
+const MAX_REQUESTS = 120;
+const MAX_MESSAGES_PER_REQUEST = 200;
+/** The number of slots that are drawn beside the first election, to show that one phase 1 serves them all. */
+const SLOTS_WITH_ELECTION = 3;
+
+/** The number of requests that Min needs to move after a recovery: one brings the server's Done to the proposer, and the next moves Min. */
+const REQUESTS_FOR_MIN = 2;
+
+/** The number of overlapping requests without a fault after which the first no longer matters. */
+const STREAM_LENGTH = 5;
+
+interface StoryStart {
+  readonly at: number;
+  /** Whether the start lies even earlier, beyond the requests that were searched. */
+  readonly isCut: boolean;
+  /** Whether requests overlap without end and without a fault, so that nothing earlier explains the latest round. */
+  readonly isStream: boolean;
+}
+
+export function findStoryStart(position: Position): StoryStart {
+  const { trace, eventIndex } = position;
+  const requests = listBetween(trace.requests, 0, eventIndex, MAX_REQUESTS);
+  const linkFailedAt = findLastingLinkFault(position);
+  const isUndisturbed = (first: number, last: number): boolean =>
+    listActionsBetween(trace, first, last).length === 0;
+  for (let index = requests.length - 1; index >= 0; index--) {
+    const request = requests[index] as TracedRequest;
+    const at = request.eventIndex;
+    if (at > linkFailedAt || !request.call || !isHealthy(trace, at - 1)) continue;
+    if (awaitsMin(position, at, requests[index - REQUESTS_FOR_MIN]?.eventIndex ?? 0)) continue;
+    if (startsAfresh(trace, request))
+      return { at: showsFirstElection(trace, request) ? 0 : at, isCut: false, isStream: false };
+    const streamEnd = requests[index + STREAM_LENGTH];
+    if (streamEnd && isUndisturbed(at, streamEnd.eventIndex))
+      return { at, isCut: false, isStream: isUndisturbed(at, eventIndex) };
+  }
+  const isCut = requests.length === MAX_REQUESTS;
+  return { at: isCut ? (requests[0] as TracedRequest).eventIndex : 0, isCut, isStream: false };
+}
+
+const isHealthy = (trace: RunTrace, at: number): boolean =>
+  getStanding({ trace }, at).servers.every((server) => isPresent(server) && !server.holes) &&
+  listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
+
+/** Whether a server has recovered from an outage since the event `since`, and the slots that it missed are still kept. */
+function awaitsMin({ trace, snapshot }: Position, at: number, since: number): boolean {
+  const { min } = getStanding({ trace }, at);
+  const { hasLeader } = getProtocol(snapshot.protocol);
+  return listLagsBetween(trace, since, at).some(({ openedAt, closedAt, missed }) => {
+    // Without a leader, the server's own Min may have moved, but only a request takes its Done to the others.
+    const isUnheard = !hasLeader && (closedAt ?? at) > getRequestedAt(trace, at - 1);
+    const isKept = isUnheard || missed.some(({ slot }) => slot >= min);
+    return isKept && listFaultsBetween(trace, openedAt, closedAt ?? at).length > 0;
+  });
+}
+
+/** Whether a request can begin a new picture, because the previous one has left nothing to finish or to show. */
+function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
+  const before = request.eventIndex - 1;
+  const { servers } = getStanding({ trace }, before);
+  const [latest] = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, 0, before, 1);
+  const slot = latest?.slot ?? null;
+  if (slot !== null && servers.every(({ lastDecided }) => lastDecided < slot)) return false;
+  const previous = getRequestedAt(trace, before);
+  const lacksRound = previous > 0 && (latest?.startedAt ?? 0) < previous;
+  const sent = listSentBetween(trace, previous, before, MAX_MESSAGES_PER_REQUEST);
+  const isProposalInFlight = (one: TracedMessage): boolean =>
+    one.message.kind === 'propose' && getMessageFateAt(one, before) === 'underWay';
+  if (lacksRound && sent.some(isProposalInFlight)) return false;
+  if (listActionsBetween(trace, previous, before).length === 0) return true;
+  if (lacksRound) return false;
+  // It takes another request to show that a new leader works, or that a retry was applied only once.
+  const followsTakeover = latest?.slot === null && latest.startedAt > previous;
+  function causesDuplicate(one: TracedMessage): boolean {
+    const fate = getMessageFateAt(one, before);
+    const isHeldRequest = one.message.kind === 'request' && fate === 'underWay';
+    return isHeldRequest || (one.message.kind === 'reply' && fate === 'dropped');
+  }
+  return !followsTakeover && !sent.some(causesDuplicate);
+}
+
+function showsFirstElection(trace: RunTrace, { eventIndex }: TracedRequest): boolean {
+  const { decidedCount } = getStanding({ trace }, eventIndex);
+  const isEarly = decidedCount > 0 && decidedCount < SLOTS_WITH_ELECTION;
+  const isUndisturbed = (trace.actions[0] ?? Infinity) > eventIndex;
+  return trace.attempts[0]?.slot === null && isEarly && isUndisturbed;
+}
+
+/**
+ * The event since which a deaf server or a single cut link has lasted, or infinity. No lane shows
+ * such a fault, so its mark has to stay in view.
+ */
+function findLastingLinkFault({ trace, eventIndex, snapshot }: Position): number {
+  const { cuts, nodes } = snapshot.world;
+  const cutCount = getCutOffByPartition(snapshot).length === 0 ? cuts.length : 0;
+  const faultCount = cutCount + nodes.filter(({ deaf }) => deaf).length;
+  return sliceBetween(trace.networkChanges, (at) => at, 0, eventIndex, faultCount)[0] ?? Infinity;
+}

@@ -1,0 +1,19 @@
+import { getHighestSlot } from '../../../snapshot/logCells';
+import { findLatestContest } from '../ballots/contest';
+import { explainRun } from '../explainRun';
+import { findIgnoredProposal, findLaterSlot } from '../openRound';
+import type { RunSource } from '../recentEvents';
+import { choosePicture } from './choosePicture';
+import type { PictureName } from './pictures';
+
+/** The slot that a picture is about. *Ballots* stays on a contest until there is a later one. */
+export function findCurrentSlot(source: RunSource, picture: PictureName): number {
+  const ignored = picture === 'instances' && findIgnoredProposal(source);
+  if (ignored) return ignored.proposal.slot;
+  if (picture === 'ballots') {
+    const contested = findLatestContest(source)?.slot ?? choosePicture(source).contestedSlot;
+    if (contested !== null) return contested;
+  }
+  const { slot } = explainRun(source);
+  return findLaterSlot(source, slot) ?? slot ?? getHighestSlot(source.snapshot);
+}

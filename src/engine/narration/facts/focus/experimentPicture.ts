@@ -1,0 +1,31 @@
+import { createBranch } from '../../../history/branch';
+import type { Scenario } from '../../../scenario/format';
+import { createRun } from '../../../scenario/run';
+import { isManualExperiment } from '../../../scenario/runKinds';
+import { choosePicture } from './choosePicture';
+import type { TimelinePicture } from './pictures';
+
+/** Each experiment's picture, cached because every change of the session's state reads it. */
+const PICTURES = new WeakMap<Scenario, TimelinePicture>();
+/** The most events that are simulated to choose an experiment's picture. A file may call any script an experiment. */
+const MAX_EVENTS = 2000;
+
+/** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else *Messages*, in which its rounds can be seen to travel. */
+export function getExperimentPicture(scenario: Scenario): TimelinePicture {
+  const picture = PICTURES.get(scenario) ?? simulatePicture(scenario);
+  PICTURES.set(scenario, picture);
+  return picture;
+}
+
+function simulatePicture(scenario: Scenario): TimelinePicture {
+  // Without clients, a script that delivers each message itself can only be about ballots.
+  if (isManualExperiment(scenario) && scenario.cluster.clerks === 0) return 'ballots';
+  const branch = createBranch(createRun(scenario, { lenient: true }));
+  while (!branch.run.isFinished(branch.snapshot) && branch.eventIndex < MAX_EVENTS)
+    if (!branch.forward()) break;
+  const hasConflict = branch.trace.slotEvents.some(
+    (one) => one.kind === 'decision' && one.isConflict,
+  );
+  const hasContest = hasConflict || choosePicture(branch).picture === 'ballots';
+  return hasContest ? 'ballots' : 'messages';
+}

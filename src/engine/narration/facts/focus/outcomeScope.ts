@@ -1,0 +1,159 @@
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { isSameBallot } from '#protocols/shared/ballot';
+import type { Address } from '#simulator/address';
+import type { Action } from '../../../history/externalEvents';
+import type { DecisionEvent, SlotEvent, StatusEvent } from '../../../history/slotTrace';
+import { listBetween, listRecentSlotEvents } from '../../../history/traceQueries';
+import type { Run } from '../../../scenario/run';
+import { getLeaders } from '../../../snapshot/requestOutlook';
+import { listDecisions } from '../ballots/contest';
+import { findLastAction } from '../busyRunQueries';
+import type { RequestRoute } from '../explainRequest';
+import { type ExplainedRun, isHit } from '../explainRun';
+import { getRecentEvents } from '../recentEvents';
+import { type CatchUp, listCatchUps } from '../slots/catchUps';
+import { type Adoption, findAdoptions } from '../valueRoute';
+import { choosePicture } from './choosePicture';
+
+/**
+ * The part of a run that its closing caption is about: the latest requests or, if the user has
+ * acted since they ended, what came of that action.
+ */
+export interface OutcomeScope extends ExplainedRun {
+  readonly run: Run;
+  /** The first event that the outcome is about. */
+  readonly since: number;
+  readonly events: readonly SlotEvent[];
+  /** The first decision of each slot since the event `since`. */
+  readonly decisions: readonly DecisionEvent[];
+  /** The catch-ups that were completed since the event `since`. */
+  readonly catchUps: readonly CatchUp[];
+  readonly takeover: Takeover | null;
+  /** Whether a bug is enabled, so that no sentence may rely on the protocol's rules. */
+  readonly hasBug: boolean;
+}
+
+export interface Takeover {
+  readonly leader: Address;
+  readonly eventIndex: number;
+  readonly predecessor: Address | undefined;
+}
+
+export function getOutcomeScope(
+  source: ExplainedRun,
+  run: Run,
+  since = findStart(source),
+): OutcomeScope {
+  const { trace, eventIndex, snapshot, request } = source;
+  const recent = listRecentSlotEvents(trace, eventIndex);
+  const events = recent.filter((event) => event.eventIndex >= since);
+  const requests = source.requests.filter(({ endedAt }) => endedAt >= since);
+  const narrowed = {
+    ...source,
+    requests,
+    request: requests.find((one) => one === request) ?? requests[0],
+  };
+  const adoption = findAdoption(narrowed, since);
+  return {
+    ...narrowed,
+    run,
+    since,
+    events,
+    adoption,
+    decisions: events.filter((event) => event.kind === 'decision').filter(({ isFirst }) => isFirst),
+    catchUps: listCatchUps(source).filter(({ until }) => until !== null && until >= since),
+    takeover: findTakeover({ ...narrowed, adoption }, recent, since),
+    hasBug: (snapshot.world.broken ?? []).length > 0,
+  };
+}
+
+function findStart(source: ExplainedRun): number {
+  const { actions, requests, firstStep } = source;
+  const [action] = actions;
+  if (action && requests.every((one) => isOverBefore(one, action))) return action.eventIndex;
+  // Proposals that overlap belong together, although the explanation follows only the latest.
+  const isProposal = requests[0]?.attempts.length === 0;
+  const { picture, since } = choosePicture(source);
+  const isRace = picture === 'ballots' && actions.length === 0;
+  return isProposal || isRace ? Math.min(firstStep, since) : firstStep;
+}
+
+/**
+ * Whether a request had ended before an action. Dropping one of its last messages, which are still
+ * in flight when it ends, does not count as afterwards.
+ */
+export function isOverBefore(request: RequestRoute, action: Action): boolean {
+  const losesItsMessage = action.event.type === 'drop' && isHit(request, action);
+  return request.endedAt < action.eventIndex && !losesItsMessage;
+}
+
+/**
+ * The first successful adoption of a value since an event that is worth telling. Those in slots
+ * decided long ago, as by a new leader, are not.
+ */
+function findAdoption(source: ExplainedRun, since: number): Adoption | null {
+  const { requests, snapshot } = source;
+  function isNews(adoption: Adoption): boolean {
+    const { slot, eventIndex } = adoption;
+    const wasOpen = listDecisions({ ...source, eventIndex: eventIndex - 1 }, slot).length === 0;
+    const wasAwaited = requests.some((one) => isAwaitedBy(one, adoption));
+    return wasOpen || wasAwaited || answersProposal(source, adoption, since);
+  }
+  const hasSucceeded = ({ slot, accepts }: Adoption): boolean =>
+    getSlotFacts(snapshot.facts, slot).chosen.some(({ ballot }) =>
+      isSameBallot(ballot, accepts[0]?.view.ballot ?? null),
+    );
+  const adoptions = findAdoptions(getRecentEvents(source, null), since - 1);
+  return adoptions.find((one) => hasSucceeded(one) && isNews(one)) ?? null;
+}
+
+function isAwaitedBy(request: RequestRoute, { slot, value, eventIndex }: Adoption): boolean {
+  const isFromClient = request.attempts.length > 0;
+  const isItsSubject = isFromClient ? request.value === value : request.slot === slot;
+  return isItsSubject && eventIndex <= request.endedAt;
+}
+
+/** Whether the user has asked the proposer, since the event `since`, to propose in the slot in which it adopts a value. */
+function answersProposal(
+  { trace, records }: ExplainedRun,
+  adoption: Adoption,
+  since: number,
+): boolean {
+  return listBetween(trace.requests, since, adoption.eventIndex).some(({ eventIndex }) => {
+    const event = records.eventAt(eventIndex);
+    if (event?.type !== 'call' || event.request.type !== 'start') return false;
+    return event.node === adoption.proposer && event.request.seq === adoption.slot;
+  });
+}
+
+/** The election that a fault has caused, for as long as it is news: until its winner has served a request. */
+function findTakeover(
+  source: ExplainedRun,
+  recent: readonly SlotEvent[],
+  since: number,
+): Takeover | null {
+  const { trace, snapshot, request, adoption, actions } = source;
+  const lastServed = recent.findLast(
+    (one) => one.eventIndex < since && one.kind === 'decision' && one.isFirst,
+  );
+  const start = request && actions.length === 0 ? (lastServed?.eventIndex ?? 0) : since;
+  const elections = recent
+    .filter((event): event is StatusEvent => event.kind === 'lead')
+    .filter(
+      ({ eventIndex }) =>
+        eventIndex >= start && findLastAction({ trace, eventIndex }) >= Math.max(1, start),
+    );
+  // In PMMC, one election often follows another. The one that finished the request matters.
+  const finisher = adoption?.proposer ?? request?.choice?.ballot.server;
+  const finishedAt = adoption?.eventIndex ?? request?.choice?.eventIndex ?? 0;
+  const election =
+    elections.findLast(
+      ({ server, eventIndex }) => server === finisher && eventIndex <= finishedAt,
+    ) ?? elections.findLast(({ server }) => getLeaders(snapshot.world).includes(server));
+  if (!election) return null;
+  const { server: leader, eventIndex } = election;
+  const predecessor = trace.notables.findLast(
+    (one) => one.kind === 'lead' && one.eventIndex < eventIndex,
+  )?.server;
+  return { leader, eventIndex, predecessor };
+}

@@ -1,0 +1,85 @@
+import { groups } from 'd3-array';
+import { getMessageCategory, isRejection } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import { formatBallot } from '#protocols/shared/ballot';
+import { NO_OP } from '#protocols/shared/value';
+import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
+import type { ScriptHighlightTarget } from '../../../scenario/format';
+import { getMessageSlot, isHeartbeat } from '../../../snapshot/messageTitles';
+import { type Citation, citeCopies, citeMessage, MAX_CITATIONS } from '../evidence';
+import type { RunSource } from '../recentEvents';
+import { prefer } from '../rounds';
+import { resolveSlideHighlight } from './slideHighlight';
+
+/** What a script's caption points at, and the event at which it does. */
+export interface ScriptPoint {
+  readonly point: readonly ScriptHighlightTarget[];
+  readonly at: number;
+}
+
+export interface ScriptEvidence {
+  /** The slot of the last pointed-at message that has one, or else the slot that the script names. */
+  readonly slot: number | null;
+  /** All messages that the caption points at. Only those in `citations` are sure of a label. */
+  readonly messages: readonly TracedMessage[];
+  readonly citations: readonly Citation[];
+}
+
+/** The slot and the messages that a script's caption points at. Null before the caption's event. */
+export function getScriptEvidence(
+  { trace, records, eventIndex }: RunSource,
+  { point, at }: ScriptPoint,
+): ScriptEvidence | null {
+  const snapshot = at <= eventIndex ? records.snapshotAt(at) : undefined;
+  const highlight = snapshot && resolveSlideHighlight(snapshot, point, trace.messages);
+  if (!highlight) return null;
+  const messages = prefer(
+    [...highlight.messages].flatMap((id) => trace.messages[id - 1] ?? []),
+    (one) => getMessageFateAt(one, eventIndex) !== 'crashed',
+  );
+  const slot =
+    messages.flatMap(({ message }) => getMessageSlot(message) ?? []).at(-1) ?? highlight.seq;
+  return { slot, messages, citations: selectCitations(messages, slot) };
+}
+
+/** Cites rejections, with one citation for all that one ballot gets in one slot. */
+function citeRejections(rejections: readonly TracedMessage[]): readonly Citation[] {
+  const getKey = ({ message }: TracedMessage): string => {
+    const { ballot, higherBallot } = describeMessage(message);
+    return [getMessageSlot(message), formatBallot(ballot), formatBallot(higherBallot)].join();
+  };
+  return groups(rejections, getKey).map(([, alike]) => ({
+    ids: alike.map(({ id }) => id),
+    fact: 'higherBallot',
+  }));
+}
+
+/**
+ * Chooses which of the messages that a script points at get labels. Of a whole round, those are its
+ * rejections and heartbeats, or else a telling promise. The phases' headings show the rest.
+ */
+function selectCitations(
+  messages: readonly TracedMessage[],
+  slot: number | null,
+): readonly Citation[] {
+  const sends = groups(
+    messages,
+    ({ sentEventIndex, message }) => `${sentEventIndex} ${message.kind}`,
+  );
+  if (sends.length <= MAX_CITATIONS) return sends.flatMap(([, copies]) => citeCopies(copies));
+  const rejections = messages.filter(({ message }) => isRejection(message));
+  const heartbeats = messages.filter(({ message }) => isHeartbeat(message));
+  const untold = [...citeRejections(rejections), ...heartbeats.flatMap((one) => citeMessage(one))];
+  if (untold.length > 0) return untold.slice(0, MAX_CITATIONS);
+  const promises = messages.filter(({ message }) => getMessageCategory(message) === 'promise');
+  const [promise] = prefer(promises, ({ message }) => describeMessage(message).reports.length > 0);
+  const proposesNoOp = messages.some(({ message }) =>
+    describeMessage(message).values.some((one) => one.slot === slot && one.value === NO_OP),
+  );
+  const hasVote =
+    promise && describeMessage(promise.message).reports.some((vote) => vote.slot === slot);
+  const isReasonForNoOp = promise && proposesNoOp && !hasVote;
+  if (isReasonForNoOp) return [{ ids: [promise.id], fact: 'noVote', slot }];
+  const hasReport = promise && describeMessage(promise.message).reports.length > 0;
+  return hasReport ? citeMessage(promise) : [];
+}

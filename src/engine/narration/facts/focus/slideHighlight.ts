@@ -1,0 +1,76 @@
+import { groups } from 'd3-array';
+import { type Address, parseAddress } from '#simulator/address';
+import type { TracedMessage } from '../../../history/runTrace';
+import type { MessagePattern, ScriptHighlightTarget } from '../../../scenario/format';
+import type { Snapshot } from '../../../scenario/run';
+import { findMatchingMessages, matchesMessage } from '../../../scenario/stepEvents';
+
+/** A slide's highlight targets, resolved against its snapshot. */
+export interface SlideHighlight {
+  readonly servers: ReadonlySet<Address>;
+  readonly messages: ReadonlySet<number>;
+  /** The highlighted instance or slot, if any. */
+  readonly seq: number | null;
+  readonly quorums: readonly (readonly Address[])[];
+  /** The unresolved targets, from which the log takes its cells and parts. */
+  readonly targets: readonly ScriptHighlightTarget[];
+}
+
+/**
+ * The servers, messages and slot that a slide points at. Null if there are none, so that nothing is
+ * dimmed. `sent` targets are looked up in `traced`, the branch's messages.
+ */
+export function resolveSlideHighlight(
+  snapshot: Snapshot,
+  point: readonly ScriptHighlightTarget[] | null,
+  traced: readonly TracedMessage[] = [],
+): SlideHighlight | null {
+  if (!point) return null;
+  const exists = (server: Address) => server <= snapshot.world.nodes.length;
+  const servers = new Set<Address>();
+  const messages = new Set<number>();
+  const quorums: (readonly Address[])[] = [];
+  let seq: number | null = null;
+  for (const target of point) {
+    if ('server' in target) {
+      if (exists(address(target.server))) servers.add(address(target.server));
+      seq = target.seq ?? seq;
+    } else if ('chosen' in target) {
+      seq = target.chosen;
+    } else if ('message' in target) {
+      const found = findMatchingMessages(snapshot.world, 'drop', target.message)[
+        target.message.nth - 1
+      ];
+      if (found) messages.add(found.id);
+    } else if ('sent' in target) {
+      for (const { id } of groupSent(snapshot, traced, target.sent).at(-target.sent.nth) ?? [])
+        messages.add(id);
+    } else {
+      const quorum = target.quorum.map(address).filter(exists);
+      if (quorum.length > 0) quorums.push(quorum);
+      for (const server of quorum) servers.add(server);
+    }
+  }
+  return { servers, messages, seq, quorums, targets: point };
+}
+
+/** The messages sent so far that match, grouped by the event that sent them, oldest first. */
+export function groupSent(
+  { world }: Snapshot,
+  traced: readonly TracedMessage[],
+  match: MessagePattern,
+): readonly (readonly TracedMessage[])[] {
+  const sent = traced.slice(0, world.sent).filter((one) => matchesMessage(one, match));
+  return groups(sent, ({ sentEventIndex }) => sentEventIndex).map(([, group]) => group);
+}
+
+/** Of several quorums, keeps only the servers that all share or that are highlighted by name. */
+export function emphasizeOverlap(highlight: SlideHighlight): SlideHighlight {
+  const { servers, quorums, targets } = highlight;
+  const isKept = (id: Address) =>
+    quorums.every((one) => one.includes(id)) ||
+    targets.some((target) => 'server' in target && address(target.server) === id);
+  return { ...highlight, servers: new Set([...servers].filter(isKept)) };
+}
+
+const address = (name: string): Address => parseAddress(name) ?? 0;

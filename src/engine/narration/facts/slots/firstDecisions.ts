@@ -1,0 +1,32 @@
+/* Where a branch first decides a slot or a request, also beyond the cursor. */
+
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
+import type { RunTrace, TracedRequest } from '../../../history/runTrace';
+import type { DecisionEvent, SlotEvent } from '../../../history/slotTrace';
+
+export const isFirstDecision = (event: SlotEvent): event is DecisionEvent =>
+  event.kind === 'decision' && event.isFirst;
+
+const indexByValue = createAppendOnlyIndex((event: SlotEvent) =>
+  isFirstDecision(event) ? event.value : null,
+);
+
+export function findRequestDecision(
+  { slotEvents }: RunTrace,
+  request: TracedRequest,
+): DecisionEvent | undefined {
+  return getItemsAt(slotEvents, indexByValue(slotEvents).get(request.value))
+    .filter(isFirstDecision)
+    .find(({ eventIndex }) => eventIndex >= request.eventIndex);
+}
+
+const indexBySlot = createAppendOnlyIndex((event: SlotEvent) =>
+  isFirstDecision(event) ? event.slot : null,
+);
+
+export function findSlotDecision(
+  { slotEvents }: RunTrace,
+  slot: number,
+): DecisionEvent | undefined {
+  return getItemsAt(slotEvents, indexBySlot(slotEvents).get(slot)).find(isFirstDecision);
+}

@@ -1,0 +1,74 @@
+/* In a busy cluster, new slots are decided while a server catches up, which cuts its catch-up into pieces. */
+
+import { bisectRight } from 'd3-array';
+import type { Address } from '#simulator/address';
+import type { RunTrace } from '../../../history/runTrace';
+import type { DecisionEvent } from '../../../history/slotTrace';
+import { findLagOf, isLongCatchUp } from './catchUps';
+import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory';
+
+export const isInLongCatchUp = (trace: RunTrace, decision: DecisionEvent): boolean =>
+  isLongCatchUp(findLagOf(trace, decision)?.missed.length ?? 0);
+
+/** The server that catches up in this entry. In a long catch-up, an entry has only one. */
+const getLearner = ({ decisions }: CatchUpEntry): Address => (decisions[0] as DecisionEvent).server;
+
+/**
+ * Makes each long catch-up one entry, which stands where it ends. It also takes the new slots that
+ * the server has learned meanwhile, so that the server's lane still reads in its true order.
+ */
+export function joinLongCatchUps(history: SlotHistory, trace: RunTrace): SlotHistory {
+  const { entries } = history;
+  const groups = groupPieces(entries, trace).filter((pieces) => pieces.length > 1);
+  if (groups.length === 0) return history;
+  const joined: (HistoryEntry | null)[] = [...entries];
+  for (const pieces of groups) {
+    const first = pieces[0] as CatchUpEntry;
+    const learner = getLearner(first);
+    const end = entries.indexOf(pieces.at(-1) as CatchUpEntry);
+    const decisions: DecisionEvent[] = [];
+    for (let index = entries.indexOf(first); index <= end; index++) {
+      const entry = joined[index];
+      if (!entry || !('decisions' in entry)) continue;
+      const others = entry.decisions.filter(({ server }) => server !== learner);
+      decisions.push(...entry.decisions.filter(({ server }) => server === learner));
+      joined[index] = others.length > 0 ? { ...entry, decisions: others } : null;
+    }
+    joined[end] = { ...first, decisions, lostValue: undefined };
+  }
+
+  const kept = joined.flatMap((entry, index) => (entry ? index : []));
+  const changes = history.changes.map(({ position, after }) => ({
+    position: movePosition(position, kept),
+    after,
+  }));
+  return { ...history, entries: joined.filter((entry) => entry !== null), changes };
+}
+
+/** Where a position lies once only the entries with these indexes are left. */
+function movePosition(position: number, kept: readonly number[]): number {
+  if (position < 0) return position;
+  return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
+}
+
+/** Groups the entries that are pieces of one server's long catch-up. A fault or an election ends a group. */
+function groupPieces(entries: readonly HistoryEntry[], trace: RunTrace): readonly CatchUpEntry[][] {
+  const groups: CatchUpEntry[][] = [];
+  const open = new Map<Address, CatchUpEntry[]>();
+  for (const entry of entries) {
+    if (entry.kind === 'status') open.clear();
+    // A slot's first decision is what its entry stands for, so it cannot be taken out.
+    if (entry.kind === 'decided') open.delete((entry.decisions[0] as DecisionEvent).server);
+    if (entry.kind !== 'catchUp') continue;
+    if (!entry.decisions.some((one) => isInLongCatchUp(trace, one))) continue;
+    const pieces = open.get(getLearner(entry));
+    if (pieces) {
+      pieces.push(entry);
+      continue;
+    }
+    const begun = [entry];
+    groups.push(begun);
+    open.set(getLearner(entry), begun);
+  }
+  return groups;
+}

@@ -1,0 +1,149 @@
+import { least, range } from 'd3-array';
+import type { ClusterSettings } from '#protocols/api/settings';
+import { getMessageCategory } from '#protocols/registry/messages';
+import { getPresenter } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
+import type { Address } from '#simulator/address';
+import type { BranchStep } from '../../../history/branch';
+import type { Snapshot } from '../../../scenario/run';
+import { getCurrentAcceptors } from '../../../snapshot/cutOff';
+import { getHighestMin, getLogProgress } from '../../../snapshot/logMarkers';
+import { findCarriedDone, listHolders, type MinStanding } from '../../../snapshot/minStanding';
+import { isMissing } from '../../../snapshot/missingSlots';
+import { isUp } from '../../../snapshot/obstacles';
+import { getServerContext } from '../../../snapshot/serverView';
+import type {
+  DoneCarrier,
+  Forgetting,
+  HolderFact,
+  MinFormula,
+  MinReason,
+  MinView,
+  SlotsHeld,
+} from '../facts';
+import { findMinLeap, type MinMove } from './minLeap';
+
+const getMinAfter = ({ after, outcome }: BranchStep): number =>
+  getLogProgress(after, outcome.node ?? 0).firstKept;
+
+/**
+ * The move of Min that is worth explaining: the run's first, or a leap over several slots. `steps`
+ * are simultaneous steps, in each of which a server has moved its Min.
+ */
+export function findNotableMove(steps: readonly BranchStep[]): MinMove | undefined {
+  const moves = steps.map((step) => ({
+    server: step.outcome.node ?? 0,
+    eventIndex: step.eventIndex,
+    time: step.event.at,
+    from: getHighestMin(step.before),
+    to: getMinAfter(step),
+  }));
+  const isFirstOfRun = steps[0] && moves[0]?.from === getProtocol(steps[0].before.protocol).first;
+  return isFirstOfRun ? moves[0] : findMinLeap(moves);
+}
+
+/** Which servers have forgotten which slots, and why. `moves` are simultaneous steps, in each of which a server has moved its Min. */
+export function findForgetting(moves: readonly BranchStep[]): Forgetting {
+  const min = Math.max(...moves.map(getMinAfter));
+  const lastMoves = moves.filter((step) => getMinAfter(step) === min);
+  const last = lastMoves[0] as BranchStep;
+  // A server's Min may move twice at one instant, and its log shows only the whole jump.
+  const ownMoves = moves.filter(({ outcome }) => outcome.node === last.outcome.node);
+  const first = ownMoves[0] as BranchStep;
+  const servers = [...new Set(lastMoves.map(({ outcome }) => outcome.node ?? 0))];
+  // With a bug, a server may forget for another reason.
+  const hasBug = (first.before.world.broken ?? []).length > 0;
+  return {
+    kind: 'forgetting',
+    servers: servers.toSorted((a, b) => a - b),
+    from: getLogProgress(first.before, first.outcome.node ?? 0).firstKept,
+    min,
+    isNotable: !hasBug && findNotableMove(ownMoves) !== undefined,
+    carrier: findDoneCarrier(last, min),
+  };
+}
+
+function findDoneCarrier({ outcome, before }: BranchStep, min: number): DoneCarrier | null {
+  const wire = outcome.ended?.wire;
+  const carried = wire && findCarriedDone(wire.message, min);
+  const wasLastToFinish = (getLogProgress(before, outcome.node ?? 0).done ?? -1) < min - 1;
+  if (carried?.done !== min - 1 || !wire || wasLastToFinish) return null;
+  return {
+    from: wire.from,
+    category: getMessageCategory(wire.message),
+    isRelayed: carried.isRelayed,
+  };
+}
+
+/** Why a server's Min is no higher. Null if a leader has cleared nothing yet, or has done so on its predecessor's word. */
+export function findMinReason(
+  snapshot: Snapshot,
+  view: MinView,
+  lowestHeard: number,
+): MinReason | null {
+  const { min, holders } = view;
+  const { first, hasLeader } = getProtocol(snapshot.protocol);
+  if (hasLeader) {
+    if (holders.length > 0) return { kind: 'slotKept', ...view };
+    return min > first && min === lowestHeard + 1 ? { kind: 'allCleared', ...view } : null;
+  }
+  if (min === first) return { kind: 'noDoneHeard', ...view };
+  // The bars of servers that have gone further would seem to contradict a sentence on the lowest Done.
+  const [done = -1, other] = new Set(
+    holders.map((one) => getLogProgress(snapshot, one).done ?? -1),
+  );
+  const areAllFurther = other === undefined && done > lowestHeard;
+  return areAllFurther
+    ? { kind: 'newerDoneUnheard', done, ...view }
+    : { kind: 'lowestDone', ...view };
+}
+
+export function findMinFormula({ protocol }: Snapshot, standing: MinStanding): MinFormula {
+  const { observer, min } = standing;
+  const holders = standing.holders.map(({ server }) => server);
+  const hasHeardAll = min > getProtocol(protocol).first;
+  const lowestHeard = hasHeardAll ? standing.lowestHeard : null;
+  return { kind: 'minFormula', observer, min, holders, lowestHeard };
+}
+
+/** Why this server holds Min back. Null unless a fault is the cause. */
+export function findHolderFact(
+  snapshot: Snapshot,
+  standing: MinStanding,
+  server: Address,
+): HolderFact | null {
+  const { observer, min, holders } = standing;
+  const holder = holders.find((one) => one.server === server);
+  if (holder?.cause !== 'fault') return null;
+  const { hasLeader } = getProtocol(snapshot.protocol);
+  const { applied, done } = getLogProgress(snapshot, server);
+  const progress = (hasLeader ? applied : done) ?? -1;
+  if (progress < min) return { kind: 'holderBehind' };
+  return { kind: 'holderUnheard', observer, heard: holder.heard };
+}
+
+/** The slots that a server is done with but must keep for another that is out of reach. Null if there are none. */
+export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsHeld | null {
+  const holders = listHolders(standing, 'fault');
+  const { observer } = standing;
+  const { done, applied } = getLogProgress(snapshot, observer);
+  const slots = range(standing.min, (done ?? applied ?? -1) + 1);
+  return holders.length > 0 && slots.length > 0
+    ? { kind: 'slotsHeld', observer, slots, holders }
+    : null;
+}
+
+/** Why a running acceptor keeps a slot that others have forgotten. Null unless that is only because it has heard less. */
+export function findLowerMin(snapshot: Snapshot, settings: ClusterSettings): MinReason | null {
+  const { world, protocol } = snapshot;
+  const getMin = (server: Address): number => getLogProgress(snapshot, server).firstKept;
+  const running = getCurrentAcceptors(snapshot).acceptors.filter((one) => isUp(world, one));
+  const observer = least(running, getMin);
+  if (observer === undefined) return null;
+  const min = getMin(observer);
+  if (min === getHighestMin(snapshot) || isMissing(snapshot, observer, min)) return null;
+  const context = getServerContext(snapshot, observer);
+  const { blockers } = getPresenter(protocol).log.describeGarbageCollection(context, settings);
+  const holders = blockers.filter((one) => one !== observer);
+  return { kind: 'slotKept', observer, min, holders };
+}

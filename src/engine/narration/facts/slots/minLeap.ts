@@ -1,0 +1,62 @@
+/*
+ * Min usually passes one slot with each request, which is no news. When it passes several at once,
+ * something had held it up. The caption and the timeline's lanes both tell of such a leap.
+ */
+
+import type { Address } from '#simulator/address';
+import type { Micros } from '#simulator/time';
+import { listLagsBetween } from '../../../history/lagTrace';
+import { getStanding, listBetween } from '../../../history/traceQueries';
+import { getRequestedAt } from '../openRound';
+import type { RunSource } from '../recentEvents';
+
+export interface MinMove {
+  readonly server: Address;
+  readonly eventIndex: number;
+  readonly time: Micros;
+  /** The highest Min of any server just before the move. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * The first move with which Min has passed several slots at once. Two messages that arrive at one
+ * instant may each move it by a single slot, so the moves of an instant count together.
+ */
+export function findMinLeap(moves: readonly MinMove[]): MinMove | undefined {
+  return moves.find((move) => {
+    const firstOfInstant = moves.find(({ time }) => time === move.time) ?? move;
+    return move.to > firstOfInstant.from + 1;
+  });
+}
+
+/**
+ * Finds, between two events, where Min leaps over several slots after a server was behind. If the
+ * same server moves its Min again, the result is its last move.
+ */
+export function findLeapAfterLag(
+  source: RunSource,
+  first: number,
+  last: number,
+): MinMove | undefined {
+  const { trace } = source;
+  const moves = listMinMoves(source, first, last);
+  const leap = findMinLeap(moves);
+  if (!leap) return undefined;
+  const requestedAt = getRequestedAt(trace, leap.eventIndex);
+  const previousRequestAt = getRequestedAt(trace, Math.max(0, requestedAt - 1));
+  const followsLag = listLagsBetween(trace, previousRequestAt, leap.eventIndex).length > 0;
+  return followsLag ? moves.findLast(({ server }) => server === leap.server) : undefined;
+}
+
+function listMinMoves(source: RunSource, first: number, last: number): readonly MinMove[] {
+  return listBetween(source.trace.notables, first, last)
+    .filter(({ kind }) => kind === 'forget')
+    .map(({ server, eventIndex }) => ({
+      server,
+      eventIndex,
+      time: source.records.eventAt(eventIndex)?.at ?? 0,
+      from: getStanding(source, eventIndex - 1).min,
+      to: getStanding(source, eventIndex).min,
+    }));
+}

@@ -1,0 +1,63 @@
+import { range } from 'd3-array';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { getServerState } from '#protocols/api/world';
+import { getProtocol } from '#protocols/registry/protocols';
+import { isHole } from '#protocols/registry/serverQueries';
+import type { Value } from '#protocols/shared/value';
+import type { Address } from '#simulator/address';
+import type { Snapshot } from '../../../scenario/run';
+import { getHighestMin, getLogProgress } from '../../../snapshot/logMarkers';
+import type { ExplainedRun } from '../explainRun';
+
+/** The most slots before a decided one that are searched for holes. */
+const MAX_SLOTS_BACK = 1000;
+const MAX_RECENT_MESSAGES = 300;
+
+export const isUndecided = ({ facts }: Snapshot, slot: number): boolean =>
+  getSlotFacts(facts, slot).learned.length === 0;
+
+/** The slots below a decided one that no server has decided. */
+export function listHolesBelow(snapshot: Snapshot, decided: number): readonly number[] {
+  const start = Math.max(getHighestMin(snapshot), decided - MAX_SLOTS_BACK);
+  return range(start, decided).filter((slot) => isUndecided(snapshot, slot));
+}
+
+/** A server's holes up to and including this slot. */
+export function listOwnHoles(snapshot: Snapshot, server: Address, last: number): readonly number[] {
+  const state = getServerState(snapshot.world, server);
+  const start = Math.max(getProtocol(snapshot.protocol).first, last - MAX_SLOTS_BACK);
+  return range(start, last + 1).filter((slot) => state && isHole(state, slot));
+}
+
+export const isForgottenByAll = (snapshot: Snapshot, slot: number): boolean =>
+  snapshot.world.nodes.every(({ address }) => getLogProgress(snapshot, address).firstKept > slot);
+
+export const getDecidedValue = ({ facts }: Snapshot, slot: number): Value | undefined =>
+  getSlotFacts(facts, slot).learned[0]?.value;
+
+/** Whether a server has applied this slot, and no bug could have applied it twice or skipped it. */
+export function isAppliedOnce(snapshot: Snapshot, slot: number): boolean {
+  const { broken = [], nodes } = snapshot.world;
+  const isPassed = nodes.some(
+    ({ address }) => (getLogProgress(snapshot, address).applied ?? -1) >= slot,
+  );
+  return isPassed && broken.length === 0;
+}
+
+/** Whether a value was proposed in a slot. That includes a PMMC replica's proposal that no leader took up. */
+export function wasProposedIn(
+  { snapshot, trace }: ExplainedRun,
+  slot: number,
+  value: Value,
+): boolean {
+  const { sent } = snapshot.world;
+  return (
+    getSlotFacts(snapshot.facts, slot).proposed.includes(value) ||
+    trace.messages
+      .slice(Math.max(0, sent - MAX_RECENT_MESSAGES), sent)
+      .some(
+        ({ message }) =>
+          message.kind === 'propose' && message.slot === slot && message.value === value,
+      )
+  );
+}

@@ -1,0 +1,341 @@
+/*
+ * Tells a run as a list of entries, which the timeline draws as columns and the closing caption
+ * sums up. For example, S1 crashes in phase 1, and its client's retry leaves a hole:
+ *
+ *   slot events                            entries
+ *   S1 proposes a=x in 0                   unfinished: 0, a=x, by S1
+ *   S1 crashes                             status: S1 crashed
+ *   S2 proposes a=x in 1; S2, S3 decide    decided: 1, a=x, by S2, at S2 and S3
+ *   S2 proposes no-op in 0; S2, S3 decide  decided: 0, no-op, by S2, at S2 and S3
+ *   S1 restarts, and decides 0 and 1       status: S1 restarted; catch-up: S1 gets 0 and 1
+ *
+ * A proposal that simply succeeds needs no entry of its own. Only the end of the run is read, so
+ * the work does not grow with its length.
+ */
+
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { getMessageCategory } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
+import { NO_OP, type Value } from '#protocols/shared/value';
+import type { Address } from '#simulator/address';
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
+import type { TracedMessage } from '../../../history/runTrace';
+import type {
+  ClusterStanding,
+  DecisionEvent,
+  NetworkEvent,
+  ProposalEvent,
+  SlotEvent,
+  StatusEvent,
+} from '../../../history/slotTrace';
+import { countSlotEvents } from '../../../history/traceQueries';
+import type { RunSource } from '../recentEvents';
+import { findLagOf } from './catchUps';
+import { createLaneOrder } from './laneOrder';
+import { isInLongCatchUp, joinLongCatchUps } from './longCatchUps';
+
+export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
+
+export type HistoryEntry =
+  DecidedEntry | CatchUpEntry | UnfinishedEntry | RefusedEntry | StatusEntry;
+
+/** The first decision of a value in a slot, with those that followed it in the ordinary way. */
+export interface DecidedEntry {
+  readonly kind: 'decided';
+  readonly slot: number;
+  readonly value: Value;
+  readonly proposer: Address;
+  /** The proposal that led to the decision. Undefined if it is older than the history. */
+  readonly proposal: ProposalEvent | undefined;
+  readonly decisions: DecisionEvent[];
+}
+
+/** Decisions that were learned late. Servers that learn the same slot one after the other share an entry. */
+export interface CatchUpEntry {
+  readonly kind: 'catchUp';
+  readonly decisions: DecisionEvent[];
+  /** The value that the server has proposed in vain in each of these slots, which is how it learned them. */
+  lostValue: Value | undefined;
+}
+
+/** A proposal that was overtaken by a fault or another decision, or that is still running. */
+export interface UnfinishedEntry {
+  readonly kind: 'unfinished';
+  readonly proposal: ProposalEvent;
+  /** The event of the fault or decision that overtook the proposal. Infinite while it is running. */
+  readonly overtakenAt: number;
+  /** The event up to which the entry shows the proposal's progress. */
+  lastEvent: number;
+  /** Whether the proposer has finished the proposal after all. The entry of that decision tells the rest. */
+  hasSucceeded?: boolean;
+}
+
+/** A proposal that got no round: its server ignored it, or a PMMC leader took up another replica's. */
+export interface RefusedEntry {
+  readonly kind: 'refused';
+  readonly reason: 'ignored' | 'lost';
+  readonly server: Address;
+  readonly slot: number;
+  readonly value: Value;
+  readonly eventIndex: number;
+  /** The event from which the refusal is known. For a lost proposal, that is its slot's decision. */
+  readonly refusedAt: number;
+}
+
+export interface StatusEntry {
+  readonly kind: 'status';
+  readonly event: StatusEvent | NetworkEvent;
+}
+
+export interface SlotHistory {
+  readonly entries: readonly HistoryEntry[];
+  /** How the cluster stood before the first entry. */
+  readonly start: ClusterStanding;
+  readonly changes: readonly StandingChange[];
+}
+
+/** A change in the servers' status or progress. Its `position` is the index of its entry, or lies halfway between two if it has none. */
+export interface StandingChange {
+  readonly position: number;
+  readonly after: ClusterStanding;
+}
+
+export interface HistoryOptions {
+  /** The least number of entries to list, if the run has them. */
+  readonly minEntries: number;
+  /** Whether an event is left out of the history, because it is drawn in another way. */
+  isLeftOut?(event: SlotEvent): boolean;
+}
+
+/** The most events that are read for each entry, which bounds the work for a long catch-up. */
+const MAX_EVENTS_PER_ENTRY = 30;
+
+const indexReplicaProposals = createAppendOnlyIndex(({ message }: TracedMessage) =>
+  message.kind === 'propose' ? message.slot : null,
+);
+
+export function getSlotHistory(source: HistorySource, options: HistoryOptions): SlotHistory {
+  const all = source.trace.slotEvents;
+  const end = countSlotEvents(all, source.eventIndex);
+  const first = findFirstEvent(all, end, options.minEntries);
+  const events = all.slice(first, end).filter((event) => !options.isLeftOut?.(event));
+  const builder = createHistoryBuilder(source);
+  const changes = events.map((event) => ({ position: builder.add(event), after: event.after }));
+  const start = (all[first - 1] as SlotEvent).after;
+  return joinLongCatchUps({ entries: builder.finish(), start, changes }, source.trace);
+}
+
+const opensEntry = ({ isFirst, isConflict }: DecisionEvent): boolean => isFirst || isConflict;
+
+function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: number): number {
+  const earliest = Math.max(1, end - minEntries * MAX_EVENTS_PER_ENTRY);
+  let first = end;
+  let entries = 0;
+  while (first > earliest && entries <= minEntries) {
+    first--;
+    const event = events[first] as SlotEvent;
+    const isNewValue = event.kind === 'decision' && opensEntry(event);
+    const isStatus = !['decision', 'proposal', 'quiet'].includes(event.kind);
+    if (isNewValue || isStatus) entries++;
+  }
+  // The events of one step share their standing, so the history must not begin among them.
+  while (first > 1 && first < end && events[first - 1]?.after === events[first]?.after) first--;
+  return first;
+}
+
+function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
+  const entries: HistoryEntry[] = [];
+  const proposals: ProposalEvent[] = [];
+  /** The proposals that have neither succeeded nor been given an entry. */
+  let running: ProposalEvent[] = [];
+  /** The entries of overtaken proposals whose messages in flight still count towards them. */
+  let settling: UnfinishedEntry[] = [];
+  const lanes = createLaneOrder();
+
+  const push = (entry: HistoryEntry): number => entries.push(entry) - 1;
+
+  function overtake(overtakenAt: number, isOvertaken: (proposal: ProposalEvent) => boolean): void {
+    for (const proposal of running.filter(isOvertaken)) {
+      const entry: UnfinishedEntry = {
+        kind: 'unfinished',
+        proposal,
+        overtakenAt,
+        lastEvent: eventIndex,
+      };
+      push(entry);
+      settling.push(entry);
+    }
+    running = running.filter((proposal) => !isOvertaken(proposal));
+  }
+
+  function settle(lastEvent: number): void {
+    for (const entry of settling) entry.lastEvent = lastEvent;
+    settling = [];
+  }
+
+  function addFirstDecision(decision: DecisionEvent): number {
+    const { slot, value } = decision;
+    const proposer = findProposer(decision);
+    const isWinner = (one: ProposalEvent): boolean => one.slot === slot && one.server === proposer;
+    // Servers that fill the same hole, or carry the same request, are no rivals.
+    running = running.filter(
+      (one) => !isWinner(one) && !(one.slot === slot && one.value === value),
+    );
+    overtake(decision.eventIndex, (one) => one.slot <= slot);
+    for (const entry of settling) entry.hasSucceeded = isWinner(entry.proposal);
+    settle(decision.eventIndex - 1);
+    if (decision.isFirst) entries.push(...listLostProposals(decision));
+    const proposal = proposals.findLast(isWinner);
+    return push({ kind: 'decided', slot, value, proposer, proposal, decisions: [decision] });
+  }
+
+  /** One entry for each other value that replicas have proposed in the slot, and no leader has. */
+  function listLostProposals({
+    slot,
+    value,
+    eventIndex: decidedAt,
+  }: DecisionEvent): RefusedEntry[] {
+    const sent = getItemsAt(trace.messages, indexReplicaProposals(trace.messages).get(slot));
+    const drawn = new Set([
+      value,
+      ...proposals.flatMap((one) => (one.slot === slot ? one.value : [])),
+    ]);
+    return sent.flatMap(({ message, from: server, sentEventIndex: eventIndex }) => {
+      const own = describeMessage(message).values[0]?.value ?? value;
+      if (eventIndex > decidedAt || drawn.has(own)) return [];
+      drawn.add(own);
+      return {
+        kind: 'refused',
+        reason: 'lost',
+        server,
+        slot,
+        value: own,
+        eventIndex,
+        refusedAt: decidedAt,
+      };
+    });
+  }
+
+  /** The server whose ballot led to a decision. It may not be the first to decide, which in PMMC is a replica that a leader has told. */
+  function findProposer({ server, slot, value, causeId }: DecisionEvent): Address {
+    const cause = causeId === null ? undefined : trace.messages[causeId - 1];
+    const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
+    // With a bug, a server may decide a value that was never chosen.
+    const wasChosen = chosen.some((one) => one.value === value);
+    const proposers = (wasChosen ? chosen : asked)
+      .filter((one) => one.value === value)
+      .map(({ ballot }) => ballot.server);
+    const wasTold = cause !== undefined && getMessageCategory(cause.message) === 'decided';
+    if (wasTold) return cause.from;
+    // A bug may let servers share ballots, which then do not tell who proposed.
+    const hasCountedVotes =
+      cause !== undefined &&
+      getMessageCategory(cause.message) === 'accepted' &&
+      proposals.some((one) => one.slot === slot && one.server === server);
+    if (hasCountedVotes) return server;
+    return proposers.includes(server) ? server : (proposers[0] ?? server);
+  }
+
+  function addLaterDecision(decision: DecisionEvent): number {
+    const { server, slot, value } = decision;
+    const position = entries.findLastIndex(
+      (one) => one.kind === 'decided' && one.slot === slot && one.value === value,
+    );
+    const entry = entries[position];
+    if (entry?.kind === 'decided') {
+      const isRepeated = entry.decisions.some((one) => one.server === server);
+      if (lanes.allows(server, position) && !isRepeated) {
+        entry.decisions.push(decision);
+        return position;
+      }
+    }
+    const own = proposals.findLast((one) => one.slot === slot && one.server === server);
+    const hasLost = own?.isRedundant && own.value !== value && own.value !== NO_OP;
+    const lostValue = hasLost ? own.value : undefined;
+    const at = findCatchUpToJoin(decision, lostValue);
+    const catchUp = entries[at];
+    if (catchUp?.kind !== 'catchUp')
+      return push({ kind: 'catchUp', decisions: [decision], lostValue });
+    catchUp.decisions.push(decision);
+    if (catchUp.lostValue !== lostValue) catchUp.lostValue = undefined;
+    return at;
+  }
+
+  /**
+   * The index of the catch-up entry, among those at the end of the list, that a decision can join:
+   * its server's own, or else one that has its slot. Returns -1 if none fits.
+   */
+  function findCatchUpToJoin(decision: DecisionEvent, lostValue: Value | undefined): number {
+    const first = entries.findLastIndex(({ kind }) => kind !== 'catchUp') + 1;
+    const latest = entries.slice(first) as CatchUpEntry[];
+    const isOwn = ({ server }: DecisionEvent): boolean => server === decision.server;
+    const own = latest.findLast(({ decisions }) => decisions.some(isOwn));
+    const entry =
+      own ??
+      latest.findLast(({ decisions }) => decisions.some(({ slot }) => slot === decision.slot));
+    const fits =
+      entry !== undefined && (entry.decisions.every(isOwn) || mayShare(entry, decision, lostValue));
+    return fits ? first + latest.indexOf(entry) : -1;
+  }
+
+  /** Whether another server's decision may join a catch-up entry, whose one heading must describe them all. */
+  function mayShare(
+    entry: CatchUpEntry,
+    decision: DecisionEvent,
+    lostValue: Value | undefined,
+  ): boolean {
+    const first = entry.decisions[0] as DecisionEvent;
+    const hasLostProposal = entry.lostValue !== undefined || lostValue !== undefined;
+    const isLong = [decision, ...entry.decisions].some((one) => isInLongCatchUp(trace, one));
+    if (hasLostProposal || isLong) return false;
+    const wasBehind = (one: DecisionEvent): boolean => findLagOf(trace, one) !== null;
+    const wasToldByFirst = trace.messages[(decision.causeId ?? 0) - 1]?.from === first.server;
+    return wasToldByFirst || wasBehind(decision) === wasBehind(first);
+  }
+
+  function addStatus(event: StatusEvent | NetworkEvent): number {
+    const { kind } = event;
+    if (kind === 'network' || kind === 'lead') overtake(event.eventIndex, () => true);
+    if (kind === 'crash' || kind === 'pause')
+      overtake(event.eventIndex, (one) => one.server === event.server);
+    const position = push({ kind: 'status', event });
+    lanes.addTurningPoint(position);
+    if (kind === 'restart' || kind === 'resume') settle(event.eventIndex - 1);
+    return position;
+  }
+
+  return {
+    /** Adds an event to the history. Returns the index of its entry, or a position between two if it has none. */
+    add(event: SlotEvent): number {
+      if (event.kind === 'decision') {
+        const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);
+        lanes.addMark(event.server, position);
+        return position;
+      }
+      if (event.kind === 'ignored') {
+        const { server, proposal, eventIndex } = event;
+        return push({
+          kind: 'refused',
+          reason: 'ignored',
+          server,
+          ...proposal,
+          eventIndex,
+          refusedAt: eventIndex,
+        });
+      }
+      if (event.kind === 'proposal') {
+        proposals.push(event);
+        const isRepeated = running.some(
+          ({ slot, server }) => slot === event.slot && server === event.server,
+        );
+        if (!event.isRedundant && !isRepeated) running.push(event);
+      } else if (event.kind !== 'quiet') return addStatus(event);
+      return entries.length - 0.5;
+    },
+    finish(): readonly HistoryEntry[] {
+      for (const proposal of running)
+        push({ kind: 'unfinished', proposal, overtakenAt: Infinity, lastEvent: eventIndex });
+      return entries;
+    },
+  };
+}

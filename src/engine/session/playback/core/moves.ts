@@ -1,0 +1,96 @@
+import type { Branch } from '../../../history/branch';
+import type { RequestedStop } from '../../../history/slides';
+import type { Stop } from '../../../narration/stops/stops';
+import type { Snapshot } from '../../../scenario/run';
+import { runInFrameChunks } from './chunkedWork';
+import { getRunLimitWarning } from './runLimits';
+import type { SessionCore } from './sessionCore';
+/**
+ * Moves the cursor to a stop, and shows its caption.
+ * @param stop null for the start of the run
+ * @param slide the slide that stays current during a what-if
+ */
+export function goToStop(core: SessionCore, stop: Stop | null, slide?: RequestedStop): void {
+  if (!core.beginMove()) return;
+  advanceTo(core.branch(), stop?.step.eventIndex ?? 0);
+  core.clock.set(core.branch().snapshot.world.now);
+  core.show(slide, stop ? (stop.milestone ?? 'outcome') : 'event');
+}
+
+/** Seeks to an event, and simulates up to it if the branch is shorter. */
+export function advanceTo(branch: Branch, eventIndex: number): void {
+  branch.seek(eventIndex);
+  while (branch.eventIndex < eventIndex) if (!branch.forward()) break;
+}
+
+export function describeIdleRun({ world }: Snapshot): string {
+  return world.delivery === 'manual'
+    ? 'From here on nothing happens by itself: deliver a message, or let a server’s timer fire.'
+    : 'Nothing is left to happen by itself.';
+}
+
+interface PlayTarget {
+  /** Progress label, such as "Going to the end". */
+  readonly label: string;
+  isReached(): boolean;
+  /**
+   * Called before the result is shown. `reason` says why the target could not be reached, or is
+   * null.
+   */
+  arrived(reason: string | null): void;
+  /** The requested lesson stop. */
+  readonly stop?: RequestedStop | undefined;
+  readonly onShown?: (() => void) | undefined;
+}
+
+/** Extends the branch, one chunk per frame, until the target is reached. */
+export function playUntilReached(
+  core: SessionCore,
+  { label, isReached, arrived, stop, onShown }: PlayTarget,
+): void {
+  const shown = core.branch();
+  let reason: string | null = null;
+  if (!core.beginMove()) return;
+  if (!isReached()) shown.seek(shown.length);
+  runInFrameChunks(core, {
+    label,
+    last: null,
+    event: () => shown.eventIndex,
+    step() {
+      if (isReached()) return true;
+      if (shown.forward())
+        reason = isReached() ? null : getRunLimitWarning(shown, core.isMemoryTight);
+      else reason = describeIdleRun(shown.snapshot);
+      return reason !== null;
+    },
+    onEnd(completed) {
+      if (core.branch() !== shown) return;
+      if (!completed) return publishCancelledMove(core);
+      arrived(reason);
+      core.publishMove(stop);
+      onShown?.();
+    },
+  });
+}
+
+/**
+ * A move learns a frame late that it was cancelled. If another move has been shown by then,
+ * publishing again would lose that move's slide or caption.
+ */
+function publishCancelledMove(core: SessionCore): void {
+  const isShown = core.store.getState().snapshot === core.branch().snapshot;
+  if (!isShown) core.publishMove();
+}
+
+export function playToEnd(core: SessionCore, drawn?: () => void, stop?: RequestedStop): void {
+  playUntilReached(core, {
+    label: 'Going to the end',
+    isReached() {
+      const { eventIndex, length, snapshot, isScriptOver } = core.branch();
+      return eventIndex === length && isScriptOver(eventIndex, snapshot);
+    },
+    arrived: (reason) => reason === null || core.showToast(reason),
+    stop,
+    onShown: drawn,
+  });
+}

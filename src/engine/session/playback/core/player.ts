@@ -1,0 +1,52 @@
+import type { StoreApi } from 'zustand/vanilla';
+import { createRoleStepper } from '#simulator/stepper';
+import {
+  DEFAULT_POLICY,
+  isClockRunning,
+  type PlaybackPolicy,
+  type PlayerEvent,
+  type PlayerState,
+  playerMachine,
+} from '../../state/playerMachine';
+import type { SessionState } from '../../state/state';
+
+/** The running player machine. Nothing else writes `player` or `playing` in the session's store. */
+export interface Player {
+  /**
+   * @param alongside further changes, which views must see together with the new state
+   * @returns the state after the event
+   */
+  send(event: PlayerEvent, alongside?: Partial<SessionState>): PlayerState;
+  getPolicy(): PlaybackPolicy;
+  setPolicy(policy: PlaybackPolicy): void;
+}
+
+const stepper = createRoleStepper<{ policy: PlaybackPolicy }, never, PlayerEvent>(playerMachine);
+
+export function createPlayer(store: StoreApi<SessionState>): Player {
+  let screenPolicy = DEFAULT_POLICY;
+
+  /** Keep sending plays alike on every screen. */
+  const getPolicy = (): PlaybackPolicy =>
+    store.getState().keepsSending ? DEFAULT_POLICY : screenPolicy;
+
+  function send(event: PlayerEvent, alongside?: Partial<SessionState>): PlayerState {
+    const before = store.getState().player;
+    const player = stepper.step({ value: before, context: { policy: getPolicy() } }, event).state
+      .value as PlayerState;
+    // Work that spans several frames belongs to the state that began it.
+    if (player !== before)
+      store.setState({ player, playing: isClockRunning(player), work: null, ...alongside });
+    else if (alongside) store.setState(alongside);
+    return player;
+  }
+
+  return {
+    send,
+    getPolicy,
+    setPolicy(next) {
+      screenPolicy = next;
+      send({ type: 'NEW_POLICY' });
+    },
+  };
+}

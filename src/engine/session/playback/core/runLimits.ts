@@ -1,0 +1,22 @@
+import type { Branch } from '../../../history/branch';
+import { MAX_RUN_EVENTS } from '../../../scenario/sharing/replay';
+
+/** Whether memory is nearly full; undefined if the browser does not report it. */
+export type MemoryCheck = () => boolean | undefined;
+
+const WARN_EVERY_EVENTS = 50_000;
+/** Without memory information, warn at this length, which may be too much for a small machine. */
+const FALLBACK_WARNING_EVENTS = 500_000;
+
+/** Warns before a run grows too long to be saved or to fit in memory. Otherwise null. */
+export function getRunLimitWarning(
+  { eventIndex, length }: Pick<Branch, 'eventIndex' | 'length'>,
+  isMemoryTight: MemoryCheck,
+): string | null {
+  if (eventIndex === 0 || eventIndex < length || eventIndex % WARN_EVERY_EVENTS !== 0) return null;
+  if (eventIndex % MAX_RUN_EVENTS === 0)
+    return `Stopped at event ${eventIndex}. A reload restores a run only up to event ${MAX_RUN_EVENTS}, so later events are not kept.`;
+  return (isMemoryTight() ?? eventIndex === FALLBACK_WARNING_EVENTS)
+    ? `Stopped at event ${eventIndex}: this page may soon run out of memory. Save the run with Share… before you continue.`
+    : null;
+}

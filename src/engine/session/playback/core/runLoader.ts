@@ -1,0 +1,105 @@
+import type { Branch } from '../../../history/branch';
+import type { EarlierRun } from '../../../history/branchManager';
+import type { Scenario } from '../../../scenario/format/types';
+import { type ReplayEnd, type RunPath, replayRunPath } from '../../../scenario/sharing/replay';
+import type { SelectionTarget } from '../../../snapshot/selectionTarget';
+import { runInFrameChunks } from './chunkedWork';
+import type { SessionCore } from './sessionCore';
+
+type StoredRun = Parameters<RunLoader['openRunPath']>;
+
+/** Opens stored runs by replaying them, and keeps hold of the whole run until that is complete. */
+export interface RunLoader {
+  /**
+   * Opens a scenario and replays a run in chunks, so that the page stays responsive.
+   * Something else may be opened meanwhile, so a caller must check that the run is still the open
+   * one before it goes on.
+   * @param earlierRuns the run's saved undo history
+   * @returns why the replay ended early; null if it completed or the run was replaced
+   */
+  openRunPath(
+    scenario: Scenario,
+    id: string | null,
+    path: RunPath,
+    eventIndex: number,
+    selection: SelectionTarget | null,
+    earlierRuns?: readonly EarlierRun[],
+  ): Promise<string | null>;
+  /** The run is only the beginning of a stored one, so it must not be saved in that one's place. */
+  isPartlyLoaded(): boolean;
+  /** @returns a function that reopens the current run, with its branches and undo history */
+  keepRun(): () => void;
+  /** The current branch. During a replay, that includes the events still to come. */
+  getPath(): RunPath;
+  getCursor(): number;
+}
+
+interface UnfinishedRun {
+  readonly path: RunPath;
+  readonly eventIndex: number;
+  reopen(): void;
+}
+
+export function createRunLoader(core: SessionCore): RunLoader {
+  const { store, player } = core;
+  const unfinished = new WeakMap<Branch, UnfinishedRun>();
+
+  /** A user who acts on the part that was replayed makes it a run of their own. */
+  const isPartlyLoaded = (): boolean =>
+    unfinished.has(core.branch()) && store.getState().undoable === 0;
+
+  const getLoadingRun = (): UnfinishedRun | undefined =>
+    store.getState().player === 'loading' ? unfinished.get(core.branch()) : undefined;
+
+  function open(...stored: StoredRun): Promise<string | null> {
+    const [scenario, id, path, eventIndex, selection, earlierRuns] = stored;
+    core.pause();
+    core.begin(scenario, id);
+    const branch = core.branch();
+    unfinished.set(branch, { path, eventIndex, reopen: () => void open(...stored) });
+    player.send({ type: 'LOAD' });
+    const replay = replayRunPath(branch.run, path, (_, event) => {
+      branch.apply(event);
+      return branch.snapshot;
+    });
+    let ending: ReplayEnd | null = null;
+
+    /** Returns why the replay ended early, or null. */
+    function show(): string | null {
+      const problem = ending
+        ? ending.stopped
+        : `you stopped it at event ${branch.eventIndex} of ${path.length}`;
+      if (problem === null) unfinished.delete(branch);
+      if (ending) branch.seek(eventIndex);
+      core.branchManager.begin(problem === null ? earlierRuns : []);
+      player.send({ type: 'ARRIVE' }, { selection });
+      core.publishMove();
+      return problem;
+    }
+
+    return new Promise((resolve) => {
+      runInFrameChunks(core, {
+        label: 'Replaying the actions',
+        last: path.length,
+        event: () => branch.eventIndex,
+        step() {
+          const { done, value } = replay.next();
+          if (done) ending = value;
+          return done === true;
+        },
+        onEnd: () => resolve(core.branch() === branch ? show() : null),
+      });
+    });
+  }
+
+  return {
+    openRunPath: open,
+    isPartlyLoaded,
+    keepRun() {
+      const whole = unfinished.get(core.branch());
+      return whole && isPartlyLoaded() ? whole.reopen : core.keepRun();
+    },
+    getPath: () => getLoadingRun()?.path ?? core.branch().runPath(),
+    getCursor: () => getLoadingRun()?.eventIndex ?? store.getState().eventIndex,
+  };
+}

@@ -1,0 +1,368 @@
+import { createStore } from 'zustand/vanilla';
+import { VIOLATION_TITLES } from '#protocols/api/properties/property';
+import { type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phrase';
+import { capitalize } from '#protocols/shared/protocolLabels';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { type Branch, createBranch } from '../../../history/branch';
+import { createBranchManager } from '../../../history/branchManager';
+import {
+  getLessonPosition,
+  type LessonPosition,
+  type RequestedStop,
+} from '../../../history/slides';
+import { choosePicture } from '../../../narration/facts/focus/choosePicture';
+import { getShownSlot } from '../../../narration/facts/focus/shownSlot';
+import { assignValueStyles } from '../../../narration/facts/valueBadges';
+import { describeScriptRemark } from '../../../narration/sentences/describeScriptRemark';
+import { getEventSummary } from '../../../narration/sentences/eventSummary';
+import { type EventNarration, narrateSummary } from '../../../narration/sentences/narrator';
+import { summarizeViolationWithSlot } from '../../../narration/sentences/violationSummaries';
+import { getMainViolation } from '../../../safety/mainViolation';
+import type { Scenario } from '../../../scenario/format';
+import { createRun, type Snapshot } from '../../../scenario/run';
+import { endsWithAction, getDefaultSteppingMode } from '../../../scenario/runKinds';
+import type { SelectionTarget } from '../../../snapshot/selectionTarget';
+import { getPropertyStatement } from '../../../snapshot/violations';
+import { type EdgeChoices, NO_EDGE_CHOICES } from '../../state/edgeChoices';
+import { FOLLOWING, getRemainingLookBack } from '../../state/lookBack';
+import { DEFAULT_PREFERENCES, type PreferenceStorage } from '../../state/preferences';
+import { DEFAULT_REQUEST_OPTIONS } from '../../state/requestOptions';
+import type { CaptionTopic, Problem, SessionState } from '../../state/state';
+import { endsVisit } from '../../state/visit';
+import { createVirtualClock, type FrameScheduler } from './clock';
+import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchController';
+import { createPlayer } from './player';
+import type { MemoryCheck } from './runLimits';
+
+export interface SessionOptions {
+  readonly frames: FrameScheduler;
+  readonly storage: PreferenceStorage;
+  prefersReducedMotion?(): boolean;
+  /** For a screen that words some captions itself, so that playback can leave time to read them. */
+  getCaption?(state: SessionState): string;
+  readonly isMemoryTight?: MemoryCheck;
+}
+
+const DEFAULT_SPEED = 0.1;
+
+/** The current branch and the store updates that all of a session's actions share. */
+export type SessionCore = ReturnType<typeof createSessionCore>;
+
+/** @param getCitedSlot gives the slot that a state's caption is about */
+export function createSessionCore(
+  scenario: Scenario,
+  id: string | null,
+  options: SessionOptions,
+  getCitedSlot: (state: SessionState) => number | null,
+) {
+  const clock = createVirtualClock();
+  let branch = createBranch(createRun(scenario, { lenient: true }));
+  const branchManager = createBranchManager(() => branch);
+  const preferences = { ...DEFAULT_PREFERENCES, ...options.storage.load() };
+  const replaceListeners: (() => void)[] = [];
+  let toasts = 0;
+  /** The toast's phrase, kept so that it can be rendered in another vocabulary. */
+  let toastPhrase: PhraseOrString = '';
+
+  const store = createStore<SessionState>(() => ({
+    scenarioId: id,
+    scenario,
+    ...getBranchState(branch),
+    getCurrentSlot: () => getShownSlot(null, branch),
+    narration: null,
+    captionTopic: 'event',
+    lesson: getLessonPosition(branch, getDefaultSteppingMode(scenario)),
+    ...branchManager.getState(preferences.words),
+    hasReplacedRun: false,
+    player: 'ready',
+    playing: false,
+    keepsSending: false,
+    edgeChoices: NO_EDGE_CHOICES,
+    isPlayedByHand: false,
+    requestOptions: DEFAULT_REQUEST_OPTIONS,
+    work: null,
+    breakpoints: [],
+    search: EMPTY_EVENT_SEARCH,
+    speed: speedOf(scenario),
+    selection: null,
+    pickedRole: null,
+    hover: null,
+    picture: null,
+    lookBack: FOLLOWING,
+    visitOrigin: null,
+    unfolded: null,
+    toast: null,
+    problem: null,
+    form: null,
+    preferences,
+  }));
+
+  const player = createPlayer(store);
+
+  const searcher = createEventSearchController({
+    frames: options.frames,
+    branch: () => branch,
+    vocabulary: () => getVocabulary(),
+    onChange: (change) => store.setState(({ search }) => ({ search: { ...search, ...change } })),
+  });
+
+  const getVocabulary = () => store.getState().preferences.words;
+
+  function narrationAt(eventIndex: number): EventNarration | undefined {
+    const summary = getEventSummary(branch, eventIndex);
+    return summary && narrateSummary(summary, getVocabulary());
+  }
+
+  /** After a vocabulary change, rerenders all texts and reruns the search. */
+  function reword(): void {
+    const { toast, problem, search } = store.getState();
+    const { broken } = problem ?? {};
+    store.setState({
+      narration: narrationAt(branch.eventIndex) ?? null,
+      ...branchManager.getState(getVocabulary()),
+      ...(toast && { toast: { ...toast, text: renderPhrase(toastPhrase, getVocabulary()) } }),
+      ...(broken && { problem: getViolationProblem(branch.snapshot, broken.at, getVocabulary()) }),
+    });
+    if (search.matches) searcher.ask(search.text);
+  }
+
+  function showToast(message: PhraseOrString, canUndo = false): void {
+    toastPhrase = message;
+    store.setState({
+      toast: { id: ++toasts, text: renderPhrase(message, getVocabulary()), undo: canUndo },
+    });
+  }
+
+  function report(problem: Problem | null): void {
+    store.setState({ problem });
+  }
+
+  /**
+   * Finding the slot explains the whole run, and most states of a fast playback are never drawn. So
+   * it is found when it is first read, for the cursor as it is now.
+   */
+  function deferCurrentSlot(
+    selection: SelectionTarget | null,
+    topic = store.getState().captionTopic,
+  ): () => number {
+    const { playing, picture, lookBack, keepsSending } = store.getState();
+    const published: Branch = { ...branch };
+    const snapshotId = branch.idAt(branch.eventIndex);
+    let slot = lookBack.round?.slot;
+
+    function findSlot(): number {
+      // After a change of branch, the events that led to the published snapshot cannot be read.
+      const isOnBranch = published.idAt(published.eventIndex) === snapshotId;
+      const position = isOnBranch ? published : branch;
+      // Events that are played at full speed pass too quickly for the slot to follow each.
+      const isAtFullSpeed = topic === 'event' && playing;
+      const staysOnMessages = isAtFullSpeed || keepsSending;
+      const shown = picture ?? (staysOnMessages ? 'messages' : choosePicture(position).picture);
+      const state = isOnBranch
+        ? { ...store.getState(), ...getBranchState(position), captionTopic: topic }
+        : store.getState();
+      return getShownSlot(
+        selection,
+        position,
+        () => (isAtFullSpeed ? null : getCitedSlot(state)),
+        shown,
+      );
+    }
+
+    return () => {
+      slot ??= findSlot();
+      return slot;
+    };
+  }
+
+  /** Changes what the timeline shows, and with it the current slot. */
+  function changeView(change: Partial<Pick<SessionState, 'picture' | 'lookBack'>>): void {
+    store.setState(change);
+    store.setState({ getCurrentSlot: deferCurrentSlot(store.getState().selection) });
+  }
+
+  function chooseEdge(change: Partial<EdgeChoices>): void {
+    store.setState(({ edgeChoices }) => ({ edgeChoices: { ...edgeChoices, ...change } }));
+  }
+
+  store.subscribe((now, before) => {
+    if (now.playing && now.isPlayedByHand) store.setState({ isPlayedByHand: false });
+    const lookBack = getRemainingLookBack(now, before);
+    if (lookBack !== now.lookBack) changeView({ lookBack });
+    if (endsVisit(now, before)) store.setState({ visitOrigin: null });
+  });
+
+  /** Ends playback, and lets the caption say what came of the run. */
+  function rest(type: 'REST' | 'FINISH'): void {
+    const getCurrentSlot = deferCurrentSlot(store.getState().selection, 'outcome');
+    player.send({ type }, { captionTopic: 'outcome', getCurrentSlot });
+  }
+
+  /** Publishes the snapshot at the cursor. `stop` is the requested lesson stop. */
+  function show(stop?: RequestedStop, captionTopic: CaptionTopic = 'event'): void {
+    const { selection, snapshot, lesson, problem } = store.getState();
+    const { remark } = branch.snapshot.cue;
+    branchManager.noteMove();
+    assignValueStyles(branch.run, branch.trace.requests);
+    // Once the user has acted, a lesson or an experiment is over, and another script's captions are not shown.
+    const isHidden =
+      branch.departures.length > 0 &&
+      (endsWithAction(branch.run.scenario) ||
+        (lesson.stepping === 'events' &&
+          branch.run.scenario.script[remark?.step ?? -1]?.verb === 'say'));
+    if (remark && remark !== snapshot.cue.remark && !isHidden)
+      showToast(describeScriptRemark(branch.run.scenario, remark));
+    store.setState({
+      // A violation notice is dismissed when the cursor leaves its event.
+      ...(problem?.broken && problem.broken.at !== branch.eventIndex ? { problem: null } : {}),
+      ...(selection === null && { pickedRole: null }),
+      ...getBranchState(branch),
+      getCurrentSlot: deferCurrentSlot(selection, captionTopic),
+      narration: narrationAt(branch.eventIndex) ?? null,
+      captionTopic,
+      lesson: reuseIfEqual(lesson, getLessonPosition(branch, lesson.stepping, stop)),
+      ...branchManager.getState(getVocabulary()),
+    });
+    searcher.goOn();
+  }
+
+  /** Updates the clock and the store after the cursor has moved. */
+  function publishMove(stop?: RequestedStop): void {
+    clock.set(branch.snapshot.world.now);
+    show(stop);
+  }
+
+  function pause(): void {
+    player.send({ type: 'PAUSE' });
+  }
+
+  /** Must be called before the cursor is moved by hand. False during a replay, which must not be disturbed. */
+  function beginMove(): boolean {
+    return player.send({ type: 'MOVE' }) !== 'loading';
+  }
+
+  /** A cursor move by the user: pauses, moves and publishes. */
+  function moveCursor(move: () => void, stop?: RequestedStop): void {
+    if (!beginMove()) return;
+    move();
+    publishMove(stop);
+  }
+
+  /** Pauses and reports the violation caused by the event at the cursor. */
+  function violated(): void {
+    pause();
+    const problem = getViolationProblem(branch.snapshot, branch.eventIndex, getVocabulary());
+    if (problem) report(problem);
+  }
+
+  /** @returns a function that reopens the current run, with its branches and undo history */
+  function keepRun(): () => void {
+    const [kept, restoreBranches] = [branch, branchManager.save()];
+    const { scenario, scenarioId, speed, breakpoints, lesson, edgeChoices } = store.getState();
+    return () => {
+      pause();
+      branch = kept;
+      restoreBranches();
+      showNewRun(scenario, scenarioId);
+      store.setState({ speed, breakpoints, lesson, edgeChoices });
+      show();
+    };
+  }
+
+  /** Replaces the run. */
+  function begin(next: Scenario, nextId: string | null): void {
+    for (const listener of replaceListeners) listener();
+    branch = createBranch(createRun(next, { lenient: true }));
+    branchManager.begin();
+    showNewRun(next, nextId);
+  }
+
+  function showNewRun(next: Scenario, nextId: string | null): void {
+    clock.set(0);
+    const stepping = getDefaultSteppingMode(next);
+    const { breakpoints, scenarioId, lesson } = store.getState();
+    player.send(
+      { type: 'OPEN', isLesson: stepping === 'beats' },
+      {
+        scenario: next,
+        scenarioId: nextId,
+        speed: speedOf(next),
+        lesson: { ...lesson, stepping },
+        work: null,
+        keepsSending: false,
+        edgeChoices: NO_EDGE_CHOICES,
+        // Breakpoints are kept when the same scenario is reopened.
+        breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
+        selection: null,
+        hover: null,
+        picture: null,
+        lookBack: FOLLOWING,
+        form: null,
+        problem: null,
+        toast: null,
+      },
+    );
+    publishMove();
+  }
+
+  return {
+    store,
+    clock,
+    branchManager,
+    searcher,
+    frames: options.frames,
+    storage: options.storage,
+    isMemoryTight: options.isMemoryTight ?? (() => undefined),
+    branch: () => branch,
+    show,
+    rest,
+    deferCurrentSlot,
+    changeView,
+    chooseEdge,
+    publishMove,
+    moveCursor,
+    pause,
+    beginMove,
+    player,
+    begin,
+    keepRun,
+    onReplace: (listener: () => void): void => void replaceListeners.push(listener),
+    narrationAt,
+    reword,
+    showToast,
+    report,
+    violated,
+  };
+}
+
+const speedOf = ({ playback }: Scenario) => playback?.speed ?? DEFAULT_SPEED;
+
+/** Keeps the old object if nothing changed, so that lesson views do not rerender. */
+function reuseIfEqual(before: LessonPosition, now: LessonPosition): LessonPosition {
+  const keys = Object.keys(now) as (keyof LessonPosition)[];
+  return keys.every((key) => before[key] === now[key]) ? before : now;
+}
+
+function getBranchState({ snapshot, eventIndex, length, trace }: Branch) {
+  return { snapshot, eventIndex, length, trace };
+}
+
+/** Describes the event's main violation, with the property's statement and id for reference. */
+function getViolationProblem(
+  { violations, protocol }: Snapshot,
+  at: number,
+  vocabulary: VocabularyName,
+): Problem | null {
+  const all = violations.filter(({ step }) => step === at);
+  const main = getMainViolation(all);
+  if (!main) return null;
+  const { property, kind } = main;
+  const others = all.filter((other) => other !== main).map((other) => other.property);
+  const more = others.length > 0 ? ` Also broken: ${others.join(', ')}.` : '';
+  const reason = phrase`${summarizeViolationWithSlot(main, protocol)}. What must hold: “${getPropertyStatement(property)}” (${property}).${more}`;
+  return {
+    title: VIOLATION_TITLES[kind],
+    reason: capitalize(renderPhrase(reason, vocabulary)),
+    broken: { property, kind, at },
+  };
+}

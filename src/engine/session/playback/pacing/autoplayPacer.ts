@@ -1,0 +1,64 @@
+import type { Micros } from '#simulator/time';
+import type { Branch } from '../../../history/branch';
+import type { CaptionTopic, SessionState } from '../../state/state';
+import { type BusyPacer, createBusyPacer } from './busyPacer';
+import { createLegPlayer } from './legPlayer';
+import type { Pacer } from './pacer';
+import { createRunPacer } from './runPacer';
+
+/** Slows down a message under the pointer, so that it can be clicked. */
+const HOVER_SPEED_FACTOR = 0.15;
+/** Slows down all messages while the pointer moves among them, and for this long afterwards. */
+const AIMING = { speedFactor: 0.3, ms: 500 };
+
+/** Owns the pace of autoplay. It chooses whose stops are played, and slows down for the pointer. */
+export interface AutoplayPacer extends Omit<BusyPacer, 'getTarget'> {
+  noteAiming(): void;
+  /** The virtual time to advance to after `elapsedMs` of real time; null to stand still. */
+  getTarget(now: Micros, elapsedMs: number): Micros | null;
+}
+
+export function createAutoplayPacer(
+  getBranch: () => Branch,
+  getState: () => SessionState,
+  pacesStops: () => boolean,
+  getCaption: (topic?: CaptionTopic) => string,
+): AutoplayPacer {
+  const legs = createLegPlayer(getBranch, getCaption);
+  const ordinary = createRunPacer(getBranch, getState, legs, pacesStops, getCaption);
+  const busy = createBusyPacer(getBranch, getState, legs);
+  const getPacer = (): Pacer => (getState().keepsSending ? busy : ordinary);
+  let aimingMs = 0;
+
+  function isPointedAt(): boolean {
+    const { hover } = getState();
+    const { wires } = getBranch().snapshot.world;
+    return hover?.kind === 'message' && wires.some(({ id }) => id === hover.id);
+  }
+
+  return {
+    reset(goesOn) {
+      aimingMs = 0;
+      getPacer().reset(goesOn);
+    },
+    noteAiming() {
+      aimingMs = AIMING.ms;
+    },
+    getTarget(now, elapsedMs) {
+      const isPointing = isPointedAt();
+      const factor =
+        (aimingMs > 0 ? AIMING.speedFactor : 1) * (isPointing ? HOVER_SPEED_FACTOR : 1);
+      aimingMs -= elapsedMs;
+      const frame = { readingMs: elapsedMs, travelMs: elapsedMs * factor, isPointing };
+      return getPacer().getTarget(now, frame);
+    },
+    noteEvent: () => getPacer().noteEvent(),
+    getTopic: () => getPacer().getTopic(),
+    isOver: () => getPacer().isOver(),
+    isIdle: () => getPacer().isIdle(),
+    admitsRequests: busy.admitsRequests,
+    noteRequests: busy.noteRequests,
+    goToNextStop: busy.goToNextStop,
+    goToPreviousStop: busy.goToPreviousStop,
+  };
+}

@@ -1,0 +1,44 @@
+/*
+ * A user who presses Put five times does not want five rounds explained phase by phase. So in a free
+ * run, Play passes a routine request that has another queued behind it as one stop, at the pace of
+ * Keep sending. Next phase keeps all stops.
+ */
+
+import type { Branch, BranchStep } from '../../../history/branch';
+import { findLastAction } from '../../../narration/facts/busyRunQueries';
+import { getRequestedAt } from '../../../narration/facts/openRound';
+import { listCatchUps } from '../../../narration/facts/slots/catchUps';
+import { findLateNews } from '../../../narration/stops/busyNews';
+import { toActionStop } from '../../../narration/stops/busyStops';
+import type { Milestone } from '../../../narration/stops/milestones';
+import { findClusterObstacle } from '../../../snapshot/obstacles';
+import { countQueuedCalls, getQueueLength } from '../../../snapshot/queuedCalls';
+
+/** Whether Play passes a milestone of the request at the cursor without a caption of its own. */
+export function isPassedInBacklog(milestone: Milestone, branch: Branch): boolean {
+  const { parts } = milestone;
+  if (!parts.every(({ step }) => hasBacklog(step))) return false;
+  const { eventIndex, snapshot, trace } = branch;
+  const isFreeRun = branch.isScriptOver(eventIndex, snapshot);
+  const hasMetFault = findLastAction(branch) > getRequestedAt(trace, eventIndex);
+  if (!isFreeRun || hasMetFault || findClusterObstacle(snapshot)) return false;
+  const action = toActionStop(milestone);
+  if (action) return action.kind === 'request';
+  const catchUps = listCatchUps(branch);
+  return parts.every((part) => findLateNews(part, catchUps) === null);
+}
+
+/** Whether a client gets its answer or sends a new request there, so that another round begins. */
+export const turnsToNextRequest = ({ parts }: Milestone): boolean =>
+  parts.some(({ kind, step }) => kind === 'answered' || kind === 'action' || startsCall(step));
+
+const startsCall = ({ outcome }: BranchStep): boolean =>
+  outcome.explanations.some(({ rule }) => rule === 'clerk.call');
+
+/** A client's last request is told in full, even while another client still has a queue. */
+function hasBacklog({ after: { world }, outcome }: BranchStep): boolean {
+  const involved = world.clerks.filter(
+    ({ address, state }) => state?.context.operation || address === outcome.node,
+  );
+  return countQueuedCalls(world) > 0 && involved.every((clerk) => getQueueLength(clerk) > 0);
+}

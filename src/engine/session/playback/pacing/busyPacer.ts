@@ -1,0 +1,201 @@
+import type { Branch, BranchStep } from '../../../history/branch';
+import { findIdleClient } from '../../../history/visibleChanges';
+import { findLastAction } from '../../../narration/facts/busyRunQueries';
+import { getRequestedAt } from '../../../narration/facts/openRound';
+import { awaitsLongCatchUp } from '../../../narration/facts/slots/catchUps';
+import {
+  type BusyState,
+  type BusyStop,
+  findBusyStop,
+  isPhaseStop,
+  passStop,
+  ROUTINE_STATE,
+  toActionStop,
+} from '../../../narration/stops/busyStops';
+import { hasPart, resumeMilestones } from '../../../narration/stops/milestones';
+import { findPreviousBusyStop } from '../../../narration/stops/previousBusyStop';
+import { SANDBOX_SPEED } from '../../state/speed';
+import type { CaptionTopic, SessionState } from '../../state/state';
+import { advanceTo } from '../core/moves';
+import { ROUND_MS } from './leg';
+import type { LegPlayer, Way } from './legPlayer';
+import type { Pacer } from './pacer';
+
+/** Plays the stops of Keep sending (`busyStops.ts`), and says when its next requests may be sent. */
+export interface BusyPacer extends Pacer {
+  admitsRequests(): boolean;
+  /** Must be called after they have been sent, in place of `noteEvent`. */
+  noteRequests(): void;
+  /**
+   * Moves the cursor to the stop that playing would reach next, and returns its topic. Null if the run rests.
+   * @param sendRequests sends those that are due
+   */
+  goToNextStop(sendRequests: () => void): CaptionTopic | null;
+  /** Likewise backwards. Without an earlier stop, it goes to the start of the run. */
+  goToPreviousStop(): CaptionTopic;
+}
+
+/** With these, the row of a server that has missed many slots is full within five seconds of its restart. */
+const BEFORE_CATCH_UP_MS = 1500;
+const CATCH_UP_MS = 2400;
+/** The next request clears the picture, so even a familiar outcome stays for a look at it. */
+const MIN_OUTCOME_MS = 3000;
+
+export function createBusyPacer(
+  getBranch: () => Branch,
+  getState: () => SessionState,
+  legs: LegPlayer,
+): BusyPacer {
+  let state = ROUTINE_STATE;
+  /** It is simulated when first needed. */
+  let next: BusyStop | null = null;
+  /** Where playback last was, so that it can go on after a pause. */
+  let played: Pick<Branch, 'snapshot' | 'trace' | 'eventIndex'> | null = null;
+
+  function notePosition(): void {
+    const { snapshot, trace, eventIndex } = getBranch();
+    played = { snapshot, trace, eventIndex };
+  }
+
+  function getNext(): BusyStop {
+    const branch = getBranch();
+    next ??= findBusyStop(branch, state);
+    const isAtRest = next.kind === 'rest' && next.eventIndex === branch.eventIndex;
+    const isRecorded = branch.eventIndex < branch.length;
+    // Only heartbeats are left of a recorded run, and the next request comes after them.
+    if (isAtRest && isRecorded && !state.isRecovering && hasIdleClient())
+      next = { kind: 'request', eventIndex: branch.length };
+    return next;
+  }
+
+  const hasIdleClient = (): boolean => findIdleClient(getBranch().snapshot.world) !== undefined;
+  const isIdle = (): boolean =>
+    state.topic === 'outcome' &&
+    !hasIdleClient() &&
+    getNext().eventIndex === getBranch().eventIndex;
+  const admitsRequests = (): boolean =>
+    state.topic === 'routine' && !state.isRecovering && next === null;
+
+  function show(shown: BusyState): void {
+    // From one routine request to the next, only a new wording needs time.
+    const staysRoutine = shown.topic === 'routine' && state.topic === 'routine';
+    if (staysRoutine) legs.beginCaption(0);
+    else legs.beginCaption(shown.topic === 'outcome' ? MIN_OUTCOME_MS : undefined);
+    state = shown;
+    next = null;
+  }
+
+  const showRoutine = (): void => show({ ...state, topic: 'routine' });
+  const arrive = (stop: BusyStop): void => show(passStop(stop, state, getBranch().snapshot));
+
+  function findWay(): Way | null {
+    const branch = getBranch();
+    const end = getNext().eventIndex;
+    if (end === branch.eventIndex) return null;
+    const steps: BranchStep[] = [];
+    for (const step of branch.stepsAfter(branch.eventIndex)) {
+      steps.push(step);
+      if (step.eventIndex === end) break;
+    }
+    const { topic } = state;
+    if (typeof topic !== 'object' || !awaitsLongCatchUp(branch))
+      return { steps, maxTravelMs: ROUND_MS };
+    return hasPart(topic, 'catchUp')
+      ? { steps, maxTravelMs: CATCH_UP_MS, keepsCaption: true }
+      : { steps, maxTravelMs: BEFORE_CATCH_UP_MS };
+  }
+
+  /** Takes up a run in which the user has acted or moved. */
+  function resume(): void {
+    const branch = getBranch();
+    const { eventIndex, trace } = branch;
+    const { current, latest } = resumeMilestones(branch);
+    const action = current && toActionStop(current);
+    const hasOnlyActed = action !== null && eventIndex - 1 === played?.eventIndex;
+    if (hasOnlyActed && action.kind === 'request' && state.topic !== 'outcome') {
+      // The user's own request interrupts no recovery.
+      next = null;
+      return;
+    }
+    const isOutcomeRead = getState().captionTopic === 'outcome';
+    const isRecovering =
+      !isOutcomeRead && findLastAction(branch) > getRequestedAt(trace, eventIndex);
+    if (!hasOnlyActed) state = { ...state, isRecovering, told: [] };
+    if (isOutcomeRead) arrive({ kind: 'rest', news: [], eventIndex });
+    else if (action) arrive(action);
+    else show({ ...state, topic: isRecovering && latest ? latest : 'routine' });
+  }
+
+  function reset(): void {
+    const { snapshot, trace } = getBranch();
+    if (snapshot !== played?.snapshot || trace !== played.trace) resume();
+    legs.forgetWay();
+    notePosition();
+  }
+
+  /** A stop that the user has stepped to has been read. */
+  function endStep(): CaptionTopic {
+    legs.markAsRead();
+    notePosition();
+    return state.topic;
+  }
+
+  function goToNextStop(sendRequests: () => void): CaptionTopic | null {
+    reset();
+    if (isIdle()) return null;
+    const branch = getBranch();
+    const from = branch.eventIndex;
+    if (state.topic === 'outcome') showRoutine();
+    while (getState().keepsSending) {
+      if (admitsRequests()) sendRequests();
+      const stop = getNext();
+      advanceTo(branch, stop.eventIndex);
+      arrive(stop);
+      const isSameAnswer = stop.kind === 'answer' && branch.eventIndex === from;
+      if (isPhaseStop(stop, state) && !isSameAnswer) return endStep();
+    }
+    // The switch has reached its limit.
+    return endStep();
+  }
+
+  function goToPreviousStop(): CaptionTopic {
+    const previous = findPreviousBusyStop(getBranch(), getState().captionTopic === 'outcome');
+    getBranch().seek(previous?.eventIndex ?? 0);
+    show(previous?.state ?? ROUTINE_STATE);
+    return endStep();
+  }
+
+  return {
+    reset,
+    goToNextStop,
+    goToPreviousStop,
+    getTarget(now, { readingMs, travelMs }) {
+      const { speed } = getState();
+      // A raised speed shortens all stops alike.
+      const haste = Math.max(1, speed / SANDBOX_SPEED);
+      // An outcome is true only of its own moment. In a recorded run, the next action follows at that moment.
+      const { eventIndex, length } = getBranch();
+      const standsStill = state.topic === 'outcome' && (eventIndex === length || !legs.isRead());
+      const target = standsStill
+        ? null
+        : legs.travel(now, travelMs * haste, Math.min(speed, SANDBOX_SPEED), findWay);
+      legs.read(readingMs * haste);
+      if (legs.isRead()) {
+        if (target === undefined) arrive(getNext());
+        else if (standsStill && eventIndex === length && !isIdle()) showRoutine();
+      }
+      return target ?? null;
+    },
+    noteEvent() {
+      notePosition();
+      if (getBranch().eventIndex !== next?.eventIndex) return false;
+      if (legs.isRead()) arrive(next);
+      return true;
+    },
+    admitsRequests,
+    noteRequests: notePosition,
+    getTopic: () => state.topic,
+    isOver: isIdle,
+    isIdle,
+  };
+}

@@ -1,0 +1,101 @@
+/*
+ * The one rule that paces a request, an experiment, Keep sending, a presented run and Home's film.
+ * The way from a stop to the next takes a second for each drawn hop, or its caption's reading time
+ * if that is longer. The extra time goes to the messages, so that they travel throughout,
+ * and not to the waits.
+ */
+
+import { cumsum, sum } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import type { ClusterWorld } from '#protocols/api/world';
+import { getMessageCategory } from '#protocols/registry/messages';
+import { isRoutineMessage } from '#protocols/registry/presenters';
+import { type Micros, microsToMs } from '#simulator/time';
+import { findServer } from '#simulator/world';
+import type { BranchStep } from '../../../history/branch';
+import { isNewsworthy } from '../../../history/visibleChanges';
+import { SANDBOX_SPEED } from '../../state/speed';
+
+/** How virtual time passes on the way to the next stop. */
+export interface Leg {
+  /** In real time. */
+  readonly durationMs: number;
+  getTime(elapsedMs: number): Micros;
+}
+
+interface LegOptions {
+  readonly from: Micros;
+  readonly speed: number;
+  readonly minMs: number;
+  readonly maxTravelMs?: number | undefined;
+}
+
+/** A period in which drawn messages travel, or in which none does. */
+interface Period {
+  readonly isWait: boolean;
+  readonly start: Micros;
+  end: Micros;
+}
+
+/** The longest real time that a wait for a timer takes. */
+export const MAX_WAIT_MS = 600;
+/** A routine request takes no longer than this, so it is as fast in every protocol. */
+export const ROUND_MS = 4000;
+/** A short wait, as for an acknowledgement or a poll, passes in this share of its time. */
+const WAIT_SHARE = 0.15;
+/** At the default speed. Many hops under one caption, as in a routine round or a catch-up, are hurried. */
+const MAX_TRAVEL_MS = 3500;
+
+/** @param steps from the cursor to the stop */
+export function planLeg(
+  steps: readonly BranchStep[],
+  { from, speed, minMs, maxTravelMs = MAX_TRAVEL_MS }: LegOptions,
+): Leg {
+  const periods = findPeriods(steps, from);
+  if (periods.length === 0) return { durationMs: minMs, getTime: () => from };
+
+  function getUsualMs({ isWait, start, end }: Period): number {
+    const ms = microsToMs(end - start) / speed;
+    return isWait ? Math.min(MAX_WAIT_MS, WAIT_SHARE * ms) : ms;
+  }
+  const usualMs = sum(periods, getUsualMs);
+  const maxMs = maxTravelMs * Math.max(1, SANDBOX_SPEED / speed);
+  const durationMs = Math.max(minMs, Math.min(usualMs, maxMs));
+  const flights = periods.filter(({ isWait }) => !isWait);
+  const slowsOnlyFlights = durationMs > usualMs && flights.length > 0;
+  const scaled = new Set(slowsOnlyFlights ? flights : periods);
+  const factor = 1 + (durationMs - usualMs) / sum(scaled, getUsualMs);
+  const ends = cumsum(periods, (one) => getUsualMs(one) * (scaled.has(one) ? factor : 1));
+  const getTime = scaleLinear([0, ...ends], [from, ...periods.map(({ end }) => end)]).clamp(true);
+  return { durationMs, getTime };
+}
+
+function findPeriods(steps: readonly BranchStep[], from: Micros): readonly Period[] {
+  const effective = new Set(steps.flatMap(findEffectiveMessage));
+  const ending = new Set(steps.map(({ outcome }) => outcome.ended?.wire.id));
+  const hasDrawnMessage = (world: ClusterWorld): boolean =>
+    world.wires.some(({ id, to, message }) => {
+      if (findServer(world, to)?.status === 'paused') return false;
+      // A message that a script leaves undelivered soon stands still.
+      if (world.delivery === 'manual') return ending.has(id);
+      return effective.has(id) || !isRoutineMessage(message);
+    });
+  const periods: Period[] = [];
+  for (const { before, event } of steps) {
+    const last = periods.at(-1);
+    const start = last?.end ?? from;
+    if (event.at <= start) continue;
+    const isWait = !hasDrawnMessage(before.world);
+    if (last?.isWait === isWait) last.end = event.at;
+    else periods.push({ isWait, start, end: event.at });
+  }
+  return periods;
+}
+
+/** A routine message is drawn if something comes of it, as when a client's retry starts a round. */
+function findEffectiveMessage({ outcome }: BranchStep): number[] {
+  const { ended, posted } = outcome;
+  if (!ended || getMessageCategory(ended.wire.message) === 'ack') return [];
+  const sendsDrawnMessage = posted.some(({ wire }) => !isRoutineMessage(wire.message));
+  return sendsDrawnMessage || isNewsworthy(outcome) ? [ended.wire.id] : [];
+}

@@ -1,0 +1,118 @@
+import type { Micros } from '#simulator/time';
+import type { Branch, BranchStep } from '../../../history/branch';
+import { getStep } from '../../../history/visibleChanges';
+import type { Milestone, MilestoneFinder } from '../../../narration/stops/milestones';
+import {
+  fallTogether,
+  hasPart,
+  isMilestone,
+  resumeMilestones,
+} from '../../../narration/stops/milestones';
+import { getStopsUntilRest } from '../../../narration/stops/rest';
+import type { Stop } from '../../../narration/stops/stops';
+import { stopsOnlyAtCaptions } from '../../../scenario/runKinds';
+import type { CaptionTopic } from '../../state/state';
+import { isPassedInBacklog, turnsToNextRequest } from './backlog';
+import { ROUND_MS } from './leg';
+import type { LegPlayer, Way } from './legPlayer';
+
+/** Follows the milestones that autoplay passes, and finds the way to the next. */
+export interface MilestonePacer {
+  /** `routine` stands for the milestones that are passed in a backlog (`backlog.ts`). */
+  getLatest(): Milestone | 'routine' | null;
+  /** @param shown what the caption describes so far. The latest milestone keeps the time it has left. */
+  reset(shown: CaptionTopic): void;
+  /** Must be called after each event. Returns whether it completes a milestone, or repeats one. */
+  noteEvent(): ReturnType<MilestoneFinder>;
+  /** The virtual time that a frame reaches: null to stand still, and undefined if no stop is ahead. */
+  travel(now: Micros, elapsedMs: number, speed: number): Micros | null | undefined;
+}
+
+export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): MilestonePacer {
+  let find: MilestoneFinder = () => null;
+  let steps: BranchStep[] = [];
+  let latest: Milestone | 'routine' | null = null;
+
+  const toTopic = (milestone: Milestone | null): typeof latest =>
+    milestone && isPassedInBacklog(milestone, getBranch()) ? 'routine' : milestone;
+
+  const continuesRoutine = (milestone: Milestone | null): boolean =>
+    latest === 'routine' &&
+    milestone !== null &&
+    !turnsToNextRequest(milestone) &&
+    toTopic(milestone) === 'routine';
+
+  function findEndOfWay(): Stop | null {
+    for (const stop of getStopsUntilRest(getBranch()))
+      if (!continuesRoutine(stop.milestone)) return stop;
+    return null;
+  }
+
+  function findWay(): Way | null {
+    const branch = getBranch();
+    const stop = findEndOfWay();
+    if (!stop) return null;
+    const way: BranchStep[] = [];
+    for (const step of branch.stepsAfter(branch.eventIndex)) {
+      way.push(step);
+      // An answer has no stop of its own before the run rests.
+      const isLastAnswer = !stop.milestone && isAnswer(step);
+      if (step.eventIndex === stop.step.eventIndex || isLastAnswer || isScriptedFault(step)) break;
+    }
+    if (latest === 'routine') return { steps: way, maxTravelMs: ROUND_MS };
+    if (isToldByComingCaption(branch)) return { steps: way, keepsCaption: true };
+    // An answer's caption is the outcome already, so it can be read at rest.
+    const showsOutcome = !stop.milestone && hasPart(latest, 'answered');
+    return { steps: way, keepsCaption: showsOutcome };
+  }
+
+  return {
+    getLatest: () => latest,
+    reset(shown) {
+      const resumed = resumeMilestones(getBranch());
+      find = resumed.find;
+      steps = [];
+      legs.forgetWay();
+      if (shown === latest) return;
+      if (typeof shown === 'object') latest = toTopic(shown);
+      else latest = shown === 'event' ? toTopic(resumed.current) : null;
+      // A milestone that the user has stepped to has been read.
+      const isStepped = typeof shown === 'object' && !hasPart(shown, 'action');
+      const isUnread = latest ? !isStepped : getBranch().slideEventIndexes[0] === 0;
+      if (isUnread) legs.beginCaption();
+      else legs.markAsRead();
+    },
+    noteEvent() {
+      const step = getStep(getBranch());
+      const next = getBranch().upcoming();
+      if (step) steps.push(step);
+      if (step && next && fallTogether(step, next)) return null;
+      const found = find(steps.splice(0));
+      if (isMilestone(found) && !continuesRoutine(found)) {
+        latest = toTopic(found);
+        legs.beginCaption();
+      }
+      return found;
+    },
+    travel(now, elapsedMs, speed) {
+      const branch = getBranch();
+      const isAtCaption = branch.slideEventIndexes.includes(branch.eventIndex);
+      // The first event would replace this caption, so the run stands still until it has been read.
+      if (isAtCaption && isToldByComingCaption(branch) && !legs.isRead()) return null;
+      return legs.travel(now, elapsedMs, speed, findWay);
+    },
+  };
+}
+
+/** Whether the way ahead is shown under the caption of the stop that it leads to. */
+const isToldByComingCaption = ({ run, hasLeftLesson, eventIndex }: Branch): boolean =>
+  stopsOnlyAtCaptions(run.scenario) && !hasLeftLesson(eventIndex);
+
+const isAnswer = ({ outcome }: BranchStep): boolean =>
+  outcome.explanations.some(({ rule }) => rule === 'clerk.return');
+
+const FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut'];
+
+/** An experiment's fault has no stop of its own, and would make the caption before it untrue. */
+const isScriptedFault = ({ experiment, event }: BranchStep): boolean =>
+  experiment !== null && FAULTS.includes(event.type);

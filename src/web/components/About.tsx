@@ -1,0 +1,26 @@
+import { useStore } from 'zustand';
+import { version } from '../../../package.json';
+import { offlineStore } from '../services/offline/offlineStore';
+import { isSingleFile } from '../services/scenarios/bundledFiles';
+import { BundledFileLink } from './BundledFileLink';
+import './offline.css';
+
+/** The end of Help: the version, offline use and the licence notices. */
+export function About() {
+  const isAvailableOffline = useStore(offlineStore, (state) => state.isAvailableOffline);
+  return (
+    <p className="about">
+      <span>
+        Paxoscope {version}
+        {isSingleFile() && ', single file'}
+        {isAvailableOffline && ', available offline'}
+      </span>
+      {!isSingleFile() && (
+        <a href="paxoscope.html" download>
+          Download as one file
+        </a>
+      )}
+      <BundledFileLink path="third-party-licenses.txt">Third-party licences</BundledFileLink>
+    </p>
+  );
+}

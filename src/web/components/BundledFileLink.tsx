@@ -1,0 +1,21 @@
+import type { MouseEvent, ReactNode } from 'react';
+import { downloadFile } from '../design-system/downloadFile';
+import { fetchText } from '../services/scenarios/bundledFiles';
+
+interface BundledFileLinkProps {
+  readonly path: string;
+  readonly children: ReactNode;
+}
+
+/** Downloads a bundled text file, also offline and from the single file. */
+export function BundledFileLink({ path, children }: BundledFileLinkProps) {
+  async function download(event: MouseEvent): Promise<void> {
+    event.preventDefault();
+    downloadFile(path.replace(/^.*\//, ''), 'text/plain', await fetchText(path));
+  }
+  return (
+    <a href={path} download onClick={(event) => void download(event)}>
+      {children}
+    </a>
+  );
+}

@@ -1,0 +1,42 @@
+import { ChevronDown } from 'lucide-react';
+import { type ReactElement, useEffect, useState } from 'react';
+import { isFocusedByPointer } from '../design-system/focusTracking';
+import './controlsToggle.css';
+
+/** The keyboard is left out: it passes through a list's options, and would lose its place. */
+function isChoice(event: Event): boolean {
+  const { target } = event;
+  if (!(target instanceof Element)) return false;
+  if (event instanceof MouseEvent)
+    return event.detail > 0 && target.closest('[role="menuitem"]') !== null;
+  const isByKeyboard = target === document.activeElement && !isFocusedByPointer(target);
+  // The choice of a client only prepares a request.
+  return !isByKeyboard && target.matches(':is(.compact-tools, .dock-extras) select');
+}
+
+/** Shows and hides the less common controls. Only a phone has this button, upright or sideways. */
+export function ControlsToggle({ startsFolded }: { readonly startsFolded: boolean }): ReactElement {
+  const [isFolded, setFolded] = useState(startsFolded);
+  // Controls that the user has opened cover part of the picture, where a choice shows its effect.
+  const [foldsAfterChoice] = useState(startsFolded);
+  useEffect(() => {
+    if (isFolded || !foldsAfterChoice) return;
+    const listening = new AbortController();
+    for (const type of ['click', 'change'])
+      document.addEventListener(type, (event) => isChoice(event) && setFolded(true), {
+        signal: listening.signal,
+      });
+    return () => listening.abort();
+  }, [isFolded, foldsAfterChoice]);
+  return (
+    <button
+      type="button"
+      className="button controls-toggle"
+      title="Show or hide the less common controls"
+      aria-expanded={!isFolded}
+      onClick={() => setFolded(!isFolded)}
+    >
+      Controls <ChevronDown size={14} aria-hidden="true" />
+    </button>
+  );
+}

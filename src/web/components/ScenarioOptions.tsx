@@ -1,0 +1,17 @@
+import { useMemo } from 'react';
+import { getScenarioGroups } from '../services/course/catalogueSections';
+import type { CatalogueEntry } from '../services/scenarios/loadScenario';
+
+/** Grouped `<option>` elements for a scenario `<select>`. */
+export function ScenarioOptions({ catalogue }: { readonly catalogue: readonly CatalogueEntry[] }) {
+  const groups = useMemo(() => getScenarioGroups(catalogue), [catalogue]);
+  return groups.map(({ title: heading, entries }) => (
+    <optgroup key={heading} label={heading}>
+      {entries.map(({ id, title }) => (
+        <option key={id} value={id}>
+          {title}
+        </option>
+      ))}
+    </optgroup>
+  ));
+}

@@ -1,0 +1,30 @@
+import { useStore } from 'zustand';
+import { useSessionPart } from '../hooks/useSession';
+import { offlineStore } from '../services/offline/offlineStore';
+import './offline.css';
+
+/** Offers a newer build. An embedded page updates silently, on a later visit. */
+export function UpdateOffer() {
+  const { saveNow } = useSessionPart('sharing');
+  const applyUpdate = useStore(offlineStore, (state) => state.applyUpdate);
+  if (!applyUpdate || window.parent !== window) return null;
+  return (
+    <div className="toast update-offer" role="status">
+      <span>A new version of Paxoscope is ready.</span>
+      <button
+        type="button"
+        className="button button-small"
+        onClick={() => void saveNow().finally(applyUpdate)}
+      >
+        Update
+      </button>
+      <button
+        type="button"
+        className="button button-small"
+        onClick={() => offlineStore.setState({ applyUpdate: null })}
+      >
+        Later
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,112 @@
+import type { MouseEvent, PointerEvent, ReactNode } from 'react';
+import { memo, useContext, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
+import { isSameTarget } from '#engine/snapshot/selectionTarget';
+import type { Address } from '#simulator/address';
+import { formatAddress } from '#simulator/address';
+import { isFocusedByPointer } from '../../design-system/focusTracking';
+import { isTouch } from '../../design-system/isTouch';
+import { usePressOutside } from '../../design-system/usePressOutside';
+import { ClickActionsContext } from '../../hooks/clickActionsContext';
+import { useDiagramSession, useSession } from '../../hooks/useSession';
+import type { ClickAction } from '../../services/clicks/clickActions';
+import '../../design-system/clickLabel.css';
+import './clickActionButton.css';
+
+interface ClickActionButtonProps {
+  readonly target: SelectionTarget;
+  readonly name: string;
+  readonly action: ClickAction;
+  /** Shift-click and Shift+Enter select the target instead. */
+  readonly canSelect?: boolean | undefined;
+}
+
+/**
+ * Overlays a server, message or cell and previews what a click will do: on hover, on keyboard
+ * focus, or on the first tap.
+ */
+export function ClickActionButton({ target, name, action, canSelect }: ClickActionButtonProps) {
+  const session = useDiagramSession();
+  const [isPointed, setPointed] = useState(false);
+  // A message has two buttons, which appear together. A server can be hovered in other diagrams too.
+  const isPreviewed =
+    useStore(session.store, ({ hover }) => isSameTarget(hover, target)) &&
+    (isPointed || target.kind === 'message');
+
+  function preview(isWanted: boolean): void {
+    setPointed(isWanted);
+    session.hover(isWanted ? target : null);
+  }
+
+  const onPointer = (event: PointerEvent): void => {
+    if (!isTouch(event)) preview(event.type === 'pointermove');
+  };
+
+  usePressOutside('.click-action', isPreviewed && isPointed, () => preview(false));
+
+  // A press moves the focus, and the diagram that loses it clears the hover before the click comes.
+  const wasPreviewedAtPress = useRef(false);
+  function onPointerDown(): void {
+    wasPreviewedAtPress.current = isPreviewed;
+  }
+
+  /** A tap's click goes to whatever is under the finger by then, so the label has to be back. */
+  function onPointerUp(event: PointerEvent): void {
+    if (isTouch(event) && wasPreviewedAtPress.current) preview(true);
+  }
+
+  function onClick({ currentTarget, detail, shiftKey }: MouseEvent<HTMLButtonElement>): void {
+    if (canSelect && shiftKey) {
+      session.select(target);
+      return;
+    }
+    const isByKey = detail === 0 && !isFocusedByPointer(currentTarget);
+    const wasPreviewed =
+      (detail > 0 ? wasPreviewedAtPress.current : isPreviewed) ||
+      (isByKey && currentTarget.matches(':focus-visible'));
+    preview(!wasPreviewed);
+    if (wasPreviewed) action.perform(session);
+  }
+
+  return (
+    <button
+      type="button"
+      className="click-action"
+      aria-label={`${name}: ${action.label}`}
+      data-offered={isPreviewed}
+      onPointerMove={onPointer}
+      onPointerLeave={onPointer}
+      onPointerDown={onPointerDown}
+      onPointerUp={onPointerUp}
+      onClick={onClick}
+    >
+      <span className="click-label">{action.label}</span>
+    </button>
+  );
+}
+
+interface ServerClickActionProps extends Pick<ClickActionButtonProps, 'canSelect'> {
+  readonly server: Address;
+  /** Tells this button from the one on the server's card. */
+  readonly place?: 'log' | 'timeline';
+}
+
+/** Overlays a server's card, or its name in the log or timeline. */
+export const ServerClickAction = memo(function ServerClickAction({
+  server,
+  place,
+  canSelect,
+}: ServerClickActionProps): ReactNode {
+  const { atServer } = useContext(ClickActionsContext);
+  // Few steps change what a click does, so this follows only the label and finds the action when it is needed.
+  const label = useSession(({ snapshot }) => atServer(snapshot, server)?.label);
+  if (label === undefined) return null;
+  const action: ClickAction = {
+    label,
+    perform: (session) => atServer(session.store.getState().snapshot, server)?.perform(session),
+  };
+  const target = { kind: 'server', server } as const;
+  const name = `${formatAddress(server)}${place ? ` in the ${place}` : ''}`;
+  return <ClickActionButton {...{ target, name, action, canSelect }} />;
+});

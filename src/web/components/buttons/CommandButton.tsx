@@ -1,0 +1,27 @@
+import type { ReactNode } from 'react';
+import { useCommand } from '../../hooks/useCommand';
+import type { PageCommandId } from '../../services/commands/pageCommands';
+
+interface CommandButtonProps {
+  readonly command: PageCommandId;
+  readonly className?: string;
+  /** The icon, and a label if there is room. */
+  readonly children: ReactNode;
+}
+
+/** A button for a page command. Its tooltip shows the keyboard shortcut. */
+export function CommandButton({ command, className = '', children }: CommandButtonProps) {
+  const { label, title, isPossible, perform } = useCommand(command);
+  return (
+    <button
+      type="button"
+      className={`button ${className}`}
+      aria-label={label}
+      disabled={!isPossible}
+      title={title}
+      onClick={perform}
+    >
+      {children}
+    </button>
+  );
+}

@@ -1,0 +1,18 @@
+import { Download } from 'lucide-react';
+import { downloadFile } from '../../design-system/downloadFile';
+import type { StoredDraft } from '../../services/drafts/draftStorage';
+import { createExportFileName } from '../../services/saving/sessionExport';
+
+/** Saves a draft as a file. */
+export function DownloadDraftButton({ draft: { title, text } }: { readonly draft: StoredDraft }) {
+  return (
+    <button
+      type="button"
+      className="button"
+      aria-label={`Download “${title}”`}
+      onClick={() => downloadFile(createExportFileName(title, '.json'), 'application/json', text)}
+    >
+      <Download size={16} aria-hidden="true" /> Download
+    </button>
+  );
+}

@@ -1,0 +1,25 @@
+import { type ComponentProps, useRef } from 'react';
+import { useSessionPart } from '../../hooks/useSession';
+
+/** Opens local files: a scenario, a trace or a call history. */
+export function OpenFileButton(button: ComponentProps<'button'>) {
+  const { openFiles } = useSessionPart('scenarios');
+  const file = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <button {...button} type="button" onClick={() => file.current?.click()} />
+      <input
+        ref={file}
+        type="file"
+        accept=".json,.jsonl,.ndjson,.log,.txt,.edn,.out,application/json,text/plain"
+        multiple
+        hidden
+        onChange={(event) => {
+          const chosen = [...(event.target.files ?? [])];
+          event.target.value = '';
+          void openFiles(chosen);
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+import { ContextMenu } from 'radix-ui';
+import { type ReactElement, type SyntheticEvent, useRef, useState } from 'react';
+import {
+  type ClusterMenuTarget,
+  findMenuKey,
+  parseMenuKey,
+} from '../../diagrams/cluster/view/menuTarget';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
+import { getClusterMenu } from '../../services/commands/clusterMenu';
+import { CommandMenuItems, ContextMenuContent, ContextMenuTrigger } from './CommandContextMenu';
+
+/**
+ * One context menu for the whole canvas. Its items depend on the server, message or link it was
+ * opened on; the background has no menu.
+ */
+export function ClusterContextMenu({ children }: { children: ReactElement }) {
+  const playback = useSessionPart('playback');
+  const store = useSessionPart('store');
+  const [target, setTarget] = useState<ClusterMenuTarget | null>(null);
+  const pressed = useRef<ClusterMenuTarget | null>(null);
+  const resume = useRef<(() => void) | null>(null);
+
+  function onPress(event: SyntheticEvent): void {
+    pressed.current = parseMenuKey(findMenuKey(event.target));
+  }
+
+  /** Pauses playback, so that a message does not arrive while its menu is open. */
+  function onOpenChange(open: boolean): void {
+    setTarget(open ? pressed.current : null);
+    if (open && pressed.current) {
+      resume.current = playback.suspend();
+    } else if (!open && store.getState().form === null) {
+      resume.current?.();
+      resume.current = null;
+    }
+  }
+
+  return (
+    <ContextMenu.Root modal={false} open={target !== null} onOpenChange={onOpenChange}>
+      <ContextMenuTrigger onContextMenu={onPress} onPointerDown={onPress}>
+        {children}
+      </ContextMenuTrigger>
+      <ContextMenu.Portal>{target && <ClusterMenuContent target={target} />}</ContextMenu.Portal>
+    </ContextMenu.Root>
+  );
+}
+
+function ClusterMenuContent({ target }: { target: ClusterMenuTarget }) {
+  const snapshot = useSession((state) => state.snapshot);
+  const text = usePhraseFormatter();
+  const { title, actions, links } = getClusterMenu(target, snapshot);
+  return (
+    <ContextMenuContent title={text(title)}>
+      <CommandMenuItems actions={actions} target={null} />
+      {target.kind === 'server' && links.length > 0 && (
+        <ContextMenu.Sub>
+          <ContextMenu.SubTrigger className="menu-item">
+            <span>Cut or heal one link</span>
+            <span aria-hidden>▸</span>
+          </ContextMenu.SubTrigger>
+          <ContextMenu.Portal>
+            <ContextMenu.SubContent className="menu" collisionPadding={8}>
+              <CommandMenuItems actions={links} target={null} />
+            </ContextMenu.SubContent>
+          </ContextMenu.Portal>
+        </ContextMenu.Sub>
+      )}
+    </ContextMenuContent>
+  );
+}

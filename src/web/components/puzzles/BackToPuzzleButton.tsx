@@ -1,0 +1,16 @@
+import { ArrowLeft } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useSessionPart } from '../../hooks/useSession';
+
+/** In a lesson that was opened from a puzzle, returns to that puzzle with its faults. */
+export function BackToPuzzleButton(): ReactNode {
+  const { wayBack, goTo } = useSessionPart('screens');
+  const place = useStore(wayBack, ({ puzzle }) => puzzle);
+  if (!place) return null;
+  return (
+    <button type="button" className="button" onClick={() => void goTo(place)}>
+      <ArrowLeft size={16} aria-hidden="true" /> Back to the puzzle
+    </button>
+  );
+}

@@ -1,0 +1,27 @@
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import { getCaption } from '#engine/session/views/caption';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
+import type { OpenPuzzle } from '../../services/puzzles/openPuzzle';
+import { isRevealed } from '../../services/puzzles/puzzleStatus';
+import { RichText } from '../RichText';
+import { RunCaption } from '../RunCaption';
+
+/** How Paxos coped or, at the end of a run that settles the puzzle, what that shows. It offers no remedies, since they are no moves. */
+export function PuzzleCaption({ puzzle }: { readonly puzzle: OpenPuzzle }): ReactElement {
+  const record = useSessionPart('record');
+  const { beforeReplay, help } = useStore(useSessionPart('puzzleGame').store);
+  const format = usePhraseFormatter();
+  const caption = useSession((state) => getCaption(state, record));
+  const isAtEnd = useSession(({ eventIndex, length }) => eventIndex === length);
+  // The outcome would be told before the picture shows it.
+  if (beforeReplay) return <span>The run goes on from there…</span>;
+  const ending = isRevealed(puzzle, help) ? puzzle.ending?.text : undefined;
+  const lesson = puzzle.isSolved ? puzzle.challenge.after : ending;
+  return (
+    <span>
+      {lesson && isAtEnd ? <RichText text={format(lesson)} /> : <RunCaption text={caption} />}
+    </span>
+  );
+}

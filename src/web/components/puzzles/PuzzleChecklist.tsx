@@ -1,0 +1,38 @@
+import { Circle, CircleCheck } from 'lucide-react';
+import type { CSSProperties, ReactElement } from 'react';
+import type { CheckedItem } from '#engine/scenario/puzzle/checklist';
+import { usePhraseFormatter } from '../../hooks/useVocabulary';
+import { RunCaption } from '../RunCaption';
+
+/** A puzzle's goal. An item that is not met also says what was found instead. */
+export function PuzzleChecklist({
+  items,
+}: {
+  readonly items: readonly CheckedItem[];
+}): ReactElement {
+  const format = usePhraseFormatter();
+  return (
+    <ul
+      className="puzzle-checklist"
+      aria-label="Goal"
+      aria-live="polite"
+      style={{ '--items': items.length } as CSSProperties}
+    >
+      {items.map(({ text, isMet, finding }, index) => {
+        const Mark = isMet ? CircleCheck : Circle;
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two items may have the same words
+          <li key={index} data-met={isMet}>
+            <Mark size="1.15em" role="img" aria-label={isMet ? 'Met:' : 'Not met:'} />
+            <span>
+              <strong>
+                <RunCaption text={text} />
+              </strong>
+              {finding && ` Now: ${format(finding)}`}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

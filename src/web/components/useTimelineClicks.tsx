@@ -1,0 +1,78 @@
+import { useContext } from 'react';
+import { getMessageFateAt } from '#engine/history/runTrace';
+import { explainEvent, explainMessage } from '#engine/narration/sentences/pointingReasons';
+import { clamp } from '#lib/geometry';
+import { CLERK_ADDRESS_BASE } from '#simulator/address';
+import { isHeld } from '#simulator/world';
+import type { TimelineTarget } from '../diagrams/timeline/types/targets';
+import type { TimelineClickProps } from '../diagrams/timeline/view/Timeline';
+import { ClickActionsContext } from '../hooks/clickActionsContext';
+import { useMayExplain } from '../hooks/useMayExplain';
+import { useDiagramSession, useSession } from '../hooks/useSession';
+import type { ClickAction } from '../services/clicks/clickActions';
+import { ServerClickAction } from './buttons/ClickActionButton';
+
+/**
+ * The props with which a timeline takes the clicks of the screen that it is on.
+ * @param canSelect whether Shift-click on a server's name selects it, and a right-click opens a menu
+ * @param menuOffersHold whether that menu can hold a message, which pointing then mentions
+ */
+export function useTimelineClicks(
+  canSelect = false,
+  menuOffersHold = canSelect,
+): TimelineClickProps {
+  const session = useDiagramSession();
+  const actions = useContext(ClickActionsContext);
+  const snapshot = useSession((state) => state.snapshot);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const { messages } = useSession((state) => state.trace);
+
+  const vocabulary = useSession((state) => state.preferences.words);
+  const mayExplain = useMayExplain();
+
+  function getReason(target: TimelineTarget): string | null {
+    if (!mayExplain) return null;
+    if (target.kind === 'ownMark') return explainEvent(session.record, target.step, vocabulary);
+    const message = target.kind === 'arrow' ? messages[target.id - 1] : undefined;
+    return message ? explainMessage(session.record, message, eventIndex, vocabulary) : null;
+  }
+
+  function findAction(target: TimelineTarget): ClickAction | null | undefined {
+    if (target.kind === 'band' || target.kind === 'column' || target.kind === 'fold') return null;
+    if (target.kind !== 'arrow')
+      return target.lane < CLERK_ADDRESS_BASE
+        ? actions.atMoment?.(
+            session.record,
+            target.lane,
+            clamp(Math.floor(target.step), 0, eventIndex),
+          )
+        : null;
+    const message = messages[target.id - 1];
+    if (!message) return null;
+    if (getMessageFateAt(message, eventIndex) !== 'underWay')
+      return actions.atPastMessage?.(session.record, message);
+    // During playback, the message may have arrived since it was drawn.
+    const action =
+      actions.atHeldMessage?.(snapshot, target.id) ?? actions.atMessage(snapshot, target.id);
+    const live = session.store.getState();
+    const arrived = live.trace.messages[target.id - 1];
+    return arrived && getMessageFateAt(arrived, live.eventIndex) === 'received'
+      ? actions.atPastMessage?.(session.record, arrived)
+      : action;
+  }
+
+  return {
+    getReason,
+    getAction(target) {
+      const label = findAction(target)?.label;
+      const canHold =
+        menuOffersHold && target.kind === 'arrow' && !isHeld(snapshot.world, target.id);
+      const hint = canHold ? 'Right-click to hold it' : undefined;
+      return label ? { label, hint, perform: () => findAction(target)?.perform(session) } : null;
+    },
+    renderLaneControls: (lane) =>
+      lane < CLERK_ADDRESS_BASE && (
+        <ServerClickAction server={lane} place="timeline" canSelect={canSelect} />
+      ),
+  };
+}

@@ -1,0 +1,10 @@
+import { useStore } from 'zustand';
+import { usePageSession, useSession } from '../../hooks/useSession';
+import { getDraftTitle } from '../../services/drafts/recordDraft';
+
+/** The title under which the open run is shared: that of its draft, if it has one. */
+export function useRunTitle(): string {
+  const page = usePageSession();
+  const draft = useStore(page.draft);
+  return useSession(() => getDraftTitle(page, draft));
+}

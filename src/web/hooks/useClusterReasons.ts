@@ -1,0 +1,27 @@
+import { useCallback } from 'react';
+import { explainMessage } from '#engine/narration/sentences/pointingReasons';
+import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import { getServerView } from '#engine/snapshot/serverView';
+import { explainServer } from '../diagrams/cluster/model/serverReason';
+import type { ClusterTarget } from '../diagrams/cluster/types';
+import { useSession, useSessionPart } from './useSession';
+
+/** What pointing at a message or server says in a cluster whose cards show `slot`. */
+export function useClusterReasons(slot: number): (target: ClusterTarget) => string | null {
+  const records = useSessionPart('record');
+  const snapshot = useSession((state) => state.snapshot);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const { messages } = useSession((state) => state.trace);
+  const vocabulary = useSession((state) => state.preferences.words);
+  return useCallback(
+    (target) => {
+      if (target.kind === 'message') {
+        const message = messages[target.id - 1];
+        return message ? explainMessage(records, message, eventIndex, vocabulary) : null;
+      }
+      const labels = getProtocolLabels(snapshot.protocol, vocabulary);
+      return explainServer(getServerView(snapshot, target.server, slot), labels);
+    },
+    [records, snapshot, eventIndex, messages, vocabulary, slot],
+  );
+}

@@ -1,0 +1,152 @@
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { DraftQuestion, DraftSlide } from '#engine/history/captionedBranch';
+import type { Run } from '#engine/scenario/run';
+import {
+  createEmptyQuestion,
+  createEmptySlide,
+  getQuestionsOfSlide,
+  moveDraftSlide,
+  removeDraftQuestion,
+  removeDraftSlide,
+  setDraftQuestion,
+  setDraftSlide,
+} from '#engine/session/drafts/editDraft';
+import {
+  comparePositions,
+  type DraftStop,
+  getDraftForBranch,
+  getDraftQuestions,
+  getDraftSlides,
+  hasDraftEdits,
+  isDraftQuestion,
+  isSameSlidePosition,
+} from '#engine/session/drafts/lessonDraft';
+import { removeStaleHighlights } from '#engine/session/views/editHighlights';
+import { getBranchForEditor, getStartingDiagrams } from '../services/drafts/draftDiagrams';
+import { usePageSession, useSession } from './useSession';
+
+/** The lesson being written for this run, the slide at the cursor, and actions to edit them. */
+export function useLessonDraft() {
+  const { draft: store, store: sessionStore, record, playback } = usePageSession();
+  const draft = useStore(store);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const length = useSession((state) => state.length);
+  const branches = useSession((state) => state.branches);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these change when the branch changes or grows
+  const branch = useMemo(
+    () => getBranchForEditor({ record, store: sessionStore }),
+    [record, sessionStore, length, branches],
+  );
+  const lesson = useMemo(() => getDraftSlides(draft, branch), [draft, branch]);
+  /** Which slide the user selected, as several can share one event. */
+  const [selected, setSelected] = useSlideOfRun(branch.run);
+  const slide = useMemo(
+    () => slideAt(lesson, eventIndex, selected, getStartingDiagrams(sessionStore.getState())),
+    [lesson, eventIndex, selected, sessionStore],
+  );
+  const stops = useMemo(
+    (): readonly DraftStop[] =>
+      [...new Set([...lesson, slide]), ...getDraftQuestions(draft, branch)].sort(comparePositions),
+    [lesson, slide, draft, branch],
+  );
+  /** The most recently deleted slide, which can be restored. */
+  const [deleted, setDeleted] = useSlideOfRun(branch.run);
+  const { title, summary, log } = getDraftForBranch(draft, branch);
+  const questions = getQuestionsOfSlide(draft, branch, slide);
+  const writeQuestion = (changed: DraftQuestion) =>
+    store.setState(setDraftQuestion(store.getState(), branch, changed), true);
+
+  return {
+    lesson,
+    /** All slides and questions in order, including the slide at the cursor even if it is empty. */
+    stops,
+    hasEdits: hasDraftEdits(draft, branch),
+    /** Changes a slide or question without selecting it. */
+    writeStop(stop: DraftStop) {
+      if (isDraftQuestion(stop)) return writeQuestion(stop);
+      if (isSameSlidePosition(stop, slide)) setSelected(stop);
+      store.setState(setDraftSlide(store.getState(), branch, stop), true);
+    },
+    questions,
+    writeQuestion,
+    addQuestion: () => writeQuestion(createEmptyQuestion(questions.at(-1) ?? slide)),
+    eraseQuestion: (removed: DraftQuestion) =>
+      store.setState(removeDraftQuestion(store.getState(), branch, removed), true),
+    slide,
+    title: title ?? branch.run.scenario.title,
+    summary: summary ?? branch.run.scenario.summary ?? '',
+    setHeading: (change: { title?: string; summary?: string }) =>
+      store.setState({ ...getDraftForBranch(store.getState(), branch), ...change }, true),
+    write(changed: DraftSlide) {
+      setSelected(changed);
+      store.setState(setDraftSlide(store.getState(), branch, changed), true);
+    },
+    erase(removed: DraftSlide) {
+      setDeleted(removed);
+      store.setState(removeDraftSlide(store.getState(), branch, removed), true);
+    },
+    deleted: deleted && branch.idAt(deleted.eventIndex) !== undefined ? deleted : null,
+    restore(removed: DraftSlide) {
+      setDeleted(null);
+      store.setState(setDraftSlide(store.getState(), branch, removed), true);
+      goTo(removed);
+    },
+    log,
+    showLog: (isShown: boolean) =>
+      store.setState({ ...getDraftForBranch(store.getState(), branch), log: isShown }, true),
+    add: () => setSelected(withShowOf(slide, createEmptySlide(lesson, eventIndex))),
+    /** Moves a slide one position earlier or later, and the cursor with it. */
+    move(moved: DraftSlide, direction: -1 | 1) {
+      const result = moveDraftSlide(store.getState(), branch, moved, direction);
+      const snapshot = result && record.snapshotAt(result.slide.eventIndex);
+      if (!snapshot) return;
+      const { point: wanted, ...rest } = result.slide;
+      // Different messages are in flight at the new position.
+      const point = removeStaleHighlights(snapshot, wanted, sessionStore.getState().trace.messages);
+      const slide = { ...rest, ...(point && { point }) };
+      store.setState(setDraftSlide(result.draft, branch, slide), true);
+      goTo(slide);
+    },
+    goTo,
+  };
+
+  function goTo(wanted: DraftSlide): void {
+    setSelected(wanted);
+    if (wanted.eventIndex !== eventIndex) playback.seek(wanted.eventIndex);
+  }
+}
+
+/** State that holds a slide and resets when the run changes. */
+function useSlideOfRun(run: Run) {
+  const [saved, setSaved] = useState<{ readonly run: Run; readonly slide: DraftSlide | null }>();
+  const set = (slide: DraftSlide | null) => setSaved({ run, slide });
+  return [saved?.run === run ? saved.slide : null, set] as const;
+}
+
+/**
+ * The selected slide, else the first slide at this event, else an empty one with the diagrams of
+ * the slide before it.
+ * @param startingDiagrams those of a lesson that has no slide yet
+ */
+function slideAt(
+  lesson: readonly DraftSlide[],
+  eventIndex: number,
+  selected: DraftSlide | null,
+  startingDiagrams: Pick<DraftSlide, 'show'>,
+): DraftSlide {
+  if (selected?.eventIndex === eventIndex)
+    return (
+      lesson.find((one) => isSameSlidePosition(one, selected)) ??
+      withShowOf(selected, { eventIndex, order: selected.order, text: '' })
+    );
+  const previous = lesson.findLast((one) => one.eventIndex < eventIndex);
+  const model = previous ?? selected ?? lesson[0] ?? startingDiagrams;
+  return (
+    lesson.find((one) => one.eventIndex === eventIndex) ??
+    withShowOf(model, createEmptySlide(lesson, eventIndex))
+  );
+}
+
+const withShowOf = (other: Pick<DraftSlide, 'show'>, slide: DraftSlide): DraftSlide =>
+  other.show ? { ...slide, show: other.show } : slide;

@@ -1,0 +1,7 @@
+import { useStore } from 'zustand';
+import type { OpenPuzzle } from '../services/puzzles/openPuzzle';
+import { useSessionPart } from './useSession';
+
+/** The puzzle that is being played; null in an ordinary run. */
+export const usePuzzle = (): OpenPuzzle | null =>
+  useStore(useSessionPart('puzzleGame').store, ({ puzzle }) => puzzle);

@@ -1,0 +1,21 @@
+import { PUZZLES, type Puzzle } from '#engine/scenario/course/puzzles';
+import { useSessionPart } from './useSession';
+import { useSolvedPuzzles } from './useSolvedPuzzles';
+
+export interface ListedPuzzle extends Puzzle {
+  /** From 1. */
+  readonly number: number;
+  readonly title: string;
+  readonly isSolved: boolean;
+}
+
+export function usePuzzleList(): readonly ListedPuzzle[] {
+  const { catalogue } = useSessionPart('scenarios');
+  const solved = useSolvedPuzzles();
+  return PUZZLES.map((puzzle, index) => ({
+    ...puzzle,
+    number: index + 1,
+    title: catalogue.find(({ id }) => id === puzzle.id)?.title ?? `Puzzle ${index + 1}`,
+    isSolved: solved.includes(puzzle.id),
+  }));
+}

@@ -1,0 +1,60 @@
+import { sum } from 'd3-array';
+import type { LineValue } from '#engine/session/views/lineValues';
+import type { StepLine } from '#engine/session/views/roleStep';
+import { clamp, type Size } from '#lib/geometry';
+import { getTextWidth } from '../../../diagrams/textWidth';
+import { foldLines, type ShownLine } from './foldLines';
+
+/** All lengths are in em of the Inspector's text, and follow codeListing.css and roleStep.css. */
+const CHARACTER_WIDTH = 0.53;
+const ROW_HEIGHT = 1.25;
+const INDENT_CHARACTERS = 2;
+const MARGINS = { code: 2.2, data: 4 };
+/** The Inspector's bar, the roles, the cause and the line below the code, whose gaps grow with it. */
+const AROUND_CODE = { fixed: 5.5, share: 0.22 };
+const VALUE_WIDTHS = { gap: 0.6, chip: 3, verdict: 1.2 };
+/** The handler that ran is folded before the gap gets smaller than `least`, and the others before `usual`. */
+const LINE_GAPS = { least: 0.18, usual: 0.45, most: 0.72 };
+
+interface FittedCode {
+  readonly lines: readonly ShownLine[];
+  readonly lineGap: number;
+  /** What the code leaves, besides `dataHeight`. */
+  readonly spareRoom: Size;
+}
+
+/** @param dataHeight the room to leave below the code */
+export function fitCode(
+  lines: readonly StepLine[],
+  inspector: Size,
+  dataHeight: number,
+): FittedCode {
+  function countRows({ text, indent, value, isFolded }: ShownLine): number {
+    if (isFolded) return 1;
+    const room = inspector.width - MARGINS.code - indent * INDENT_CHARACTERS * CHARACTER_WIDTH;
+    const width = text.length * CHARACTER_WIDTH + (value ? measureValue(value) : 0);
+    return Math.max(1, Math.ceil(width / room));
+  }
+  const room = inspector.height * (1 - AROUND_CODE.share) - AROUND_CODE.fixed - dataHeight;
+  const shown = foldLines(
+    lines,
+    room,
+    (line) => countRows(line) * ROW_HEIGHT + LINE_GAPS.least,
+    LINE_GAPS.usual - LINE_GAPS.least,
+  );
+  const spareHeight = room - sum(shown, countRows) * ROW_HEIGHT;
+  // The listing's own padding takes one more gap.
+  const gapCount = shown.length + 1;
+  const lineGap = clamp(spareHeight / gapCount, 0, LINE_GAPS.most);
+  const spareRoom = {
+    width: inspector.width - MARGINS.data,
+    height: spareHeight - gapCount * lineGap,
+  };
+  return { lines: shown, lineGap, spareRoom };
+}
+
+function measureValue({ text, value, holds }: LineValue): number {
+  const chip = value === undefined ? 0 : VALUE_WIDTHS.chip;
+  const verdict = holds === undefined ? 0 : VALUE_WIDTHS.verdict;
+  return VALUE_WIDTHS.gap + getTextWidth(text) + chip + verdict;
+}

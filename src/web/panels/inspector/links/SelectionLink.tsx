@@ -1,0 +1,28 @@
+import type { ReactNode } from 'react';
+import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
+import { useSessionPart } from '../../../hooks/useSession';
+
+/** Highlights its target in all views on hover, and selects it on click. */
+export function SelectionLink({
+  target,
+  children,
+}: {
+  target: SelectionTarget;
+  children: ReactNode;
+}) {
+  const select = useSessionPart('select');
+  const hover = useSessionPart('hover');
+  return (
+    <button
+      type="button"
+      className="link"
+      onClick={() => select(target)}
+      onPointerEnter={() => hover(target)}
+      onPointerLeave={() => hover(null)}
+      onFocus={() => hover(target)}
+      onBlur={() => hover(null)}
+    >
+      {children}
+    </button>
+  );
+}

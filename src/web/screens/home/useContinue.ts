@@ -1,0 +1,28 @@
+import { useStore } from 'zustand';
+import { TOUR_TITLE } from '#engine/scenario/course/tour';
+import { useCourseProgress } from '../../hooks/useCourseProgress';
+import { useSessionPart } from '../../hooks/useSession';
+import { findPlaceToContinue } from '../../services/course/coursePlace';
+import { findPlaylistToContinue } from '../../services/course/playlistProgress';
+import { createPlace } from '../../services/url/place';
+
+/** Where Continue leads: the lesson or playlist that was presented last. Null if there is none. */
+export function useContinue(): { readonly description: string; go(): void } | null {
+  const { openLesson } = useSessionPart('scenarios');
+  const { goTo } = useSessionPart('screens');
+  const deck = findPlaylistToContinue(useStore(useSessionPart('drafts').store).all);
+  const place = findPlaceToContinue(useCourseProgress());
+  if (deck)
+    return {
+      description: `Playlist, slide ${deck.at + 1}: ${deck.title}`,
+      go: () => void goTo(createPlace({ view: 'stage', deck, draft: deck.draftId ?? null })),
+    };
+  if (!place) return null;
+  const { lesson, slide } = place;
+  const deckName = lesson ? `Lesson ${lesson.number}` : 'Tour';
+  const position = slide > 0 ? `, slide ${slide + 1}` : '';
+  return {
+    description: `${deckName}${position}: ${lesson?.title ?? TOUR_TITLE}`,
+    go: () => void openLesson(place),
+  };
+}

@@ -1,0 +1,72 @@
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import { getQuestionsToAsk } from '#engine/history/questions';
+import { Menu, MenuItem, type MenuOpener } from '../../../design-system/Menu';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
+import { usePageSession, useSession } from '../../../hooks/useSession';
+import {
+  getPresentationCommand,
+  type PresentationCommandId,
+  type PresentationContext,
+} from '../../../services/commands/presentationCommands';
+import { openEditor } from '../../../services/layout';
+import { useSlideMode } from '../hooks/slideMode';
+import { toggleFullScreen } from './toggleFullScreen';
+
+interface PresentMenuProps {
+  readonly presentation: PresentationContext;
+  readonly trigger: ReactElement;
+  readonly openedBy: MenuOpener;
+}
+
+/** The presenter's tools. */
+export function PresentMenu({ presentation, trigger, openedBy }: PresentMenuProps): ReactElement {
+  const { isOwnRun } = presentation;
+  const session = usePageSession();
+  const isEmbedded = useEmbeddedIn() !== null;
+  const { hasReader, toggleLargeSlides } = useSlideMode();
+  const isSwitched = useStore(presentation.ui, (state) => state.isSwitched);
+  const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
+  const quizMe = useSession((state) => state.preferences.quizMe);
+  const hasOptionalQuestions = useSession(
+    ({ scenario }) =>
+      getQuestionsToAsk(scenario, true).length > getQuestionsToAsk(scenario, false).length,
+  );
+  const perform = (id: PresentationCommandId): void =>
+    getPresentationCommand(id).perform(session, presentation);
+  const item = (id: PresentationCommandId, label: string, shortcut: string): ReactElement => (
+    <MenuItem label={label} shortcut={shortcut} onSelect={() => perform(id)} />
+  );
+  return (
+    <Menu trigger={trigger} openedBy={openedBy}>
+      <MenuItem
+        label="Timeline"
+        shortcut="L"
+        checked={isOwnRun ? !isClusterChosen : isSwitched}
+        onSelect={() => perform('timeline')}
+      />
+      {hasOptionalQuestions && (
+        <MenuItem
+          label="Quiz me"
+          checked={quizMe}
+          onSelect={() => session.updatePreferences({ quizMe: !quizMe })}
+        />
+      )}
+      {toggleLargeSlides && (
+        <MenuItem label="Large slides" checked={!hasReader} onSelect={toggleLargeSlides} />
+      )}
+      {!isEmbedded && (
+        <>
+          {item('overview', 'Overview', 'T')}
+          {item('speaker', 'Speaker window', 'S')}
+          {item('hand-out', 'Handout', 'Ctrl+P')}
+          <MenuItem label="Edit these slides" onSelect={() => openEditor(session.layout)} />
+          <MenuItem label="Write a lesson" onSelect={() => void session.screens.showEditor()} />
+          {document.fullscreenEnabled && (
+            <MenuItem label="Full screen" onSelect={toggleFullScreen} />
+          )}
+        </>
+      )}
+    </Menu>
+  );
+}

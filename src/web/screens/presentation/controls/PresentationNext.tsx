@@ -1,0 +1,88 @@
+import { ArrowRight } from 'lucide-react';
+import { useStore } from 'zustand';
+import {
+  COURSE_LESSONS,
+  findLesson,
+  findNextLesson,
+  type NumberedLesson,
+} from '#engine/scenario/course/course';
+import { isTourScenario } from '#engine/scenario/course/tour';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
+import { useReturnToLesson } from '../../../hooks/useReturnToLesson';
+import { useSessionPart } from '../../../hooks/useSession';
+import { useIsLessonOver } from '../hooks/useIsLessonOver';
+import './presentationNext.css';
+
+interface NextOption {
+  readonly label: string;
+  readonly tooltip?: string;
+  go(): void;
+}
+
+/** The Next button. At the end of a lesson it offers what to do afterwards. */
+export function PresentationNext() {
+  const { next } = useSessionPart('lessonPlayer');
+  const isInDeck = useEmbeddedIn() === 'deck';
+  // In a slide deck, Next goes on to the deck's next slide.
+  const isOver = useIsLessonOver() && !isInDeck;
+  const options = useEndOptions();
+  const [first, ...others] = options;
+  // The first option reuses the Next button's element, so that it keeps focus.
+  return (
+    <div className="presentation-next-links" data-over={isOver}>
+      <button
+        type="button"
+        className="presentation-button presentation-next"
+        title={isOver ? first.tooltip : undefined}
+        onClick={isOver ? first.go : next}
+      >
+        {isOver ? (
+          first.label
+        ) : (
+          <>
+            Next <ArrowRight aria-hidden="true" />
+          </>
+        )}
+      </button>
+      {isOver &&
+        others.map(({ label, go }) => (
+          <button key={label} type="button" className="presentation-button" onClick={go}>
+            {label}
+          </button>
+        ))}
+    </div>
+  );
+}
+
+/** The next lesson after one of the course, the way back after a linked one, the way on after the tour, or a restart. */
+function useEndOptions(): readonly [NextOption, ...NextOption[]] {
+  const layout = useSessionPart('layout');
+  const { showHome, showCheck } = useSessionPart('screens');
+  const { openById, openSandbox } = useSessionPart('scenarios');
+  const { goToSlide } = useSessionPart('lessonPlayer');
+  const playlist = useStore(useSessionPart('order'));
+  const isEmbedded = useEmbeddedIn() !== null;
+  const wayBack = useReturnToLesson('link');
+
+  const restart: NextOption = { label: 'From the beginning', go: () => goToSlide(0) };
+  if (isEmbedded) return [restart];
+  const all: NextOption = {
+    label: 'All lessons',
+    go: () => showHome('course'),
+  };
+  if (wayBack) return [wayBack, all];
+  if (isTourScenario(playlist?.lesson)) {
+    const { id } = COURSE_LESSONS[0] as NumberedLesson;
+    return [
+      { label: 'Open the sandbox', go: () => void openSandbox() },
+      { label: 'Start lesson 1', go: () => void openById(id) },
+    ];
+  }
+  if (!playlist)
+    return [all, { label: 'Library', go: () => layout.setState({ libraryMode: 'library' }) }];
+  const lesson = findLesson(playlist.lesson);
+  if (!lesson) return [restart, all];
+  const next = findNextLesson(lesson.id);
+  if (!next) return [all, { label: 'Check your lab', go: showCheck }];
+  return [{ label: 'Next lesson', tooltip: next.title, go: () => void openById(next.id) }];
+}

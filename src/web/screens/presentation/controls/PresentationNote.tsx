@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react';
+import type { SlideOptions } from '#engine/session/lesson/slideOptions';
+import { useDeckSlide } from '../../../hooks/useDeckSlide';
+import { NewRunMark } from '../../../slides/SlideMarks';
+import { useWhatIfHint } from '../hooks/useWhatIfHint';
+
+/** In the bar: that a new run begins here, or else how to start a what-if. */
+export function PresentationNote({ options }: { readonly options: SlideOptions }): ReactNode {
+  const { textSlide, isNewRun, isPending } = useDeckSlide();
+  const hint = useWhatIfHint(options);
+  const hasRun = !textSlide && !isPending;
+  return (
+    <div className="presentation-note">
+      <div aria-live="polite">
+        {hasRun && isNewRun && <NewRunMark showsBug={options.showsBug} />}
+      </div>
+      {hint && !isNewRun && (
+        <aside className="presentation-hint" aria-label="What if">
+          {hint}
+        </aside>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+import { ChevronDown, Code, FlaskConical, type LucideIcon } from 'lucide-react';
+import { type ComponentProps, type ReactElement, useState } from 'react';
+import { useStore } from 'zustand';
+import type { MenuOpener } from '../../../design-system/Menu';
+import { useDownload, usePrefetch } from '../../../hooks/useDownload';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
+import { usePageSession } from '../../../hooks/useSession';
+import {
+  formatPresentationTooltip,
+  getPresentationCommand,
+  type PresentationCommandId,
+  type PresentationContext,
+} from '../../../services/commands/presentationCommands';
+import { FullPageLink } from '../embed/FullPageLink';
+import { useSlideMode } from '../hooks/slideMode';
+import { useIsLessonOver } from '../hooks/useIsLessonOver';
+import { WhyButton } from '../reading/WhyButton';
+import { isTourDeck } from './isTourDeck';
+
+const loadMenu = () => import('./PresentMenu');
+
+/** Code, the way out to the sandbox or the full page, and a menu of the presenter's tools. */
+export function PresentationTools({
+  presentation,
+}: {
+  readonly presentation: PresentationContext;
+}): ReactElement {
+  const { isOwnRun } = presentation;
+  const session = usePageSession();
+  const isEmbedded = useEmbeddedIn() !== null;
+  const isTour = useStore(session.order, isTourDeck);
+  const { layout, hasReader } = useSlideMode();
+  const isInHeader = layout === 'reading';
+  const isOver = useIsLessonOver();
+  // The tour's recap has no run to open, and its Next button already leads to the sandbox.
+  const isTourRecap = isTour && isOver;
+  const offersSandbox = !isEmbedded && !isTourRecap;
+  const perform = (id: PresentationCommandId): void =>
+    getPresentationCommand(id).perform(session, presentation);
+  const button = (id: PresentationCommandId, label: string, Icon: LucideIcon): ReactElement => (
+    <button
+      type="button"
+      className="button button-plain"
+      title={formatPresentationTooltip(id)}
+      onClick={() => perform(id)}
+    >
+      {isInHeader && <Icon size={16} aria-hidden="true" />}
+      {label}
+    </button>
+  );
+  return (
+    <div className="presentation-tools">
+      {hasReader && !isInHeader && <WhyButton className="button button-plain" />}
+      {!isOwnRun && button('pseudocode', 'Code', Code)}
+      {isEmbedded && <FullPageLink />}
+      {offersSandbox && button('bench', isOwnRun ? 'Exit' : 'Open in sandbox', FlaskConical)}
+      <PresentButton presentation={presentation} />
+    </div>
+  );
+}
+
+/** A menu's code is large and no slide needs it, so a plain button stands in until it is opened. */
+function PresentButton({
+  presentation,
+}: {
+  readonly presentation: PresentationContext;
+}): ReactElement {
+  const [openedBy, setOpenedBy] = useState<MenuOpener | null>(null);
+  const code = useDownload(openedBy && loadMenu, () => setOpenedBy(null));
+  usePrefetch(loadMenu);
+  const button = (props?: ComponentProps<'button'>): ReactElement => (
+    <button type="button" className="button button-plain" {...props}>
+      Present <ChevronDown size="1em" aria-hidden="true" />
+    </button>
+  );
+  if (code && openedBy)
+    return <code.PresentMenu presentation={presentation} trigger={button()} openedBy={openedBy} />;
+  return button({
+    'aria-haspopup': 'menu',
+    'aria-expanded': false,
+    onClick: ({ detail: clicks }) => setOpenedBy(clicks === 0 ? 'keyboard' : 'pointer'),
+    onKeyDown: ({ key }) => key === 'ArrowDown' && setOpenedBy('keyboard'),
+  });
+}

@@ -1,0 +1,10 @@
+import type { Attempt } from '#engine/session/lesson/exercisePlayer';
+import { useDeckSlide } from '../../../hooks/useDeckSlide';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
+
+/** The attempt at the current slide's exercise; null on any other slide. */
+export function useAttempt(): Attempt | null {
+  const { getAttempt } = useSessionPart('exercise');
+  const { textSlide } = useDeckSlide();
+  return useSession(() => (textSlide ? null : getAttempt()));
+}

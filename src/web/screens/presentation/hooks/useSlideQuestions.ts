@@ -1,0 +1,38 @@
+import { useStore } from 'zustand';
+import { getAnsweredQuestionsAtSlide, type QuizQuestion } from '#engine/history/questions';
+import { useDeckSlide } from '../../../hooks/useDeckSlide';
+import { useSession, useSessionPart } from '../../../hooks/useSession';
+
+export interface PosedQuestion {
+  readonly question: QuizQuestion;
+  /** The index of the chosen option. */
+  readonly chosen: number | null;
+}
+
+interface SlideQuestions {
+  /** The question that is being asked. */
+  readonly open: PosedQuestion | null;
+  /** Those that Next has passed on its way to this slide. */
+  readonly passed: readonly PosedQuestion[];
+  /** The last of them, if it was left without an answer. */
+  readonly skipped: QuizQuestion | null;
+}
+
+const NONE: SlideQuestions = { open: null, passed: [], skipped: null };
+
+export function useSlideQuestions(): SlideQuestions {
+  const answers = useStore(useSessionPart('lessonPlayer').answers);
+  const scenario = useSession((state) => state.scenario);
+  const { question, slide, isAtSlideStart, leftAtSlide } = useSession((state) => state.lesson);
+  const { textSlide, isPending } = useDeckSlide();
+  const withChoice = (one: QuizQuestion): PosedQuestion => ({
+    question: one,
+    chosen: answers.get(one)?.option ?? null,
+  });
+  if (textSlide || isPending || leftAtSlide !== null) return NONE;
+  if (question) return { ...NONE, open: withChoice(question) };
+  if (!isAtSlideStart) return NONE;
+  const passed = getAnsweredQuestionsAtSlide(scenario, answers, slide).map(withChoice);
+  const last = passed.at(-1);
+  return { open: null, passed, skipped: last?.chosen === null ? last.question : null };
+}

@@ -1,0 +1,22 @@
+import type { SlideOptions } from '#engine/session/lesson/slideOptions';
+import { useMediaQuery } from '../../../design-system/useMediaQuery';
+import { useDeckSlide } from '../../../hooks/useDeckSlide';
+import { useAttempt } from './useAttempt';
+
+/** How to start a what-if on this slide. Null where none is possible. */
+export function useWhatIfHint(options: SlideOptions): string | null {
+  const { textSlide, isPending } = useDeckSlide();
+  const hasAttempt = useAttempt() !== null;
+  const isTouch = useMediaQuery('(hover: none)');
+  const hasOnlyVotes = options.diagrams.join() === 'votes';
+  if (textSlide || isPending || hasAttempt || hasOnlyVotes) return null;
+  return `${isTouch ? 'Tap' : 'Click'} ${describeTargets(options)}`;
+}
+
+function describeTargets({ diagrams, picture }: SlideOptions): string {
+  // A line breaks after the comma.
+  if (diagrams.includes('cluster')) return 'a message to drop it, a\u00a0server to crash it';
+  if (!diagrams.includes('timeline') || picture === 'instances')
+    return 'a server’s name to crash it';
+  return `${picture === 'ballots' ? 'a mark' : 'an arrow'} to drop it, a\u00a0name to crash it`;
+}

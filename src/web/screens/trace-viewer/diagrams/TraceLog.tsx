@@ -1,0 +1,105 @@
+import {
+  getImportedCellKey,
+  getImportedLogCells,
+  type ImportedLogCell,
+} from '#coursework/lab-checker/verdict/logCells';
+import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
+import type { LogCell, LogGridModel } from '../../../diagrams/log/types';
+import { LogGrid } from '../../../diagrams/log/view/LogGrid';
+import { getTextWidth } from '../../../diagrams/textWidth';
+import { useSession } from '../../../hooks/useSession';
+import type { ShortNames } from '../model/shortNames';
+import type { StepIndex } from '../model/stepFilters';
+import '../../../panels/log/logPanel.css';
+
+interface TraceLogProps {
+  readonly index: StepIndex;
+  readonly names: ShortNames;
+  readonly selectedStep: number;
+}
+
+/**
+ * What each peer had promised, accepted and decided at the selected line. A trace may leave out
+ * events, so an empty cell is never called a hole.
+ */
+export function TraceLog({ index: { trace, slots, bySlot }, names, selectedStep }: TraceLogProps) {
+  const labels = useSession(({ preferences }) =>
+    getProtocolLabels(trace.protocol, preferences.words),
+  );
+  const selectedSlot = trace.steps[selectedStep]?.position ?? null;
+  const model: LogGridModel = {
+    slotTerm: labels.position,
+    chosenHeading: null,
+    fields: [],
+    rows: trace.names.map((name, i) => ({
+      id: i + 1,
+      name,
+      accessibleName: name,
+      detail: '',
+      values: [],
+    })),
+    columnCount: slots.length,
+    isOpenEnded: false,
+    getColumn(index) {
+      const slot = slots[index] as number;
+      const steps = (bySlot.get(slot) ?? []).flatMap((step) =>
+        step <= selectedStep ? (trace.steps[step] ?? []) : [],
+      );
+      const cells = getImportedLogCells({ ...trace, steps }, steps.length - 1);
+      return {
+        slot,
+        accessibleName: `${labels.Position} ${slot}`,
+        isFocused: slot === selectedSlot,
+        cells: trace.names.map((name, i) =>
+          buildCell(
+            `${name}, ${labels.position} ${slot}`,
+            cells.get(getImportedCellKey(i + 1, slot)),
+            labels,
+            names,
+          ),
+        ),
+      };
+    },
+    // A ballot may contain its peer's name.
+    valueWidth: 5 + Math.max(...trace.names.map(getTextWidth)),
+    notes: [],
+    footerLines: 0,
+  };
+  return (
+    <section className="log-panel" aria-label="Log at the selected line">
+      <LogGrid
+        model={model}
+        density="compact"
+        focusColumn={selectedSlot === null ? null : slots.indexOf(selectedSlot)}
+      />
+    </section>
+  );
+}
+
+function buildCell(
+  name: string,
+  cell: ImportedLogCell | undefined,
+  labels: ProtocolLabels,
+  names: ShortNames,
+): LogCell {
+  if (!cell)
+    return {
+      kind: 'empty',
+      accessibleName: `${name}, nothing logged`,
+      value: null,
+      detail: '',
+      status: '',
+    };
+  const { state } = cell;
+  const stateLabel = state === 'proposed' || state === 'forgotten' ? state : labels[state];
+  const value = cell.value === null ? null : names.value(cell.value);
+  const ballot = cell.ballot === null || state === 'decided' ? '' : names.ballot(cell.ballot);
+  return {
+    kind: state,
+    accessibleName: `${name}, ${stateLabel}${ballot && ` ${ballot}`}${value ? `: ${value.text}` : ''}`,
+    value,
+    detail: ballot,
+    status: stateLabel,
+  };
+}

@@ -1,0 +1,28 @@
+import type { ReactNode } from 'react';
+import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
+import { VotesDiagram } from '../../../diagrams/votes/view/VotesDiagram';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary';
+import type { ShortNames } from '../model/shortNames';
+import { buildTraceVotes, type VotesExcerpt } from '../model/traceVotesModel';
+
+interface Props {
+  readonly run: CheckedRun;
+  readonly names: ShortNames;
+  /** Null if the run has no slot. */
+  readonly excerpt: VotesExcerpt | null;
+}
+
+export function TraceVotes({ run, names, excerpt }: Props): ReactNode {
+  const format = usePhraseFormatter();
+  const model = excerpt && buildTraceVotes(run, names, excerpt, format);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
+    <div className="trace-votes" tabIndex={0}>
+      {model && model.rows.length > 0 ? (
+        <VotesDiagram model={model} />
+      ) : (
+        <p>No promise or vote is logged up to this line.</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,117 @@
+import type { CheckOptions } from '#coursework/lab-checker/checkFiles';
+import type { FileKind } from '#coursework/lab-checker/input/fileKind';
+import type { TextFile } from '#coursework/lab-checker/lines/logEntries';
+import { SlowPatternError } from '#coursework/lab-checker/lines/slowPattern';
+import type { LogBlob } from '#coursework/lab-checker/worker/jobs';
+import type { Problem } from '#engine/session/state/state';
+import type { PageSession } from '../../../services/pageSession';
+import { readDocument } from '../../../services/scenarios/readDocument';
+import { type OpenedHistory, openHistory } from '../../../services/trace/openHistory';
+import {
+  getLinkPatterns,
+  loadFilePatterns,
+  loadRecentPatterns,
+  saveFilePatterns,
+  saveRecentPatterns,
+  setLinkPatterns,
+} from '../../../services/trace/savedPatterns';
+import type { OpenedTrace, TraceInput, UnrecognizedLog } from '../../../services/trace/traceState';
+import type { JobOptions } from '../../../services/trace/workerChecker';
+
+export type LoadContext = Pick<PageSession, 'checker' | 'notices'> & JobOptions;
+
+export interface LoadFailure {
+  readonly type: 'failure';
+  readonly problem: Problem;
+  /** Set if the file is not a trace. */
+  readonly fileKind?: FileKind | null;
+}
+
+type CheckResult = OpenedTrace | UnrecognizedLog | LoadFailure;
+
+/** Reads the files of a trace. A client history is checked at once. */
+export async function readFiles(
+  context: LoadContext,
+  blobs: readonly LogBlob[],
+): Promise<{ type: 'read'; files: readonly TextFile[] } | OpenedHistory | LoadFailure> {
+  const read = await context.checker.run('read', blobs, context);
+  if (read.ok) return { type: 'read', files: read.files };
+  const { file, fileKind, reason } = read;
+  const title = `${file || 'This'} cannot be opened`;
+  const [only, ...others] = blobs;
+  if (fileKind !== 'history' || !only || others.length > 0)
+    return { type: 'failure', problem: { title, reason }, fileKind };
+  const document = await readDocument(only.blob);
+  if (!document.ok) return { type: 'failure', problem: { title, reason: document.reason } };
+  const opened = openHistory(document.text);
+  return 'problem' in opened ? { type: 'failure', ...opened } : opened.history;
+}
+
+let lastId = 0;
+
+/**
+ * Checks newly opened files. The patterns of a link apply only to a log that nothing else can read.
+ * Slow patterns are reported and not tried on other files again.
+ */
+export async function checkNewFiles(
+  context: LoadContext,
+  files: readonly TextFile[],
+  patterns = loadFilePatterns(files[0]?.name ?? ''),
+  acceptors?: string,
+): Promise<CheckResult> {
+  const input: TraceInput = { id: ++lastId, files, patterns, acceptors, corrections: {} };
+  const [recent, linked] = [loadRecentPatterns(), getLinkPatterns()];
+
+  async function tryCheck(options: CheckOptions, forget: () => void): Promise<CheckResult | null> {
+    try {
+      return await checkInput(context, input, options);
+    } catch (error) {
+      if (!(error instanceof SlowPatternError)) throw error;
+      context.notices.report(describeSlowPattern(error));
+      forget();
+      return null;
+    }
+  }
+
+  const result =
+    (await tryCheck({ candidatePatterns: recent ? [recent] : [] }, () =>
+      saveRecentPatterns(null),
+    )) ?? (await checkInput(context, input, { patterns: null }));
+  if (result.type === 'trace') return result;
+  const withLink = linked && (await tryCheck({ patterns: linked }, () => setLinkPatterns(null)));
+  if (linked && withLink && withLink.type === 'trace') {
+    saveFilePatterns(linked, files);
+    setLinkPatterns(null);
+    return withLink;
+  }
+  return result.type === 'patterns'
+    ? { ...result, patterns: linked ?? patterns ?? recent }
+    : result;
+}
+
+/** @throws SlowPatternError */
+export async function checkInput(
+  context: LoadContext,
+  { id, files, patterns, acceptors, corrections }: TraceInput,
+  options: CheckOptions = {},
+): Promise<CheckResult> {
+  const request = { files, patterns, acceptors, corrections, ...options };
+  const outcome = await context.checker.run('check', request, context);
+  const input = { id, files, patterns, acceptors, corrections };
+  switch (outcome.type) {
+    case 'checked':
+      return { ...input, ...outcome, type: 'trace', chosenRun: null };
+    case 'unrecognized':
+      return { ...input, type: 'patterns', reason: outcome.reason };
+    case 'invalid':
+      return {
+        type: 'failure',
+        problem: { title: 'This cannot be opened', reason: outcome.reason },
+      };
+  }
+}
+
+export const describeSlowPattern = ({ message }: SlowPatternError): Problem => ({
+  title: 'A pattern was stopped',
+  reason: message,
+});

@@ -1,0 +1,102 @@
+import { SlowPatternError } from '#coursework/lab-checker/lines/slowPattern';
+import type { Problem } from '#engine/session/state/state';
+import type { PageSession } from '../../../services/pageSession';
+import { saveFilePatterns, saveRecentPatterns } from '../../../services/trace/savedPatterns';
+import type { ImportedContent, TraceInput } from '../../../services/trace/traceState';
+import {
+  checkInput,
+  checkNewFiles,
+  describeSlowPattern,
+  type LoadContext,
+  readFiles,
+} from './loadTrace';
+
+export type ImportPage = Pick<
+  PageSession,
+  'imported' | 'checker' | 'checkProgress' | 'notices' | 'playback'
+>;
+
+/**
+ * Opens a trace or a client history. Whatever is shown stays if that fails or is cancelled.
+ * @param scenarioProblem reported if the file was meant as a scenario
+ */
+export function openImportedFiles(
+  page: ImportPage,
+  files: readonly File[],
+  scenarioProblem: Problem,
+): Promise<void> {
+  const name = files.length > 1 ? `${files.length} files` : files[0]?.name || 'the text';
+  return runWithProgress(page, async (context, showProgress) => {
+    showProgress(`Reading ${name}`, 0);
+    const read = await readFiles(
+      { ...context, onProgress: (fraction) => showProgress(`Reading ${name}`, fraction) },
+      files.map((blob) => ({ name: blob.name, blob })),
+    );
+    showProgress(`Checking ${name}`, null);
+    const result = read.type === 'read' ? await checkNewFiles(context, read.files) : read;
+    if (result.type !== 'failure') {
+      page.playback.pause();
+      page.imported.setState(result, true);
+    } else {
+      const isScenario = result.fileKind === 'scenario' && files.length === 1;
+      page.notices.report(isScenario ? scenarioProblem : result.problem);
+    }
+  });
+}
+
+/** Checks the open files again with other patterns or corrections. */
+export function recheckTrace(
+  page: ImportPage,
+  shown: ImportedContent & TraceInput,
+  changes: Partial<Pick<TraceInput, 'patterns' | 'corrections'>>,
+): Promise<void> {
+  return runWithProgress(page, async (context, showProgress) => {
+    showProgress('Checking again', null);
+    const { watch } = shown;
+    const isStale = watch?.version === null;
+    const result = await checkInput(context, { ...shown, ...changes }, { isStale });
+    if (result.type === 'failure') return page.notices.report(result.problem);
+    if (changes.patterns && result.patterns !== changes.patterns)
+      page.notices.showToast('Those patterns match no line, so a built-in format was used.');
+    else if (changes.patterns && result.type === 'trace') {
+      saveFilePatterns(changes.patterns, shown.files);
+      saveRecentPatterns(changes.patterns);
+    }
+    const chosenRun = shown.type === 'trace' ? shown.chosenRun : null;
+    page.imported.setState(
+      { ...result, ...(result.type === 'trace' && { chosenRun }), watch },
+      true,
+    );
+  });
+}
+
+type ShowProgress = (label: string, fraction: number | null) => void;
+
+/** Runs one task at a time. Closing the imported content cancels it. */
+async function runWithProgress(
+  { checker, checkProgress, imported, notices }: ImportPage,
+  task: (context: LoadContext, showProgress: ShowProgress) => Promise<void>,
+): Promise<void> {
+  checkProgress.getState()?.cancel();
+  notices.report(null);
+  const controller = new AbortController();
+  const { signal } = controller;
+  const unsubscribe = imported.subscribe((content) => content === null && cancel());
+  function cancel(): void {
+    if (signal.aborted) return;
+    controller.abort();
+    unsubscribe();
+    checkProgress.setState(null, true);
+  }
+  try {
+    await task({ checker, notices, signal }, (label, fraction) => {
+      if (!signal.aborted) checkProgress.setState({ label, fraction, cancel }, true);
+    });
+  } catch (error) {
+    if (error instanceof SlowPatternError) notices.report(describeSlowPattern(error));
+    else if (!signal.aborted)
+      notices.report({ title: 'The check failed', reason: (error as Error).message });
+  } finally {
+    cancel();
+  }
+}

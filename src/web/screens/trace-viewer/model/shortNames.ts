@@ -1,0 +1,84 @@
+import {
+  formatImportedBallot,
+  type ImportedBallot,
+  type ImportedStep,
+} from '#coursework/lab-checker/trace';
+import { getViolationSlot, listMentionedValues } from '#coursework/lab-checker/verdict/finding';
+import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
+import { BADGE_STYLE_COUNT } from '#engine/narration/facts/valueBadges';
+import { compareBallots } from '#protocols/shared/ballot';
+import type { VoteValue } from '../../../diagrams/votes/types';
+import { abbreviateValue } from './traceViewModel';
+
+/** What a run's values and ballots are called in every sentence and diagram. */
+export interface ShortNames {
+  value(value: string): VoteValue;
+  ballot(ballot: ImportedBallot): string;
+}
+
+export function createShortNames(run: CheckedRun): ShortNames {
+  return { value: nameValues(run), ballot: nameBallots(run.trace.steps) };
+}
+
+/** Short enough for a chip, and without white space that a page would not show. */
+const READABLE_VALUE = /^(?=.{1,12}$)\S+( \S+)*$/;
+
+/** The values of violations and their slots come first, so that they get the first letters and distinct colours. */
+function nameValues({ trace, checkResult }: CheckedRun): ShortNames['value'] {
+  const values = new Set<string>();
+  for (const { value, votes } of trace.steps) {
+    if (value !== null) values.add(value);
+    for (const vote of votes ?? []) if (vote.value !== null) values.add(vote.value);
+  }
+  const inOrder = [...values];
+  const cited = [...checkResult.violations, ...checkResult.possibleViolations].flatMap((it) => {
+    const slot = getViolationSlot(it);
+    return [
+      ...listMentionedValues([it]).sort((a, b) => inOrder.indexOf(a) - inOrder.indexOf(b)),
+      ...trace.steps
+        .filter(({ position }) => position === slot)
+        .flatMap(({ value }) => value ?? []),
+    ];
+  });
+  const all = [...new Set([...cited, ...inOrder])];
+  const texts = all.map(abbreviateValue);
+  const uses = new Map<string, number>();
+  for (const text of texts) uses.set(text, (uses.get(text) ?? 0) + 1);
+  const names = new Map<string, VoteValue>();
+  let lettered = 0;
+  for (const [i, value] of all.entries()) {
+    let text = texts[i] as string;
+    if (!READABLE_VALUE.test(text) || uses.get(text) !== 1)
+      do text = toLetters(lettered++);
+      while (uses.has(text));
+    names.set(value, { text, styleIndex: i % BADGE_STYLE_COUNT });
+  }
+  return (value) => names.get(value) ?? { text: abbreviateValue(value), styleIndex: 0 };
+}
+
+/** A to Z, then AA, AB and so on. */
+const toLetters = (n: number): string =>
+  (n < 26 ? '' : toLetters(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + (n % 26));
+
+const LONG_BALLOT = /\d{7}|.{15}/;
+
+/** If any ballot is long, such as one made from a clock, all become #1, #2 and so on, in order. */
+function nameBallots(steps: readonly ImportedStep[]): ShortNames['ballot'] {
+  const ballots = new Map<string, ImportedBallot>();
+  const add = (ballot: ImportedBallot | null) =>
+    ballot && ballots.set(formatImportedBallot(ballot), ballot);
+  for (const { ballot, promised, votes } of steps) {
+    add(ballot);
+    add(promised);
+    for (const vote of votes ?? []) add(vote.ballot);
+  }
+  if (![...ballots.keys()].some((text) => LONG_BALLOT.test(text))) return formatImportedBallot;
+  const ranks = new Map<string, number>();
+  let [rank, previous] = [0, null as ImportedBallot | null];
+  for (const ballot of [...ballots.values()].sort(compareBallots)) {
+    if (compareBallots(ballot, previous) !== 0) rank++;
+    previous = ballot;
+    ranks.set(formatImportedBallot(ballot), rank);
+  }
+  return (ballot) => `#${ranks.get(formatImportedBallot(ballot))}`;
+}

@@ -1,0 +1,40 @@
+import { Fragment, type ReactNode } from 'react';
+import type { Mention } from '#coursework/lab-checker/properties/sentenceParts';
+import { type PhraseOrString, toPhrase } from '#protocols/shared/phrase';
+import { ValueChip } from '../../../design-system/ValueChip';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary';
+import type { ShortNames } from '../model/shortNames';
+import { CitingText, type LineLinks } from './CitingText';
+
+interface Props {
+  readonly text: PhraseOrString;
+  readonly names: ShortNames;
+  /** Says "ballot 4" for a bare "4", which could be taken for a value. */
+  readonly labelsBallots?: boolean;
+  readonly links?: LineLinks;
+}
+
+/** A sentence whose values and ballots look as they do in the diagrams. */
+export function Sentence({ text, names, labelsBallots = false, links }: Props): ReactNode {
+  const format = usePhraseFormatter();
+  function render(part: Mention | string | number, before = ''): ReactNode {
+    if (typeof part === 'string' && links) return part && <CitingText text={part} links={links} />;
+    if (typeof part !== 'object') return part;
+    if (part.ballot)
+      return `${labelsBallots && !/ballot $/i.test(before) ? 'ballot ' : ''}${names.ballot(part.ballot)}`;
+    if (part.value !== undefined)
+      return (
+        <span className="value-mention">
+          <ValueChip {...names.value(part.value)} />
+        </span>
+      );
+    return part.strings.map((words, i) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a template have no other identity
+      <Fragment key={i}>
+        {format(toPhrase(words))}
+        {render(part.values[i] ?? '', words)}
+      </Fragment>
+    ));
+  }
+  return <span>{render(text)}</span>;
+}

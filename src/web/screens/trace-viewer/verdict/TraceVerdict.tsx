@@ -1,0 +1,254 @@
+import { Fragment, type ReactNode, useMemo, useState } from 'react';
+import type { ImportedViolation } from '#coursework/lab-checker/properties/property';
+import { formatSlotSuffix } from '#coursework/lab-checker/properties/sentenceParts';
+import { formatLineReference } from '#coursework/lab-checker/trace';
+import { getAdvice, getAdviceForOk } from '#coursework/lab-checker/verdict/advice';
+import {
+  type Finding,
+  getLeadingDoubt,
+  getViolationSlot,
+  listMentionedValues,
+} from '#coursework/lab-checker/verdict/finding';
+import { findBugsThatFit } from '#coursework/lab-checker/verdict/relatedBugs';
+import type { RunVerdict } from '#coursework/lab-checker/verdict/verdict';
+import { type CheckedRun, describeDoubt } from '#coursework/lab-checker/verdict/verdictText';
+import { getViolationKind } from '#coursework/lab-checker/verdict/violationKinds';
+import { formatLessonTitle } from '#engine/scenario/course/course';
+import { phrase, toPhrase } from '#protocols/shared/phrase';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary';
+import type { ShortNames } from '../model/shortNames';
+import { CheckDetails } from './CheckDetails';
+import { CitingText, type LineLinks } from './CitingText';
+import { LessonLink } from './LessonLink';
+import { Sentence } from './Sentence';
+import { TestResultBadge, VerdictBadge } from './VerdictBadge';
+
+interface Props {
+  readonly run: CheckedRun;
+  readonly names: ShortNames;
+  readonly verdict: RunVerdict;
+  readonly readSummary: string;
+  readonly finding: Finding | undefined;
+  /** The reading options hold an offer that must not be folded away. */
+  readonly hasOffer: boolean;
+  onExplain(violation: ImportedViolation): void;
+  readonly links: LineLinks;
+  /** A cited line that the list of lines cannot show, such as one that was not understood. */
+  readonly quote: string | null;
+  /** The reading options. */
+  readonly children: ReactNode;
+}
+
+/** A run's verdict, the broken rule and its likely cause. The rest is folded away. */
+export function TraceVerdict(props: Props) {
+  const { run, names, verdict, finding, hasOffer, links, quote, children } = props;
+  const text = usePhraseFormatter();
+  const advice = useMemo(
+    () => finding && getAdvice(run, finding, names.ballot),
+    [run, finding, names],
+  );
+  const bugs = useMemo(() => (advice ? findBugsThatFit(run.trace, advice) : []), [run, advice]);
+  const guessedOrder = run.reading?.guessedOrder.join(' ');
+  const [isOpen, setIsOpen] = useState(false);
+  // An option that settles the verdict must not vanish while it is being used.
+  const [isAdjusted, setIsAdjusted] = useState(false);
+  const isInconclusive = verdict.verdict === 'inconclusive';
+  return (
+    <section className="trace-verdict" aria-label="Verdict">
+      {finding?.isCertain ? <Violations {...props} finding={finding} /> : <Summary {...props} />}
+      {verdict.verdict === 'ok' &&
+        run.checkResult.notes.map((note) => (
+          <p key={note}>
+            <b>Note:</b> <CitingText text={note} links={links} />
+          </p>
+        ))}
+      {quote && <p className="mono">{quote}</p>}
+      {verdict.testFailure && (
+        <p>
+          <b>The test’s last message:</b> {verdict.testFailure}
+        </p>
+      )}
+      {verdict.sampleReading && (
+        <p>
+          <CitingText text={verdict.sampleReading} links={links} />
+        </p>
+      )}
+      {guessedOrder && (
+        <p>
+          <b>Assumed:</b> {guessedOrder}
+        </p>
+      )}
+      {advice && (
+        <p>
+          <b>The rule:</b> {text(toPhrase(advice.rule))}{' '}
+          {advice.exception && `${text(toPhrase(advice.exception))} `}
+          {advice.lesson && (
+            <LessonLink id={advice.lesson.id} title={formatLessonTitle(advice.lesson)}>
+              {`Lesson ${advice.lesson.number}`}
+            </LessonLink>
+          )}
+        </p>
+      )}
+      <div className="trace-verdict-end">
+        {advice && (
+          <p>
+            <b>{finding?.isCertain ? 'Likely cause:' : 'Possible cause:'}</b>{' '}
+            <CitingText
+              text={advice.causeCode ? advice.cause : text(toPhrase(advice.cause))}
+              links={links}
+            />
+          </p>
+        )}
+        {verdict.verdict === 'ok' && (
+          <p>
+            <b>Next:</b> {getAdviceForOk(verdict)}
+          </p>
+        )}
+        <button
+          type="button"
+          className="trace-link trace-disclosure"
+          aria-expanded={isOpen}
+          onClick={() => {
+            setIsOpen(!isOpen);
+            setIsAdjusted(false);
+          }}
+        >
+          What was read and checked
+        </button>
+      </div>
+      {finding && <Elsewhere {...props} finding={finding} />}
+      <div className="trace-coverage" hidden={!isOpen}>
+        <CheckDetails {...props} bugs={bugs} />
+      </div>
+      <div
+        className="trace-options"
+        hidden={!(isOpen || isInconclusive || isAdjusted || hasOffer)}
+        onClickCapture={() => setIsAdjusted(true)}
+      >
+        {children}
+      </div>
+    </section>
+  );
+}
+
+type FindingProps = Props & { readonly finding: Finding };
+
+function Violations(props: FindingProps) {
+  const { run, verdict, finding } = props;
+  const text = usePhraseFormatter();
+  const { trace, checkResult } = run;
+  const { rule, harm, slot } = finding;
+  const chosen = checkResult.chosen.filter(({ position }) => position === slot);
+  const values = harm ? listMentionedValues([harm]) : [];
+  const areBothChosen =
+    values.length === 2 && values.every((value) => chosen.some((it) => it.value === value));
+  const result = <TestResultBadge result={verdict.testResult} />;
+  return (
+    <div className="trace-findings" role="alert">
+      {harm && (
+        <>
+          <VerdictBadge verdict="violation" violations={[harm]} />{' '}
+          <p className="trace-headline">
+            {rule && areBothChosen ? (
+              text(phrase`Two values are chosen${formatSlotSuffix(trace, slot)}.`)
+            ) : (
+              <Statement {...props} violation={harm} />
+            )}{' '}
+            {result}
+          </p>
+        </>
+      )}
+      {rule && (
+        <>
+          <VerdictBadge verdict="violation" violations={[rule]} />{' '}
+          <p className={harm ? 'trace-statement' : 'trace-headline'}>
+            <Statement {...props} violation={rule} /> {!harm && result}
+          </p>
+        </>
+      )}
+    </div>
+  );
+}
+
+/**
+ * The diagram shows one slot, so a violation of the other kind in another slot is only a link. So are
+ * all other violations if this one may be safe.
+ */
+function Elsewhere({ run: { trace, checkResult }, finding, onExplain }: FindingProps) {
+  const { rule, harm, exception } = finding;
+  const others = checkResult.violations.filter((it) =>
+    exception ? it !== finding.violation : !(getViolationKind(it) === 'rule' ? rule : harm),
+  );
+  return others.slice(0, exception ? undefined : 1).map((other) => (
+    <Fragment key={`${other.property} ${other.line}`}>
+      <VerdictBadge verdict="violation" violations={[other]} />{' '}
+      <p>
+        <button type="button" className="trace-link" onClick={() => onExplain(other)}>
+          {`See ${formatLineReference(trace, other.line)}${formatSlotSuffix(trace, getViolationSlot(other))}`}
+        </button>
+      </p>
+    </Fragment>
+  ));
+}
+
+/** The offending line, and what is wrong with it. */
+function Statement({ run, names, violation, links }: Props & { violation: ImportedViolation }) {
+  const line = formatLineReference(run.trace, violation.line);
+  return (
+    <>
+      <button
+        type="button"
+        className="trace-link trace-line-link"
+        aria-label={`Go to ${line}`}
+        onClick={() => links.onGoToLine(violation.line)}
+      >
+        {`${line}:`}
+      </button>{' '}
+      <Sentence text={violation.sentence} names={names} links={links} labelsBallots />
+    </>
+  );
+}
+
+/** A run that is OK, or every reason why it is inconclusive with what to do about it. */
+function Summary(props: Props) {
+  const { run, verdict, links } = props;
+  const { reasons } = verdict;
+  const possible = getLeadingDoubt(run.checkResult);
+  const describe = (i: number) =>
+    possible && reasons[i]?.code === 'possible-violation' ? (
+      <>
+        {getViolationKind(possible) === 'rule'
+          ? 'A rule may be broken.'
+          : 'Safety may be violated.'}{' '}
+        <span className="trace-doubt">
+          <Statement {...props} violation={possible} />
+          <CitingText
+            text={` But ${describeDoubt(run.trace, possible.unless).alternative}.`}
+            links={links}
+          />
+        </span>
+      </>
+    ) : (
+      <CitingText text={reasons[i]?.problem ?? verdict.summary} links={links} />
+    );
+  return (
+    <>
+      <div className="trace-findings" role="status">
+        <VerdictBadge verdict={verdict.verdict} violations={[]} />{' '}
+        <p className="trace-headline">
+          {describe(0)} <TestResultBadge result={verdict.testResult} />
+        </p>
+      </div>
+      {reasons.map(({ problem, advice }, i) => (
+        <p key={problem}>
+          {i > 0 && describe(i)}{' '}
+          {reasons.findIndex((it) => it.advice === advice) === i && (
+            <>
+              <b>Next:</b> <CitingText text={advice} links={links} />
+            </>
+          )}
+        </p>
+      ))}
+    </>
+  );
+}

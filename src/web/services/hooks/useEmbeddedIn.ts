@@ -1,6 +1,0 @@
-import { useStore } from 'zustand';
-import type { PageLayout } from '../layout';
-import { useSessionPart } from './useSession';
-
-export const useEmbeddedIn = (): PageLayout['embeddedIn'] =>
-  useStore(useSessionPart('layout'), ({ embeddedIn }) => embeddedIn);

@@ -1,0 +1,106 @@
+import { greatest } from 'd3-array';
+import type { ReactElement, ReactNode } from 'react';
+import { boxesOverlap } from '#lib/geometry';
+import { type Address, formatAddress } from '#simulator/address';
+import { getArrowLook } from '../../diagrams/timeline/types/marks';
+import { createToPixels } from '../../diagrams/timeline/view/LabelText';
+import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline';
+import { nameQuorum } from './nameQuorum';
+import './quorumFrames.css';
+
+interface QuorumFramesProps {
+  readonly quorums: readonly (readonly Address[])[];
+  /** The servers that vote in the slide's slot. */
+  readonly acceptors: readonly Address[];
+  readonly drawing: TimelineDrawing;
+}
+
+/** In em: around the arrows, and from a frame to the middle of its word. */
+const PADDING = 0.3;
+/** A frame encloses its servers' discs, so that a shared server is seen to be in both. */
+const DISC_PADDING = 1.4;
+const WORD_OFFSET = 0.65;
+const WORD_WIDTH = 4.6;
+
+/** Groups the members' lanes into neighbouring ones, so that no frame covers another server's. */
+function findStretches(
+  memberYs: readonly number[],
+  laneYs: readonly number[],
+): readonly { readonly y1: number; readonly y2: number }[] {
+  const isMember = (index: number): boolean => memberYs.some((y) => y === laneYs[index]);
+  const firsts = laneYs.filter((_, i) => isMember(i) && !isMember(i - 1));
+  const lasts = laneYs.filter((_, i) => isMember(i) && !isMember(i + 1));
+  return firsts.map((y1, i) => ({ y1, y2: lasts[i] as number }));
+}
+
+/** Frames each quorum's servers and the arrows among them, up to the one that the slide points at. */
+export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps): ReactElement {
+  const { layout, labels, fontSize, nameWidth } = drawing;
+  const px = createToPixels(fontSize);
+
+  /** The middle of a frame's word, which moves to the left of a label that has taken its place. */
+  function placeWord(x: number, y: number): number {
+    const word = { x: x - nameWidth - WORD_WIDTH / 2, y: y - 0.5, width: WORD_WIDTH, height: 1 };
+    const taken = labels.find(({ box }) => boxesOverlap(box, word))?.box;
+    return taken ? nameWidth + taken.x - PADDING - WORD_WIDTH / 2 : x;
+  }
+
+  function renderFrame(servers: readonly Address[]): ReactNode {
+    const within = layout.arrows.filter(
+      ({ arrow }) => servers.includes(arrow.from) && servers.includes(arrow.to),
+    );
+    const pointed = greatest(
+      within.filter(({ arrow }) => arrow.focus === 'pointed'),
+      ({ x2 }) => x2,
+    );
+    const [first] = within;
+    const last = pointed ?? within.at(-1);
+    if (!first || !last) return null;
+    const label = labels.find(({ request }) => request.arrow?.id === last.arrow.id)?.box;
+    const labelEdges = label && !label.isAtEnd ? [label.x, label.x + label.width] : [];
+    const ys = servers.map(layout.lanes.yOf);
+    const right = nameWidth + Math.max(last.x2, ...labelEdges) + PADDING;
+    const stretches = findStretches(ys, layout.lanes.ys);
+    const padding = Math.min(DISC_PADDING, layout.lanes.gap / 2);
+    const top = Math.min(...ys) - padding;
+    const bottom = Math.max(...ys) + padding;
+    const { word, name } = nameQuorum(servers, acceptors);
+    function renderWord(): ReactNode {
+      // Several frames could be taken for several quorums, so their word names the members.
+      if (stretches.length > 1)
+        return (
+          <text x={px(right)} y={px(bottom + WORD_OFFSET)} textAnchor="end">
+            {`${word}: ${servers.map(formatAddress).join(', ')}`}
+          </text>
+        );
+      const hasLastLane = Math.max(...ys) === layout.lanes.ys.at(-1);
+      const y = hasLastLane ? bottom - WORD_OFFSET : top + WORD_OFFSET;
+      const x = placeWord(nameWidth + Math.max(right - nameWidth, WORD_WIDTH) / 2, y);
+      return (
+        <text x={px(x)} y={px(y)} textAnchor="middle">
+          {word}
+        </text>
+      );
+    }
+    return (
+      <g key={name} data-look={getArrowLook(first.arrow)} {...{ role: 'img', 'aria-label': name }}>
+        {stretches.map(({ y1, y2 }) => (
+          <rect
+            key={y1}
+            y={px(y1 - padding)}
+            width={px(right)}
+            height={px(y2 - y1 + 2 * padding)}
+            rx={px(0.5)}
+          />
+        ))}
+        {renderWord()}
+      </g>
+    );
+  }
+
+  return (
+    <svg className="quorum-frames" role="presentation" fontSize={fontSize}>
+      {quorums.map(renderFrame)}
+    </svg>
+  );
+}

@@ -1,0 +1,85 @@
+/*
+ * Finds one scale for several slides. Each slide is packed by itself, and every step then gets the
+ * most room that any of them needs there. Labels that are never shown together thus share their room.
+ */
+
+import { min } from 'd3-array';
+import type { LayoutOptions } from '../../diagrams/timeline/layout/axis/layoutOptions';
+import { packTimeline } from '../../diagrams/timeline/layout/axis/packSteps';
+import type { LaneLayout } from '../../diagrams/timeline/layout/geometry/geometry';
+import { cutBefore, getMoments } from '../../diagrams/timeline/layout/geometry/window';
+import type { Fit } from '../../diagrams/timeline/layout/labels/fit';
+import {
+  getLabelRequests,
+  type LabelForm,
+} from '../../diagrams/timeline/layout/labels/labelRequests';
+import type { TimelineWait } from '../../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+
+/** Arrows may stand this much closer together than they were packed. */
+const MIN_STRETCH = 0.95;
+/** Keeps the steps of different slides in their order, in em. */
+const MIN_STEP_GAP = 0.1;
+
+const getWaitKey = ({ lane, from }: TimelineWait): string => `${lane} ${from.step}`;
+
+/** A plan for each model, all with the same positions. Null if they are too wide together. */
+export function packPage(
+  models: readonly TimelineModel[],
+  firstStep: number,
+  form: LabelForm,
+  lanes: LaneLayout,
+  { width, maxStretch }: LayoutOptions,
+): readonly Fit[] | null {
+  const inView = models.map((model) => cutBefore(model, firstStep));
+  // A message in flight or a running timer already has the length that it will have in the end.
+  const arrows = new Map(inView.flatMap((model) => model.arrows.map((one) => [one.id, one])));
+  const waits = new Map(inView.flatMap(({ waits = [] }) => waits.map((w) => [getWaitKey(w), w])));
+  const phases = new Map(inView.flatMap(({ phases = [] }) => phases.map((one) => [one.key, one])));
+  const frames = inView.map((model) => ({
+    ...model,
+    arrows: model.arrows.map((one) => ({ ...one, end: arrows.get(one.id)?.end ?? one.end })),
+    waits: (model.waits ?? []).map((one) => ({
+      ...one,
+      to: waits.get(getWaitKey(one))?.to ?? one.to,
+    })),
+  }));
+  const packings = frames.map((frame) =>
+    packTimeline(frame, getLabelRequests(frame, lanes, form), lanes, width, Infinity),
+  );
+  const last = frames.at(-1) as TimelineModel;
+  const whole: TimelineModel = {
+    ...last,
+    arrows: [...arrows.values()],
+    waits: [...waits.values()],
+    notes: frames.flatMap(({ notes }) => notes),
+    spans: frames.flatMap(({ spans }) => spans),
+    phases: last.rounds ? last.phases : [...phases.values()],
+    markers: frames.flatMap(({ markers }) => markers),
+  };
+
+  const xs = new Map<number, number>();
+  // How far each frame's latest step is to the right of where it was packed.
+  const shifts = packings.map(() => 0);
+  let x = 0;
+  for (const { step } of getMoments(whole)) {
+    const own = packings.map((packing) => packing.xs.get(step));
+    x = Math.max(x + MIN_STEP_GAP, ...own.map((at, i) => (at ?? -Infinity) + (shifts[i] ?? 0)));
+    for (const [i, at] of own.entries()) if (at !== undefined) shifts[i] = x - at;
+    xs.set(step, x);
+  }
+  const fitting = min(
+    packings,
+    ({ end, overhang }, i) => (width - overhang) / (end + (shifts[i] ?? 0)),
+  );
+  const stretch = Math.min(fitting ?? 0, maxStretch);
+  if (stretch < MIN_STRETCH) return null;
+  return packings.map(({ labels }) => ({
+    model: whole,
+    requests: [],
+    reserved: stretch >= 1 ? labels : [],
+    xOf: (step) => stretch * (xs.get(step) ?? 0),
+    left: 0,
+    detail: { form },
+  }));
+}

@@ -1,0 +1,159 @@
+import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
+import { findLatestContest, findReply } from '#engine/narration/facts/ballots/contest';
+import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
+import type { SlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
+import { isBeforePaxos } from '#engine/scenario/course/isBeforePaxos';
+import { matchesMessage } from '#engine/scenario/stepEvents';
+import { type SlideOptions, showsChosen } from '#engine/session/lesson/slideOptions';
+import { getHighestSlot } from '#engine/snapshot/logCells';
+import { describeMessage } from '#protocols/registry/presenters';
+import type { Address } from '#simulator/address';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import {
+  buildBallotsTimeline,
+  buildInstancesTimeline,
+} from '../../diagrams/timeline/model/columns/columnTimeline';
+import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import { listViewerDrops } from './whatIfMessages';
+
+/**
+ * A slide's timeline as columns, if its keys ask for them; otherwise null. A what-if also gets
+ * *Ballots* once a rival begins, as the sandbox does, unless it asks about an arrow.
+ * @param leftAtEvent where a what-if or an exercise began
+ */
+export function buildSlideColumns(
+  source: TimelineSource,
+  options: SlideOptions,
+  highlight: SlideHighlight | null,
+  leftAtEvent: number | null,
+): TimelineModel | null {
+  if (options.picture === 'instances') {
+    const showsMin = options.introducedParts.includes('min');
+    const model = buildInstancesTimeline(source, { showsMin, hidesOwnValues: !options.showsNotes });
+    return highlight ? pointAtInstances(source, model, highlight) : model;
+  }
+  const slot =
+    options.picture === 'ballots'
+      ? (highlight?.seq ?? findLatestContest(source)?.slot ?? getHighestSlot(source.snapshot))
+      : findContestOfWhatIf(source, leftAtEvent);
+  if (slot === null) return null;
+  const isHidden = (message: TracedMessage): boolean =>
+    message.sentEventIndex < (leftAtEvent ?? Infinity) &&
+    !highlight?.messages.has(message.id) &&
+    options.hiddenMessages.some((pattern) => matchesMessage(message, pattern));
+  const model = buildBallotsTimeline(source, slot, {
+    hidesChosen: !showsChosen(options, slot),
+    hidesOrigins: !options.showsNotes,
+    isHidden,
+  });
+  return highlight ? pointAtMarks(source, model, highlight) : model;
+}
+
+function findContestOfWhatIf(source: TimelineSource, leftAtEvent: number | null): number | null {
+  const { scenario } = source;
+  if (leftAtEvent === null || scenario.challenge || isBeforePaxos(scenario)) return null;
+  const needsArrows =
+    scenario.playback?.promisesAsAnswers || listViewerDrops(source, leftAtEvent).length > 0;
+  if (needsArrows) return null;
+  const { contestedSlot } = choosePicture(source);
+  const contest = contestedSlot === null ? null : findLatestContest(source);
+  const hasNewBallot = contest?.ballots.some(({ startedAt }) => startedAt >= leftAtEvent);
+  return hasNewBallot ? contestedSlot : null;
+}
+
+function mapColumns(
+  model: TimelineModel,
+  change: (column: Column, all: readonly Column[]) => Column,
+): TimelineModel {
+  if (!model.columns) return model;
+  const all = model.columns.columns;
+  return {
+    ...model,
+    columns: { ...model.columns, columns: all.map((column) => change(column, all)) },
+  };
+}
+
+/** Outlines the marks of the messages that the slide points at, and keeps its slot's column in view. */
+function pointAtInstances(
+  source: TimelineSource,
+  model: TimelineModel,
+  { messages, seq }: SlideHighlight,
+): TimelineModel {
+  const pointed = [...messages].flatMap((id) => source.trace.messages[id - 1] ?? []);
+  return mapColumns(model, (column, all) => {
+    const own = pointed.filter((message) => findColumnOf(message, all) === column);
+    const lanes = own.map(getMarkedLane);
+    const marks = column.marks.map((mark) =>
+      lanes.includes(mark.lane) ? { ...mark, isEmphasized: true } : mark,
+    );
+    // A server that missed a decision has no square, so a cross shows what the slide is about.
+    const crosses = own
+      .filter(({ to }) => !marks.some(({ lane }) => lane === to))
+      .filter((message) => getMessageFateAt(message, source.eventIndex) === 'dropped')
+      .map(({ to }): ColumnMark => ({ ...LOST_MARK, lane: to, isEmphasized: true }));
+    const isPointed = own.length > 0 || (column.slot !== undefined && column.slot === seq);
+    return {
+      ...column,
+      marks: [...marks, ...crosses],
+      importance: isPointed ? 'pointed' : column.importance,
+    };
+  });
+}
+
+/** A mark stands on the lane of the server that a request goes to, and that its reply comes from. */
+function getMarkedLane({ message, from, to }: TracedMessage): Address {
+  const isReply = ['promise', 'accepted', 'reject'].includes(describeMessage(message).category);
+  return isReply ? from : to;
+}
+
+/** The column in which a message let a server catch up, or else the first of its slot that ends after it was sent. */
+function findColumnOf(traced: TracedMessage, columns: readonly Column[]): Column | undefined {
+  const { message, sentEventIndex, endEventIndex } = traced;
+  const lane = getMarkedLane(traced);
+  const { category, slots } = describeMessage(message);
+  const slot = slots?.[0];
+  const ofSlot = columns.filter((column) => column.slot !== undefined && column.slot === slot);
+  const isCatchUp = ({ firstStep, lastStep, marks }: Column): boolean =>
+    category === 'decided' &&
+    endEventIndex !== null &&
+    firstStep <= endEventIndex &&
+    endEventIndex <= lastStep &&
+    marks.length === 1 &&
+    marks[0]?.lane === lane;
+  return (
+    columns.find(isCatchUp) ??
+    ofSlot.find(({ lastStep }) => lastStep >= sentEventIndex) ??
+    ofSlot.at(-1)
+  );
+}
+
+/** Outlines the marks of the messages that the slide points at, and frames its quorums. */
+function pointAtMarks(
+  source: TimelineSource,
+  model: TimelineModel,
+  { messages, quorums }: SlideHighlight,
+): TimelineModel {
+  function isPointedAt({ message }: ColumnMark): boolean {
+    const request = message && source.trace.messages[message.id - 1];
+    if (!request) return false;
+    // A mark stands for a request and its reply.
+    return messages.has(request.id) || messages.has(findReply(source, request)?.id ?? -1);
+  }
+  return mapColumns(model, (column, all) => {
+    const marks = column.marks.map((mark) =>
+      isPointedAt(mark) ? { ...mark, isEmphasized: true } : mark,
+    );
+    const quorum = quorums.find(
+      (servers) => all.findLast((one) => hasAgreed(one, servers)) === column,
+    );
+    const isPointed = quorum !== undefined || marks.some(({ isEmphasized }) => isEmphasized);
+    return isPointed ? { ...column, marks, quorum, importance: 'pointed' } : column;
+  });
+}
+
+/** Whether all these servers have promised or accepted in a column. */
+const hasAgreed = ({ marks }: Column, servers: readonly Address[]): boolean =>
+  servers.every((server) =>
+    marks.some(({ lane, kind }) => lane === server && (kind === 'promised' || kind === 'accepted')),
+  );

@@ -1,0 +1,109 @@
+import type { Branch } from '#engine/history/branch';
+import { getSlides, type Slide } from '#engine/history/slides';
+import {
+  resolveSlideHighlight,
+  type SlideHighlight,
+} from '#engine/narration/facts/focus/slideHighlight';
+import type { Scenario } from '#engine/scenario/format/index';
+import type { Snapshot } from '#engine/scenario/run';
+import { getScriptedRun } from '#engine/session/lesson/scriptedRun';
+import { resolveSlideOptions, type SlideOptions } from '#engine/session/lesson/slideOptions';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { getPhaseSpans, getTitleSpans } from '../../diagrams/timeline/layout/bands/roundSpans';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import { buildSlideTimeline } from './slideTimeline';
+
+/** The slide that ends a growing timeline. It begins anew with a slide that hides its past. */
+export function findLastSlideOfPlan(scenario: Scenario, slide: number): number {
+  const slides = getSlides(scenario);
+  const next = slides.findIndex((one, i) => i > slide && hidesPast(one));
+  return (next < 0 ? slides.length : next) - 1;
+}
+
+const hidesPast = ({ hide }: Slide): boolean => hide?.includes('past') ?? false;
+
+function findPlanStart({ slides, slideEventIndexes }: Branch, lastSlide: number): number {
+  const firstSlide = slides.findLastIndex((one, i) => i <= lastSlide && hidesPast(one));
+  return (slideEventIndexes[firstSlide - 1] ?? -1) + 1;
+}
+
+/**
+ * What a growing timeline is laid out from: that of its last slide, with room for the labels and
+ * headings of the other slides. Null if the script does not reach that slide.
+ */
+export function buildSlidePlan(
+  scenario: Scenario,
+  lastSlide: number,
+  vocabulary: VocabularyName,
+  isPhone: boolean,
+): TimelineModel | null {
+  const branch = getScriptedRun(scenario);
+  if (!branch) return null;
+  const { trace, slides, slideEventIndexes } = branch;
+  const endsRun = lastSlide === slides.length - 1;
+  const eventIndex = endsRun ? branch.eventIndex : (slideEventIndexes[lastSlide] ?? 0);
+  const snapshot = branch.snapshotAt(eventIndex) as Snapshot;
+  const firstStep = findPlanStart(branch, lastSlide);
+  const options = {
+    ...resolveSlideOptions(scenario, { slide: lastSlide }),
+    showsPhases: slides.some(({ draw }) => draw?.includes('phases')),
+  };
+  const plan = buildSlideTimeline(
+    { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
+    firstStep,
+    // A phone has no room to set aside for notes.
+    isPhone ? { ...options, showsNotes: false } : options,
+    mergeHighlights(branch),
+    null,
+    isPhone,
+    firstStep,
+  );
+  const minSpans = plan.rounds ? [...getTitleSpans(plan), ...getPhaseSpans(plan)] : [];
+  // If the plan's beginning were cut off, the first slides would have no place in it.
+  return { ...plan, keptStep: plan.firstStep, minSpans };
+}
+
+/**
+ * A what-if has other events than the script, so it is laid out from its own end.
+ * @param atRest the run as it will be if the user does nothing more
+ */
+export function buildWhatIfPlan(
+  atRest: TimelineSource,
+  options: SlideOptions,
+  lastSlide: number,
+  leftAtEvent: number,
+  isPhone: boolean,
+): TimelineModel {
+  // The messages from before the what-if keep the room that they had on the slides.
+  const script = getScriptedRun(atRest.scenario);
+  const highlight = script && mergeHighlights(script);
+  // A past that an earlier slide has hidden does not come back.
+  const start = script ? findPlanStart(script, lastSlide) : 0;
+  const firstStep = start > 0 ? Math.min(start, leftAtEvent) : undefined;
+  return buildSlideTimeline(
+    atRest,
+    leftAtEvent,
+    options,
+    highlight,
+    leftAtEvent,
+    isPhone,
+    firstStep,
+  );
+}
+
+/** The last slide's highlight, with the messages that any slide points at. */
+function mergeHighlights({
+  slides,
+  slideEventIndexes,
+  snapshotAt,
+  trace,
+}: Branch): SlideHighlight | null {
+  const highlights = slides.flatMap(({ point = null }, slide) => {
+    const snapshot = snapshotAt(slideEventIndexes[slide] as number) as Snapshot;
+    return resolveSlideHighlight(snapshot, point, trace.messages) ?? [];
+  });
+  const last = highlights.at(-1);
+  const messages = new Set(highlights.flatMap((one) => [...one.messages]));
+  return last ? { ...last, messages } : null;
+}

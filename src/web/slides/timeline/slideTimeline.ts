@@ -1,0 +1,357 @@
+import type { TracedMessage } from '#engine/history/runTrace';
+import type { SlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
+import { isRoutine } from '#engine/narration/facts/traceSelections';
+import type { Snapshot } from '#engine/scenario/run';
+import { matchesMessage } from '#engine/scenario/stepEvents';
+import type { SlideOptions } from '#engine/session/lesson/slideOptions';
+import { hidesCalls, showsChosen } from '#engine/session/lesson/slideOptions';
+import type { SessionState } from '#engine/session/state/state';
+import { getHighestSlot, getLogCell } from '#engine/snapshot/logCells';
+import { getMessageSlot } from '#engine/snapshot/messageTitles';
+import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import { isJsonEqual } from '#lib/json';
+import { isClerk } from '#protocols/api/clerkCalls';
+import { describeMessage } from '#protocols/registry/presenters';
+import { isRoutineKind } from '#protocols/shared/presenter';
+import type { LogCellState } from '#protocols/shared/viewModels';
+import { findEnvelope, findServer } from '#simulator/world';
+import { formatLogRoles } from '../../diagrams/log/model/buildLogModel';
+import { getLogRow } from '../../diagrams/log/model/logRow';
+import {
+  buildTimelineModel,
+  type TimelineOptions,
+} from '../../diagrams/timeline/model/arrows/buildTimelineModel';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import type { Emphasis, TimelineStyle } from '../../diagrams/timeline/model/arrows/timelineStyle';
+import { findStepAfterMessages } from '../../diagrams/timeline/model/arrows/visibleEvents';
+import { getRoundPhases } from '../../diagrams/timeline/model/bands/roundPhases';
+import { toColumnSource } from '../../diagrams/timeline/model/columns/columnTimeline';
+import type { NoteKind, TimelineNote, TimelineSpan } from '../../diagrams/timeline/types/marks';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import { labelAsAnswer } from './answerWords';
+import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
+import { shortenForPhone } from './phoneLabels';
+import { listRivalChoices, withStars } from './rivalChoices';
+import { buildSlideColumns } from './slideColumns';
+import { withRounds } from './slideRounds';
+import { listViewerDrops } from './whatIfMessages';
+
+/** More than fit on a slide, even without labels. */
+const MAX_MESSAGES = 60;
+const MAX_PAST_MESSAGES = 24;
+
+/** On a phone, a label fits between so many lanes. */
+const MAX_ROOMY_LANES = 5;
+
+/** The log shows each server's state in a slot. */
+const NOTES_BESIDE_LOG: readonly NoteKind[] = [
+  'crash',
+  'status',
+  'decision',
+  'proposal',
+  'chosen',
+  'progress',
+];
+
+/** What remains on a slide that hides its notes. */
+const ESSENTIAL_NOTES: readonly NoteKind[] = ['crash', 'status', 'chosen'];
+
+/** This many of the latest messages are in focus once the viewer has left the script. */
+const WHAT_IF_MESSAGES = 3;
+
+/**
+ * The first event after the last slide before the cursor. A slide on which nothing happens thus
+ * keeps the step of the one before it. A what-if or an exercise has no steps, and moves on with its
+ * latest messages.
+ */
+export function findFocusStep(
+  { lesson, eventIndex, trace }: Pick<SessionState, 'lesson' | 'eventIndex' | 'trace'>,
+  getSlideEventIndex: (slide: number) => number | undefined,
+): number {
+  const { slide, leftAtEvent } = lesson;
+  if (leftAtEvent !== null) {
+    const filter = { slot: null, showsRoutine: false, showsPolls: false };
+    return Math.min(
+      eventIndex,
+      findStepAfterMessages(trace, filter, eventIndex + 1, -WHAT_IF_MESSAGES) ?? 0,
+    );
+  }
+  return findStepAfterSlide(slide, eventIndex, getSlideEventIndex);
+}
+
+export function findStepAfterSlide(
+  slide: number,
+  eventIndex: number,
+  getSlideEventIndex: (slide: number) => number | undefined,
+): number {
+  for (let earlier = slide; earlier >= 0; earlier--) {
+    const at = getSlideEventIndex(earlier);
+    if (at !== undefined && at < eventIndex) return at + 1;
+  }
+  return 0;
+}
+
+/**
+ * What happened in a slide's step, in front of the past.
+ * @param focusStep the step's first event
+ * @param highlight null if the slide points at nothing
+ * @param leftAtEvent where a what-if or an exercise began. What the slide left out before then stays
+ * out, but what follows is drawn.
+ * @param firstStep where the window begins, if not where the slide by itself would have it
+ */
+export function buildSlideTimeline(
+  source: TimelineSource,
+  focusStep: number,
+  options: SlideOptions,
+  highlight: SlideHighlight | null,
+  leftAtEvent: number | null = null,
+  isPhone = false,
+  firstStep?: number,
+): TimelineModel {
+  const columns = buildSlideColumns(source, options, highlight, leftAtEvent);
+  if (columns) return columns;
+
+  const { trace, eventIndex, snapshot } = source;
+  const sent = trace.messages.slice(
+    Math.max(0, snapshot.world.sent - 10 * MAX_MESSAGES),
+    snapshot.world.sent,
+  );
+  const departure = leftAtEvent ?? Number.POSITIVE_INFINITY;
+  const pointed = new Set(
+    [...(highlight?.messages ?? [])].filter(
+      (id) => (trace.messages[id - 1]?.sentEventIndex ?? 0) < departure,
+    ),
+  );
+  const showsRoutine =
+    options.showsHeartbeats ||
+    sent.filter((one) => isInStep(one, focusStep, eventIndex)).every(isRoutine);
+  const viewerDrops = listViewerDrops(source, leftAtEvent);
+  const slide = {
+    ...source,
+    options,
+    focusStep,
+    pointed: highlight && pointed,
+    departure,
+    viewerDrops,
+    sent,
+    showsRoutine,
+  };
+
+  // An effect is sent after its cause, so going backwards follows whole chains.
+  const effects = new Set(
+    trace.notables.flatMap(({ kind, eventIndex: step }) =>
+      step <= eventIndex && !isRoutineKind(kind) ? step : [],
+    ),
+  );
+  const drawn = new Map<number, Emphasis>();
+  const causes: number[] = [];
+  for (const message of sent.toReversed()) {
+    const isCause = message.fate === 'received' && effects.has(message.endEventIndex ?? -1);
+    const matters = isCause || mattersInWhatIf(message, slide);
+    const emphasis = getEmphasis(message, slide, matters);
+    if (emphasis === 'absent') continue;
+    drawn.set(message.id, emphasis);
+    effects.add(message.sentEventIndex);
+    if (matters && isRoutine(message)) causes.push(message.id);
+  }
+
+  const keptStep = findSendBeforeCrash(slide, drawn);
+  const timeline = {
+    filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
+    firstStep: firstStep ?? Math.min(findFirstStep(slide, drawn), keptStep ?? eventIndex),
+    keptStep,
+    lastStep: eventIndex,
+    messageCount: viewerDrops.length > 0 ? Math.max(MAX_MESSAGES, sent.length) : MAX_MESSAGES,
+    pinned: [...pointed, ...causes, ...viewerDrops.map(({ id }) => id)],
+    focusStep,
+    style: getStyle(slide),
+    getEmphasis(message) {
+      const emphasis = drawn.get(message.id);
+      if (!emphasis) return 'absent';
+      return pointed.has(message.id) && emphasis !== 'evidence' ? 'pointed' : emphasis;
+    },
+    showsNote: (note) =>
+      !isAboutPaleMessages(note, slide, drawn) && !(isPhone && startsUnlabelledRound(note, slide)),
+    showsWait({ node, ending }, kind, matters) {
+      if (options.timers === 'all')
+        return highlight?.servers.size && !isClerk(node) ? highlight.servers.has(node) : matters;
+      return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
+    },
+  } satisfies TimelineOptions;
+  const runStart = trace.messages.find((one) => !isClerk(one.from))?.sentEventIndex;
+  const stars = listRivalChoices(slide);
+  const built = withStars(buildTimelineModel(source, timeline), stars);
+  const arrows = options.hasAnswers ? built.arrows.map(labelAsAnswer) : built.arrows;
+  const worded = { ...built, arrows, runStart };
+  const plain =
+    isPhone && options.isGrowing ? shortenForPhone(worded, stars, options.hasAnswers) : worded;
+  // A phone needs its whole picture for the arrows and their labels.
+  if (options.showsRounds && !isPhone) return withRounds(plain, slide);
+  const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
+  return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
+}
+
+/** A slow message that outlives its sender is drawn from its send, or a crashed server would seem to send it. */
+function findSendBeforeCrash(
+  { snapshot, sent }: TimelineSlide,
+  drawn: ReadonlyMap<number, Emphasis>,
+): number | undefined {
+  const { world } = snapshot;
+  const outlivesSender = ({ id, from }: TracedMessage): boolean =>
+    findServer(world, from)?.status === 'crashed' && Boolean(findEnvelope(world, id));
+  return sent.find((one) => drawn.has(one.id) && outlivesSender(one))?.sentEventIndex;
+}
+
+/** The phases of the latest slot in view. A slide that hides what is chosen gets none, since a tally would tell. */
+function getSlidePhases(slide: TimelineSlide, { arrows }: TimelineModel): TimelineModel['phases'] {
+  const latest = arrows.findLast(
+    ({ category, focus }) => focus !== 'past' && (category === 'prepare' || category === 'accept'),
+  );
+  const request = latest && slide.trace.messages[latest.id - 1];
+  const slot = request ? getMessageSlot(request.message) : null;
+  if (slot === null || !showsChosen(slide.options, slot)) return [];
+  return getRoundPhases(toColumnSource(slide), slot, arrows);
+}
+
+/** A what-if draws a routine message if it is dropped or changes a cell, and a resend at which it stops. */
+function mattersInWhatIf(one: TracedMessage, slide: TimelineSlide): boolean {
+  const { eventIndex, departure, records } = slide;
+  const { endEventIndex: end, sentEventIndex, message, fate, to } = one;
+  if (eventIndex < departure || !isRoutine(one)) return false;
+  const { routine, slots } = describeMessage(message);
+  if (sentEventIndex === eventIndex) return routine === 'retry';
+  if (end === null || end < departure || end > eventIndex) return false;
+  if (fate !== 'received') return fate === 'dropped';
+  if (!slots || isClerk(to)) return false;
+  const getCell = (at: number): LogCellState =>
+    getLogCell(records.snapshotAt(at) as Snapshot, to, slots[0]);
+  return !isJsonEqual(getCell(end - 1), getCell(end));
+}
+
+/** With many lanes, a message to the next lane is labelled where "leader" would be. */
+function fitSpan(span: TimelineSpan, { sent, pointed, snapshot }: TimelineSlide): TimelineSpan {
+  const { kind, lane } = span;
+  const isCrowded =
+    kind === 'leading' &&
+    snapshot.world.nodes.length > MAX_ROOMY_LANES &&
+    sent.some(({ id, from, to }) => pointed?.has(id) && from === lane && to === lane + 1);
+  return isCrowded ? { ...span, label: '' } : span;
+}
+
+/** Which servers are acceptors is the topic of a run that changes them. */
+function getLaneRoles({ snapshot, scenario }: TimelineSource): TimelineStyle['laneRoles'] {
+  const context = { labels: getProtocolLabels(snapshot.protocol), settings: scenario.cluster };
+  return Object.fromEntries(
+    snapshot.world.nodes.map(({ address }) => [
+      address,
+      formatLogRoles(getLogRow(snapshot, address, context).roles),
+    ]),
+  );
+}
+
+function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
+  const { options, snapshot } = slide;
+  const { point, timers, introducedParts, showsPiggyback, namesSlots } = options;
+  const isBesideLog = options.diagrams.includes('log');
+  const { first } = getProtocolLabels(snapshot.protocol);
+  const hasSlots = options.outline.slotCount > 1 || getHighestSlot(snapshot) > first;
+  const piggyback = point && !namesSlots ? 'replaces slot' : 'shown';
+  const stores = point?.flatMap((one) => ('part' in one && one.part === 'store' ? one.server : []));
+  const pointedChoices = point?.flatMap((one) => ('chosen' in one ? one.chosen : []));
+  return {
+    idleClients: snapshot.world.clerks
+      .map(({ address }) => address)
+      .filter((id) => isIdleClient(id, slide)),
+    laneRoles: options.outline.reconfigures ? getLaneRoles(slide) : {},
+    shortensDrops: true,
+    // The banner reports violations, and the badge names bugs.
+    markers: 'network',
+    namesCutOffServers: true,
+    hasFootnote: false,
+    slotNaming: namesSlots ? 'always' : hasSlots ? 'once' : 'never',
+    abbreviatesSlots: false,
+    labels: showsPiggyback ? 'normal' : 'full if pinned',
+    piggyback: showsPiggyback ? piggyback : 'hidden',
+    showsRequestIds: options.showsRequestIds,
+    timers: timers === 'fired' ? 'brief' : timers === 'all' ? 'all strong' : 'normal',
+    isBesideLog,
+    ...(isBesideLog && { noteKinds: NOTES_BESIDE_LOG }),
+    ...(!options.showsNotes && { noteKinds: ESSENTIAL_NOTES }),
+    notesMissedHeartbeats: timers !== 'none',
+    hiddenSlots: [...options.hiddenMessages, ...options.paleMessages].flatMap(({ seq, ...rest }) =>
+      seq !== undefined && Object.keys(rest).length === 0 ? seq : [],
+    ),
+    chosenSlots:
+      isBesideLog && pointedChoices
+        ? pointedChoices.filter((slot) => showsChosen(options, slot))
+        : options.chosenSlots,
+    notesDone: introducedParts.includes('done') || introducedParts.includes('heard'),
+    notesMin: introducedParts.includes('min'),
+    applyingServer: stores?.length === 1 ? (stores[0] ?? null) : null,
+  };
+}
+
+/** The log keeps the results of the past, so beside it one round before the strong messages is enough. */
+function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis>): number {
+  const { options, sent, focusStep, eventIndex, departure } = slide;
+  const isScripted = !Number.isFinite(departure);
+  if (options.isGrowing && isScripted) return 0;
+  const messages = sent.filter(({ id }) => drawn.has(id));
+  const findSend = (matches: (one: TracedMessage) => boolean): number =>
+    messages.find(matches)?.sentEventIndex ?? eventIndex;
+  const firstStrong = findSend(({ id }) => drawn.get(id) === 'strong');
+  const stepStart = Math.min(
+    ...slide.viewerDrops.map(({ sentEventIndex }) => sentEventIndex),
+    focusStep,
+    firstStrong,
+    findSend((one) => isInStep(one, focusStep, eventIndex)),
+  );
+  if (isScripted && !options.showsPast) return stepStart;
+  if (!isScripted || !options.diagrams.includes('log')) {
+    const past = messages.filter(({ sentEventIndex }) => sentEventIndex < focusStep);
+    return Math.min(stepStart, past.at(-MAX_PAST_MESSAGES)?.sentEventIndex ?? 0);
+  }
+  // A reply may follow a poll, from which no message leads back to its round.
+  const previous = messages.findLast(
+    (one) => !isClerk(one.to) && one.sentEventIndex < Math.max(focusStep, firstStrong),
+  );
+  const roundStart = messages.reduceRight(
+    (start, one) => (one.endEventIndex === start ? one.sentEventIndex : start),
+    previous?.sentEventIndex ?? 0,
+  );
+  // The step of a run's first slide includes whatever sets the scene.
+  return focusStep === 0 ? roundStart : Math.min(roundStart, stepStart);
+}
+
+/** The client sends nothing in the whole run, or the slide hides all requests and replies. */
+function isIdleClient(id: number, { options, sent }: TimelineSlide): boolean {
+  return (
+    hidesCalls(options) ||
+    !(options.outline.clients.includes(id) || sent.some(({ from }) => from === id))
+  );
+}
+
+/** For example, "proposes" at the start of a round that has no labels. */
+function isAboutPaleMessages(
+  { at, importance }: TimelineNote,
+  { sent, options }: TimelineSlide,
+  drawn: ReadonlyMap<number, Emphasis>,
+): boolean {
+  if (importance !== 'normal' || !options.diagrams.includes('log')) return false;
+  const messages = sent.filter((one) => isInStep(one, at.step, at.step));
+  return messages.length > 0 && messages.every(({ id }) => drawn.get(id) !== 'strong');
+}
+
+/** On a phone "proposes" may cover arrows, so hiding the labels of its prepares hides it too. */
+function startsUnlabelledRound(
+  { at, kinds }: TimelineNote,
+  { sent, options }: TimelineSlide,
+): boolean {
+  const patterns = options.paleMessages.filter(({ kind }) => kind === 'prepare');
+  const messages = sent.filter(({ sentEventIndex }) => sentEventIndex === at.step);
+  return (
+    kinds.includes('proposal') &&
+    messages.length > 0 &&
+    messages.every((one) => patterns.some((pattern) => matchesMessage(one, pattern)))
+  );
+}

@@ -1,0 +1,248 @@
+/*
+ * Keeps a lesson's arrows still. Fitting each slide by itself would move all arrows on every press,
+ * so consecutive slides share a page: one window and one scale, to which each of them only adds.
+ *
+ *   slide 1   prepare promise
+ *   slide 2   prepare promise   accept accepted
+ *   slide 3   request   prepare                      a new page, since the first is full
+ *
+ * A page takes slides for as long as each of them keeps the labels that it would have by itself.
+ */
+
+import { cross, min } from 'd3-array';
+import type { Scenario } from '#engine/scenario/format/index';
+import type { SlideStop } from '#engine/session/lesson/slideOptions';
+import { segmentCrossesBox } from '#lib/geometry';
+import { followPlan } from '../../diagrams/timeline/layout/axis/fitToPlan';
+import type { FitToPage, LayoutOptions } from '../../diagrams/timeline/layout/axis/layoutOptions';
+import {
+  getPhaseSpans,
+  getTitleSpans,
+  listRoundsInView,
+} from '../../diagrams/timeline/layout/bands/roundSpans';
+import type { LaneLayout } from '../../diagrams/timeline/layout/geometry/geometry';
+import { cutBefore } from '../../diagrams/timeline/layout/geometry/window';
+import type { Fit } from '../../diagrams/timeline/layout/labels/fit';
+import type { LabelRequest } from '../../diagrams/timeline/layout/labels/labelRequests';
+import { STRONG_ARROW_COST } from '../../diagrams/timeline/layout/labels/placement';
+import { layoutTimeline, type TimelineLayout } from '../../diagrams/timeline/layout/layout';
+import { findChoosingPhase } from '../../diagrams/timeline/layout/phases/placePhases';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import { packPage } from './packPage';
+import { type Frame, getRunFrames, type ScriptedFrame } from './runFrames';
+import { buildSlideTimeline } from './slideTimeline';
+
+/** A run's frames, with the plans that have been asked for so far. */
+interface Run {
+  /** The settings that the frames' labels depend on. */
+  readonly key: string;
+  readonly frames: readonly ScriptedFrame[];
+  readonly plansBySize: Map<string, Map<Frame, Fit | null>>;
+}
+
+/** A window that is being resized must not leave plans for every size behind. */
+const MAX_SIZES = 4;
+
+/** A third named round would leave none of them room for its phases. */
+const MAX_ROUNDS = 2;
+
+const FORMS = ['inline', 'stacked'] as const;
+
+/** One frame of a page, at a given size. */
+interface Member {
+  /** With all of its past, so that it can be cut where the page begins. */
+  readonly model: TimelineModel;
+  /** Where its page must begin at the latest. */
+  readonly neededStep: number;
+  /** Where it begins if it has the picture to itself. */
+  readonly ownStep: number;
+  readonly labels: readonly LabelRequest[];
+  readonly coveringCount: number;
+  readonly headingCount: number;
+}
+
+const build = (frame: Frame, isPhone: boolean, firstStep?: number): TimelineModel => {
+  const { source, focusStep, options, highlight } = frame;
+  return buildSlideTimeline(source, focusStep, options, highlight, null, isPhone, firstStep);
+};
+
+const RUNS = new WeakMap<Scenario, Run>();
+
+function getRun({ scenario, vocabulary }: TimelineSource, isPhone: boolean): Run {
+  const key = [vocabulary, isPhone].join();
+  const known = RUNS.get(scenario);
+  if (known?.key === key) return known;
+  const run = { key, frames: getRunFrames(scenario, vocabulary), plansBySize: new Map() };
+  RUNS.set(scenario, run);
+  return run;
+}
+
+/**
+ * How a slide's timeline takes its positions from its page. A run that stands between two slides has none.
+ * @param shown the frame as it is on the screen, which the editor may have changed
+ */
+export function findPage(
+  { slide, question = null }: SlideStop,
+  shown: Frame,
+  isPhone: boolean,
+): FitToPage | undefined {
+  const { frames, plansBySize } = getRun(shown.source, isPhone);
+  const frame = frames.find((one) => one.slide === slide && one.question === question);
+  if (frame?.source.eventIndex !== shown.source.eventIndex) return undefined;
+  // A slide that only the user has switched to a timeline says nothing about its past, so it shows all that fits.
+  if (!frame.options.diagrams.includes('timeline')) return undefined;
+  return (own, lanes, options) => {
+    // Planning lays out the page's frames, which must not ask for their page in turn.
+    const room = { ...options, fitToPage: undefined };
+    const size = [room.width, room.height, lanes.gap, lanes.bottom].join();
+    const plans = plansBySize.get(size) ?? new Map<Frame, Fit | null>();
+    if (plansBySize.size > MAX_SIZES) plansBySize.clear();
+    plansBySize.set(size, plans);
+    let rest = getNeighbours(frames, frame).filter((one) => !plans.has(one));
+    while (!plans.has(frame)) {
+      const page = fillPage(rest, isPhone, lanes, room);
+      for (const [i, plan] of page.entries()) plans.set(rest[i] as Frame, plan);
+      rest = rest.slice(page.length);
+    }
+    const plan = plans.get(frame);
+    if (!plan) return null;
+    const model = { ...build(shown, isPhone, 0), lanes: own.lanes, plan: plan.model };
+    return followPlan(model, plan, lanes, room.width);
+  };
+}
+
+/** The frames around one that have the same diagrams. A slide that hides its past begins anew. */
+function getNeighbours(frames: readonly ScriptedFrame[], frame: ScriptedFrame): ScriptedFrame[] {
+  const getKind = ({ options }: Frame): string => [options.diagrams, options.picture].join();
+  const beginsAnew = (one: Frame, i: number): boolean => {
+    const before = frames[i - 1];
+    if (!before || getKind(before) !== getKind(one)) return true;
+    return !one.options.showsPast && before.focusStep !== one.focusStep;
+  };
+  const index = frames.indexOf(frame);
+  const end = frames.findIndex((one, i) => i > index && beginsAnew(one, i));
+  const start = frames.findLastIndex((one, i) => i <= index && beginsAnew(one, i));
+  return frames.slice(start, end < 0 ? undefined : end);
+}
+
+/** A plan for each of the first frames that fit on one page. A frame that is alone needs one only to widen its rounds. */
+function fillPage(
+  frames: readonly Frame[],
+  isPhone: boolean,
+  lanes: LaneLayout,
+  room: LayoutOptions,
+): readonly (Fit | null)[] {
+  const members: Member[] = [];
+  let page: readonly (Fit | null)[] = [null];
+  for (const frame of frames) {
+    members.push(measure(frame, isPhone, room));
+    const isAlone = members.length === 1;
+    if (isAlone && !members[0]?.model.rounds) continue;
+    const longer = planPage(members, lanes, room);
+    if (!longer && !isAlone) break;
+    page = longer ?? page;
+  }
+  return page;
+}
+
+function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
+  const own = build(frame, isPhone);
+  const { rounds, ...unnamed } = own;
+  // The texts of named rounds must not take a label's place, so the labels are counted without them.
+  // Phases that the slide itself asks for are its point, and stay.
+  const canOmitPhases = rounds !== undefined && !frame.options.showsPhases;
+  const alone = layoutTimeline(canOmitPhases ? { ...unnamed, phases: [] } : own, room);
+  const model = build(frame, isPhone, 0);
+  const labels = alone.labels
+    .map(({ request }) => request)
+    .filter(({ note, step }) => !note || step >= frame.focusStep);
+  const firstLabelled = min(
+    labels,
+    ({ arrow, wait, step }) => (arrow?.sent ?? wait?.from)?.step ?? step,
+  );
+  const neededStep = Math.min(
+    frame.focusStep,
+    firstLabelled ?? Infinity,
+    model.keptStep ?? Infinity,
+  );
+  return {
+    model,
+    neededStep: Math.max(alone.model.firstStep, findPhaseStart(model, neededStep)),
+    ownStep: alone.model.firstStep,
+    labels,
+    coveringCount: countCovering(alone),
+    headingCount: alone.phases.length,
+  };
+}
+
+/** A reply is not drawn without the broadcast that it answers. */
+function findPhaseStart({ arrows }: TimelineModel, step: number): number {
+  const answered = arrows.filter(({ from, to, sent, end, category }) => {
+    const isOpen = sent.step < step && ['prepare', 'accept'].includes(category);
+    const isReply = (one: (typeof arrows)[number]): boolean =>
+      one.sent.step === end.step && one.from === to && one.to === from;
+    return isOpen && arrows.some((one) => isReply(one) && one.sent.step >= step);
+  });
+  return min(answered, ({ sent }) => sent.step) ?? step;
+}
+
+/** The labels that lie on another arrow than their own, or could be taken for another's. */
+const countCovering = ({ labels, arrows }: TimelineLayout): number =>
+  labels.filter(
+    ({ request, box, cost }) =>
+      cost >= STRONG_ARROW_COST ||
+      arrows.some((one) => one.arrow !== request.arrow && segmentCrossesBox(one, box)),
+  ).length;
+
+/**
+ * The models with room for the last round's phases, with room only for the titles, and with neither.
+ * That room gives way before any arrow or label does.
+ */
+function listSpacings(
+  models: readonly TimelineModel[],
+  firstStep: number,
+): (readonly TimelineModel[])[] {
+  if (!models[0]?.rounds) return [models];
+  const forPhases = getPhaseSpans(cutBefore(models.at(-1) as TimelineModel, firstStep));
+  const titled = models.map((model) => ({
+    ...model,
+    minSpans: getTitleSpans(cutBefore(model, firstStep)),
+  }));
+  const phased = titled.map((model) => ({ ...model, minSpans: [...model.minSpans, ...forPhases] }));
+  const omitPhases = (model: TimelineModel): TimelineModel => ({ ...model, phases: [] });
+  return [phased, titled.map(omitPhases), models.map(omitPhases)];
+}
+
+/** Null if the members do not fit on one page. */
+function planPage(
+  members: readonly Member[],
+  lanes: LaneLayout,
+  room: LayoutOptions,
+): readonly Fit[] | null {
+  const isAlone = members.length === 1;
+  const firstStep = Math.min(...members.map((one) => (isAlone ? one.ownStep : one.neededStep)));
+  const models = members.map(({ model }) => model);
+  const hasTooManyRounds = (model: TimelineModel): boolean =>
+    listRoundsInView(cutBefore(model, firstStep)).length > MAX_ROUNDS;
+  if (!isAlone && models[0]?.rounds && models.some(hasTooManyRounds)) return null;
+  const keepsLabels = (plan: Fit, i: number): boolean => {
+    const { model, labels, coveringCount, headingCount } = members[i] as Member;
+    const fitToPage = () => followPlan({ ...model, plan: plan.model }, plan, lanes, room.width);
+    const placed = layoutTimeline(model, { ...room, fitToPage });
+    const phases = placed.phases.map(({ phase }) => phase);
+    const isShown = ({ key, note }: LabelRequest): boolean =>
+      placed.labels.some(({ request }) => request.key === key) ||
+      (note !== undefined && findChoosingPhase(note, phases) !== undefined);
+    return (
+      countCovering(placed) <= coveringCount &&
+      placed.phases.length >= headingCount &&
+      labels.every(isShown)
+    );
+  };
+  for (const [spaced, form] of cross(listSpacings(models, firstStep), FORMS)) {
+    const plans = packPage(spaced, firstStep, form, lanes, room);
+    if (plans?.every(keepsLabels)) return plans;
+  }
+  return null;
+}
