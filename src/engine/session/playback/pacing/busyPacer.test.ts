@@ -117,7 +117,7 @@ test.each(['basic', 'pmmc'])(
     playUntil(() => state().snapshot.violations.length > 0);
     if (!state().playing) session.playback.play();
     playUntil(() => state().captionTopic === 'outcome');
-    expect(caption()).toMatch(/^Rule broken: S1 (forgot|went back)/);
+    expect(caption()).toMatch(/^Rule broken: S1 (forgot|lowered its promise)/);
   },
 );
 
