@@ -258,7 +258,7 @@ function findHole(
   return filling.find(({ view }) => view.slots?.[0] === filling.at(-1)?.view.slots?.[0]);
 }
 
-/** The messages by which a request reached its proposer. Until it has, they are its latest copies. */
+/** The messages by which a request reached its proposer, or the request's latest copies while no proposer has it. */
 function selectDelivery(request: Request, progress: Messages, recent: Messages): Messages {
   const { attempts, first, value, replies, answer } = request;
   const opening = progress.find(({ view }) => view.slots !== null);

@@ -6,7 +6,7 @@ import type { RunSource } from '../recentEvents';
 import { getAdoptedBallot } from '../valueRoute';
 import { findLatestContest } from './contest';
 
-/** Whether a rule had to propose an earlier vote's value in this slot. */
+/** Whether a proposer had to propose an earlier vote's value in this slot. */
 export const isAdopted = ({ explanations }: ClusterOutcome, slot: number): boolean =>
   explanations.some(
     ({ because }) => getAdoptedBallot(because) && Number(because.seq ?? because.slot) === slot,

@@ -123,8 +123,8 @@ function getPhase(
 }
 
 /**
- * Whether a resent prepare has reached an acceptor whose first one was lost, before that learned the
- * slot's value. An acceptor votes only in a ballot that it has promised, so this explains its later votes.
+ * Whether a resent prepare has reached an acceptor that missed the first and has not yet learned the slot's value.
+ * With a leader, our acceptors vote only in a ballot that they have promised, so this prepare explains later votes.
  */
 function makesUpForLoss(
   source: RunSource,

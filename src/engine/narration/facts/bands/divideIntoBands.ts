@@ -289,7 +289,7 @@ function preferWholeRound(group: Group): Group {
   return { subject: round, others: [subject, ...others.filter((one) => one !== round)] };
 }
 
-/** The activities that open a band before anything has come of them: a new request, or the return of a server that is behind. */
+/** What has begun after the event `since` but has led to no round yet: a client's request, or the return of a server that is behind. */
 function listAwaited({ trace, eventIndex }: Position, since: number): readonly Activity[] {
   const request = listBetween(trace.requests, since, eventIndex, 1)[0];
   if (request) return [{ kind: 'request', request, start: request.eventIndex, end: eventIndex }];
@@ -320,7 +320,7 @@ function findFirstStep(trace: RunTrace, { subject, others }: Group, previous: Ac
   return Math.min(subject.start, ...causes.filter((at) => at >= earliest));
 }
 
-/** Whether a fault affects an attempt: that has messages in flight, or is unfinished and the fault stops its proposer. */
+/** Whether the activity is a round or an election that the fault stops at its proposer, or that has messages in flight at the fault. */
 function hits(trace: RunTrace, fault: FaultOrRepair, activity: Activity): boolean {
   if (activity.kind !== 'attempt' || fault.kind === 'restart' || fault.kind === 'resume')
     return false;

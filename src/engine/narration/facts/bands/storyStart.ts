@@ -25,7 +25,7 @@ import {
 import { getCutOffByPartition } from '../../../snapshot/cutOff';
 import { getRequestedAt } from '../openRound';
 
-/** The most requests that are searched for the start of the bands, which bounds the work in a long run. */
+/** How many of the latest requests are searched for the one at which the timeline begins. It bounds the work in a long run. */
 const MAX_REQUESTS = 120;
 const MAX_MESSAGES_PER_REQUEST = 200;
 /** The number of slots that are drawn beside the first election, to show that one phase 1 serves them all. */

@@ -146,7 +146,7 @@ function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: n
 function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   const entries: HistoryEntry[] = [];
   const proposals: ProposalEvent[] = [];
-  /** The proposals that have neither succeeded nor been given an entry. */
+  /** The proposals that have not succeeded, and are not yet listed in the history as unfinished. */
   let running: ProposalEvent[] = [];
   /** The entries of overtaken proposals whose messages in flight still count towards them. */
   let settling: UnfinishedEntry[] = [];

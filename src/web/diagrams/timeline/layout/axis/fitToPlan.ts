@@ -37,7 +37,10 @@ export function fitToPlan(
   return followPlan(whole, plan, lanes, room.width);
 }
 
-/** Whether the planned picture reaches back to the current step, and has every message that the caption cites. */
+/**
+ * Whether the present picture can take its positions from the layout of a later one. The later picture must
+ * begin at or before the current step, and have every message that the caption cites.
+ */
 function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineModel): boolean {
   if (getMoments(plan).length < 2 || currentStep < plan.firstStep) return false;
   return arrows.every(

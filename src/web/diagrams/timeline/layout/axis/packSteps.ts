@@ -48,8 +48,9 @@ export interface Packing {
   readonly labels: readonly PlacedLabel[];
   /** The labels that lie on an arrow in focus, and the messages' labels that lie on any arrow. */
   readonly covering: readonly (Pick<PlacedLabel, 'request' | 'box'> & { covered: TimelineArrow })[];
-  /** The position of the last step, and how far labels extend beyond it. */
+  /** The x position of the last step. */
   readonly end: number;
+  /** How far labels extend beyond the last step. */
   readonly overhang: number;
 }
 
