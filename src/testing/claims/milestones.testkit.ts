@@ -405,7 +405,7 @@ const CLAUSES = [
       run.parts.some(({ step }) => getLogCell(step.before, step.outcome.node, Number(slot)).hole),
   ],
   [
-    pattern(`${REJECTION}, having promised the higher (\\S+)`),
+    pattern(`${REJECTION}, having (?:promised the higher|already promised) (\\S+)`),
     (run, server, category, ballot, higher) =>
       findRejection(run, server, category, ballot)?.higher === higher,
   ],

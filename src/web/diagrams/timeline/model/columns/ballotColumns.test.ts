@@ -211,7 +211,7 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
     'decided Y',
   ]);
   expect(captions).toContainEqual(expect.stringMatching(/rejects? accept 1\.S1/));
-  expect(captions.at(-1)).toMatch(/^Y was chosen.* 1\.S3 .*higher.* X.* 1\.S1/);
+  expect(captions.at(-1)).toMatch(/^Y was chosen.* 1\.S3 preempted 1\.S1 .* X/);
 });
 
 test('the reply to a late accept travels back to its proposer', () => {
