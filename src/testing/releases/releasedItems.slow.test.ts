@@ -480,7 +480,9 @@ test.each(visitEmbeds)(
 test('a what-if of 4c2039ca keeps its slide’s crash, and asks only about its own drop', async () => {
   const { session, state } = await openLink(whatIf.hash);
   const { describeActions, describeStop } = session.lessonPlayer;
-  expect(`What if ${describeActions()}? ${describeStop()}`).toBe(whatIf.caption);
+  // The no-op has since gained its article.
+  const caption = whatIf.caption.replace('got no-op', 'got a no-op');
+  expect(`What if ${describeActions()}? ${describeStop()}`).toBe(caption);
   const log = buildLogModel({
     ...state(),
     labels: getProtocolLabels('basic'),
