@@ -52,6 +52,10 @@ export function formatReconfiguration({ acceptors, leaders }: Reconfiguration): 
 /** `S2,S3,S5`, or `S4–S6` for three or more in a row. The servers are ascending. */
 export function abbreviateServers(servers: readonly Address[]): string {
   const names = servers.map(formatAddress);
-  const isRange = servers.length > 2 && servers.every((server, i) => server - i === servers[0]);
-  return isRange ? `${names[0]}–${names.at(-1)}` : names.join();
+  return isServerRange(servers) ? `${names[0]}–${names.at(-1)}` : names.join();
+}
+
+/** Whether these are three or more servers with consecutive numbers. */
+export function isServerRange(servers: readonly Address[]): boolean {
+  return servers.length > 2 && servers.every((server, i) => server - i === servers[0]);
 }

@@ -23,14 +23,6 @@ export interface Members {
 
 const FOLDED = '…';
 
-/** "S1, S2, S4" narrows to "S1,S2,S4" and then to "S1,2,4". Two sets end as "S2: S3–5" or "two sets". */
-function listWordings(members: string): readonly string[] {
-  const tight = members.replaceAll(', ', ',').replaceAll(/ use[sd]/g, ':');
-  const brief = tight.replaceAll(/([–,])S/g, '$1');
-  const wordings = [members, tight, brief];
-  return members.includes(' or ') ? [...wordings, 'two sets'] : wordings;
-}
-
 const fitsInto = (text: string, width: number): boolean =>
   text.split('\n').every((line) => getTextWidth(line) <= width);
 
@@ -59,14 +51,14 @@ export function placeMembers(source: LabelSource, density: LogDensity): Members 
 }
 
 function listStretches({ tracks, layout }: LabelSource): readonly Stretch[] {
-  const texts = tracks.map(({ column, isFold }) =>
-    isFold ? FOLDED : (column.members?.join('\n') ?? ''),
+  const wordings = tracks.map(({ column, isFold }) =>
+    isFold ? [FOLDED] : (column.members ?? ['']),
   );
-  const starts = texts.flatMap((text, i) => (text === texts[i - 1] ? [] : i));
+  const starts = wordings.flatMap(([longest], i) => (longest === wordings[i - 1]?.[0] ? [] : i));
   return starts.map((start, i) => {
     const covered = tracks.slice(start, starts[i + 1]);
     const width = sum(covered, (track) => track.width + layout.gap) - layout.gap;
-    const text = listWordings(texts[start] as string).find((one) => fitsInto(one, width));
+    const text = wordings[start]?.find((one) => fitsInto(one, width));
     return { start, span: covered.length, width, text: text ?? FOLDED };
   });
 }

@@ -302,7 +302,10 @@ describe('reconfiguration', () => {
 
   test('each slot names its acceptors, and the others are out of play', () => {
     const { model, cells } = logAt('course/13-reconfiguration-window', 2);
-    expect([1, 2].flatMap((i) => model.getColumn(i).members)).toEqual(['S3, S4, S5', 'S4, S5, S6']);
+    expect([1, 2].map((i) => model.getColumn(i).members)).toEqual([
+      ['S3, S4, S5', 'S3,S4,S5', 'S3,4,5'],
+      ['S4, S5, S6', 'S4,S5,S6', 'S4,5,6'],
+    ]);
     const excluded = (slot: number) =>
       cells(slot).flatMap(({ kind }, i) => (kind === 'excluded' ? i + 1 : []));
     expect([excluded(2), excluded(3)]).toEqual([[6], [3]]);
@@ -312,7 +315,7 @@ describe('reconfiguration', () => {
     const { model, cells } = logAt('course/13-reconfiguration-window', 1, false, {
       showsAcceptors: true,
     });
-    expect([1, 2, 3].flatMap((i) => model.getColumn(i).members)).toEqual(['S3, S4, S5', '?', '?']);
+    expect([1, 2, 3].map((i) => model.getColumn(i).members[0])).toEqual(['S3, S4, S5', '?', '?']);
     expect(cells(3).map(({ kind }) => kind)).not.toContain('excluded');
   });
 
@@ -331,7 +334,11 @@ describe('reconfiguration', () => {
     'course/13-two-values-exercise',
     'course/13-two-majorities',
   ])('%s heads its slot of two sets with both, and has room for them from the start', (id) => {
-    expect(logAt(id, -1).model.getColumn(1).members).toEqual(['S1 uses S4–S6', 'S2 used S3–S5']);
+    expect(logAt(id, -1).model.getColumn(1).members).toEqual([
+      'S1 uses S4–S6\nS2 used S3–S5',
+      'S1: S4–S6\nS2: S3–S5',
+      'S1: S4–6\nS2: S3–5',
+    ]);
     expect(logAt(id, 1).model.hasTwoMemberLines).toBe(true);
   });
 

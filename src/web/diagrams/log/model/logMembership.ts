@@ -2,7 +2,7 @@ import type { Snapshot } from '#engine/scenario/run';
 import { type ConfiguredChoice, listConfiguredChoices } from '#engine/snapshot/configurations';
 import { getConfigurations } from '#protocols/registry/members';
 import { getProposalWindow, getServerData } from '#protocols/registry/serverQueries';
-import { abbreviateServers } from '#protocols/shared/reconfiguration';
+import { abbreviateServers, isServerRange } from '#protocols/shared/reconfiguration';
 import { type Address, formatAddress } from '#simulator/address';
 
 /** Who votes in one slot of a log whose acceptors can change. */
@@ -21,9 +21,32 @@ interface Majority extends ConfiguredChoice {
 const formatMembers = (servers: readonly Address[]): string =>
   servers.map(formatAddress).join(', ');
 
+/** A list of servers in which only the first has its letter: "S1,2,4". */
+const listBriefly = (servers: readonly Address[]): string =>
+  servers.map((server, i) => (i === 0 ? formatAddress(server) : server)).join();
+
+/** The shortest name of a set of servers: "S3–5" for a range, and otherwise "S1,2,4". */
+const abbreviateBriefly = (servers: readonly Address[]): string =>
+  isServerRange(servers)
+    ? `${listBriefly(servers.slice(0, 1))}–${servers.at(-1)}`
+    : listBriefly(servers);
+
+/** The line for one of a slot's two sets, in three wordings: "S2 used S3–S5", "S2: S3–S5" and "S2: S3–5". */
+function describeUse(
+  user: Address | undefined,
+  verb: string,
+  servers: readonly Address[],
+): readonly string[] {
+  const lead = user === undefined ? 'now' : `${formatAddress(user)} ${verb}`;
+  const briefLead = user === undefined ? 'now' : `${formatAddress(user)}:`;
+  const set = abbreviateServers(servers);
+  return [`${lead} ${set}`, `${briefLead} ${set}`, `${briefLead} ${abbreviateBriefly(servers)}`];
+}
+
 /**
- * The heading of a slot: its acceptors, and also the other set if one has chosen a value there. With two
- * lines, each says who uses a set, and the set that has chosen stands next to its value.
+ * The wordings of a slot's heading, from the longest to the shortest: its acceptors, and also the other set
+ * if one has chosen a value there. With two lines, each says who uses a set, and the set that has chosen
+ * stands next to its value.
  * @param proposers the servers that propose a value there
  */
 export function describeAcceptors(
@@ -33,18 +56,22 @@ export function describeAcceptors(
 ): readonly string[] {
   if (!acceptors) return ['?'];
   const foreign = majorities.find(({ isForeign }) => isForeign);
-  if (!foreign) return [formatMembers(acceptors)];
-  const oldSet = abbreviateServers(foreign.configuration.acceptors);
-  const newSet = abbreviateServers(acceptors);
-  if (!hasTwoLines) return [`${oldSet} or ${newSet}`];
+  if (!foreign)
+    return [formatMembers(acceptors), acceptors.map(formatAddress).join(), listBriefly(acceptors)];
+  const oldSet = foreign.configuration.acceptors;
+  if (!hasTwoLines) {
+    const both = [abbreviateServers, abbreviateBriefly].map(
+      (format) => `${format(oldSet)} or ${format(acceptors)}`,
+    );
+    return [...both, 'two sets'];
+  }
   const oldUser = foreign.choice.ballot.server;
   const newUser =
     majorities.find(({ isForeign }) => !isForeign)?.choice.ballot.server ??
     proposers.find((server) => server !== oldUser);
-  return [
-    newUser === undefined ? `now ${newSet}` : `${formatAddress(newUser)} uses ${newSet}`,
-    `${formatAddress(oldUser)} used ${oldSet}`,
-  ];
+  const newLines = describeUse(newUser, 'uses', acceptors);
+  const oldLines = describeUse(oldUser, 'used', oldSet);
+  return newLines.map((line, i) => `${line}\n${oldLines[i]}`);
 }
 
 /** According to the most advanced replica. Null if the protocol has no reconfiguration. */
