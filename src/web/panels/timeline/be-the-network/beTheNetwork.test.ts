@@ -444,3 +444,14 @@ describe('the mode', () => {
     expect(state().scenario.cluster).toMatchObject({ ...changes, clerks: isOn ? 0 : 1 });
   });
 });
+
+it('the key names the boxes that take a click, in words that hold in every theme', () => {
+  const run = openNetwork();
+  const readKey = (box) =>
+    getText([run.layOut(box).columns.texts.find(({ kind }) => kind === 'key').label]);
+  run.click(1);
+  expect(readKey(SANDBOX)).toContain('dashed: click to deliver');
+  run.click(prepare('1.S1', 'S2')[0]);
+  for (const box of [SANDBOX, PRESENTED, PHONE])
+    expect(readKey(box)).toContain('dashed or reply: click to deliver');
+});
