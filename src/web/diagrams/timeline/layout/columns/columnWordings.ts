@@ -100,8 +100,10 @@ export function measureColumn(column: Column, rows: Rows, fullness: Fullness): n
   const headings = listHeadings(column, rows);
   const hasDisc = fullness === 'full' && getDiscServer(column, rows) !== undefined;
   const isOwnSlot = column.slot !== undefined && fullness !== 'brief';
+  // A column that has moved to another slot can do with that slot's name, so its title widens no plain column.
+  const isMoved = isOwnSlot && column.slotName !== undefined;
   const texts = Math.max(
-    measureWordings(headings, fullness),
+    measureWordings(headings, isMoved && fullness === 'plain' ? 'brief' : fullness),
     // A late column's footer lists the voters, which is long enough in its shorter words.
     measureWordings(listFooters(column), column.isLate && fullness === 'full' ? 'plain' : fullness),
     hasDisc ? DISC_WIDTH + getLabelWidth(headings[0]?.[0] ?? []) : 0,

@@ -159,7 +159,8 @@ function findFalseSenders({ trace, snapshot }, columns) {
       .filter(({ kind, lane }) => kind === 'learned' && proposer !== undefined && lane !== proposer)
       .filter(({ request }) => trace.messages[request?.id - 1]?.from !== proposer)
       .map(({ lane }) => `S${proposer} has not told S${lane} in “${name}”`);
-    const isRound = decidedValue !== undefined && fullHeading?.[0][0].narrowText === 'round';
+    const title = fullHeading?.[0][0].text;
+    const isRound = decidedValue !== undefined && (title === 'phase 2' || title === 'all phases');
     const voters = marks.filter(({ kind }) => kind === 'accepted' || kind === 'decided');
     const lacksMajority = isRound && 2 * voters.length <= snapshot.world.nodes.length;
     return lacksMajority ? [...untold, `“${name}” has no majority`] : untold;

@@ -52,15 +52,13 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           expect(panels.length, picture).toBeLessThanOrEqual(8);
 
           const lackingDots = panels.filter(({ column, dots }) => column.tally && !dots);
-          // Seven panels and a preemption leave a laptop no room for five dots beside each footer.
-          const isFull =
-            protocol === 'multi' &&
-            experiment.title === 'Split the network' &&
-            experiment.peers === 5 &&
-            box === BOXES[0];
-          if (!isFull) expect(lackingDots.map(({ column }) => column.name)).toEqual([]);
+          expect(lackingDots.map(({ column }) => column.name)).toEqual([]);
           const words = panels.flatMap(({ marks }) => marks.map(({ lines }) => getText(lines)));
           expect(words.filter((word) => word === 'yes' || word === 'no')).toEqual([]);
+          const headings = panels.flatMap(({ texts }) =>
+            texts.map(({ label }) => getText([label])),
+          );
+          if (protocol !== 'basic') expect(headings).not.toContain('round');
           const folded = model.columns.filter(
             (one) => !layout.columns.some(({ column }) => column === one),
           );
