@@ -44,6 +44,20 @@ function listTexts({ labels, phases, bands }) {
   ];
 }
 
+/** The labels of rings that have a server's lane between them and their ring, and so seem to blame that server. */
+function listStrayLabels({ model, lanes, labels }) {
+  const serverYs = model.lanes.filter(({ isClient }) => !isClient).map(({ id }) => lanes.yOf(id));
+  const rings = model.markers.filter(({ lane }) => lane !== undefined);
+  return rings.flatMap(({ kind, at, lane, label }) => {
+    const box = labels.find(({ request }) => request.key === `${kind} ${at.step}`)?.box;
+    if (!box) return [];
+    const ringY = lanes.yOf(lane);
+    const top = Math.min(ringY, box.y);
+    const bottom = Math.max(ringY, box.y + box.height);
+    return serverYs.some((y) => y !== ringY && top < y && y < bottom) ? label : [];
+  });
+}
+
 /** What the picture lacks of the things that a player reasons about. */
 function findOmissions({ session, state }) {
   const { trace, scenario, snapshot } = state();
@@ -85,6 +99,9 @@ function findOmissions({ session, state }) {
     .filter((value) => !logged.includes(value))
     .map((value) => getValuePart(value, { scenario }).text);
   for (const [screen, layout] of Object.entries(layouts)) {
+    omissions.push(
+      ...listStrayLabels(layout).map((label) => `${label} at its ring on a ${screen}`),
+    );
     // A phone shows one band, and the log has the other bands' values.
     if (screen === 'phone' && !isWhole) continue;
     const texts = listTexts(layout);
