@@ -6,7 +6,7 @@ import { getTimeBounds, searchPuzzle } from '#engine/scenario/puzzle/searchPuzzl
 import { createRun } from '#engine/scenario/run';
 import { getMessageCategory, isReplyMessage } from '#protocols/registry/messages';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { sampleCases, TEST_SCALE } from '#testing/lib/scale.testkit';
+import { IS_FULL_DEPTH, sampleCases, spreadCases } from '#testing/lib/scale.testkit';
 import {
   buildSandboxTimeline,
   layOutSandboxTimeline,
@@ -24,8 +24,8 @@ import { drop, openPuzzle } from './puzzles.testkit';
 /** Beside the sidebar of a window of 1280×650, and on a phone of 390×664. */
 const LOW_PICTURE = { width: 1012, height: 305, em: 14 };
 const PHONE_TIMELINE = { width: 366, height: 196, em: 14 };
-/** Of the runs with one fault, and of those with two, so many are drawn at full scale. */
-const DRAWN_RUNS = 15;
+/** Of the runs with one fault, and of those with two, so many are drawn at full depth. */
+const DRAWN_RUNS = 40;
 
 function layOut(session) {
   const model = buildSandboxTimeline(session);
@@ -123,7 +123,7 @@ const BUG_SIGNS = {
   'puzzles/lost-vote': [/promise \d\.S3 no vote/, /vote lost/],
 };
 
-const sample = (items) => sampleCases(items, Math.min(1, DRAWN_RUNS / items.length) * TEST_SCALE);
+const sample = (items) => sampleCases(spreadCases(items, DRAWN_RUNS));
 
 describe.each(PUZZLES)('$id', ({ id, faults }) => {
   const name = id.replace('puzzles/', '');
@@ -145,15 +145,30 @@ describe.each(PUZZLES)('$id', ({ id, faults }) => {
     const moves = [...searchPuzzle(run, 2, getTimeBounds(run))].map((one) => one.faults);
     const withFaults = (count) => sample(moves.filter(({ length }) => length === count));
     const omissions = [];
+    let playedCount = 0;
+    /** Makes the moves in turn. False at a drop of a message that has no arrow to click, such as an ack. */
+    async function play(deviations) {
+      for (let count = 0; count <= deviations.length; count++) {
+        const made = deviations.slice(0, count);
+        const path = { deviations: made, length: (made.at(-1)?.eventIndex ?? -1) + 1 };
+        await game.session.openRunPath(scenario, id, path, path.length, null);
+        game.session.puzzlePlayer.showResult();
+        const wire = deviations[count]?.happening.wire;
+        if (wire === undefined) continue;
+        const { arrows } = layOutSandboxTimeline(game.session, LOW_PICTURE);
+        if (arrows.every(({ arrow }) => arrow.id !== wire)) return false;
+      }
+      return true;
+    }
     for (const deviations of [...withFaults(1), ...withFaults(2)]) {
-      const path = { deviations, length: deviations.at(-1).eventIndex + 1 };
-      await game.session.openRunPath(scenario, id, path, path.length, null);
-      game.session.puzzlePlayer.showResult();
+      if (!(await play(deviations))) continue;
+      playedCount++;
       const found = findOmissions(game);
       if (found.length > 0)
         omissions.push(`${describeFaults(run, deviations).join('; ')}: ${found}`);
     }
     expect(omissions).toEqual([]);
+    if (IS_FULL_DEPTH) expect(playedCount).toBeGreaterThan(5);
   });
 
   test('offers only its own moves in the menus and the log', () => {
