@@ -214,7 +214,8 @@ function adopted(run, name, value, slot, source) {
   );
 }
 
-const hasFreedSlots = (run, name, names, slots) =>
+const hasFreedSlots = (run, value, name, names, slots) =>
+  inOrder(chosen(run, value)) &&
   !listSlots(slots).some((slot) => toAddresses(name).some((one) => lacks(run, one, slot))) &&
   (names ? toAddresses(names) : listServers(run)).every(
     (one) => getMin(run, one) > listSlots(slots).at(-1),
@@ -674,7 +675,8 @@ const RECOVERY_CLAIMS = {
       listSlots(slots).every(
         (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
       ),
-  'now that NODES HAS caught up, (?:all servers|NODES) HAS forgotten SLOTS': hasFreedSlots,
+  'VALUE was chosen, and now that NODES HAS caught up, (?:all servers|NODES) HAS forgotten SLOTS':
+    hasFreedSlots,
   'NODES have caught up on the \\w+ that they missed': (run, names) =>
     forAll(names, (one) =>
       run.slots.every(

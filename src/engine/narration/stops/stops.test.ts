@@ -129,7 +129,7 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
     /S3 catches up.*S3 has caught up on instance 1/s,
   );
   expect(say(() => run.call(0, 'put', 'z'))).toMatch(
-    /Now that S3 has caught up, all servers have forgotten instance 1\.$/,
+    /a=z was chosen, and now that S3 has caught up, all servers have forgotten instance 1\.$/,
   );
   expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is answered\.$/);
   const start = { type: 'start', seq: 5, value: 'pear' };

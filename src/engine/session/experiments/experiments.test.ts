@@ -265,11 +265,8 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       }
       expect(captions.length / FRAMES_PER_SECOND).toBeGreaterThan(10);
       // A run that stops only at its captions stands still while they are read.
-      const maxSeconds = scenario.playback.captionsOnly
-        ? getProtocol(protocol).hasLeader
-          ? 50
-          : 40
-        : 35;
+      const maxWithCaptionsOnly = getProtocol(protocol).hasLeader ? 50 : 40;
+      const maxSeconds = scenario.playback.captionsOnly ? maxWithCaptionsOnly : 35;
       expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(maxSeconds);
       put();
       expect(playOn().at(-1)).toMatch(/k=v (was chosen|chosen|once|is answered)/);
