@@ -301,7 +301,8 @@ export function placeLabels(
     const whole =
       findPosition(request, xOf, { ...area, labels }) ??
       findPosition(request, xOf, { ...area, labels: peers }) ??
-      findLastResort(request, xOf, { ...area, labels: peers });
+      findLastResort(request, xOf, { ...area, labels: peers }) ??
+      (request.fallback ? findLastResort(request.fallback, xOf, { ...area, labels: peers }) : null);
     const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
     // A heading may have taken all the usual places beside a cross.
     const isUnplacedLoss = whole === null && request.kind === 'drop';
