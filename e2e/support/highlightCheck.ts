@@ -156,7 +156,9 @@ function faultsOf(pointed: Locator): Promise<string[]> {
     const { left, top, right, bottom, width, height } = element.getBoundingClientRect();
     if (left < 0 || top < 0 || right > innerWidth || bottom > innerHeight)
       faults.push('not in view');
-    for (const across of [0.1, 0.5, 0.9])
+    // The points lie inside even a short pill's round ends.
+    const inset = Math.min(0.5, Math.max(0.1, height / 4 / width));
+    for (const across of [inset, 0.5, 1 - inset])
       for (const down of [0.1, 0.5, 0.9]) {
         const top_ = document.elementsFromPoint(left + across * width, top + down * height);
         const over = top_.slice(
