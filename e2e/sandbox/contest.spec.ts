@@ -323,7 +323,7 @@ test.describe('on a phone', () => {
     ]) {
       await board.drop(`accept .*${loser}`, ...['S1', 'S2', 'S3'].filter((one) => one !== loser));
       await board.propose(rival, value);
-      await board.nextUntil(/sends accept|adopt|beats/);
+      await board.nextUntil(/sends accept|must propose|beats/);
     }
     await board.nextUntil(OUTCOME);
     await board.button('Exit').click();
