@@ -2,7 +2,7 @@ import { explainSigns, SIGN_GAP } from '../../keySigns';
 import type { ClusterModel } from '../types';
 import type { Scene } from './layoutScene';
 
-/** The line under the picture, which explains the signs that are drawn. */
+/** The legend under the cluster diagram, which explains the symbols that are drawn. */
 export function formatClusterKey(model: ClusterModel, { messages, discTexts }: Scene): string {
   const servers = discTexts.length > 0 ? discTexts : model.servers;
   const parts = [

@@ -88,7 +88,7 @@ export const getArrows = (
 ): readonly Arrow[] =>
   messages.flatMap((message) => arrows.find((arrow) => arrow.message === message) ?? []);
 
-/** Adds a note to the drawing. A note that has found no place is null, and adds nothing. */
+/** Adds a note to the drawing. Null stands for a note that found no place, and adds nothing. */
 export function addNote(drawing: Drawing, note: PlacedNote | null): Drawing {
   if (!note) return drawing;
   return { ...drawing, labels: [...drawing.labels, note.box], notes: [...drawing.notes, note] };

@@ -18,7 +18,10 @@ const LINE_HEIGHT = 1.5;
 const EDGE_GAP = 0.5;
 const CLEARANCE = 0.2;
 
-/** A place at the picture's edge where a line of text, which does not grow with the diagram, covers nothing. */
+/**
+ * Finds a place at the picture's edge where a line of text covers nothing. The text keeps its size
+ * when the diagram is zoomed.
+ */
 export function findFreeCorner(
   text: string,
   { bounds, zoom, groups }: NodeLayout,

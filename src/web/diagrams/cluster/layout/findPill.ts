@@ -101,7 +101,10 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
   return forms.sort((a, b) => a.cost - b.cost);
 }
 
-/** The label of a landed message, written along its level arrow. Null if there is no room. */
+/**
+ * Places a delivered message's label as plain text above its arrow. Null if the message is not
+ * delivered, its arrow is not horizontal, or there is no room.
+ */
 export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill | null {
   const isStraightAndLevel = path.every((point) => isLevel(point, path[0] as Point));
   if (message.state !== 'delivered' || !isStraightAndLevel) return null;
@@ -132,7 +135,10 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
   return null;
 }
 
-/** Finds the best form and place for a message's label that covers no node, text or arrowhead. Null if each costs `maxCost` or more. */
+/**
+ * Finds the best wording and place for a message's label that covers no node, text or arrowhead.
+ * Null if every choice costs `maxCost` or more.
+ */
 export function findPill(
   arrow: Arrow,
   drawing: Drawing,

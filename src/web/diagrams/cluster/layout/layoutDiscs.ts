@@ -35,9 +35,12 @@ const LINE_GAP = { wide: 0.7, narrow: 0.45 };
 /** How far the text of a disc at the ring's side moves outwards in a narrow picture, to clear the arrows to its neighbours. */
 const SIDE_SHIFT = 2.7;
 const EDGE_GAP = 0.4;
-/** The share of the height that stays free under the ring, to balance the title above it. */
+/**
+ * The share of the picture's height that stays free under the ring of servers, to balance the title
+ * above it.
+ */
 const FOOT_SHARE = 0.09;
-/** How much wider than high the ring may be, and the reverse. */
+/** The greatest ratio of the server ring's width to its height, and of its height to its width. */
 const MAX_STRETCH = { width: 1.7, height: 1.1 };
 /** How far the second and fifth of five discs are lowered, as a share of the ring's height, to make room for a partition's line. */
 const SHOULDER_DROP = 0.04;

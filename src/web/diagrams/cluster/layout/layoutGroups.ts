@@ -22,7 +22,10 @@ const MAX_CARD_GAP = 1.6;
 const MIN_CARD_WIDTH = 7.5;
 
 interface Spacing {
-  /** The width of a card without `hasBoxes`, when the groups stand in columns. */
+  /**
+   * The width of a server's card that has no frames around its rows, when the groups of servers
+   * stand in columns.
+   */
   readonly plain: number;
   readonly boxed: number;
   readonly columnGap: number;

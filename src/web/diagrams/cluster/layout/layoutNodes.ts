@@ -28,7 +28,10 @@ const MIN_CARD_GAP = 0.5;
 const COMFORTABLE_LINK_LENGTH = 3;
 /** The share of a slide's area that cards may cover. */
 const MAX_COVERAGE = 0.41;
-/** In a large area, the diagram grows until the cards cover this share. */
+/**
+ * The share of a slide's area that the servers' cards should cover. In a large area, the diagram is
+ * enlarged towards this share.
+ */
 const ZOOMED_COVERAGE = 0.27;
 /** The width that stays free beside two cards, for the label of a message between them. */
 const LABEL_ROOM = 13.5;
@@ -46,13 +49,13 @@ const MIN_WIDE_ZOOM = 1.1;
 const SLIDE_ZOOM = { min: 1.112, max: 1.5 };
 const MAX_ASPECT_RATIO = 3.4;
 /**
- * The gap that must stay between padded cards, for up to three servers and for more. More need
- * less, because most of their messages cross the ring's middle.
+ * The least gap between padded cards, with up to three servers and with more. A larger cluster
+ * needs a smaller gap, because most of its messages cross the ring's middle.
  */
 const PADDED_LINK_LENGTH = { few: 4.4, many: 2 };
 /** How much the margin around the ring grows when the cards have full padding. */
 const PADDED_MARGIN = 0.6;
-/** In the sandbox, text grows once the picture is larger than this. */
+/** The size of the sandbox's picture above which its text is enlarged. */
 const SANDBOX_SIZE = { width: 51.9, height: 26 };
 /** The width of the picture from which the text grows when the servers are discs. */
 const DISCS_WIDTH = 55;
@@ -149,7 +152,10 @@ function layoutSandboxRing(size: Size, counts: NodeCounts): NodeLayout {
   return { ...padded, servers: cards.map((one) => ({ ...one, isTrimmed: true })) };
 }
 
-/** Moves up to three cards away from the picture's edges, as far as their links can spare the room. */
+/**
+ * Moves a ring of up to three cards inwards from the picture's edges, until the gaps between the
+ * cards are no larger than their arrows need.
+ */
 function drawTogether(cards: readonly CardBox[]): readonly CardBox[] {
   const card = cards[0] as CardBox;
   const [left = 0, right = 0] = extent(cards, ({ x }) => x);

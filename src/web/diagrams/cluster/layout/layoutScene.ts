@@ -29,7 +29,10 @@ export interface Scene {
   readonly notes: readonly PlacedNote[];
 }
 
-/** Places everything that lies between the nodes. */
+/**
+ * Lays out one frame of the cluster diagram: the links, messages, majorities and notes around the
+ * servers and clients, whose positions `layout` gives.
+ */
 export function layoutScene(model: ClusterModel, layout: NodeLayout, density: Density): Scene {
   const options = CLUSTER_OPTIONS[density];
   const scene = placeAll(model, layout, options);

@@ -3,7 +3,10 @@ import type { ServerGroup } from '../types';
 import type { CenteredBox } from './geometry';
 import type { CardShape } from './textLayout';
 
-/** What decides where the servers and clients stand. It is constant in a run. */
+/**
+ * The facts about a cluster that decide where its servers and clients stand. They are constant
+ * during a run.
+ */
 export interface NodeCounts {
   readonly servers: number;
   readonly clients: number;

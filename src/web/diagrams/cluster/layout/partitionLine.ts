@@ -201,7 +201,10 @@ function findStraightGround(
   return halfPlane && clip(getPicture(layout), halfPlane);
 }
 
-/** The room between two sets of points, along a normal. */
+/**
+ * A straight strip of free room between two sets of points. It reaches from `start` to `end`,
+ * measured along `normal`.
+ */
 interface Corridor {
   readonly normal: Point;
   readonly start: number;
@@ -222,8 +225,9 @@ function listCorridors(inside: Path, outside: Path): readonly Corridor[] {
 }
 
 /**
- * The half-plane for a partition's smaller side, in the best of the corridors. Its edge runs midway
- * between the servers, or as near to that as the clients allow.
+ * The half-plane that holds a partition's smaller side, with its edge in the best of these free
+ * strips between the two sides. The edge runs midway between the servers, or as near to the middle
+ * as the clients allow.
  */
 function findHalfPlane(
   corridors: readonly Corridor[],
@@ -245,7 +249,10 @@ function findHalfPlane(
   return best;
 }
 
-/** Returns a test of whether a straight line can cut off this server with some clients, and without the others. */
+/**
+ * Returns a function that tells whether a straight line can separate this server and a first list
+ * of clients from the other servers and a second list of clients.
+ */
 export function createCutOffTest(
   server: number,
   layout: NodeLayout,

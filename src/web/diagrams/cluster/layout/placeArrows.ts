@@ -17,9 +17,9 @@ interface PlacedArrows {
 }
 
 /**
- * Adds an arrow for every message, and a label for those that are not pale. Pale messages are
- * routed last, so that they move no label. Two kinds go first: those that end at a partition's
- * line, and those whose arrowhead a label would hide.
+ * Adds an arrow for every message, and labels the messages that are neither faint nor minor. The
+ * faint and minor ones are routed last, so that they move no label, unless they end at a
+ * partition's line or a label would hide their arrowhead.
  */
 export function placeArrows(model: ClusterModel, drawing: Drawing): PlacedArrows {
   const pale = model.messages.filter(isPale);

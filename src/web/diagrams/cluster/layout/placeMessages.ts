@@ -20,7 +20,10 @@ export interface PlacedMessage
 
 /** The size of the square to click on a message without a label. It shrinks to keep off the centre of another such square. */
 const HANDLE = { usual: 1.8, least: 0.8, clearance: 0.15 };
-/** Closely spaced positions along an arrow, for a dot or click target that the usual ones would hide. */
+/**
+ * Closely spaced fractions of an arrow's length. They are tried for a message's dot or click target
+ * when its usual positions are covered.
+ */
 const ALL_POSITIONS = range(0.06, 0.95, 0.02);
 const DOT_CLEARANCE = 0.4;
 const MAX_MESSAGES_ALL_LABELLED = 4;
@@ -29,7 +32,10 @@ const MAX_MESSAGES_ALL_LABELLED = 4;
  * one may be shortened or bend its arrow, and a repeated one must fit as it is.
  */
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
-/** How much cheaper a label must be on a later message of its group to move there. */
+/**
+ * How much lower a label's cost must be on a later message of its group, such as a broadcast, for
+ * the label to move to that message.
+ */
 const MIN_GAIN = 2;
 const FIRST_TRIED_MEMBERS = 4;
 
@@ -66,7 +72,10 @@ export function placePills(messages: readonly MessageModel[], start: Drawing): D
   return drawing;
 }
 
-/** Labels the remaining messages too, if there are few and they have room. */
+/**
+ * Labels each of these messages that has no label yet, if the messages are few and its label has
+ * room.
+ */
 export function repeatPills(messages: readonly MessageModel[], start: Drawing): Drawing {
   const arrows = getArrows(start, messages);
   if (arrows.length > MAX_MESSAGES_ALL_LABELLED) return start;
@@ -102,7 +111,10 @@ function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Dr
   return isContext ? MAX_COST.context : MAX_COST.needed;
 }
 
-/** Labels the one arrow of a group on which that costs least, unless each costs `maxCost` or more. */
+/**
+ * Adds one label for a group of arrows, on the arrow where it costs least. Adds none if it costs
+ * `maxCost` or more on every arrow.
+ */
 function labelOneOf(
   members: readonly Arrow[],
   drawing: Drawing,

@@ -19,7 +19,10 @@ import { getNoteSize, wrapLine } from './textLayout';
 /** The cost of each line of a note, counted like a distance in em. */
 const WRAP_COST = 2.5;
 const CROSSING_COST = 18;
-/** How much nearer a note must be to one of its own cards than to any other node, to avoid `STRAY_COST`. */
+/**
+ * How much nearer a note must be to a server that it describes than to any other node. Otherwise it
+ * seems to describe that node, and costs `STRAY_COST`.
+ */
 const STRAY_MARGIN = 1.5;
 const STRAY_COST = 50;
 const OFF_GROUND_COST = 7;

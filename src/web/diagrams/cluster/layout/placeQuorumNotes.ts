@@ -45,7 +45,10 @@ export const placeQuorumNotes = (quorums: readonly QuorumModel[], start: Drawing
     start,
   );
 
-/** Places the note of a majority. It counts the members if it clearly belongs to their shape, and otherwise names them. */
+/**
+ * Places the note that says what a majority did. The note only counts the members if it clearly
+ * belongs to their outline, `ground`, and otherwise names them.
+ */
 function findQuorumNote(quorum: QuorumModel, ground: Path, drawing: Drawing): PlacedNote | null {
   const { options, outlines, edges, arrows } = drawing;
   const cards = getBoxes(drawing, quorum.servers);

@@ -17,8 +17,8 @@ import {
 import { getCore, getStraightRoute, listRoutes, type Route, type RouteRoom } from './routes';
 
 /**
- * The offsets of the two arrows between two of a slide's three cards, positive outwards. The main
- * message gets the outer one, which is longer.
+ * The sideways offsets of two arrows that share a link in a slide's triangle of servers, positive
+ * outwards. The more important message gets the outer arrow, which is longer.
  */
 export const TRIANGLE_SIDES = [0.5, -0.2] as const;
 /**
@@ -46,7 +46,7 @@ const COST = {
 } as const;
 
 interface Routing {
-  /** The picture's messages that are not pale, oldest first in the sandbox. */
+  /** The messages that are neither faint nor minor, oldest first in the sandbox. */
   readonly strong: readonly MessageModel[];
   /** Whether a partition has stopped this message. */
   isStopped(message: MessageModel): boolean;

@@ -76,7 +76,10 @@ export const getCore = (box: CenteredBox): CenteredBox => box.core ?? box;
 export const getLinkLine = (a: CenteredBox, b: CenteredBox): Segment =>
   join(a, b, [getCore(a), getCore(b)], 0);
 
-/** The unit vector across a link that points away from the diagram's middle. Both directions have the same. */
+/**
+ * The unit vector at right angles to the link from `a` to `b` that points away from the diagram's
+ * middle. It stays the same if `a` and `b` are swapped.
+ */
 function getOutwards(a: Point, b: Point, bounds: Size): Point {
   const { x: dx, y: dy } = getDirection(a, b);
   const middle = interpolate(a, b, 0.5);

@@ -15,7 +15,7 @@ import { MAX_DISC_TEXT_HEIGHT, REQUEST_ROOM } from './placeTexts';
 import { SANDBOX_SIDES } from './routeArrows';
 import { getLinkLine, getStraightRoute } from './routes';
 
-/** The most clients that stand near their own servers. More stand in a row. */
+/** The most clients that can each stand near a server. With more clients, all stand in a row. */
 const MAX_SEATS = 2;
 const GRID_STEP = 0.5;
 const CLEARANCE = 0.5;
@@ -25,7 +25,10 @@ const PILL_CLEARANCE = 1;
 const WIRE_LENGTH = 5;
 /** The height below the first server that is needed for the line of a partition that cuts it off. */
 const LINE_ROOM = 2;
-/** The costs of a client's place, counted like an error in em in the length of its link. */
+/**
+ * The costs by which a client's possible places are compared. A cost of 1 equals a link to its
+ * server that is 1 em too long or too short.
+ */
 const COST = {
   offAxis: 0.3,
   acrossLine: 8,
@@ -37,7 +40,10 @@ const COST = {
   nearStranger: 0.25,
 } as const;
 
-/** Moves each client to a place near its server, unless one of them finds none. `homes` has each client's server, as an index. */
+/**
+ * Moves each client to a place near its server. If any client finds no place, none moves. `homes`
+ * has the index of each client's server.
+ */
 export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeLayout {
   if (homes.length === 0 || homes.length > MAX_SEATS) return layout;
   const seats: CenteredBox[] = [];

@@ -78,7 +78,10 @@ const CORE_LINES = 2;
 /** The height that a card's foot takes in addition to its line of text. */
 const FOOT_PADDING = 0.28;
 
-/** Cuts off the lines that a card does not use. Its head stays in place. */
+/**
+ * Shortens a server's card to the lines that it uses, if the card has `isTrimmed`. Its top edge
+ * stays in place.
+ */
 export function trimCard(
   card: CardShape & CenteredBox,
   server: ServerModel,
@@ -93,7 +96,10 @@ export function trimCard(
   return { ...card, ...cut(usedLines, usedLines > CORE_LINES), core: cut(CORE_LINES, false) };
 }
 
-/** The lines, to the nearest half below, that a card of this height has under its heading. */
+/**
+ * The number of text lines that fit under the heading of a card of this height, rounded down to a
+ * half.
+ */
 export const getCardLines = (height: number): number =>
   Math.floor((2 * (height - createCardShape(0, 0).height)) / LINE_HEIGHT) / 2;
 

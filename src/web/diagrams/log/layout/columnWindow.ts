@@ -26,7 +26,10 @@ export interface WindowOptions {
   readonly anchor?: Anchor | null;
 }
 
-/** The log as it was drawn when the user went to one of its columns. */
+/**
+ * The log's columns as they were drawn when the user went to one of them, `column`. They are kept
+ * so that this column does not move from under the pointer.
+ */
 export interface Anchor {
   readonly column: number;
   readonly tracks: readonly Track[];
@@ -47,7 +50,10 @@ export interface ColumnWindow {
   readonly isScrolledAway: boolean;
 }
 
-/** How many of the kept columns must be in view: a hole, and the slot that waits for it. */
+/**
+ * How many of the most important columns must be in view. Two are enough for a hole and the slot
+ * that waits for it.
+ */
 const ESSENTIAL_COLUMNS = 2;
 
 /** Chooses the log's columns in view. With `hasSpareColumn`, an empty column after the last can be reached, if need be by scrolling. */

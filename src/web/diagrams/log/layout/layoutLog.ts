@@ -34,7 +34,7 @@ export interface LogOptions extends WindowOptions {
   readonly isInteractive?: boolean;
 }
 
-/** A cell with the room for which `fitCell` words it. */
+/** A log cell, with the width and number of lines into which `fitCell` fits its text. */
 export interface PlacedCell extends CellRoom {
   readonly cell: LogCell;
   /** Whether this is the first cell that its server has not forgotten. */
@@ -168,7 +168,10 @@ function placeCells(
   );
 }
 
-/** A note that explains the hatching of forgotten cells, if neither a label nor the cells have room to. */
+/**
+ * The note under the log that says that hatched cells are forgotten. Empty if a label or a cell
+ * already says so, or no cell is hatched.
+ */
 function listKeys(
   { forgottenTerm }: LogGridModel,
   labels: LogLabels,

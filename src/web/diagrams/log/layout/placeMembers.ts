@@ -6,18 +6,24 @@ import type { LogDensity } from '../types';
 import type { LabelSource } from './placeLabels';
 
 interface Stretch {
-  /** The index of the stretch's first column in view. It covers `span` columns. */
+  /**
+   * The index, among the columns in view, of the first of `span` adjacent columns that have the
+   * same acceptors.
+   */
   readonly start: number;
   readonly span: number;
-  /** The stretch's width, in em. */
+  /** The total width of the columns that share this label, in em. */
   readonly width: number;
-  /** Two sets of acceptors have a line each, with a line break between them. */
+  /** The names of the acceptors. If there are two sets of them, a line break separates the sets. */
   readonly text: string;
 }
 
 export interface Members {
   readonly stretches: readonly Stretch[];
-  /** The heading stands before the row, inside a stretch, or among the labels below. An empty row has none. */
+  /**
+   * Where the heading of the row of acceptors stands: before the row, inside one of the row's
+   * labels, or among the labels below it. An empty row has no heading.
+   */
   readonly headingPlace: 'before' | 'inside' | 'below' | 'nowhere';
 }
 

@@ -23,13 +23,19 @@ export interface Track {
 type Room = Pick<LogLayout, 'slotsWidth' | 'cellWidth' | 'gap' | 'spareWidth'>;
 interface Extent extends Pick<LogGridModel, 'columnCount' | 'forgottenCount'> {
   readonly valueWidth?: number;
-  /** The columns before this one are only as wide as their values. */
+  /**
+   * The number of leading columns that are only as wide as their values, because every server has
+   * forgotten them.
+   */
   readonly narrowCount?: number;
 }
 
 /** The number of columns that a new log shows, including empty ones. */
 const FIRST_COLUMNS = 3;
-/** The number of cells that a long log narrows its cells to show, so that it is seen to grow. */
+/**
+ * The number of slots that a long log tries to keep in view by narrowing its cells, so that the
+ * user sees it grow.
+ */
 const LONG_LOG_COLUMNS = 5;
 
 const getSpareWidth = ({ spareWidth = SPARE_WIDTH }: Room): number => spareWidth;
@@ -60,7 +66,10 @@ const getFreeWidth = (tracks: readonly Track[], { slotsWidth, gap }: Room): numb
 export const listWindow = (start: number, count: number, { cellWidth }: Room): readonly Track[] =>
   range(start, start + count).map((column) => toTrack(column, cellWidth));
 
-/** Fills what the tracks leave with empty columns from `next` on. If hardly any fit, the last may be narrow. */
+/**
+ * Fills the width after the columns in view with empty columns, numbered from `next`. If hardly any
+ * fit, the last may be narrow.
+ */
 export function addEmptyColumns(
   tracks: readonly Track[],
   next: number,
@@ -155,9 +164,9 @@ export function foldLog(extent: Extent, kept: readonly number[], room: Room): re
 }
 
 /**
- * Keeps the columns up to `column` as they were drawn, for as long as it is the newest. Going back
- * to a column shortens the log, which must not move it from under the pointer. Null if the columns
- * have to be chosen anew.
+ * The log's columns up to `column`, as they were drawn before the user went back to it. Going back
+ * shortens the log, which must not move that column from under the pointer. Null if the columns
+ * have to be chosen anew, as when `column` is no longer the newest.
  */
 export function holdColumn(
   column: number,
@@ -182,8 +191,8 @@ export function getDefaultStart(total: number, visible: number, focus: number | 
 }
 
 /**
- * The latest first column at which a view of `visible` columns shows these, as far as they fit. The
- * earlier in the list take precedence.
+ * The greatest start for a view of `visible` columns that still shows `columns`. If they do not all
+ * fit, those earlier in the list take precedence.
  */
 export function getStartShowing(columns: readonly number[], visible: number): number {
   const shown: number[] = [];

@@ -21,9 +21,15 @@ export interface Route extends Segment {
   readonly journey: Journey;
   readonly isPale: boolean;
   readonly isPointed: boolean;
-  /** Whether the message was dropped, so that its dot is not drawn but still keeps the others from its place. */
+  /**
+   * Whether the message was dropped. Its dot is then not drawn, but other messages still keep off
+   * its place.
+   */
   readonly isVacated?: boolean;
-  /** The y position at which the line behind a moving message begins. Null for a reply along a column's line, which is solid already. */
+  /**
+   * The y position at which the solid trail behind a moving message begins. Null for a reply that
+   * travels along a column's vertical line, which is solid already.
+   */
   readonly trailY: number | null;
 }
 
@@ -37,10 +43,16 @@ export interface PlacedToken extends Route {
 export const CHIP_HEIGHT = 1.45;
 const HELD_CHIP: LabelPart = { text: 'held', kind: 'value' };
 const DOT_SIZE = 0.7;
-/** The most servers with which messages in flight are chips. With more, those of one broadcast would cover each other. */
+/**
+ * The most servers for which messages in flight are drawn as chips with their values. With more
+ * servers, the chips of one broadcast would cover each other.
+ */
 const MAX_SERVERS_WITH_CHIPS = 5;
 const MIN_GAP_FOR_CHIPS = 2.6;
-/** The least length of an arrow on which a message in flight is drawn, in em. It would hide a shorter one. */
+/**
+ * The least length of an arrow on which a message in flight is drawn, in em. The message's dot or
+ * chip would hide a shorter arrow.
+ */
 const MIN_LENGTH = 1.4;
 /** The fractions of its arrow at which a message in flight may rest, best first. */
 const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3, 0.15] as const;
@@ -153,8 +165,9 @@ function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayou
 }
 
 /**
- * The path of a message that was dropped in flight, whose place stays free while the rest of its
- * broadcast travels. Those would otherwise move under the pointer that is about to drop the next.
+ * The path of a message that was dropped in flight, so that its place stays free while the rest of
+ * its broadcast travels. The other messages would otherwise move just as the user aims to drop the
+ * next. Null for any other message.
  */
 function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route | null {
   const { id, status, sent, end } = route.journey;
@@ -198,8 +211,9 @@ export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Token
 ];
 
 /**
- * Draws each message in flight as a chip or a dot on its arrow. Labels never move for one, so a
- * chip that finds no free place becomes a dot, and its label keeps the value.
+ * Places each message in flight on its arrow, as a chip with its value or as a dot. No label moves
+ * aside for a chip, so a chip that finds no free place becomes a dot, and the arrow's label keeps
+ * the value.
  */
 export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   const routes = listRoutes(layout).flatMap((route) =>
@@ -276,8 +290,9 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
 }
 
 /**
- * Whether the labels name several values that were sent in the step of this message. They then keep
- * them all, because a chip on one arrow could be read with the slot in another's label.
+ * Whether the labels name several values that were sent in the same step as this message. The
+ * labels then keep all their values, because a chip on one arrow could be read with the slot in
+ * another arrow's label.
  */
 function areValuesListed({ journey }: Route, labels: readonly PlacedLabel[]): boolean {
   const values = labels

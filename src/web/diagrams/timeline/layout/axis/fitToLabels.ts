@@ -32,7 +32,10 @@ export interface Room {
   readonly width: number;
   readonly zoom: number;
   readonly maxStretch: number;
-  /** Whether the width is what earlier rounds leave of a wider plot. The labels then keep their usual forms instead of the narrow one. */
+  /**
+   * Whether other rounds take part of the plot, so that `width` is only the remainder. A small
+   * width then does not switch the labels to the narrow form that a phone uses.
+   */
   readonly isBesideBands?: boolean;
 }
 
@@ -44,11 +47,17 @@ interface Attempt extends Packing {
 
 interface Choice {
   readonly detail: Detail;
-  /** The layout of just the steps in focus with that detail, if it is known to fit. */
+  /**
+   * The layout of only the steps in focus, with their labels as `detail` has them, if it is known
+   * to fit.
+   */
   readonly focus?: Attempt | undefined;
 }
 
-/** The share of the width that the steps before the focus should keep. Labels take two rows rather than leave them less. */
+/**
+ * The share of the width to keep for the past, which is the steps before those in focus. Labels
+ * wrap to two rows if the past would otherwise get less.
+ */
 const PAST_SHARE = 0.3;
 /** The width below which, as on a phone, a round that names its phases gets narrow labels. */
 const MIN_FULL_ROUND_WIDTH = 29;
@@ -60,8 +69,9 @@ const MAX_WIDENED = 1.08;
 const MAX_SQUEEZE = 1.35;
 
 /**
- * Gives each event the room that its labels need. The focus first gets shorter labels, then fewer,
- * until it fits. The past gets the rest, and its oldest steps are cut off.
+ * Spaces the events along the axis so that each has room for its labels. The steps in focus, from
+ * the model's `focusStep` on, get shorter and then fewer labels until they fit. Earlier steps get
+ * the remaining width, and the oldest are cut off.
  */
 export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Room): Fit {
   const room = options.width / options.zoom;

@@ -16,7 +16,10 @@ import { getLabelRequests } from '../labels/labelRequests';
 import { fitToLabels, type Room } from './fitToLabels';
 import type { LayoutOptions } from './layoutOptions';
 
-/** The width in em of a message or timer that the plan, the picture that the run will grow into, lacks. */
+/**
+ * The width in em of a message in flight or a running timer that has no place in the plan, the
+ * picture that the run will grow into.
+ */
 const UNPLANNED_WIDTH = 3;
 
 /** The layouts of each plan, the picture that a run will grow into, cached by the picture's size. */
@@ -24,7 +27,7 @@ const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
 
 /**
  * Puts each step where it will stand in the model's plan, the picture that the run will grow into.
- * Without a plan that has places for it, it fits the model by itself.
+ * If there is no plan, or it does not cover the present picture, the model is laid out without one.
  */
 export function fitToPlan(
   whole: TimelineModel,

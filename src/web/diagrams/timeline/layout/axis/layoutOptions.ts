@@ -12,18 +12,24 @@ export interface LayoutOptions {
   readonly spacing: Spacing;
   /** The factor that stretches the axis. Below 1, more events fit than have room for their labels. */
   readonly zoom: number;
-  /** How far a few events may be spread to fill the width. */
+  /**
+   * The greatest factor by which the axis is stretched when there are too few events to fill the
+   * width.
+   */
   readonly maxStretch: number;
   /** Puts the lanes where another diagram has its rows. */
   readonly laneScale?: LaneScale | undefined;
   /** The room left of the plot, where the lanes have their names. */
   readonly nameWidth?: number;
-  /** Fixes the axis of `time` spacing. */
+  /** The times at the two ends of the axis, in ms, when `spacing` is `time`. */
   readonly timeRange?: readonly [from: number, to: number] | undefined;
   readonly fitToPage?: FitToPage | undefined;
 }
 
-/** Gives the positions that a slide shares with its neighbours, or null if it is fitted by itself. */
+/**
+ * A function that lays out a slide's timeline at the positions that it shares with neighbouring
+ * slides. It returns null if the slide is laid out by itself.
+ */
 export type FitToPage = (
   model: TimelineModel,
   lanes: LaneLayout,

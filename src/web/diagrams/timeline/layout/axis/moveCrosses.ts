@@ -16,13 +16,19 @@ import { type PlacedArrow, placeArrow } from '../labels/placement';
 
 /** The distance that a dropped message's cross should keep from other arrows, in em. */
 const CLEARANCE = 0.9;
-/** The weight of a cross's distance from pale arrows, relative to its distance from strong ones. */
+/**
+ * How much a pale arrow counts, relative to any other, when a dropped message's cross is moved away
+ * from arrows.
+ */
 const PALE_WEIGHT = 0.1;
 const STRIDE = 0.2;
 const MAX_MOVE = 10;
 /** The sideways moves to try for a cross: the smallest first, and left before right. */
 const MOVES = range(0, MAX_MOVE, STRIDE).flatMap((distance) => [-distance, distance]);
-/** The most dropped messages in view whose crosses are still moved. With more, no single one matters. */
+/**
+ * The most dropped messages in view for which the crosses are moved off other arrows. Among more
+ * drops, no single cross matters.
+ */
 const MAX_MOVED = 12;
 
 /** Moves the crosses of dropped messages sideways, off other arrows. Returns the adjusted scale. */

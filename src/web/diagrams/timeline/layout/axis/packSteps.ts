@@ -33,7 +33,10 @@ const MIN_STEP_GAP = 0.3;
 const MIN_GAP_ON_LANE = 0.8;
 /** The least width of a server's downtime, so that it shows even if nothing happened meanwhile. */
 const MIN_OUTAGE_WIDTH = 1.2;
-/** The share of the least gaps that a step gets if only pale arrows begin or end there. */
+/**
+ * The factor that shrinks the minimum gaps around a step that has no label, and at which only pale
+ * arrows begin or end.
+ */
 const PALE_GAP_SHARE = 0.4;
 const MIN_ARROW_WIDTH = { past: 1, unlabelled: 1.5, labelled: 2.2 };
 /** The least width of an arrow, as a share of its label's width. */
@@ -54,7 +57,10 @@ export interface Packing {
   readonly overhang: number;
 }
 
-/** The greatest ratio of widths that is enforced between a longer wait and a shorter one. */
+/**
+ * The greatest ratio of widths that is enforced between the bars of a longer timer and a shorter
+ * one on the same lane.
+ */
 const MAX_WAIT_RATIO = 1.6;
 
 /** How many times the layout is repeated with more room for the labels that still lie on arrows. */
@@ -62,10 +68,10 @@ const MAX_WIDENINGS = 3;
 const WIDENING_SHARE = 0.5;
 
 /**
- * Gives each step an x position. It repeats that if a label lies on an arrow, or if a wait would
- * look shorter than one that takes less time. A layout wider than `maxWidth` is not widened
- * further, and one wider than `mustFit` may be left unfinished. `arrowWidths` has the least widths
- * of some arrows, by id.
+ * Gives each step an x position. The layout is repeated with more room if a label lies on an arrow,
+ * or if a timer's bar would look shorter than that of a shorter timer. A layout wider than
+ * `maxWidth` is not widened further, and one wider than `mustFit` may be left unfinished.
+ * `arrowWidths` has the least widths of some arrows, by id.
  */
 export function packTimeline(
   model: TimelineModel,
@@ -300,7 +306,10 @@ function packSteps(
   }
 }
 
-/** Where a label's step has to be at least, for its wait or arrow to be long enough. */
+/**
+ * The least x position of a label's step at which the labelled arrow or timer's bar is long enough
+ * for the label.
+ */
 function getMinX(
   { kind, arrow, wait, rows }: LabelRequest,
   xOf: StepScale,

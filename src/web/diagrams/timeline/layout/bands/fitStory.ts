@@ -23,15 +23,24 @@ export interface FittedBand extends PackedBand {
 }
 
 export interface StoryFit {
-  /** The layout of the arrows. Its model covers all bands in view, and its labels only the open one. */
+  /**
+   * The layout of the arrows. Its model covers every round in view, but its labels only the round
+   * that is drawn in full.
+   */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
-  /** Where the open band begins and ends. */
+  /**
+   * The x position of the left edge of the open band, the round that is drawn in full. `right` is
+   * its right edge.
+   */
   readonly left: number;
   readonly right: number;
 }
 
-/** How far a band's edge lies before its first step, in steps. It is after the crosses of the step before. */
+/**
+ * The fraction of a step by which a round's left edge precedes its first step. The crosses of
+ * messages dropped in the previous step still lie before that edge.
+ */
 const EDGE_STEP = 0.25;
 /** The width kept for the open band's faults that came before its first arrow in view. */
 const MARK_WIDTH = 1.5;

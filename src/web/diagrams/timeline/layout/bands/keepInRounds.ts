@@ -16,7 +16,10 @@ import type { PlacedBand } from './placeBands';
 /** The gap between a label that has been moved and the edge of its round, in em. */
 const MARGIN = 0.15;
 
-/** The rounds that a label's arrow, note or timer lies in. A slow message may span several. */
+/**
+ * The horizontal extent of the rounds in which a label's arrow, note or timer lies. A slow message
+ * may span several rounds.
+ */
 function findOwnRounds(
   { arrow, wait, note, step }: LabelRequest,
   rounds: readonly PlacedBand[],

@@ -69,7 +69,10 @@ export function placeBands(
   };
 }
 
-/** The height of the bands' backgrounds. They cover the legend's line if the results have to stand there. */
+/**
+ * The height of the background behind each round. It covers the legend's line if the rounds'
+ * results have to stand there.
+ */
 export function getPanelHeight(lanes: LaneLayout): number {
   const isInside = getResultY(lanes) + LINE_HEIGHT <= lanes.bottom;
   return isInside ? lanes.bottom : lanes.bottom + LINE_HEIGHT - 0.1;
@@ -122,8 +125,8 @@ export function placeBand(
 }
 
 /**
- * Places the labels of the closed bands. Each stays in its band if it finds a clear place there,
- * and may otherwise reach into a neighbour.
+ * Places the labels of the closed bands, the rounds that are drawn narrow. Each label stays in its
+ * band if it finds a clear place there, and may otherwise reach into a neighbouring band.
  */
 export function placeClosedLabels(
   closed: readonly FittedBand[],

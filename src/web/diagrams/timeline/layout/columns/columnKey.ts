@@ -11,7 +11,10 @@ const CLIENTS_GAP = 1.5;
 /** The most symbols that the key explains. Nobody reads a longer one. */
 const MAX_SIGNS = 3;
 
-/** Places the clients' requests at the start of the key's line. Above the columns, they would seem to belong to a slot or a moment. */
+/**
+ * Places the clients' requests at the start of the legend's line. Above the columns, they would
+ * seem to belong to a slot or a moment.
+ */
 export function placeClients(
   { clients = [], namesSlots }: ColumnsModel,
   columns: readonly PlacedColumn[],
@@ -35,7 +38,10 @@ export function placeClients(
   return fitting && placeText('client', fitting, 0, keyTop);
 }
 
-/** Places the key below the panels. It explains the marks that have no word, and names the slot if no bar does. */
+/**
+ * Places the legend below the columns. It explains the symbols that are drawn without a word, and
+ * names the slot if there is no bar above the columns to name it.
+ */
 export function placeKey(
   model: ColumnsModel,
   columns: readonly PlacedColumn[],

@@ -16,8 +16,9 @@ interface Margins {
 }
 
 /**
- * The lanes of a picture that has only columns, and no log to share its rows with. A low picture
- * first gives up its padding, then its tallies and its key, the rows of its headings, and its value row.
+ * Positions the lanes of a timeline that has only columns, and no log to share its rows with. As
+ * the height shrinks, the lanes take the room of the padding first, then of the vote counts and the
+ * legend, of the headings' further rows, and last of the row of values.
  */
 export function createColumnLaneScale(
   lanes: readonly number[],

@@ -17,7 +17,10 @@ import { type Rows, TOLERANCE } from './columnRows';
 
 type Lines = readonly Label[];
 
-/** The wording that a column's width must hold. A wider column may say more. */
+/**
+ * The length of the wording that a column must be wide enough for. A column that gets more width
+ * may use a longer wording.
+ */
 export type Fullness = 'full' | 'plain' | 'brief';
 
 export const SYMBOL_SIZE = 1.2;
@@ -28,7 +31,10 @@ export const DISC_WIDTH = 1.9;
 export const DISC_RADIUS = 0.86;
 export const MARK_PADDING = 0.1;
 const STRONG_MARK_PADDING = 0.4;
-/** The distance from a panel's edge to its marks. Brief marks have the rows' `leastInset`. */
+/**
+ * The distance from a column's edge to its marks, by the length of its wording. With the brief
+ * wording, `Rows.leastInset` is used instead.
+ */
 const MARK_INSET = { full: 0.6, plain: 0.45 };
 const TEXT_INSET = { full: 0.3, plain: 0, brief: 0 };
 
@@ -133,7 +139,10 @@ export function measureTallyBesideFooter(column: Column, rows: Rows, fullness: F
 /** The least distance between a heading's rows that holds a disc, which is higher than a line of text. */
 const MIN_PITCH_FOR_DISC = 1.42;
 
-/** The sender whose disc begins a heading. A low heading has none, since its ballot names the sender. */
+/**
+ * The server whose disc is drawn before a column's heading: the sender of the column's requests.
+ * Undefined if the heading is too low for a disc, since its ballot names the sender anyway.
+ */
 export function getDiscServer({ proposer, repliesTo }: Column, rows: Rows): number | undefined {
   const hasRoom = rows.headingCount > 2 && rows.headingPitch >= MIN_PITCH_FOR_DISC;
   return hasRoom ? (proposer ?? repliesTo) : undefined;

@@ -11,9 +11,15 @@ import { type Fullness, measureColumn, UPRIGHT_WIDTH } from './columnWordings';
 import { type FittedColumn, NARROW_PLOT } from './fitColumns';
 import { foldColumns } from './foldColumns';
 
-/** The width of a panel whose marks offer a reply in their full words. */
+/**
+ * The width of a column in which each server's mark has room for the full words that offer to
+ * deliver its reply.
+ */
 const USUAL_WIDTH = 7.3;
-/** The width of a narrow panel. A mark of one line has its offer beside its word, and so needs more. */
+/**
+ * The width of a narrowed column, by the number of lines in its marks. A one-line mark has the
+ * offer to deliver a message beside its own word, and so needs more width.
+ */
 const NARROW_WIDTH = { oneLine: 6.2, twoLines: 5.3 };
 
 export function fitSteadyColumns(

@@ -68,7 +68,10 @@ export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly Sh
   return neighbours ?? foldUntilFitting(model, room, end, order);
 }
 
-/** Folds the minor columns that pass a test. The last column stays in any case. */
+/**
+ * The columns in view once the unimportant columns for which `isFolded` holds are hidden. The last
+ * column stays in any case.
+ */
 export function foldMinorColumns(
   model: ColumnsModel,
   isFolded: (column: Column, index: number) => boolean = () => true,
@@ -83,8 +86,8 @@ export function foldMinorColumns(
 }
 
 /**
- * Hides columns in the steps of `order`, each a list of indexes, until the rest fits. Those in
- * `noise`, and those from `end` on, are hidden in any case.
+ * Hides columns until the rest fit, one list of indexes from `order` at a time. The columns in
+ * `noise`, and those from index `end` on, are hidden in any case.
  */
 function foldUntilFitting(
   model: ColumnsModel,

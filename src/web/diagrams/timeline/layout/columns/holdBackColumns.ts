@@ -2,7 +2,10 @@ import { getTravelState, type Hop } from '../geometry/motion';
 import type { ColumnsLayout } from './layoutColumns';
 import type { PlacedMark } from './placeColumn';
 
-/** The columns in the middle of a transition. A mark is still pending while its request travels. */
+/**
+ * The columns as they are drawn partway through an animated step. A server's mark shows as pending
+ * until the request to that server has arrived.
+ */
 export function holdBackColumns(layout: ColumnsLayout, hop: Hop): ColumnsLayout {
   function holdBack(placed: PlacedMark): PlacedMark {
     const { kind, lane, message, request, answer } = placed.mark;

@@ -183,7 +183,10 @@ function placeHead(
   };
 }
 
-/** Places a column's marks, in boxes of one width. Only the first of its dropped messages has the word. */
+/**
+ * Places a column's marks, one for each server, in boxes of equal width. Only the first dropped
+ * message says "dropped", and the others show only the cross.
+ */
 function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows): PlacedMark[] {
   const textRoom = panelWidth - 2 * (rows.leastInset + MARK_PADDING);
   const firstLoss = marks.find(({ kind, label }) => kind === 'lost' && label === LOST_MARK.label);
@@ -212,7 +215,10 @@ function placeMarks({ marks }: Column, x: number, panelWidth: number, rows: Rows
   });
 }
 
-/** Places a symbol's word above it. In a narrow column it is upright, on the side that has room. */
+/**
+ * Places the word that explains a mark's symbol above that symbol. In a narrow column the word is
+ * written vertically, above or below as there is room.
+ */
 function placeWord(
   { mark, box }: PlacedMark,
   x: number,

@@ -2,9 +2,9 @@ import { clamp } from '#lib/geometry';
 import type { Journey } from '../../types/marks';
 
 /**
- * Half of one hop of a transition, which covers the steps after `from` up to `to`. While `arriving`,
- * the messages in flight travel to their receivers. While `leaving`, the effects show and new
- * messages set out.
+ * Half of a hop, the part of an animated transition that covers the steps after `from` up to `to`.
+ * While `arriving`, the messages in flight travel to their receivers. While `leaving`, the effects
+ * show and new messages set out.
  */
 export interface Hop {
   readonly kind: 'arriving' | 'leaving';

@@ -17,7 +17,10 @@ export interface Fit {
   readonly plannedArrows?: readonly TimelineArrow[];
 }
 
-/** The form that the labels take, and the keys of those that are left out. */
+/**
+ * How much the timeline's labels say: the length of their wording, and the keys of the labels that
+ * are left out.
+ */
 export interface Detail {
   readonly form: LabelForm;
   readonly omitted?: ReadonlySet<string>;

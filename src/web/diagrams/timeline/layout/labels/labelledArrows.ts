@@ -5,8 +5,9 @@ import { getParts, getText, type Label, type TimelineArrow } from '../../types/m
 const MAX_BUNDLED = 3;
 
 /**
- * The arrows that get a label, and those whose cause of loss is named. A broadcast, or the identical
- * replies to it, needs its label only once. So do a series of equal heartbeats and a cause of loss.
+ * Chooses the arrows that get a label, and the dropped arrows that say why they were lost. One
+ * label serves a whole broadcast, the identical replies to it, a series of equal heartbeats, or all
+ * messages to one receiver that were lost for the same reason.
  */
 export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
   readonly labelled: readonly TimelineArrow[];

@@ -21,8 +21,8 @@ const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
 const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
 
 /**
- * The forms to try for a label: as it is, in one row, and shorter. A shorter request has no value,
- * and a shorter promise only its votes' values.
+ * The wordings to try for a label: as it is, in one row, and shortened. Shortening removes the
+ * value from a client's request, and leaves a promise only the values of its votes.
  */
 export function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
   const { arrow, kind, rows } = request;
@@ -38,7 +38,10 @@ export function listForms(request: LabelRequest, lanes: LaneLayout): readonly La
   );
 }
 
-/** Adds the missing labels that find a clear place nearby, and moves there those that lie on an arrow. */
+/**
+ * Searches further from the usual positions for each label that has no place yet or lies on an
+ * arrow. Returns all labels, with those added or moved that found a better place.
+ */
 export function placeLeftovers(
   requests: readonly LabelRequest[],
   lanes: LaneLayout,

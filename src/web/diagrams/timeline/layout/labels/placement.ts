@@ -33,7 +33,10 @@ export interface PlacedLabel {
   readonly box: LabelBox;
   /** Which of the request's candidates `box` is. */
   readonly candidate: number;
-  /** The cost of the arrows that the label covers or could be taken for. Below 1 if it covers no strong one. */
+  /**
+   * The cost of this position, for what the label covers and the arrows that it could be taken to
+   * name. It is at least 1 if the label covers another arrow that is not pale.
+   */
   readonly cost: number;
 }
 
@@ -250,7 +253,10 @@ function coversTip(box: Box, { x2, y1, y2, arrow }: PlacedArrow): boolean {
   return boxesOverlap(box, { x: x2 - 0.4, y, width: 0.7, height: 0.7 });
 }
 
-/** The cost of covered arrows at which a label of each importance is left out, in a diagram with a focus. */
+/**
+ * For each importance, the cost of a label's best position at which the label is left out. It
+ * applies only to a timeline whose model has a `focusStep`.
+ */
 const MAX_COST: Readonly<Record<Importance, number>> = {
   minor: 1,
   normal: 2,

@@ -19,11 +19,17 @@ interface PhaseRoom {
 
 /** The range of widths for a phase's broadcast or reply, in em. The two together must fit the phase's name and vote count. */
 const ARROW_WIDTH = { least: 2.6, most: 4.6 };
-/** The width of a round's client request, decision and answer, counted in phase arrows. */
+/**
+ * The joint width of a round's client request, decision and answer, as a multiple of the width of
+ * one arrow in a phase.
+ */
 const OTHER_ARROWS = 3.5;
 /** The width of a decision's arrow, relative to a phase's arrow. It has to fit only the word "Learn". */
 const DECISION_SHARE = 0.7;
-/** The least gap between lanes at which the phases' arrows get equal widths. Between closer lanes, labels need that width. */
+/**
+ * The least gap between lanes at which the phases' arrows get equal widths. When the lanes are
+ * closer, the labels need the width that this would take.
+ */
 const MIN_GAP_FOR_EVEN_WIDTHS = 3;
 const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
 
@@ -60,7 +66,10 @@ export function getPhaseRoom(
   };
 }
 
-/** The ids of a phase's broadcast, of the request that led to it and of the replies to it. */
+/**
+ * The ids of a phase's broadcast messages, of the client's request that led to them, and of the
+ * replies to them.
+ */
 function listFirstExchange(
   { arrows }: TimelineModel,
   { broadcastIds, messageIds, firstStep }: TimelinePhase,

@@ -55,7 +55,10 @@ interface TallyForm {
   readonly isBrief: boolean;
 }
 
-/** The ways to write a phase's vote count, longest first. The name goes before the result shortens. */
+/**
+ * The ways to write a phase's vote count, longest first. The phase's name is dropped before the
+ * result is shortened.
+ */
 const TALLY_FORMS: readonly TallyForm[] = [
   { isNamed: true, isBrief: false },
   { isNamed: false, isBrief: false },
