@@ -25,7 +25,10 @@ export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
   return greatest(leaders, (a, b) => compareBallots(getBallot(a), getBallot(b)));
 }
 
-/** The connected acceptors that have missed the leader's election. They vote only in the ballot that they have promised. */
+/**
+ * The acceptors that can reach a majority but have not promised the leader's ballot. They reject
+ * its accepts, because an acceptor votes only in the ballot that it has promised.
+ */
 export function listNonVoters(snapshot: Snapshot, leader: Address): readonly Address[] {
   const { world, facts } = snapshot;
   const ballot = facts.campaigns[leader - 1]?.ballot ?? null;

@@ -13,7 +13,10 @@ export interface Evidence {
   readonly state?: 'cells' | 'min' | 'obstacle' | undefined;
 }
 
-/** A message, or the copies of a broadcast, which share a label. */
+/**
+ * A caption's reference to one message, or to the copies of a broadcast, which share one label in
+ * the diagram.
+ */
 export interface Citation {
   readonly ids: readonly number[];
   /** The detail of the message that the sentence mentions, and that its label must therefore show. */
@@ -22,13 +25,16 @@ export interface Citation {
   readonly slot?: number | null;
 }
 
-/** A sentence or a clause with its evidence. */
+/** A sentence or clause of a caption, with the server, slot and messages that it refers to. */
 export interface Statement {
   readonly text: PhraseOrString;
   readonly evidence: Evidence;
 }
 
-/** The most messages that a caption cites. More labels would leave the picture without a focus. */
+/**
+ * The most messages that a caption refers to. Each gets a label in the diagram, and with more
+ * labels none would stand out.
+ */
 export const MAX_CITATIONS = 2;
 
 export const NO_EVIDENCE: Evidence = { server: null, slot: null, citations: [] };

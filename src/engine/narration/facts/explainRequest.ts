@@ -39,7 +39,10 @@ export interface RequestRoute extends Request {
   readonly slot: number | null;
   /** Where the request's value was first chosen. */
   readonly choice: Choice | null;
-  /** What filled the hole, if the request had to wait for one. */
+  /**
+   * The value that was chosen in an earlier, undecided slot (a hole), if the request had to wait
+   * for that slot.
+   */
   readonly filling: Choice | null;
   /** The round that decided `slot`, or else the latest. */
   readonly round: Round | undefined;
@@ -197,8 +200,8 @@ const selectAnnouncements = (
 ];
 
 /**
- * Whether a message of a round is essential to it: not an accepted message, nor a prepare or accept
- * without a counted reply. The others stay pale when two rounds share the picture.
+ * Whether a message stays highlighted when two rounds share the diagram. All do, except delivered
+ * `accepted` messages, and delivered prepares and accepts whose reply is not in `round`.
  */
 function isBackbone(one: RecentMessage, round: Messages): boolean {
   const { category } = one.view;
@@ -222,7 +225,10 @@ function findSlots(
   return [...new Set(slots)].sort((a, b) => a - b);
 }
 
-/** A retry that was answered at once, or the first copy that the answering server acted on. */
+/**
+ * The client's retry to which the answer is owed: the request whose arrival triggered the reply, or
+ * else the first that the answering server acted on. Undefined if that request is not a retry.
+ */
 function findRetry({ attempts, answer }: Request): RecentMessage | undefined {
   const heard = attempts.filter(
     ({ to, hadEffect, endEventIndex }) =>

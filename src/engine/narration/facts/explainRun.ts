@@ -26,7 +26,10 @@ import {
 } from './rounds';
 import { type Adoption, type Choice, findAdoptions } from './valueRoute';
 
-/** What a run is about at its cursor. The caption and all diagrams of the sandbox and Home read this. */
+/**
+ * The requests, faults and messages that matter at a run's current event. The caption and all
+ * diagrams of the sandbox and the home page use it to decide what to show.
+ */
 export interface RunExplanation {
   readonly slot: number | null;
   /** The first event of what is explained. */
@@ -60,9 +63,9 @@ const MAX_CATCH_UP_MESSAGES = 4;
 const EXPLANATIONS = new WeakMap<Snapshot, RunExplanation>();
 
 /**
- * Explains the latest request or proposal, with the faults that it met. Once that has ended, it
- * explains a new fault or repair and the election or catch-up that follows. With a `slot`, it looks
- * only at that slot's rounds.
+ * Works out what a run is currently about: the latest request or proposal, with the faults that it
+ * met. Once that request has ended, the subject is a new fault or repair and the election or
+ * catch-up that follows. With a `slot`, only that slot's rounds are considered.
  */
 export function explainRun(source: RunSource, slot: number | null = null): RunExplanation {
   if (slot !== null) return explain(getRecentEvents(source, slot), false);
@@ -214,7 +217,11 @@ function abridge({ messages, choice, filling }: RequestRoute): readonly TracedMe
   );
 }
 
-/** The actions during a request, unless the user has gone on to crash or repair something since. */
+/**
+ * The faults and repairs since a request began at the event `start`. If the user has crashed or
+ * repaired a server or the network after its `end`, only the latest series of faults, or of
+ * repairs, is returned.
+ */
 function selectActions(all: readonly Action[], start: number, end: number): readonly Action[] {
   const later = all.filter(({ eventIndex }) => eventIndex > end);
   const last = later.findLast(({ message }) => !message);

@@ -11,7 +11,10 @@ export type Fact = MinFact | SlotFact | AdoptionFact;
 
 export type MinFact = Forgetting | MinReason | CollectionHeld | SlotsHeld | MinFormula | HolderFact;
 
-/** One server's Min, and the servers from which it has to hear more. */
+/**
+ * One server's Min, below which it forgets slots, and the servers (`holders`) whose progress it
+ * must hear of before that Min can rise.
+ */
 export interface MinView {
   readonly observer: Address;
   readonly min: number;
@@ -33,7 +36,10 @@ export interface MinFormula extends MinView {
   readonly lowestHeard: number | null;
 }
 
-/** Why one server holds Min back: it is behind, or is further than the observer has heard. */
+/**
+ * Why one server keeps another's Min from rising: it is behind, or the other server (`observer`)
+ * has not heard of its progress.
+ */
 export type HolderFact =
   | { readonly kind: 'holderBehind' }
   | {
@@ -64,7 +70,10 @@ export interface Forgetting {
   readonly servers: readonly Address[];
   readonly from: number;
   readonly min: number;
-  /** Whether this is the run's first move of Min or a leap over several slots, whose cause is then told. */
+  /**
+   * Whether this is the run's first rise of Min, or a rise by several slots. The caption then gives
+   * the cause.
+   */
   readonly isNotable: boolean;
   /** The message that brought the Done from which the new Min follows. Null if no single one did. */
   readonly carrier: DoneCarrier | null;

@@ -92,7 +92,7 @@ const promisesTo = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
 const messagesAbout = ({ messages }: RunTrace, slot: number | null) =>
   slot === null ? [] : getItemsAt(messages, bySlot(messages).get(slot));
 
-/** Highlights the messages for this slot that the cell's server received. */
+/** Highlights a log cell, and the messages about its slot that were sent to its server. */
 function cellHighlight(server: Address, seq: number, trace: RunTrace): Highlight {
   const received = messagesAbout(trace, seq).filter(({ to }) => to === server);
   return {

@@ -39,8 +39,8 @@ export function findLaterSlot(
 }
 
 /**
- * The last event before the run moves on from what happens in a slot at `step`: to a request, or
- * to a proposal in another slot. It is the cursor if the run has not moved on.
+ * The last event before the first request, or proposal in a slot other than `slot`, that follows
+ * the event `step`. It is the cursor if neither has happened yet.
  */
 export function findRoundEnd(
   { trace, eventIndex }: Omit<Position, 'snapshot'>,

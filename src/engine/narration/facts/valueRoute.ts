@@ -50,7 +50,10 @@ export function findChoice({ snapshot, messages }: RecentEvents, slot: number): 
   return last ? { ...chosen, slot, eventIndex: last.endEventIndex, accepts } : null;
 }
 
-/** The ballot of the vote whose value a rule had to propose. */
+/**
+ * The ballot of the earlier vote whose value a proposer had to adopt, read from the facts that its
+ * protocol rule recorded. Null if it adopted none.
+ */
 export const getAdoptedBallot = (because: RuleFacts): Ballot | null =>
   (because.highest as Vote | undefined)?.ballot ?? readBallot(because.reported);
 

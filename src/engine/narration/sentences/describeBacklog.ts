@@ -8,8 +8,9 @@ import { countQueuedCalls, getQueueLength } from '../../snapshot/queuedCalls';
 import type { RunSource } from '../facts/recentEvents';
 
 /**
- * The caption of a routine request that has others queued behind it. Null if none is queued.
- * The first explains the queue, and each later one tells the answer that has let its request go.
+ * The caption for a request while clients have further requests queued. Null if none is queued. For
+ * a client's first request it explains the queue, and for a later one it gives the answer to the
+ * request before.
  */
 export function describeBacklog(source: RunSource): PhraseOrString | null {
   const { world, facts } = source.snapshot;

@@ -27,8 +27,10 @@ import { describeLostSlot } from './describeLostSlot';
 import { describeFact } from './factWords';
 
 /**
- * The caption of a routine request of Keep sending: what is broken, and how the cluster copes. The latter is taken
- * from the request's start, so that it can be read. Whatever makes it untrue has a stop of its own.
+ * The caption for an ordinary request while the *Keep sending* switch is on: which faults are
+ * present, and how the cluster copes. How it copes is judged as of the latest request, fault or
+ * repair, so that the text stays long enough to be read. An event that makes it untrue gets a
+ * caption of its own.
  */
 export function describeBusyCluster(source: RunSource): PhraseOrString {
   const { snapshot, trace, records } = source;

@@ -10,7 +10,10 @@ import type { Milestone } from '../stops/milestones';
 import { describeLostSlot } from './describeLostSlot';
 import { getPartEvidence } from './milestoneEvidence';
 
-/** One sentence that stays true through a catch-up on several slots. Undefined for other milestones. */
+/**
+ * The caption for a milestone at which servers catch up on several slots, worded to stay true until
+ * they have finished. Undefined for any other milestone.
+ */
 export function describeFold({ parts }: Milestone, source: RunSource): Statement | undefined {
   const opening = parts.find((part) => part.fold) ?? (parts[0] as MilestonePart);
   const { fold, step } = opening;
@@ -50,7 +53,10 @@ function listShortLags(
   return tellsNothingElse ? told.map(({ server, missed }) => ({ server, missing: missed })) : [];
 }
 
-/** The start of a sentence on servers that catch up. It first names `leader`, if that was elected just before without a stop of its own. */
+/**
+ * The start of a sentence on servers that catch up. It first says that `leader`, if given, is
+ * elected, because that election has no caption of its own.
+ */
 function describeSubject(servers: readonly Address[], leader: Address | null): string {
   if (leader === null) return formatServers(servers);
   const election = `${formatAddress(leader)} is elected leader`;

@@ -5,8 +5,8 @@ import { formatAddress } from '#simulator/address';
 import type { Snapshot } from '../../scenario/run';
 
 /**
- * What a server that decides alone did in an event, without the ballots and majorities of the usual
- * narration. Empty if it neither decided nor heard of a decision.
+ * The sentence for an event in a scenario whose servers decide without voting, so it mentions no
+ * ballots or majorities. Empty if the server neither decided nor heard of a decision.
  */
 export function describeLoneDecision(
   { node, ended }: ClusterOutcome,

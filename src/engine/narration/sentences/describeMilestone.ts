@@ -72,11 +72,17 @@ export function explainMilestone(milestone: Milestone, source: RunSource): State
   };
 }
 
-/** The number of times that a text names a no-op, each of which brings an article. */
+/**
+ * The number of times that a text names a no-op. Each adds the word "a", which does not count
+ * towards a caption's word limit.
+ */
 const countArticles = (text: PhraseOrString): number =>
   listNamedValues(text).filter((value) => value === NO_OP).length;
 
-/** Leaves out an attempt in a minority beside one that can win, and a reply to a client that has its answer. */
+/**
+ * The events that a caption may mention. It leaves out a prepare or accept of a server in a
+ * minority if another one can succeed, and a reply to a client that is getting its answer anyway.
+ */
 function selectNews(parts: readonly MilestonePart[]): readonly MilestonePart[] {
   const hasViableAttempt = parts.some((part) => isAttempt(part) && !isVainAttempt(part));
   const isSurplusReply = ({ kind, sent }: MilestonePart): boolean =>
@@ -134,8 +140,9 @@ function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart)
 }
 
 /**
- * The part of a milestone that its caption leads with: the most important, except that a hole
- * precedes the decision that leaves it, and a notable move of Min a routine phase.
+ * The event that a caption mentions first, among simultaneous ones sorted by importance. It is the
+ * most important one, except that a new hole comes before the decision that leaves it, and a first
+ * or large rise of Min before the ordinary start of a phase.
  */
 export function findMainPart(all: readonly MilestonePart[]): MilestonePart {
   const parts = selectNews(all);
@@ -164,7 +171,10 @@ function leadsTo(cause: MilestonePart, effect: MilestonePart): boolean {
   return isEarlierStep && isInTime && cause.slot === effect.slot;
 }
 
-/** One clause for two parts, which repeats no subject, verb or predicate. Null if either part needs a sentence of its own. */
+/**
+ * Joins the clauses for two events into one, without repeating a shared subject, verb or predicate.
+ * Null if either has no `brief` form, and so needs a sentence of its own.
+ */
 function join(first: Wording, second: Wording): PhraseOrString | null {
   if (!first.brief || !second.brief) return null;
   const { subject, verb } = first;
@@ -179,7 +189,10 @@ function join(first: Wording, second: Wording): PhraseOrString | null {
   return phrase`${first.brief}, and ${second.brief}`;
 }
 
-/** The event's own sentence, for what is not a step of a round. */
+/**
+ * The general sentence for the event behind a milestone part, used when there is no special caption
+ * wording for that part.
+ */
 function describeEvent({ step }: MilestonePart): PhraseOrString {
   const { event, outcome, before, after } = step;
   return describeSummaryItem(summarizeEvent(event, outcome, before, after).headline);

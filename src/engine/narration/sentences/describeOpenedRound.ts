@@ -9,7 +9,10 @@ import type { RunSource } from '../facts/recentEvents';
 import { findSlotDecision } from '../facts/slots/firstDecisions';
 import { toSentence } from './toSentence';
 
-/** The caption after a click on a slot: what came of that round, and of its slot since. */
+/**
+ * The caption after the user clicks a slot in the timeline: whether the clicked round finished, and
+ * which value has been chosen in the slot.
+ */
 export function describeOpenedRound(
   { slot, lastStep }: OpenedRound,
   { snapshot, records, trace, eventIndex }: RunSource,

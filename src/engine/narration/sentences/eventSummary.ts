@@ -107,7 +107,10 @@ function headlineOf(
   return toHeadline(first ?? { rule: 'environment', said: describeEnvironment(step) }, step);
 }
 
-/** Makes an item the headline of its event, with its instance if it has to name that. */
+/**
+ * Makes an item the headline of its event's summary. `instance` is the event's slot if the run has
+ * several and the item's sentence names none, and null otherwise.
+ */
 export function toHeadline(
   headline: EventSummaryItem,
   step: Step,

@@ -59,7 +59,10 @@ export function citeCopiedReply(
   return { ...evidence, citations };
 }
 
-/** The evidence for a caption on Min: the message that moved it. Of two moves at one instant, it takes the further. */
+/**
+ * The server and the message that a caption on a rise of Min refers to. If Min rises twice at one
+ * instant, it is the message that caused the higher value.
+ */
 function getMinEvidence(parts: readonly MilestonePart[]): Evidence {
   const moves = parts.filter(({ kind }) => kind === 'min');
   const { min, isNotable } = findForgetting(moves.map(({ step }) => step));
@@ -107,7 +110,10 @@ function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
   }
 }
 
-/** The copies of the part's message, without those to servers that are down. */
+/**
+ * Cites all copies of the message `sent` that the step sent, for a caption. Copies to servers that
+ * are not running are left out, unless there are no others.
+ */
 function citeSent({ step, sent }: MilestonePart): readonly Citation[] {
   if (!sent) return [];
   const copies = step.outcome.posted

@@ -13,7 +13,10 @@ import type { CatchUp } from '../facts/slots/catchUps';
 import { isUndecided } from '../facts/slots/slotFacts';
 import type { MilestonePart } from './milestoneParts';
 
-/** A kind of event that is worth a stop under Keep sending, once after each fault or repair. */
+/**
+ * A kind of event that gets its own caption while the *Keep sending* switch is on, once after each
+ * fault or repair.
+ */
 export type News =
   | 'clientRetry'
   | 'serverRetry'
@@ -26,7 +29,10 @@ export type News =
   | `catchUp ${number}`
   | 'min';
 
-/** The kind of news in a milestone's part, between a fault and its outcome. Null if it is routine. */
+/**
+ * Classifies an event during the recovery from a fault or repair, to decide whether *Keep sending*
+ * shows a caption for it. Null if the event is routine.
+ */
 export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step } = part;
   const node = step.outcome.node ?? 0;
@@ -52,9 +58,9 @@ export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): New
 }
 
 /**
- * The kind of news in a milestone's part after a fault's outcome, or null. Retries, holes and
- * adoptions are then mostly routine, since rival clients and a lossy network cause them all the
- * time.
+ * Classifies an event while no recovery from a fault is in progress, to decide whether
+ * *Keep sending* shows a caption for it. Null if the event is routine. Retries, holes and adoptions
+ * then mostly are, since rival clients and a lossy network cause them all the time.
  */
 export function findLateNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step, fold } = part;

@@ -5,14 +5,18 @@ import { hasBusyClient } from '../../history/visibleChanges';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 const PHASES: readonly MilestoneKind[] = ['prepare', 'accept', 'chosen', 'decided'];
-/** The milestones of a client's answer. An experiment omits them, since its last caption gives the answers. */
+/**
+ * The kinds of event that make up a client's answer. An experiment (a captioned script that plays
+ * by itself) does not pause at them, since its last caption gives the answers.
+ */
 const ANSWERS: readonly MilestoneKind[] = ['reply', 'answered'];
 /** The milestones that say nothing on which value a slot gets: a client's retry, who learns the value, and garbage collection. */
 const SIDE_EFFECTS: readonly MilestoneKind[] = ['request', 'decided', 'min'];
 
 /**
- * Removes the milestone parts that are beside an experiment's point. All stay if one is a script's
- * caption, which needs them as its evidence.
+ * Removes the events that are irrelevant to what an experiment (a captioned script that plays by
+ * itself) demonstrates. If one of `parts` is a script's caption, all stay, because the caption
+ * refers to them.
  */
 export function selectPartsOnTopic(parts: readonly MilestonePart[]): readonly MilestonePart[] {
   const hasCaption = parts.some(({ kind }) => kind === 'caption');

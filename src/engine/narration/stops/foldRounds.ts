@@ -18,7 +18,10 @@ interface OpenFold {
   lags: readonly Backlog[];
   /** The time at which a server last learned one of the missed slots. */
   advancedAt: Micros;
-  /** An election during the catch-up. It is told at the end, since a stop would interrupt the catch-up. */
+  /**
+   * A leader election during the catch-up. Its caption comes at the end, since pausing for it would
+   * interrupt the catch-up.
+   */
   election: MilestonePart | undefined;
 }
 
@@ -30,7 +33,10 @@ interface FoldedCatchUp {
 
 /** The time without progress after which a catch-up counts as over, so that it hides nothing later. */
 const MAX_STALL = msToMicros(1000);
-/** The most events in one stop's catch-up, which bounds what a press of Next phase has to simulate. */
+/**
+ * The most events of a catch-up that are played without a pause, which bounds what one press of
+ * *Next phase* has to simulate.
+ */
 const MAX_CATCH_UP_EVENTS = 6000;
 const INTERRUPTIONS: readonly MilestoneKind[] = ['action', 'violation', 'caption'];
 
@@ -45,7 +51,10 @@ export function createCatchUpFolder(): (
   let current: OpenFold | null = null;
   /** Whether the scan has passed an action or the run's start. Until then, it may have begun in the middle of a catch-up. */
   let hasSeenStart = false;
-  /** Whether the last catch-up stalled. Further attempts then begin none, or the run would never rest. */
+  /**
+   * Whether the last catch-up stopped making progress. A server's further prepares then start no
+   * new catch-up, or playback would never end.
+   */
   let hasStalled = false;
 
   function advance(fold: OpenFold, group: readonly BranchStep[]): void {
@@ -115,7 +124,10 @@ const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
   outcome.node === server &&
   outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'decide');
 
-/** The servers that have missed many slots, with those slots, if the part's own server is among them. They all share its stop. */
+/**
+ * The servers that have missed many slots, with those slots, if the server that takes `step` is
+ * among them. Empty otherwise. One caption covers all their catch-ups.
+ */
 function listLongLags({ backlogs = [], step }: MilestonePart): readonly Backlog[] {
   const long = backlogs.filter(({ missing }) => isLongCatchUp(missing.length));
   return long.some(({ server }) => server === step.outcome.node) ? long : [];

@@ -59,11 +59,17 @@ export interface MilestonePart {
   readonly backlogs?: readonly Backlog[];
   /** For a part that completes a phase: a reply that it has counted, and the network's copy of it. */
   readonly copiedReply?: CopiedReply;
-  /** Set if the part also stands for the rest of a long catch-up (`foldRounds.ts`). */
+  /**
+   * Set if this event begins a long catch-up whose further events get no captions of their own
+   * (`foldRounds.ts`). `lags` are the servers that catch up, with the slots that they lack.
+   */
   readonly fold?: { readonly kind: 'catchUp'; readonly lags: readonly Backlog[] };
 }
 
-/** What one step achieves, whether or not that has been shown before. */
+/**
+ * The things worth a caption that one step achieves, such as a value being chosen. It includes
+ * those that repeat an earlier caption.
+ */
 export function findParts(step: BranchStep, lags: StepLags): readonly MilestonePart[] {
   const { event, outcome, after } = step;
   if (leadsToOnlyStop(step)) return showsNewCaption(step) ? [{ kind: 'caption', step }] : [];

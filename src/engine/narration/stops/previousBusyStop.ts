@@ -15,8 +15,9 @@ export interface BusyPlace {
 }
 
 /**
- * The stop of Keep sending before the cursor, or null. With `isAtOutcome`, it may be at the
- * cursor's own event, since an outcome can share that with the stop before it.
+ * The place to which *Previous* goes back while *Keep sending* is on, or null. `isAtOutcome` says
+ * that the caption is summing up a recovery. The result may then be at the cursor's own event,
+ * since that summary can share its event with the caption before it.
  */
 export function findPreviousBusyStop(branch: Branch, isAtOutcome: boolean): BusyPlace | null {
   const getSnapshot = (eventIndex: number): Snapshot => branch.snapshotAt(eventIndex) as Snapshot;

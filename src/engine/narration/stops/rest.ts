@@ -8,15 +8,15 @@ import type { Stop } from './stops';
 import { getStops, isCollectionStop } from './stops';
 
 /**
- * Whether Play goes on from the event `eventIndex` to this stop. A leader garbage-collects soon
- * after each request, which would clear the log before anyone has read it. The policy is therefore
- * that a collection is no reason to play on. If nothing follows it, the run rests before it, and
- * leaves it to the next press of Play or Next phase.
+ * Whether *Play* continues from the event `eventIndex` to this stop: the stop must be later, and
+ * more than a garbage collection. A leader garbage-collects soon after each request, which would
+ * clear the log before anyone has read it. If nothing follows the collection, playback therefore
+ * ends before it, and leaves it to the next press of *Play* or *Next phase*.
  */
 export const isStopToPlay = (stop: Stop, eventIndex: number): boolean =>
   stop.step.eventIndex > eventIndex && !isCollectionStop(stop);
 
-/** The stops between the cursor and the place where the run rests. */
+/** The stops at which *Play* pauses, from the cursor until nothing is left to play. */
 export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
   for (const stop of getStops(cursor)) if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
 }
@@ -27,7 +27,10 @@ export function findStopToPlay(cursor: RunCursor): Stop | null {
   return stop ?? null;
 }
 
-/** Whether the run would rest at the cursor, had the user done nothing afterwards. */
+/**
+ * Whether *Play* would have nothing left to play at the cursor, had the user done nothing
+ * afterwards.
+ */
 export function isAtRest(cursor: RunCursor): boolean {
   const { eventIndex } = cursor;
   return findStopToPlay({ ...cursorAt(cursor, eventIndex), length: eventIndex }) === null;

@@ -5,8 +5,9 @@ import { hasPart } from './milestones';
 import { getStops } from './stops';
 
 /**
- * The event after which a slot's round is best seen: where its client has the answer, or the run
- * rests. That is before any later round, and before a later crash or repair becomes the subject.
+ * The event at which to show a slot's round as finished: where its client has the answer, or
+ * nothing is left to play. It is never later than the event before the next round, or before a
+ * later crash or repair.
  * @param step an event of the round
  */
 export function findRoundRest(branch: Branch, slot: number, step: number): number {

@@ -197,8 +197,9 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
 }
 
 /**
- * The election to which this prepare belongs, for a leader that has not proposed in the slot at hand.
- * Null after a reconfiguration, since only a slot then tells who votes.
+ * The leader election to which this prepare belongs, as a contest of one ballot in the next unused
+ * slot. It stands in for a slot in which the leader has not proposed. Null after a reconfiguration,
+ * since the acceptors then depend on the slot.
  */
 export function findElection(source: RunSource, prepare: TracedMessage): Contest | null {
   const { snapshot, eventIndex } = source;
@@ -217,7 +218,10 @@ export function findElection(source: RunSource, prepare: TracedMessage): Contest
   };
 }
 
-/** The slot's contest with every election of the run, also before anything is proposed. Null if there is neither. */
+/**
+ * The slot's competing ballots together with those of every leader election in the run, even before
+ * anything is proposed in the slot. Null if there are no such ballots, or only very old ones.
+ */
 export function findContestWithElections(source: RunSource, slot: number): Contest | null {
   const contest = findContest(source, slot, 1);
   const elections = listRequests(source, 'all');

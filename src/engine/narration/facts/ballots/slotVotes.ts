@@ -71,7 +71,10 @@ export interface RunPosition {
   snapshotAt?(eventIndex: number): Snapshot | undefined;
 }
 
-/** A promise with the event of its arrival. One that has arrived is `late` until it is found to have been counted. */
+/**
+ * A promise with the event of its arrival. Every promise that has arrived has the `fate` `late`
+ * here, because which of them the proposer counted is worked out afterwards.
+ */
 interface Arrival extends BallotPromise {
   readonly arrivedAt: number;
 }

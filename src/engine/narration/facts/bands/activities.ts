@@ -64,9 +64,15 @@ interface LostProposalActivity extends Period {
 
 export type Activity = AttemptActivity | CatchUpActivity | RequestActivity | LostProposalActivity;
 
-/** The most attempts that are divided into bands, which bounds the work in a long run. */
+/**
+ * The most rounds and elections that are laid out in the timeline, which bounds the work in a long
+ * run.
+ */
 const MAX_ATTEMPTS = 300;
-/** The number of simultaneous rounds in decided slots from which they get no bands of their own. */
+/**
+ * The least number of overlapping rounds in already decided slots at which the timeline stops
+ * giving each round a section (band) of its own.
+ */
 const MIN_REPEATING_ROUNDS = 3;
 /** The most events after a repair that are searched for an attempt's resend. */
 const MAX_EVENTS_TO_RESEND = 400;
@@ -99,7 +105,10 @@ export function findOldestFollowedEvent({ trace, eventIndex }: Position): number
   return latest.length < MAX_ATTEMPTS ? 0 : (latest[0] as Attempt).startedAt;
 }
 
-/** The attempts, catch-ups and lost proposals since an event that deserve a band, in the order in which they began. */
+/**
+ * The rounds, elections, catch-ups and lost proposals since the event `since` that the timeline's
+ * sections (bands) are built from, in the order in which they began.
+ */
 export function listActivities(position: Position, since: number): readonly Activity[] {
   const { trace, eventIndex } = position;
   const faults = listFaultsBetween(trace, since, eventIndex).map((one) => one.eventIndex);
@@ -171,8 +180,8 @@ function markIfAfterRepair(
 }
 
 /**
- * Merges consecutive attempts that lack a majority into the first, as its `repeats`. Servers try
- * for ever then, and a band for each try would keep the picture sliding.
+ * Merges consecutive attempts that lack a majority into the first, as its `repeats`. Without a
+ * majority, servers retry for ever, and drawing each try would keep the timeline scrolling.
  */
 function countRepeats(
   position: Position,
@@ -194,7 +203,10 @@ function countRepeats(
   return kept;
 }
 
-/** Splits a catch-up at the end of an election that it overlaps. The first part shares the election's band, and the rest gets its own. */
+/**
+ * Splits a catch-up in two at the end of a successful election that it overlaps. The timeline then
+ * draws the first part together with the election, and the rest in a section of its own.
+ */
 function splitAtElection(
   catchUp: CatchUpActivity,
   attempts: readonly AttemptActivity[],
@@ -211,8 +223,9 @@ function splitAtElection(
 }
 
 /**
- * Splits an attempt that lacked a majority in two, at its first resend after the repair. As one
- * activity it would overlap, and so absorb, all that happened in between.
+ * Turns an attempt into one activity, or into two if it lacked a majority until a repair: the
+ * second begins at its first resend after the repair. A single activity would overlap everything
+ * that happened in between, and the timeline would draw it all as one section.
  */
 function splitAtRepair(
   position: Position,
@@ -289,8 +302,9 @@ const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
   getStanding({ trace }, attempt.startedAt).servers[attempt.server - 1]?.isCutOff === true;
 
 /**
- * Whether a cut-off server's attempt is only a further try, which gets no band. Such a server tries
- * for as long as the partition lasts, and one failed round shows that.
+ * Whether an attempt is a cut-off server's election, retry or round after a timeout, which gets no
+ * section of its own in the timeline. Such a server tries for as long as the partition lasts, and
+ * one failed round is enough to show that.
  */
 function isFurtherTry(
   trace: RunTrace,
@@ -306,8 +320,9 @@ function isFurtherTry(
 }
 
 /**
- * The catch-ups in which a server learns the slots that it missed. They exclude a few slots that it
- * asks for one by one, whose rounds get bands, and a decision that is simply sent again.
+ * The periods in which a lagging server learns the slots that it missed, split at each request and
+ * repair. For a short lag they leave out rounds that the server runs one at a time, which are drawn
+ * as ordinary rounds, and decisions that arrive without a repair before them.
  */
 function listCatchUpActivities(
   { trace, eventIndex }: Position,

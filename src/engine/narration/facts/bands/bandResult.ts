@@ -38,7 +38,11 @@ const indexFirstDecisions = createAppendOnlyIndex((event: SlotEvent) =>
 const listChoices = ({ choices }: RunTrace, slot: number | null): readonly TracedChoice[] =>
   slot === null ? [] : getItemsAt(choices, indexChoices(choices).get(slot));
 
-/** The event at which a band's result is judged: its last step, or the end of its main activity, which may already begin the next band. */
+/**
+ * The event at which the result shown below a timeline section is determined: the section's last
+ * event or, if later, the end of its main activity, which may be the first event of the next
+ * section.
+ */
 export const getResultStep = ({ lastStep, subject }: Band): number =>
   Math.max(lastStep, subject.end);
 

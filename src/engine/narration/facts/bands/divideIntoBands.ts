@@ -36,6 +36,10 @@ import {
 } from './activities';
 import { findStoryStart } from './storyStart';
 
+/**
+ * A section of the timeline's *Messages* view: a range of events that shows one round, election or
+ * catch-up, with a title above it and a result below.
+ */
 export interface Band {
   readonly firstStep: number;
   readonly lastStep: number;
@@ -45,6 +49,7 @@ export interface Band {
   readonly others: readonly Activity[];
 }
 
+/** The recent part of a run that the timeline's *Messages* view shows, divided into sections. */
 export interface Story {
   /** The bands, oldest first. Empty until something has been requested or attempted. */
   readonly bands: readonly Band[];
@@ -64,9 +69,10 @@ const MAX_IN_FLIGHT = 60;
 const STORIES = new WeakMap<Snapshot, Map<string, Story>>();
 
 /**
- * Divides the run since its last healthy request into bands, one for each round, election or
- * catch-up. `currentSlot` is the caption's slot. The bands reach back at least to the event
- * `citedStep`.
+ * Divides the recent part of a run into timeline sections ({@link Band}), one for each round,
+ * election or catch-up. That part begins at the latest request that found no effect of a fault
+ * left, but reaches back at least to the event `citedStep`. `currentSlot` is the slot that the
+ * caption is about.
  */
 export function divideIntoBands(
   position: Position,
@@ -84,7 +90,9 @@ export function divideIntoBands(
   return citedStep < (latest.bands[0]?.firstStep ?? 0) ? getStory(citedStep) : latest;
 }
 
-/** The tries without a majority that the band stands for, besides those that it draws. */
+/**
+ * The repeated attempts without a majority that a timeline section only counts, and does not draw.
+ */
 export const listRepeats = ({ subject, others }: Band): readonly Attempt[] =>
   [subject, ...others].flatMap((one) => (one.kind === 'attempt' ? one.repeats : []));
 
@@ -102,7 +110,10 @@ export function getBandSlot({ subject }: Band): number | null {
 export const listBandCatchUps = ({ subject, others }: Band): readonly CatchUpActivity[] =>
   [subject, ...others].filter((one) => one.kind === 'catchUp');
 
-/** Whether a fault or repair has led to more than the latest request's own round. */
+/**
+ * Whether the timeline is showing the recovery from a fault: since the latest request, `bands` have
+ * a catch-up, or more than one section while there has been a fault or repair.
+ */
 export function isRecovering(
   { trace, eventIndex, snapshot }: Position,
   bands: readonly Band[],
@@ -121,8 +132,9 @@ export function isRecovering(
 }
 
 /**
- * The last event at which the band that is open at `step` is still the latest, or else the cursor.
- * `openedAt` is that band's first step, as it is drawn at `step`.
+ * The last event before a new timeline section ({@link Band}) or request follows the section that
+ * is the latest at the event `step`. It is the cursor if none follows. `openedAt` is that section's
+ * first event, as it is drawn at `step`.
  */
 export function findBandEnd(
   position: Position,
@@ -223,7 +235,11 @@ function isOutrun(activity: Activity, next: Activity | undefined, trace: RunTrac
   );
 }
 
-/** The winner's band, for a candidate that times out just after a higher ballot has won. Its failed election must not close that band. */
+/**
+ * The group of activities that a failed election joins, if its candidate timed out just after a
+ * higher ballot had won: the winner's group. A timeline section of its own would collapse the
+ * winner's.
+ */
 function findBandOfLoser(
   trace: RunTrace,
   groups: readonly Group[],
@@ -246,8 +262,9 @@ function findBandOfLoser(
 }
 
 /**
- * Groups the activities into bands, each around one main activity. Only what overlaps that one
- * joins it, or the rounds of several clients would chain into one endless band.
+ * Groups activities into timeline sections, each around one main activity. An activity has to
+ * overlap the main one to join, or the rounds of several clients would chain into one endless
+ * section. A failed election may also join the winner's section.
  */
 function groupOverlapping(
   trace: RunTrace,
@@ -304,7 +321,10 @@ function listAwaited({ trace, eventIndex }: Position, since: number): readonly A
   });
 }
 
-/** The first step of a band, which includes what led to it: a request, or a fault or repair after the previous band was over. */
+/**
+ * The first event of a group's timeline section. The section includes what led to its main
+ * activity: a request, or a fault or repair after the activity `previous` was over.
+ */
 function findFirstStep(trace: RunTrace, { subject, others }: Group, previous: Activity): number {
   const earliest = previous.end + 1;
   const triggerIds = subject.kind === 'attempt' ? subject.attempt.triggerIds : [];

@@ -34,7 +34,10 @@ const SLOTS_WITH_ELECTION = 3;
 /** The number of requests that Min needs to move after a recovery: one brings the server's Done to the proposer, and the next moves Min. */
 const REQUESTS_FOR_MIN = 2;
 
-/** The number of overlapping requests without a fault after which the first no longer matters. */
+/**
+ * The number of overlapping requests without a fault that count as an endless stream, in which the
+ * timeline need not reach back to the first of them.
+ */
 const STREAM_LENGTH = 5;
 
 interface StoryStart {
@@ -82,7 +85,10 @@ function awaitsMin({ trace, snapshot }: Position, at: number, since: number): bo
   });
 }
 
-/** Whether a request can begin a new picture, because the previous one has left nothing to finish or to show. */
+/**
+ * Whether the timeline can begin at this request, because the request before it has left nothing to
+ * finish or to show.
+ */
 function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
   const before = request.eventIndex - 1;
   const { servers } = getStanding({ trace }, before);
@@ -115,8 +121,9 @@ function showsFirstElection(trace: RunTrace, { eventIndex }: TracedRequest): boo
 }
 
 /**
- * The event since which a deaf server or a single cut link has lasted, or infinity. No lane shows
- * such a fault, so its mark has to stay in view.
+ * The event at which a fault began that still lasts and is either a single cut link or a server
+ * that receives no requests (`deaf`). Infinity if there is none. The servers' lanes do not show
+ * such a fault, so the timeline has to keep that event in view.
  */
 function findLastingLinkFault({ trace, eventIndex, snapshot }: Position): number {
   const { cuts, nodes } = snapshot.world;

@@ -31,13 +31,17 @@ const INSTANCES: Verdict = { picture: 'instances', contestedSlot: null };
 const MESSAGES: Verdict = { picture: 'messages', contestedSlot: null };
 
 /**
- * Chooses *Ballots* if two servers propose in one slot that is not a hole, and *Instances* if
- * requests overlap in different slots or several holes are filled. A takeover and a catch-up are neither.
- * Whichever happens first decides,
- * until a request begins with nothing else running. After a change, the picture stays until the next
- * request, fault or repair, and a workload keeps one picture throughout. A request that would stay on
- * *Messages* ends on *Instances* if it is ignored and so has no messages,
- * or if it is the user's own proposal and is decided out of order.
+ * Chooses the timeline view that best shows a run at its current event.
+ *
+ * - *Ballots*, if two servers propose in one slot that is not a hole.
+ * - *Instances*, if requests overlap in different slots or several holes are filled. Also if the
+ *   server ignores a proposal, which then has no messages, or if the user's own proposal is decided
+ *   out of order.
+ * - *Messages* otherwise, which includes a change of leader and a catch-up.
+ *
+ * The first condition that is met decides, until a request begins with nothing else running. After
+ * a change, the view stays until the next request, fault or repair. A workload keeps one view
+ * throughout.
  */
 export function choosePicture(position: Position): PictureChoice {
   const choice = CHOICES.get(position.snapshot) ?? scanSlotEvents(position);

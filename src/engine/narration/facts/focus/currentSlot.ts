@@ -6,7 +6,10 @@ import type { RunSource } from '../recentEvents';
 import { choosePicture } from './choosePicture';
 import type { PictureName } from './pictures';
 
-/** The slot that a picture is about. *Ballots* stays on a contest until there is a later one. */
+/**
+ * The slot that the given timeline view currently shows. *Ballots* stays on a slot with competing
+ * ballots until ballots compete in a later one.
+ */
 export function findCurrentSlot(source: RunSource, picture: PictureName): number {
   const ignored = picture === 'instances' && findIgnoredProposal(source);
   if (ignored) return ignored.proposal.slot;

@@ -10,7 +10,11 @@ const PICTURES = new WeakMap<Scenario, TimelinePicture>();
 /** The most events that are simulated to choose an experiment's picture. A file may call any script an experiment. */
 const MAX_EVENTS = 2000;
 
-/** The one picture in which an experiment is shown: *Ballots* if it leads to a contest, or else *Messages*, in which its rounds can be seen to travel. */
+/**
+ * The timeline view used throughout an experiment (a captioned script that plays by itself):
+ * *Ballots* if the script makes ballots compete for a slot, or else *Messages*, which shows the
+ * messages of its rounds.
+ */
 export function getExperimentPicture(scenario: Scenario): TimelinePicture {
   const picture = PICTURES.get(scenario) ?? simulatePicture(scenario);
   PICTURES.set(scenario, picture);

@@ -21,7 +21,7 @@ import { choosePicture } from './choosePicture';
  */
 export interface OutcomeScope extends ExplainedRun {
   readonly run: Run;
-  /** The first event that the outcome is about. */
+  /** The first event that the run's closing caption is about. */
   readonly since: number;
   readonly events: readonly SlotEvent[];
   /** The first decision of each slot since the event `since`. */
@@ -88,8 +88,9 @@ export function isOverBefore(request: RequestRoute, action: Action): boolean {
 }
 
 /**
- * The first successful adoption of a value since an event that is worth telling. Those in slots
- * decided long ago, as by a new leader, are not.
+ * The first case since the event `since` in which a proposer adopted an earlier vote's value and
+ * got it chosen. Adoptions in slots that were already decided, as by a new leader, count only if a
+ * request or the user's proposal was waiting for them.
  */
 function findAdoption(source: ExplainedRun, since: number): Adoption | null {
   const { requests, snapshot } = source;
@@ -126,7 +127,10 @@ function answersProposal(
   });
 }
 
-/** The election that a fault has caused, for as long as it is news: until its winner has served a request. */
+/**
+ * The leader election that followed a fault, for the closing caption to mention. Null if there is
+ * none, or if its winner had already served an earlier request.
+ */
 function findTakeover(
   source: ExplainedRun,
   recent: readonly SlotEvent[],

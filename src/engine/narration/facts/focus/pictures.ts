@@ -13,12 +13,15 @@ export function parsePictureName(text: string): PictureName | null {
   return PICTURE_NAMES.find((one) => one === name) ?? null;
 }
 
-/** The round of a column that the user has clicked. */
+/** The round that the timeline shows in detail after the user has clicked a slot's column. */
 export interface OpenedRound {
   readonly slot: number;
   /** The round's last event. */
   readonly lastStep: number;
-  /** Set if the user has chosen a picture since the click, which then draws the round instead of its arrows. */
+  /**
+   * Set if the user has chosen a timeline view since clicking the column. The round is then drawn
+   * in that view, instead of as message arrows.
+   */
   readonly isRedrawn?: true;
 }
 

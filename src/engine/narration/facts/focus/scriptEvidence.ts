@@ -55,8 +55,9 @@ function citeRejections(rejections: readonly TracedMessage[]): readonly Citation
 }
 
 /**
- * Chooses which of the messages that a script points at get labels. Of a whole round, those are its
- * rejections and heartbeats, or else a telling promise. The phases' headings show the rest.
+ * Chooses which of the messages that a script's caption points at get labels. If there are too
+ * many, as in a whole round, it takes the rejections and heartbeats, or else one promise that
+ * reports a vote or explains a no-op. The headings of the phases describe the other messages.
  */
 function selectCitations(
   messages: readonly TracedMessage[],

@@ -17,8 +17,8 @@ export interface SlideHighlight {
 }
 
 /**
- * The servers, messages and slot that a slide points at. Null if there are none, so that nothing is
- * dimmed. `sent` targets are looked up in `traced`, the branch's messages.
+ * The servers, messages and slot that a slide points at. Null if `point` is null, so that nothing
+ * is dimmed. `sent` targets are looked up in `traced`, the branch's messages.
  */
 export function resolveSlideHighlight(
   snapshot: Snapshot,

@@ -34,7 +34,10 @@ export interface CatchUp {
 
 const MAX_SHORT_CATCH_UP = 3;
 
-/** Whether a catch-up on this many slots is long, and so gets one column, one stop and one caption. */
+/**
+ * Whether a catch-up on this many slots is long enough to be summarized, with one timeline column,
+ * one pause in playback and one caption for all its slots.
+ */
 export const isLongCatchUp = (slotCount: number): boolean => slotCount > MAX_SHORT_CATCH_UP;
 
 /** The period of being behind in which the server had missed this decision's slot. Null if it learned the slot as usual. */

@@ -1,9 +1,10 @@
 import type { Address } from '#simulator/address';
 
 /**
- * The rule that orders a lane in *Ballots* and *Instances*: what a server did may join an existing
- * column only if nothing that it did earlier stands further right, and no earlier fault, repair or
- * election does. All are added in the order of their events, and a position is the index of a column.
+ * Keeps each server's row (lane) in the *Ballots* and *Instances* views in the order of its events.
+ * A server's mark may join an existing column only if none of its earlier marks, and no earlier
+ * fault, repair or election, stands further right. Marks must be added in the order of their
+ * events. A `position` is the index of a column.
  */
 export interface LaneOrder {
   addMark(server: Address, position: number): void;

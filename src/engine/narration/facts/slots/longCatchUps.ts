@@ -14,8 +14,9 @@ export const isInLongCatchUp = (trace: RunTrace, decision: DecisionEvent): boole
 const getLearner = ({ decisions }: CatchUpEntry): Address => (decisions[0] as DecisionEvent).server;
 
 /**
- * Makes each long catch-up one entry, which stands where it ends. It also takes the new slots that
- * the server has learned meanwhile, so that the server's lane still reads in its true order.
+ * Merges the history entries (timeline columns) of each long catch-up into one, placed where the
+ * catch-up ends. The server's decisions of new slots in that period move into the merged entry too,
+ * so that its row of the timeline stays in the order of its events.
  */
 export function joinLongCatchUps(history: SlotHistory, trace: RunTrace): SlotHistory {
   const { entries } = history;
@@ -45,7 +46,10 @@ export function joinLongCatchUps(history: SlotHistory, trace: RunTrace): SlotHis
   return { ...history, entries: joined.filter((entry) => entry !== null), changes };
 }
 
-/** Where a position lies once only the entries with these indexes are left. */
+/**
+ * Converts an index into the history's entries to the index after all but the entries in `kept` are
+ * removed. A position that is not in `kept` ends up halfway between its neighbours.
+ */
 function movePosition(position: number, kept: readonly number[]): number {
   if (position < 0) return position;
   return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;

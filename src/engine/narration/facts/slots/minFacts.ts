@@ -75,7 +75,11 @@ function findDoneCarrier({ outcome, before }: BranchStep, min: number): DoneCarr
   };
 }
 
-/** Why a server's Min is no higher. Null if a leader has cleared nothing yet, or has done so on its predecessor's word. */
+/**
+ * Why a server's Min is no higher. With a leader, null if no server is holding Min back and either
+ * nothing is garbage-collected yet or Min does not follow from `lowestHeard`, as when it was taken
+ * over from an earlier leader.
+ */
 export function findMinReason(
   snapshot: Snapshot,
   view: MinView,
@@ -133,7 +137,11 @@ export function findHeldSlots(snapshot: Snapshot, standing: MinStanding): SlotsH
     : null;
 }
 
-/** Why a running acceptor keeps a slot that others have forgotten. Null unless that is only because it has heard less. */
+/**
+ * Why the running acceptor with the lowest Min keeps a slot that others have forgotten: it has not
+ * heard of their progress. Null if no running acceptor's Min is behind, or if that acceptor still
+ * lacks the slot's decision.
+ */
 export function findLowerMin(snapshot: Snapshot, settings: ClusterSettings): MinReason | null {
   const { world, protocol } = snapshot;
   const getMin = (server: Address): number => getLogProgress(snapshot, server).firstKept;

@@ -36,10 +36,17 @@ import { isInLongCatchUp, joinLongCatchUps } from './longCatchUps';
 
 export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
 
+/**
+ * One item in the summary of a run, such as a slot's decision, a catch-up or a crash. The timeline
+ * draws it as a column.
+ */
 export type HistoryEntry =
   DecidedEntry | CatchUpEntry | UnfinishedEntry | RefusedEntry | StatusEntry;
 
-/** The first decision of a value in a slot, with those that followed it in the ordinary way. */
+/**
+ * A timeline column for the first decision of a value in a slot, together with the other servers'
+ * decisions that followed without delay.
+ */
 export interface DecidedEntry {
   readonly kind: 'decided';
   readonly slot: number;
@@ -50,11 +57,17 @@ export interface DecidedEntry {
   readonly decisions: DecisionEvent[];
 }
 
-/** Decisions that were learned late. Servers that learn the same slot one after the other share an entry. */
+/**
+ * A timeline column for decisions that were learned late. Servers that learn the same slot one
+ * after the other share a column.
+ */
 export interface CatchUpEntry {
   readonly kind: 'catchUp';
   readonly decisions: DecisionEvent[];
-  /** The value that the server has proposed in vain in each of these slots, which is how it learned them. */
+  /**
+   * The value that the server proposed in vain in each of the slots that it learned late. Those
+   * rounds are how it learned the decisions.
+   */
   lostValue: Value | undefined;
 }
 
@@ -64,9 +77,12 @@ export interface UnfinishedEntry {
   readonly proposal: ProposalEvent;
   /** The event of the fault or decision that overtook the proposal. Infinite while it is running. */
   readonly overtakenAt: number;
-  /** The event up to which the entry shows the proposal's progress. */
+  /** The event up to which the proposal's timeline column shows its progress. */
   lastEvent: number;
-  /** Whether the proposer has finished the proposal after all. The entry of that decision tells the rest. */
+  /**
+   * Whether the proposer got the slot decided after all. A separate {@link DecidedEntry} then shows
+   * that decision.
+   */
   hasSucceeded?: boolean;
 }
 
@@ -89,12 +105,15 @@ export interface StatusEntry {
 
 export interface SlotHistory {
   readonly entries: readonly HistoryEntry[];
-  /** How the cluster stood before the first entry. */
+  /** The servers' status and progress before the first of `entries`. */
   readonly start: ClusterStanding;
   readonly changes: readonly StandingChange[];
 }
 
-/** A change in the servers' status or progress. Its `position` is the index of its entry, or lies halfway between two if it has none. */
+/**
+ * A change in the servers' status or progress. `position` is the index of the {@link HistoryEntry}
+ * for the event that caused it, or lies halfway between two indexes if that event has no entry.
+ */
 export interface StandingChange {
   readonly position: number;
   readonly after: ClusterStanding;
@@ -107,7 +126,10 @@ export interface HistoryOptions {
   isLeftOut?(event: SlotEvent): boolean;
 }
 
-/** The most events that are read for each entry, which bounds the work for a long catch-up. */
+/**
+ * The most events that are read for each requested timeline column, which bounds the work for a
+ * long catch-up.
+ */
 const MAX_EVENTS_PER_ENTRY = 30;
 
 const indexReplicaProposals = createAppendOnlyIndex(({ message }: TracedMessage) =>
@@ -148,7 +170,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
   const proposals: ProposalEvent[] = [];
   /** The proposals that have not succeeded, and are not yet listed in the history as unfinished. */
   let running: ProposalEvent[] = [];
-  /** The entries of overtaken proposals whose messages in flight still count towards them. */
+  /**
+   * The entries of proposals that a fault or another decision interrupted, and whose `lastEvent` is
+   * not fixed yet, so that their messages in flight still count as their progress.
+   */
   let settling: UnfinishedEntry[] = [];
   const lanes = createLaneOrder();
 
@@ -278,7 +303,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     return fits ? first + latest.indexOf(entry) : -1;
   }
 
-  /** Whether another server's decision may join a catch-up entry, whose one heading must describe them all. */
+  /**
+   * Whether another server's decision may join the timeline column of a catch-up. The column has
+   * one heading, which must be true of all its decisions.
+   */
   function mayShare(
     entry: CatchUpEntry,
     decision: DecisionEvent,

@@ -69,8 +69,9 @@ export const describeGet = (call: ClerkCall): string =>
   `${formatAddress(call.clerk)}’s Get ${describeResult(call)}`;
 
 /**
- * The result of the story's latest Get. One that was answered before a catch-up ended is left out, since it would
- * seem to have waited for it. After a fault, one that another request has outlasted is old news.
+ * Says what the latest Get among the scope's requests returned. A Get that was answered before a
+ * catch-up ended is left out, since it would seem to have waited for the catch-up. After a fault, a
+ * Get is also left out unless it was the last request to end.
  */
 export function describeGetResult(scope: OutcomeScope): Sentence {
   const { snapshot, requests, catchUps, actions } = scope;
@@ -139,13 +140,17 @@ export function describeProposalResult(scope: OutcomeScope): Sentence {
   );
 }
 
-/** Who answered the story's request, and what a Get returned. */
+/**
+ * Says which server answered the request that the closing caption is about, and what it returned if
+ * it was a Get.
+ */
 export const describeAnswer = (scope: OutcomeScope): Sentence =>
   describeAnswerTo(scope, scope.request);
 
 /**
- * The answer to the latest of several requests, unless the outcome's first sentence is about that request or its client.
- * That answer has no stop of its own, so nothing else would tell it.
+ * Says who answered the latest of several requests, unless the closing caption's `first` sentence
+ * is about that request or its client. Playback does not pause at that answer, so no other caption
+ * would mention it.
  */
 export function describeLatestAnswer(scope: OutcomeScope, first?: Statement): Sentence {
   const { requests, actions, catchUps, trace } = scope;

@@ -20,7 +20,10 @@ import { getCause } from '../../facts/recentEvents';
 import { describeHigherVote } from '../factWords';
 import { inSlotIfSeveral, type Sentence } from './names';
 
-/** The slot for which proposers have competed with different values. Leaders compete in elections instead. */
+/**
+ * The competing ballots that the closing caption is about, if a value has been chosen in their
+ * slot. Null after a change of leader, since leaders compete in elections instead.
+ */
 function findRivalry(scope: OutcomeScope): Contest | null {
   const { picture, contestedSlot } = choosePicture(scope);
   if (picture === 'instances' || scope.takeover || !scope.request) return null;

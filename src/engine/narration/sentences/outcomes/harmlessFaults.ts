@@ -75,7 +75,10 @@ export function describeSecondTry({ request }: OutcomeScope): Sentence {
   );
 }
 
-/** Why the loss of a heartbeat did no harm. It carries no vote, so no majority explains that. */
+/**
+ * Says that a lost heartbeat did no harm because the next one repeats it, if such losses were the
+ * only faults. A heartbeat carries no vote, so the usual sentence on a majority would not apply.
+ */
 export function describeLostHeartbeat({ actions }: OutcomeScope): Sentence {
   const lost = actions.flatMap(({ event, message }) =>
     event.type === 'drop' && message && isHeartbeat(message.message)

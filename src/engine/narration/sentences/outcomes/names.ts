@@ -8,7 +8,10 @@ import type { Statement } from '../../facts/evidence';
 import type { OutcomeScope, Takeover } from '../../facts/focus/outcomeScope';
 import { formatSlots } from '../factWords';
 
-/** A sentence of an outcome with its evidence, without its capital and full stop. Null if it does not apply. */
+/**
+ * A sentence of a run's closing caption, still without its capital and full stop, with the server,
+ * slot and messages that it refers to. Null if it does not apply.
+ */
 export type Sentence = Statement | null;
 
 export const nameSlots = (

@@ -78,7 +78,11 @@ export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentenc
 export const describeLaterLeader = (scope: OutcomeScope): Sentence =>
   scope.takeover?.leader === findConnectedLeader(scope.snapshot) ? null : describeNewLeader(scope);
 
-/** Says who won an election that no action caused, as after lost heartbeats, if it came last or left two leaders. */
+/**
+ * Says who won a leader election that no fault or repair caused, as after lost heartbeats. It
+ * applies if the election came after the last request ended, or has left two servers believing that
+ * they lead.
+ */
 export function describeLatestElection(scope: OutcomeScope): Sentence {
   const { takeover, events, requests, snapshot, trace } = scope;
   const election = events.findLast(({ kind }) => kind === 'lead');
@@ -124,8 +128,9 @@ export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
 }
 
 /**
- * Describes the catch-up of a server that the user has brought back. Null if that is about one slot
- * that a request has just competed for, which says more.
+ * Describes the catch-up of a server that the user has brought back. Null if the server missed only
+ * one slot and that slot was first decided within the scope, since a sentence on that decision says
+ * more.
  */
 export function describeReturn(scope: OutcomeScope): Sentence {
   const { actions, decisions } = scope;
@@ -218,7 +223,11 @@ function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]):
   return ` from ${name}’s ${missed.length === 1 ? 'promise' : 'promises'}`;
 }
 
-/** How a server caught up, to stand before another clause. Promises alone decide nothing, so they come with their rounds. */
+/**
+ * A phrase on how a server caught up, such as " from S2" or " in a round of its own, from S2’s
+ * promise,", for the middle of a sentence. Promises alone decide nothing, so they are named only
+ * together with the rounds.
+ */
 function nameMeans(source: CatchUpSource, missed: readonly number[]): string {
   const origin = nameOrigin(source, missed);
   if (source.kind !== 'rounds') return origin;

@@ -165,7 +165,10 @@ export function describeDuplicate(scope: OutcomeScope): Sentence {
   });
 }
 
-/** The holes below the story's highest decision, without retelling that decision. */
+/**
+ * Says which slots are still holes below the highest slot decided within the scope, without
+ * mentioning that decision.
+ */
 export function describeRemainingHoles(scope: OutcomeScope): Sentence {
   const last = greatest(scope.decisions, ({ slot }) => slot);
   const holes = last ? listHolesBelow(scope.snapshot, last.slot) : [];
@@ -178,7 +181,10 @@ export function describeRemainingHoles(scope: OutcomeScope): Sentence {
   });
 }
 
-/** The story's highest decision, if it has left holes below it. */
+/**
+ * Says which value is decided in the highest slot decided within the scope, and which slots below
+ * it are still holes. Null if none is.
+ */
 export function describeOpenHoles(scope: OutcomeScope): Sentence {
   const last = greatest(scope.decisions, ({ slot }) => slot);
   const holes = describeRemainingHoles(scope);
