@@ -184,7 +184,10 @@ function getStepContents(
   return [...byStep.values()];
 }
 
-/** The step that has to make room for a label. For a broadcast it is the first arrival, so that its arrows stay together. */
+/**
+ * The step that is moved to the right until a label fits. It is the label's own step or, for a
+ * broadcast, the first arrival of a copy, so that the broadcast's arrows stay together.
+ */
 function getRoomStep({ arrow, step }: LabelRequest, { arrows }: TimelineModel): number {
   const copies = arrows.filter(
     ({ sent, end, status, category }) =>

@@ -64,9 +64,9 @@ export interface Leg {
 }
 
 /**
- * How a message moves during one hop of a transition, timed by the hop's progress. `rest` is the
- * fraction of its arrow at which it waits between hops. With `isMerged`, the hop stands for
- * several, so a reply has to wait for its request.
+ * When and how far a message moves along its arrow during one part of an animation, a {@link Hop}.
+ * A message that does not arrive stops at the fraction `rest` of its arrow. With `isMerged`, the
+ * hop can include both a request and its reply, so each message moves only during its own steps.
  */
 export function getHopLeg(journey: Journey, hop: Hop, rest: number, isMerged: boolean): Leg {
   if (!endsIn(journey, hop)) return { start: 0, end: 1, target: rest };
