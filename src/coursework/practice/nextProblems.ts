@@ -87,12 +87,12 @@ function markAcceptor({ acceptor, request }: AcceptorProblem): Marking {
   return {
     questions: [
       ask('Its reply', replies[reply.kind], [...offered.map(promise), replies.accepted, 'reject']),
-      ask('Its promise afterwards', `${after.promised}`, [
+      ask('Promised afterwards', `${after.promised}`, [
         `${promised}`,
         `${ballot}`,
         `${Math.max(promised, ballot) + 1}`,
       ]),
-      ask('Its vote afterwards', formatOptionalVote(after.vote), votes.map(formatOptionalVote)),
+      ask('Accepted afterwards', formatOptionalVote(after.vote), votes.map(formatOptionalVote)),
     ].filter(({ options }) => options.length > 1),
     explanation: `Ballot ${ballot} is ${order} the promised ballot ${promised}, so the acceptor ${outcomes[reply.kind]}`,
     shape: `${kind} ${order} ${vote && Math.sign(ballot - vote.ballot)}`,

@@ -19,6 +19,15 @@ function Vote({ vote }: { readonly vote: TableVote | null }): ReactNode {
   );
 }
 
+/** The labs' names for a row of a card, after the lessons' word. */
+function Variables({ text }: { readonly text: string }): ReactElement {
+  return (
+    <span className="role-variables">
+      (<Subscripts text={text} />)
+    </span>
+  );
+}
+
 /** A request on its way to an acceptor, whose card shows what it holds. */
 export function AcceptorFigure({
   acceptor: { promised, vote },
@@ -33,11 +42,11 @@ export function AcceptorFigure({
         <h2>Acceptor</h2>
         <dl>
           <dt>
-            <Subscripts text="Promise (n_p)" />
+            promised <Variables text="n_p" />
           </dt>
           <dd>{promised}</dd>
           <dt>
-            <Subscripts text="Latest vote (v_a at n_a)" />
+            accepted <Variables text="v_a at n_a" />
           </dt>
           <dd>
             <Vote vote={vote} />
@@ -66,9 +75,9 @@ export function ProposerFigure({ size, own, promises }: ProposerProblem): ReactE
       <div className="role-card">
         <h2>Proposer</h2>
         <dl>
-          <dt>Ballot</dt>
+          <dt>ballot</dt>
           <dd>{own.ballot}</dd>
-          <dt>Own value</dt>
+          <dt>own value</dt>
           <dd>
             <TableValue value={own.value} />
           </dd>
