@@ -62,13 +62,14 @@ test('a picture of columns has no time axis, even if the arrows were given one',
   expect(layoutTimeline(model, { ...OPTIONS, spacing: 'time' }).ticks).toEqual([]);
 });
 
-test('a broadcast has one label', () => {
+test('a broadcast has one label, even if one is asked for on each copy', () => {
   const model = createModel([0]);
   const [first] = model.arrows as [TimelineArrow];
   const arrows = [first, { ...first, id: 1, to: 2, end: { step: 2, time: 12 } }];
   const lanes = [0, 1, 2].map((id) => ({ id, name: `S${id}` }));
   const layout = layoutTimeline({ ...model, lanes, arrows, currentStep: 2 }, OPTIONS);
   expect([layout.arrows.length, layout.labels.length]).toEqual([2, 1]);
+  expect(layout.placeExtraLabels([0, 1], [])).toEqual([]);
 });
 
 test('a series of equal heartbeats has one label, and so have their replies', () => {
