@@ -1,14 +1,10 @@
+import { BAR_BASELINE, BAR_THICKNESS, type HistoryGeometry } from './historyGeometry';
 import type { CallBarLayout } from './historyLayout';
-
-/** Sizes are in pixels at scale 1. */
-export const HISTORY_AXIS_HEIGHT = 16;
-const BAR_HEIGHT = 22;
 
 interface CallBarProps {
   readonly bar: CallBarLayout;
   readonly id: string;
-  readonly laneHeight: number;
-  readonly scale: number;
+  readonly geometry: HistoryGeometry;
   readonly patternIdPrefix: string;
   readonly highlighted: boolean;
   readonly focusable: boolean;
@@ -21,13 +17,11 @@ interface CallBarProps {
  * fades out.
  */
 export function CallBar(props: CallBarProps) {
-  const { bar, id, laneHeight, scale, patternIdPrefix, highlighted, focusable, onSelect, onHover } =
-    props;
-  const { view, lane, from, to, open } = bar;
+  const { bar, id, geometry, patternIdPrefix, highlighted, focusable, onSelect, onHover } = props;
+  const { view, open } = bar;
   const { op } = view.call;
-  const y = HISTORY_AXIS_HEIGHT * scale + lane * laneHeight;
-  const [width, height] = [to - from, BAR_HEIGHT * scale];
-  const box = { x: from, y, width, height, rx: (op === 'get' ? 11 : 2) * scale };
+  const { x, y, width, height } = geometry.placeBar(bar);
+  const box = { x, y, width, height, rx: op === 'get' ? BAR_THICKNESS / 2 : 2 };
   const fadeMask = open ? { mask: `url(#${patternIdPrefix}-open)` } : {};
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
@@ -56,14 +50,14 @@ export function CallBar(props: CallBarProps) {
       {view.stuck && (
         <rect
           className="call-history-stuck"
-          x={from - 3}
+          x={x - 3}
           y={y - 3}
           width={width + 6}
           height={height + 6}
           rx={box.rx + 3}
         />
       )}
-      <text x={from + 8 * scale} y={y + 15 * scale}>
+      <text x={x + geometry.labelInset} y={y + BAR_BASELINE}>
         {view.label}
       </text>
     </g>

@@ -1,16 +1,22 @@
+interface CallBarPatternsProps {
+  readonly id: string;
+  /** Time runs downwards, so an open call fades that way. */
+  readonly isUpright: boolean;
+}
+
 /** SVG patterns and masks that distinguish bars without relying on colour. */
-export function CallBarPatterns({ id, scale }: { id: string; scale: number }) {
-  const size = 7 * scale;
+export function CallBarPatterns({ id, isUpright }: CallBarPatternsProps) {
+  const size = 7;
   const tile = { width: size, height: size, patternUnits: 'userSpaceOnUse' };
   return (
     <defs>
       <pattern id={`${id}-append`} {...tile} patternTransform="rotate(45)">
-        <line className="call-history-hatch" y2={size} strokeWidth={2 * scale} />
+        <line className="call-history-hatch" y2={size} strokeWidth={2} />
       </pattern>
       <pattern id={`${id}-stuck`} {...tile} patternTransform="rotate(-45)">
-        <line className="call-history-bars" y2={size} strokeWidth={2.5 * scale} />
+        <line className="call-history-bars" y2={size} strokeWidth={2.5} />
       </pattern>
-      <linearGradient id={`${id}-fade`}>
+      <linearGradient id={`${id}-fade`} x2={isUpright ? 0 : 1} y2={isUpright ? 1 : 0}>
         <stop offset="0.45" stopColor="white" />
         <stop offset="1" stopColor="white" stopOpacity={0.08} />
       </linearGradient>

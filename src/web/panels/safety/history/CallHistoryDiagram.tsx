@@ -1,14 +1,20 @@
-import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
 import type { CallView, TimedCall } from '#engine/session/views/linearizabilityView';
+import type { Point, Size } from '#lib/geometry';
 import { formatThousands } from '#protocols/shared/ruleText';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
 import { microsToMs } from '#simulator/time';
 import { useElementSize } from '../../../design-system/useElementSize';
-import { getTextWidth } from '../../../diagrams/textWidth';
-import { CallBar, HISTORY_AXIS_HEIGHT } from './CallBar';
+import { CallBar } from './CallBar';
 import { CallBarPatterns } from './CallBarPatterns';
-import { FONT_SIZE, layoutHistory } from './historyLayout';
+import {
+  createColumnGeometry,
+  createRowGeometry,
+  FONT_SIZE,
+  TEXT_BASELINE,
+} from './historyGeometry';
+import { layoutHistory } from './historyLayout';
 import { LinearizationMarker } from './LinearizationMarker';
 
 export type CallRef = Pick<TimedCall, 'clerk' | 'id'>;
@@ -30,53 +36,67 @@ interface CallHistoryDiagramProps {
    * Whether a line joins the linearization points. Calls on different keys have no common order.
    */
   readonly connected: boolean;
+  /** Time runs downwards, which suits a narrow panel. */
+  readonly isUpright?: boolean;
 }
 
-const MIN_LABEL_WIDTH = 30;
-const LABEL_GAP = 8;
+const PROBE_WIDTH = 100;
+/** The room for the scrollbar beside upright lanes. */
+const SCROLLBAR_WIDTH = 12;
 const LARGE_MIN_WIDTH = 640;
 const LARGE_SCALE = 1.3;
 
 /** A lane for each client and a bar for each call, with a marker at its linearization point. */
 export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   const { calls, lanes, highlighted, connected, onSelect, onHover } = props;
-  const { nameOf: clientName = formatAddress, unit = 'ms' } = props;
+  const { nameOf: clientName = formatAddress, unit = 'ms', isUpright = false } = props;
   const [probe, { width: probeWidth }] = useElementSize<HTMLSpanElement>();
   const [containerRef, { width: availableWidth }] = useElementSize<HTMLDivElement>();
   const [active, setActive] = useState<string | null>(null);
   const patterns = useId();
-  const scale = (probeWidth / 100 || 1) * (availableWidth >= LARGE_MIN_WIDTH ? LARGE_SCALE : 1);
-  const layout = useMemo(() => layoutHistory(calls, lanes, scale), [calls, lanes, scale]);
-  const labelWidth =
-    scale *
-    Math.max(
-      MIN_LABEL_WIDTH,
-      ...lanes.map((clerk) => FONT_SIZE * getTextWidth(clientName(clerk)) + LABEL_GAP),
-    );
-  const { bars, laneHeight, ticks, now, width } = layout;
-  const top = HISTORY_AXIS_HEIGHT * scale;
-  const height = top + lanes.length * laneHeight;
+  const isLarge = !isUpright && availableWidth >= LARGE_MIN_WIDTH;
+  const scale = (probeWidth / PROBE_WIDTH || 1) * (isLarge ? LARGE_SCALE : 1);
+  const lanesWidth = (availableWidth - SCROLLBAR_WIDTH) / scale;
+  const geometry = useMemo(
+    () =>
+      isUpright
+        ? createColumnGeometry(calls, lanes, lanesWidth)
+        : createRowGeometry(lanes.map((clerk) => clientName(clerk))),
+    [isUpright, calls, lanes, lanesWidth, clientName],
+  );
+  const layout = useMemo(() => layoutHistory(calls, lanes, geometry), [calls, lanes, geometry]);
+  const { bars, ticks, now, length } = layout;
+  const { toPoint, lanesStart, lanesEnd } = geometry;
+  const corner = toPoint(length, lanesEnd);
+  const getSvgProps = ({ width, height }: Size) => ({
+    width: width * scale,
+    height: height * scale,
+    viewBox: `0 0 ${width} ${height}`,
+  });
   const focusable = bars.find(({ view }) => keyOf(view) === active) ?? bars.at(-1);
   const shown = bars.find(
     ({ view: { call } }) => call.clerk === highlighted?.clerk && call.id === highlighted.id,
   );
   const stuck = bars.find(({ view }) => view.stuck);
-  const pointY = (lane: number) => top + lane * laneHeight + 25 * scale;
-  const linearizationPath = bars
-    .filter(({ point }) => point !== null)
-    .sort((a, b) => (a.view.number ?? 0) - (b.view.number ?? 0))
-    .map(({ point, lane }) => `${point},${pointY(lane)}`);
+  const markers = bars
+    .flatMap(({ view, point, lane }) =>
+      point === null || view.number === null
+        ? []
+        : { view, number: view.number, ...toPoint(point, geometry.getMarkerLine(lane)) },
+    )
+    .sort((a, b) => a.number - b.number);
 
   const orderHint = stuck ? HINT_STUCK : HINT;
-  const hint = `${linearizationPath.length > 0 ? `${orderHint} ` : ''}Times are not to scale.`;
+  const hint = `${markers.length > 0 ? `${orderHint} ` : ''}Times are not to scale.`;
 
   // Scroll to the call that cannot be linearized, or else to the present.
-  const scroller = useRef<HTMLDivElement>(null);
-  const target = stuck ? (stuck.from + stuck.to + availableWidth - labelWidth) / 2 : width;
+  const [scroller, scrollerSize] = useElementSize<HTMLDivElement>();
+  const viewLength = isUpright ? scrollerSize.height : scrollerSize.width;
+  const target = stuck ? (scale * (stuck.from + stuck.to) - viewLength) / 2 : scale * length;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a smaller view would lose sight of the present
   useLayoutEffect(() => {
-    const { current } = scroller;
-    current?.scrollTo?.({ left: target - current.clientWidth });
-  }, [target]);
+    scroller.current?.scrollTo?.({ [isUpright ? 'top' : 'left']: target });
+  }, [target, viewLength, isUpright, scroller]);
 
   function onKeyDown(event: KeyboardEvent<SVGSVGElement>) {
     const at = bars.findIndex(({ view }) => view === focusable?.view);
@@ -97,14 +117,15 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
       <div
         ref={containerRef}
         className="call-history-diagram"
-        style={{ fontSize: `${12 * scale}px` }}
+        data-upright={isUpright}
+        style={{ fontSize: FONT_SIZE }}
       >
-        <svg className="call-history-names" width={labelWidth} height={height} aria-hidden="true">
-          <text className="call-history-unit" y={11 * scale}>
+        <svg className="call-history-names" {...getSvgProps(geometry.names)} aria-hidden="true">
+          <text className="call-history-unit" y={TEXT_BASELINE}>
             {unit}
           </text>
           {lanes.map((clerk, lane) => (
-            <text key={clerk} y={top + lane * laneHeight + 15 * scale}>
+            <text key={clerk} {...geometry.placeName(lane)}>
               {clientName(clerk)}
             </text>
           ))}
@@ -113,33 +134,35 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
           {/* biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element */}
           <svg
             className="call-history-calls"
-            width={width}
-            height={height}
+            {...getSvgProps({ width: corner.x, height: corner.y })}
             role="group"
             aria-label="Client calls in the order in which they started"
             onKeyDown={onKeyDown}
           >
-            <CallBarPatterns id={patterns} scale={scale} />
+            <CallBarPatterns id={patterns} isUpright={isUpright} />
             <g className="call-history-ticks">
-              {ticks.map(({ x, at }) => (
-                <text key={x} x={x} y={11 * scale}>
+              {ticks.map(({ position, at }) => (
+                <text key={position} {...geometry.placeTick(position)}>
                   {unit === null
                     ? formatThousands(at)
                     : formatThousands(Math.floor(microsToMs(at)))}
                 </text>
               ))}
               {lanes.map((clerk, lane) => {
-                const y = top + lane * laneHeight + 11 * scale;
-                return <line key={clerk} x2={now} y1={y} y2={y} />;
+                const across = geometry.getLaneLine(lane);
+                return <line key={clerk} {...toLine(toPoint(0, across), toPoint(now, across))} />;
               })}
             </g>
+            <line
+              className="call-history-now"
+              {...toLine(toPoint(now, lanesStart), toPoint(now, lanesEnd))}
+            />
             {bars.map((bar) => (
               <CallBar
                 key={keyOf(bar.view)}
                 bar={bar}
                 id={keyOf(bar.view)}
-                laneHeight={laneHeight}
-                scale={scale}
+                geometry={geometry}
                 patternIdPrefix={patterns}
                 highlighted={bar === shown}
                 focusable={bar === focusable}
@@ -148,21 +171,18 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
               />
             ))}
             {connected && (
-              <polyline className="call-history-order" points={linearizationPath.join(' ')} />
+              <polyline
+                className="call-history-order"
+                points={markers.map(({ x, y }) => `${x},${y}`).join(' ')}
+              />
             )}
-            {bars.map(({ view, point, lane }) =>
-              point === null || view.number === null ? null : (
-                <LinearizationMarker
-                  key={keyOf(view)}
-                  number={view.number}
-                  x={point}
-                  y={pointY(lane)}
-                  scale={scale}
-                  highlighted={view === shown?.view}
-                />
-              ),
-            )}
-            <line className="call-history-now" x1={now} x2={now} y2={height} />
+            {markers.map(({ view, ...marker }) => (
+              <LinearizationMarker
+                key={keyOf(view)}
+                {...marker}
+                highlighted={view === shown?.view}
+              />
+            ))}
           </svg>
         </div>
       </div>
@@ -173,6 +193,8 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
 
 const HINT_STUCK = 'The numbers give a valid order of the calls that returned before it.';
 const HINT = 'The numbers give one order that explains the results.';
+
+const toLine = (from: Point, to: Point) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y });
 
 const keyOf = ({ call: { clerk, id } }: CallView) => `${clerk}-${id}`;
 
