@@ -12,8 +12,6 @@ interface TabBarProps {
   readonly name: string;
   readonly tabs: readonly Tab[];
   readonly open: string;
-  /** A tab opens only when it is pressed, and not as soon as it has the focus. */
-  readonly isManual?: boolean;
   readonly isVertical?: boolean;
   onOpen(id: string): void;
   /** Prefix for the ids of the tabs and their panel; see {@link getTabPanelProps}. */
@@ -24,21 +22,12 @@ interface TabBarProps {
  * A tab list. Its panel is linked by id instead of `Tabs.Content`, because a panel header can hold
  * two tab lists, and nested Radix roots would capture each other's tabs.
  */
-export function TabBar({
-  name,
-  tabs,
-  open,
-  isManual = false,
-  isVertical = false,
-  onOpen,
-  prefix,
-}: TabBarProps) {
+export function TabBar({ name, tabs, open, isVertical = false, onOpen, prefix }: TabBarProps) {
   return (
     <Tabs.Root
       asChild
       value={open}
       orientation={isVertical ? 'vertical' : 'horizontal'}
-      activationMode={isManual ? 'manual' : 'automatic'}
       onValueChange={onOpen}
     >
       <Tabs.List className="tab-bar" aria-label={name}>

@@ -1,2 +1,2 @@
-/** The panel and the drawer of Details, and the grid that can show their parts. */
+/** The panel and the row of Details, and the grid that can show their parts. */
 export const loadDetails = () => import('./details/detailsParts');
