@@ -19,6 +19,7 @@ const from4c2039ca = (name: string): string => `fixtures/releases/4c2039ca/comma
 const from2b37f154 = (name: string): string => `fixtures/releases/2b37f154/commands/${name}`;
 const fromBece63d1 = (name: string): string => `fixtures/releases/bece63d1/commands/${name}`;
 const from34461c14 = (name: string): string => `fixtures/releases/34461c14/commands/${name}`;
+const fromBe003277 = (name: string): string => `fixtures/releases/be003277/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -137,6 +138,12 @@ test.each([
     0,
   ],
   ['puzzle', from34461c14('own-puzzle-15'), [from34461c14('own-puzzle-15.json')], 0],
+  ...['network-recording-16', 'hide-acceptors-16'].map((name) => [
+    'scenario',
+    fromBe003277(name),
+    [fromBe003277(`${name}.json`)],
+    0,
+  ]),
   ['scenario', fromBece63d1('monitor-14'), [fromBece63d1('monitor-14.json')], 0],
   ['scenario', fromBece63d1('own-puzzle-14'), [fromBece63d1('own-puzzle-14.json')], 0],
   [
