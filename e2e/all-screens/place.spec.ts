@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { chooseLargeSlides } from '../support/largeSlides';
 import { Paxoscope } from '../support/paxoscope';
+import { listen } from '../support/speech';
 import { expect, test } from '../support/test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -47,12 +48,15 @@ test('Continue appears without moving anything, and a linked run leads back', as
   await expect(scope.button('Next lesson')).toBeVisible();
 });
 
-test('one live region has the text slides, the captions and the marks', async ({ page }) => {
+test('the text slides, the captions and the marks of large slides are announced', async ({
+  page,
+}) => {
+  const speech = await listen(page);
   await chooseLargeSlides(page);
   await page.goto('./#view=stage&scenario=course/02-two-phases');
-  const region = page.locator('.slide-announcer');
+  const region = page.locator('.slide-words');
   await expect(region).toContainText('Why two phases and a majority');
-  const mounted = await region.elementHandle();
+  await expect.poll(speech.text).toContain('Why two phases and a majority');
   const options = region.getByRole('region', { name: /^Options/ });
   for (let presses = 0; presses < 20 && !(await options.isVisible()); presses++) {
     const said = await region.textContent();
@@ -60,21 +64,22 @@ test('one live region has the text slides, the captions and the marks', async ({
     await expect(region).not.toHaveText(said);
   }
   await expect(region.locator('.presentation-caption')).toBeVisible();
-  await expect(region.locator('[aria-live], [role="status"]')).toHaveCount(0);
   await options.getByRole('button').first().click();
   await page.keyboard.press('PageDown');
   const isWrong = () => region.locator('[data-is="wrong"]').isVisible();
   await expect(region.getByRole('region', { name: 'Answer' })).toBeVisible();
-  await expect(region).toContainText(`Your answer is ${(await isWrong()) ? 'wrong' : 'right'}.`);
+  const mark = `Your answer is ${(await isWrong()) ? 'wrong' : 'right'}.`;
+  await expect(region).toContainText(mark);
+  await expect.poll(speech.text).toContain(mark);
   await page.keyboard.press('End');
   await expect(region).toContainText('Recap');
-  expect(await mounted.evaluate((one) => one.isConnected && one.ariaLive)).toBe('polite');
+  await expect.poll(speech.text).toContain('Recap');
 });
 
 test('each screen and lesson has its own title, and takes the focus', async ({ page }) => {
   await page.goto('./');
   await expect(page).toHaveTitle('Paxoscope');
-  const slide = page.locator('.slide-announcer');
+  const slide = page.locator('.slide-words');
   await link(page, /^5\. /).click();
   await expect(page).toHaveTitle('5. From one value to a log · Paxoscope');
   await expect(slide).toBeFocused();

@@ -29,7 +29,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function readCaptions(page: Page): Promise<unknown[]> {
   await page.goto('./#view=stage&scenario=multi/hole-takeover');
-  const caption = page.getByRole('status').first();
+  const caption = page.locator('.slide-words');
   const captions = [];
   for (let slide = 1; slide <= 12; slide++) {
     await expect(page.getByRole('list', { name: `Slide ${slide} of 12` })).toBeVisible();

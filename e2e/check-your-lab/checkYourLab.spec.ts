@@ -15,7 +15,7 @@ test('a violation opens on its instance, with both lines marked and a link to th
 }, async ({ page }) => {
   const scope = new Paxoscope(page);
   await choose(page, fixture('many-instances.jsonl'));
-  await expect(scope.panel('Verdict').getByRole('alert')).toContainText(
+  await expect(scope.panel('Verdict').locator('.trace-findings')).toContainText(
     /Rule broken.*line 125: S2 accepts ballot 0 in instance 2/,
   );
   await expect(scope.panel('Votes')).toContainText('instance 2');
@@ -62,7 +62,7 @@ test('a log that is OK opens on the run with a note, and shows a guessed order',
   );
   await choose(page, info.outputPath('two.jsonl'));
   const verdict = new Paxoscope(page).panel('Verdict');
-  await expect(verdict.getByRole('status')).toContainText('OK');
+  await expect(verdict.locator('.trace-findings')).toContainText('OK');
   await expect(verdict.getByText(/has 0 promises and needs 3/)).toBeInViewport();
   await expect(verdict.getByText(/^Assumed: Ballots are compared by Attempt/)).toBeInViewport();
 });
@@ -75,19 +75,19 @@ test('a safe exception hides no real violation, in its own run or in a later one
   await writeFile(info.outputPath('two.jsonl'), `${excused}\n${log}`);
   await choose(page, info.outputPath('two.jsonl'));
   const verdict = new Paxoscope(page).panel('Verdict');
-  await expect(verdict.getByRole('alert')).toContainText('line 19: S2 accepts ballot 4');
+  await expect(verdict.locator('.trace-findings')).toContainText('line 19: S2 accepts ballot 4');
   await verdict.getByRole('button', { name: 'What was read and checked' }).click();
   await verdict.getByRole('button', { name: 'Violated on line 10' }).click();
   await expect(verdict).toContainText('Answering a lower prepare is safe if');
   await verdict.getByRole('button', { name: 'See line 19 in instance 1' }).click();
-  await expect(verdict.getByRole('alert')).toContainText('line 19: S2 accepts ballot 4');
+  await expect(verdict.locator('.trace-findings')).toContainText('line 19: S2 accepts ballot 4');
 });
 
 test('long values get short names, and the whole proof fits a small screen', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.setViewportSize({ width: 1280, height: 720 });
   await choose(page, fixture('struct-values.jsonl'));
-  await expect(scope.panel('Verdict').getByRole('alert')).toContainText(
+  await expect(scope.panel('Verdict').locator('.trace-findings')).toContainText(
     /Two values are chosen in instance 0.*line 10: Ballot 2 proposes B .* accepted A at ballot 1/,
   );
   await expect(scope.panel('Key').locator('mark')).toHaveText([/^7301/, 'one', /^7309/, 'two']);

@@ -29,7 +29,7 @@ test('a student’s own patterns are entered, previewed, checked and saved', asy
     String.raw`accepted ^peer (?<peer>\d+) takes (?<value>\w+) at (?<ballot>\d+)`,
   );
   await scope.button('Check the log').click();
-  const verdict = scope.panel('Verdict').getByRole('alert').first();
+  const verdict = scope.panel('Verdict').locator('.trace-findings').first();
   await expect(verdict).toContainText('although it has promised ballot 5 (line 3)');
 
   await page.reload();
@@ -82,7 +82,7 @@ test('a link includes its patterns, and a DSLabs log needs none', async ({ page 
   const back = page.getByRole('button', { name: 'Back to the cluster' });
   await back.click();
   await page.locator(files).setInputFiles(log);
-  await expect(new Paxoscope(page).panel('Verdict').getByRole('alert')).toContainText(
+  await expect(new Paxoscope(page).panel('Verdict').locator('.trace-findings')).toContainText(
     'although it has promised ballot 2.server3 (line 2)',
   );
 });

@@ -11,7 +11,7 @@ test('a faulty trace opens at the line that violates a promise', async ({ page }
   const position = await scope.position.inputValue();
   await page.locator(files).setInputFiles('public/foreign/wrong.jsonl');
 
-  const verdict = scope.panel('Verdict').getByRole('alert').first();
+  const verdict = scope.panel('Verdict').locator('.trace-findings').first();
   await expect(verdict).toContainText('promised');
   const line = scope.panel('Lines').locator('[aria-current]');
   await expect(line).toContainText(/^50/);
@@ -85,7 +85,7 @@ test('a pasted correct trace has no violations; a malformed one names the bad li
       document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
     }, text);
   await paste(right);
-  await expect(scope.panel('Verdict').getByRole('status')).toContainText(
+  await expect(scope.panel('Verdict').locator('.trace-findings')).toContainText(
     'No safety property is violated.',
   );
   const firstLineText = await scope.panel('Lines').getByRole('button').first().textContent();
@@ -119,7 +119,9 @@ test('a violation that needs a complete log is only possible until the user mark
   const verdict = scope.panel('Verdict');
   await expect(verdict).toContainText(/A rule may be broken. line 5:.*lines may be missing/);
   await page.getByRole('checkbox', { name: 'Every message is logged' }).check();
-  await expect(verdict.getByRole('alert')).toContainText('no acceptor promised that ballot');
+  await expect(verdict.locator('.trace-findings')).toContainText(
+    'no acceptor promised that ballot',
+  );
 });
 
 test('the logs of three servers merge into one run, and the user can choose the acceptors', async ({
@@ -171,12 +173,12 @@ test('on a phone, the verdict is visible and distinguishes long commands', async
   );
   const buffer = Buffer.from(lines.join('\n'));
   await page.locator(files).setInputFiles({ name: 'a.log', mimeType: 'text/plain', buffer });
-  await expect(scope.panel('Verdict').getByRole('alert')).toContainText(
+  await expect(scope.panel('Verdict').locator('.trace-findings')).toContainText(
     /B is decided.*although.*A/,
   );
   await expect(scope.panel('Key').locator('mark')).toHaveText(['0', '1']);
   await expect(scope.panel('Log')).toBeVisible();
-  await expect(scope.panel('Verdict').getByRole('alert')).toBeInViewport();
+  await expect(scope.panel('Verdict').locator('.trace-findings')).toBeInViewport();
   await scope.openCheckDetails();
   await expect(page.getByText('Your peer 0 is S1 here')).toBeVisible();
   await expect(page.getByText('Format: Go')).toBeVisible();

@@ -111,6 +111,6 @@ test('--acceptors applies to the page and to the printed verdicts', async ({ pag
   await page.goto(await watching.start(...flags));
   await new Paxoscope(page).openCheckDetails();
   await expect(page.getByText('Acceptors: 3 of 7', { exact: true })).toBeVisible();
-  await expect(page.getByRole('alert').first()).toContainText('Ballot 2 carries lime');
+  await expect(page.locator('.trace-findings').first()).toContainText('Ballot 2 carries lime');
   await expect.poll(() => watching.output).toContain(':6: SD-future');
 });

@@ -90,7 +90,7 @@ for (const [input, viewport, numbers] of [
           for (const action of actions)
             await user.activate(exercise.getByRole('button', { name: new RegExp(`^${action}`) }));
           if (actions.length > 0)
-            await expect(page.getByRole('status', { name: 'Verdict' })).toContainText(
+            await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(
               id in WARM_UPS ? 'Solved' : 'as few as the best known solution',
             );
 

@@ -157,8 +157,8 @@ test('the clicker plays a solution in a lazily loaded frame', async ({ page, hos
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageUp');
   await expect(exercise.getByRole('heading', { name: 'Solution' })).toBeVisible();
-  const verdict = exercise.getByRole('status', { name: 'Verdict' }).getByRole('heading');
-  const lastEvent = exercise.getByRole('status', { name: 'Last event' });
+  const verdict = exercise.getByRole('region', { name: 'Verdict' }).getByRole('heading');
+  const lastEvent = exercise.locator('.exercise-narration');
   while (!(await verdict.isVisible())) {
     const before = await lastEvent.innerText();
     await page.keyboard.press('PageDown');

@@ -10,7 +10,7 @@ const ID = 'course/01-why-consensus-exercise';
 const SOLUTION = ['prepare S1 to S2', 'promise S2 to S1', 'accept S1 to S2', 'accepted S2 to S1'];
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Exercise' });
-const verdict = (page: Page) => page.getByRole('status', { name: 'Verdict' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' });
 const button = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^${name}`) });
 
@@ -104,7 +104,7 @@ test('a clicker plays the solution, or skips it', { tag: '@ci' }, async ({ page 
 test('clicks in the diagram act, and a dead end is not solved', async ({ page }) => {
   await open(page);
   await button(page, 'prepare 1.S1, S1 to S2: deliver it').click();
-  await expect(page.getByRole('status', { name: 'Last event' })).toContainText('S2 promises');
+  await expect(page.locator('.exercise-narration')).toContainText('S2 promises');
   await expect(page.getByRole('button', { name: /crash it|kill it/ })).toHaveCount(0);
   await button(page, 'Drop promise').click();
   await expect(verdict(page)).toContainText(/promise.*S1 cannot decide Ann/);
@@ -213,7 +213,7 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     await open(page, 'course/06-holes-exercise');
     await page.getByRole('button', { name: /^S3 times out/ }).click();
-    await expect(page.getByRole('status', { name: 'Last event' })).toContainText('S3');
+    await expect(page.locator('.exercise-narration')).toContainText('S3');
     const move = page.getByRole('button', { name: /^Deliver prepare S3 to S2/ });
     await expect(move).toBeInViewport({ ratio: 1 });
   });
@@ -232,7 +232,7 @@ test('an attempt that can still succeed is not told to start over', async ({ pag
     /Deliver decided S1 to S2/,
   ])
     await press(move);
-  const verdict = page.getByRole('status', { name: 'Verdict' });
+  const verdict = page.getByRole('region', { name: 'Verdict' });
   await expect(verdict).toHaveText(
     'Not solved yet. It can be done in 7 actions, but you may use more.',
   );

@@ -39,7 +39,7 @@ test('a lesson shows the same slides forwards, backwards, after a jump and after
     .click();
   // A resting pointer would open the label under it.
   await page.mouse.move(0, 0);
-  const caption = page.getByRole('status').first();
+  const caption = page.locator('.slide-words');
   await expect(caption).toContainText(/^What if .* is lost\?/);
   const first = await seen(page);
   await page.keyboard.press('PageDown');

@@ -62,7 +62,7 @@ test('a student takes a lesson from its title to its recap', { tag: '@ci' }, asy
   await expectLayout(page, 'lecture');
   for (const message of ['promise S2 to S1', 'accept S1 to S2', 'accepted S2 to S1'])
     await button(page, new RegExp(`^Deliver ${message}`)).click();
-  await expect(page.getByRole('status', { name: 'Verdict' })).toContainText('Solved');
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Solved');
   await button(page, 'Large slides').click();
   await expectLayout(page, 'reading');
 

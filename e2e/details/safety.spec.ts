@@ -45,12 +45,14 @@ test('“Safe so far” opens the properties, and the keys go through the histor
   const scope = new Safety(page);
   await scope.openPaused('life-of-an-append');
   await scope.safety.getByRole('button', { name: 'Safe so far' }).click();
-  await expect(scope.safety.getByRole('status')).toHaveText(/^\d+ properties are monitored$/);
+  await expect(scope.safety.locator('.safety-verdict')).toHaveText(
+    /^\d+ properties are monitored$/,
+  );
 
   await scope.tab('Requests').click();
   await expect(scope.requests).toContainText('No client has called yet');
   await scope.toEnd();
-  await expect(scope.requests.getByRole('status')).toHaveText('Linearizable: all 2 results');
+  await expect(scope.requests.locator('.safety-verdict')).toHaveText('Linearizable: all 2 results');
   const bars = scope.requests.getByRole('group', { name: /^Client calls/ });
   await expect(bars.getByRole('button')).toHaveCount(2);
   await bars.getByRole('button', { name: /^C1 k\+=x: took effect as number 1/ }).focus();
@@ -71,7 +73,7 @@ test('a violation stops the run; its proof is shown, highlighted and closed', as
   await scope.paste(OLD_ANSWER);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
   await scope.button('Play').click();
-  const alert = page.getByRole('alert').filter({ hasText: 'Rule broken' });
+  const alert = page.locator('.problem').filter({ hasText: 'Rule broken' });
   await expect(alert).toContainText('S3’s reply does not come from the log. What must hold: “');
   await expect(scope.button('Play')).toBeVisible();
   await alert.getByRole('button', { name: 'Show the proof' }).click();
@@ -89,7 +91,7 @@ test('a violation stops the run; its proof is shown, highlighted and closed', as
   // The read returns a stale value.
   await scope.toEnd();
   await scope.tab('Requests').click();
-  await expect(scope.requests.getByRole('status')).toHaveText('Not linearizable');
+  await expect(scope.requests.locator('.safety-verdict')).toHaveText('Not linearizable');
   await expect(scope.requests).toContainText(
     'get x → nothing by C2 cannot be placed: x holds “1” by then; put x=1 by C1 had returned before it began.',
   );
@@ -111,6 +113,6 @@ test('axe finds nothing in the safety panel', async ({ page }) => {
   await expect(scope.safety).toContainText('What happened.');
   await expectAccessible(page, ['dark', 'projector']);
   await scope.tab('Requests').click();
-  await expect(scope.requests.getByRole('status')).toHaveText('Not linearizable');
+  await expect(scope.requests.locator('.safety-verdict')).toHaveText('Not linearizable');
   await expectAccessible(page, ['dark', 'projector']);
 });

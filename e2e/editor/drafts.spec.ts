@@ -83,7 +83,7 @@ test('full storage is reported, and the draft can be downloaded', async ({ page 
   await page.evaluate(() => {
     location.hash = 'view=write&scenario=lost-decision';
   });
-  const warning = page.getByRole('alert').filter({ hasText: '“My lesson” is not saved' });
+  const warning = page.locator('.problem').filter({ hasText: '“My lesson” is not saved' });
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     warning.getByRole('button', { name: /^Download/ }).click(),

@@ -10,7 +10,7 @@ const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 const cell = (page: Page, name: string): Locator => page.getByRole('cell', { name, exact: true });
 const answer = (page: Page): Locator => page.getByRole('region', { name: 'Answer' });
-const score = (page: Page): Locator => page.locator('.practice-score').getByRole('status');
+const score = (page: Page): Locator => page.locator('.practice-score [data-announce]');
 
 async function click(page: Page, ...names: string[]): Promise<void> {
   for (const name of names) await button(page, name).click();

@@ -77,7 +77,7 @@ test('its captions are announced, and the focus stays in the timeline', async ({
   await request.focus();
   await scope.playUntil(scope.cell(/^S1, instance 2, (decided|forgotten)/));
   await expect(timeline.locator(':focus')).toHaveCount(1);
-  await expect(page.locator('.narration')).toHaveAttribute('aria-live', 'polite');
+  await expect(page.locator('.narration')).toHaveAttribute('data-announce', 'true');
 });
 
 test('a request of the user’s is not shown the answer to an earlier one', async ({ page }) => {

@@ -35,7 +35,7 @@ export function createHighlightCheck(page: Page): (slide: NonNullable<DeckSlide>
   return async ({ id, text, show, point }) => {
     const counts = (fault: string) =>
       !(id in SHORTENED && fault.startsWith(`cut: ${SHORTENED[id]}`));
-    const caption = page.getByRole('status').filter({ hasText: text.replaceAll(/[*`]/g, '') });
+    const caption = page.locator('.slide-words').filter({ hasText: text.replaceAll(/[*`]/g, '') });
     await expect(caption).toBeVisible();
     const targetsIn = (...diagrams: string[]) =>
       point.filter((target) => diagrams.includes(findDiagram(target, show)));

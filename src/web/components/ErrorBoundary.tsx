@@ -23,11 +23,13 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
     const { error } = this.state;
     if (!error) return this.props.children;
     return (
-      <div className="panel-error" role="alert">
-        <p>
-          <b>{this.props.name} could not be drawn.</b> The run is kept.
-        </p>
-        <p className="mono">{error.message}</p>
+      <div className="panel-error">
+        <div role="alert">
+          <p>
+            <b>{this.props.name} could not be drawn.</b> The run is kept.
+          </p>
+          <p className="mono">{error.message}</p>
+        </div>
         <div className="panel-error-actions">
           <button
             type="button"

@@ -16,7 +16,7 @@ interface VerdictBoxProps {
 export function VerdictBox({ kind, children }: VerdictBoxProps): ReactNode {
   const Icon = ICONS[kind];
   return (
-    <div className="verdict-box" data-kind={kind}>
+    <div className="verdict-box" data-kind={kind} data-announce>
       <Icon aria-hidden="true" />
       <div>{children}</div>
     </div>

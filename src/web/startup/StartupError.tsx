@@ -6,10 +6,12 @@ import './startupError.css';
  */
 export function StartupError({ reason, onRetry }: { reason: string; onRetry(): void }) {
   return (
-    <main className="not-started" role="alert">
-      <h1>Paxoscope has not started</h1>
-      <p>Part of it could not be loaded. Check your connection.</p>
-      <p className="mono">{reason}</p>
+    <main className="not-started">
+      <div role="alert">
+        <h1>Paxoscope has not started</h1>
+        <p>Part of it could not be loaded. Check your connection.</p>
+        <p className="mono">{reason}</p>
+      </div>
       <button type="button" className="button button-primary" onClick={onRetry}>
         Try again
       </button>

@@ -52,7 +52,7 @@ export function SearchOutcome({ kind }: { kind: SearchQuery['kind'] }) {
   return (
     <div ref={containerRef} className="explore-outcome">
       {ownQuery && status === 'searching' && <SearchProgressStats />}
-      <div role="status">
+      <div data-announce>
         {ownQuery && status === 'searching' && <span className="visually-hidden">Searching.</span>}
         {verdict && Icon && (
           <div className="explore-verdict" data-tone={verdict.tone}>

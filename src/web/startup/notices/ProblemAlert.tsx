@@ -14,25 +14,19 @@ export function ProblemAlert() {
   const { report } = useSessionPart('notices');
   const problem = useSession((state) => state.problem);
   if (!problem) return null;
+  const { title, reason, broken, suggestion, recovery } = problem;
+  const isSentence = Boolean(broken) || recovery === 'reloading';
   return (
-    <div className="problem" role="alert" data-broken={problem.broken?.kind}>
+    <div className="problem" data-broken={broken?.kind}>
       <div>
-        <strong>{problem.title}</strong>
-        {problem.broken ? (
-          <>
-            <p className="problem-message">{problem.reason}</p>
-            <ViolationActions broken={problem.broken} />
-          </>
-        ) : (
-          <>
-            <p className={problem.recovery === 'reloading' ? 'problem-message' : 'mono'}>
-              {problem.reason}
-            </p>
-            <p>{problem.recovery ? 'The run is kept.' : 'What is on the screen was kept.'}</p>
-            {problem.suggestion && <OpenSuggestedScenario meant={problem.suggestion} />}
-            {problem.recovery && <RecoveryActions by={problem.recovery} />}
-          </>
-        )}
+        <div role="alert">
+          <strong>{title}</strong>
+          <p className={isSentence ? 'problem-message' : 'mono'}>{reason}</p>
+          {!broken && <p>{recovery ? 'The run is kept.' : 'What is on the screen was kept.'}</p>}
+        </div>
+        {broken && <ViolationActions broken={broken} />}
+        {suggestion && <OpenSuggestedScenario meant={suggestion} />}
+        {recovery && <RecoveryActions by={recovery} />}
       </div>
       <button type="button" className="button" aria-label="Dismiss" onClick={() => report(null)}>
         <X size={16} aria-hidden="true" />

@@ -14,13 +14,15 @@ export function UnsavedDraft() {
   const draft = drafts.find(({ id, isSaved }) => !isSaved && !dismissed.includes(id));
   if (!draft || hasProblem) return null;
   return (
-    <div className="problem" role="alert">
+    <div className="problem">
       <div>
-        <strong>“{draft.title}” is not saved</strong>
-        <p className="problem-message">
-          The browser’s storage is full or unavailable, so this draft is lost when the tab closes.
-          Download it, or delete other drafts to make room.
-        </p>
+        <div role="alert">
+          <strong>“{draft.title}” is not saved</strong>
+          <p className="problem-message">
+            The browser’s storage is full or unavailable, so this draft is lost when the tab closes.
+            Download it, or delete other drafts to make room.
+          </p>
+        </div>
         <div className="problem-actions">
           <DownloadDraftButton draft={draft} />
         </div>

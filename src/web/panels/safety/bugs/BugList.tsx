@@ -40,7 +40,7 @@ export function BugList() {
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
-        <span className="bug-list-count" role="status">
+        <span className="bug-list-count" data-announce>
           {text.trim() !== '' && `${count} of ${all}`}
         </span>
       </div>

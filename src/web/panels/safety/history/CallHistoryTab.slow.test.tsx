@@ -46,7 +46,7 @@ describe('the history', () => {
       'put m=1',
     ]);
     expect(points(page)).toEqual(['1', '2', '3']);
-    expect(page.querySelector('[role="status"]')?.textContent).toBe('Linearizable: all 3 results');
+    expect(page.querySelector('.safety-verdict')?.textContent).toBe('Linearizable: all 3 results');
   });
 
   test('can be filtered to one key', async () => {
@@ -80,7 +80,7 @@ describe('the history', () => {
       STALE_READ_SCRIPT,
     );
     await act(() => session.playback.goToEnd());
-    expect(page.querySelector('[role="status"]')?.textContent).toBe('Not linearizable');
+    expect(page.querySelector('.safety-verdict')?.textContent).toBe('Not linearizable');
     expect(page.querySelector('.call-history-reason')?.textContent).toContain('cannot be placed');
     const stuck = bars(page).filter(({ dataset }) => dataset.stuck);
     expect(stuck.map(({ textContent }) => textContent)).toEqual(['get x → nothing']);

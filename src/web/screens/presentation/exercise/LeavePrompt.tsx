@@ -13,7 +13,7 @@ export function LeavePrompt({ attempt: { hasBegun, exercise } }: { readonly atte
   const canSkip = useStore(useSessionPart('order'), hasFollowingSlide) || isInDeck;
   const { solution, explore } = exercise.challenge;
   return (
-    <div className="exercise-prompt" role="alert">
+    <div className="exercise-prompt" data-announce>
       <h3>{canSkip ? 'Skip this exercise?' : 'This is the last slide.'}</h3>
       {canSkip && <ExerciseButton onClick={next}>Skip it (Page Down)</ExerciseButton>}
       {(solution || explore) && (

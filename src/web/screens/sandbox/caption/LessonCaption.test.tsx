@@ -14,8 +14,7 @@ describe('the caption', () => {
     const { session, page, act } = await renderWithSession(<LessonCaption />, {}, script);
     await act(() => session.lesson.setSteppingMode('beats'));
     expect(caption(page)?.textContent).toBe('Here it begins.');
-    expect(caption(page)?.getAttribute('role')).toBe('status');
-    expect(caption(page)?.getAttribute('aria-live')).toBe('polite');
+    expect(caption(page)?.dataset.announce).toBe('true');
     await act(() => session.lesson.nextSlide());
     expect(caption(page)?.textContent).toBe(LONG);
     await act(() => session.lesson.previousSlide());

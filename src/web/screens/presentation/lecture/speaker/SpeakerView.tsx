@@ -123,7 +123,7 @@ function CurrentSlide({
     <section className="speaker-now" aria-label="Now">
       <h2>
         Now: slide {at + 1} of {slides.length}
-        <em role="status">{absence ?? (isBlank ? 'The screen is blank' : '')}</em>
+        <em data-announce>{absence ?? (isBlank ? 'The screen is blank' : '')}</em>
       </h2>
       <p className="speaker-caption">
         {whatIf ? (

@@ -72,7 +72,7 @@ export function SpeakerWindow({ pairId, preferences }: SpeakerWindowProps) {
   );
   if (!programme || !standing)
     return (
-      <main className="speaker-waiting" role="status">
+      <main className="speaker-waiting" data-announce>
         <h1>Looking for the presentation …</h1>
         <p>Open a lesson in the window that this one belongs to.</p>
       </main>

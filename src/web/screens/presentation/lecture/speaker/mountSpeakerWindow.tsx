@@ -1,6 +1,7 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Preferences } from '#engine/session/state/preferences';
+import { startAnnouncer } from '../../../../design-system/announcer';
 import { SpeakerWindow } from './SpeakerWindow';
 
 /** Renders the speaker window instead of the app. */
@@ -10,6 +11,7 @@ export function mountSpeakerWindow(
   preferences: Preferences,
 ): void {
   document.title = 'Speaker · Paxoscope';
+  startAnnouncer();
   createRoot(element).render(
     <StrictMode>
       <SpeakerWindow pairId={pair} preferences={preferences} />
