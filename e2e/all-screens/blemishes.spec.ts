@@ -100,14 +100,14 @@ test.describe('in a low window', () => {
     expect(await findLastingBlemishes(page)).toEqual([]);
   });
 
-  test('a long history scrolls beside its clients’ names', async ({ page }) => {
+  test('a long history scrolls under its clients’ names', async ({ page }) => {
     const user = await openAfterPhases(page, '3', 0);
-    for (let request = 0; request < 7; request++) await user.button('Append').click();
+    for (let request = 0; request < 14; request++) await user.button('Append').click();
     await user.button('Go to end').click();
     await user.button('Details').click();
     await page.getByRole('tab', { name: 'Requests' }).click();
     const calls = page.locator('.call-history-scroller');
-    await expect.poll(() => calls.evaluate(({ scrollLeft }) => scrollLeft)).toBeGreaterThan(0);
+    await expect.poll(() => calls.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
     await expect(page.locator('.call-history-call').last()).toBeInViewport();
     expect(await findLastingBlemishes(page)).toEqual([]);
   });

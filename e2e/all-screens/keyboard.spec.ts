@@ -198,13 +198,10 @@ test.describe('after a click, keys do not act on the invisibly focused element',
   });
 });
 
-test('a server’s shortcuts work in the Inspector', async ({ page }) => {
+test('a server’s shortcuts work in the Inspector’s table', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
-  const kill = scope.panel('Inspector').getByRole('button', { name: 'Crash' });
-
-  await tabTo(page, kill);
-
+  await tabTo(page, scope.server('S1, up'));
   await page.keyboard.press('x');
   await expect(scope.server('S1, crashed')).toBeVisible();
 });

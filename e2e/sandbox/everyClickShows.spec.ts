@@ -32,7 +32,7 @@ test('queued requests are counted and drawn, and an answer names its request', a
   await expect(page.locator('.queued-requests')).toHaveCount(0);
 });
 
-test('a notice lies under a menu, and above the drawer when the picture scrolls', async ({
+test('a notice lies under a menu, and above the row of Details when the picture scrolls', async ({
   page,
 }) => {
   const user = new Visitor(page, 'mouse');
@@ -53,5 +53,5 @@ test('a notice lies under a menu, and above the drawer when the picture scrolls'
   await user.lane('S2').click();
   await user.playUntil(notice);
   const { y, height } = await notice.boundingBox();
-  expect(y + height).toBeLessThanOrEqual((await page.locator('.drawer').boundingBox()).y);
+  expect(y + height).toBeLessThanOrEqual((await page.locator('.run-tools').boundingBox()).y);
 });

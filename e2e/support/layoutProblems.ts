@@ -25,8 +25,8 @@ export async function findLayoutProblems(page: Page | Frame): Promise<string[]> 
       const { width, height } = panel.getBoundingClientRect();
       // Beside a slide's lanes, the log is only as wide as the columns that the slide asks for.
       const fitsColumns = panel.matches('.slide-diagrams .timeline-with-log [data-region="Log"]');
-      // The low drawer is meant to show one event.
-      const minHeight = panel.closest('.drawer[data-state="low"]') ? 24 : 120;
+      // The row under the picture is meant to show one event.
+      const minHeight = panel.closest('.latest-event') ? 24 : 120;
       // Beside a contest for the first slot, a log has only that slot, the next one and the store.
       const minWidth = panel.matches('.timeline-and-log [data-region="Log"]') ? 160 : 220;
       if ((width < minWidth && !fitsColumns) || height < minHeight)

@@ -1,4 +1,4 @@
-import { BAR_BASELINE, BAR_THICKNESS, type HistoryGeometry } from './historyGeometry';
+import { BAR_THICKNESS, type HistoryGeometry } from './historyGeometry';
 import type { CallBarLayout } from './historyLayout';
 
 interface CallBarProps {
@@ -57,9 +57,7 @@ export function CallBar(props: CallBarProps) {
           rx={box.rx + 3}
         />
       )}
-      <text x={x + geometry.labelInset} y={y + BAR_BASELINE}>
-        {view.label}
-      </text>
+      <text {...geometry.placeLabel(bar)}>{view.label}</text>
     </g>
   );
 }

@@ -1,3 +1,4 @@
+import { max } from 'd3-array';
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
 import type { CallView, TimedCall } from '#engine/session/views/linearizabilityView';
 import type { Point, Size } from '#lib/geometry';
@@ -57,12 +58,15 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   const isLarge = !isUpright && availableWidth >= LARGE_MIN_WIDTH;
   const scale = (probeWidth / PROBE_WIDTH || 1) * (isLarge ? LARGE_SCALE : 1);
   const lanesWidth = (availableWidth - SCROLLBAR_WIDTH) / scale;
+  const formatTime = (at: number): string =>
+    formatThousands(unit === null ? at : Math.floor(microsToMs(at)));
+  const latestTime = formatTime(max(calls, ({ call }) => call.returnedAt ?? call.calledAt) ?? 0);
   const geometry = useMemo(
     () =>
       isUpright
-        ? createColumnGeometry(calls, lanes, lanesWidth)
+        ? createColumnGeometry(calls, lanes, lanesWidth, latestTime)
         : createRowGeometry(lanes.map((clerk) => clientName(clerk))),
-    [isUpright, calls, lanes, lanesWidth, clientName],
+    [isUpright, calls, lanes, lanesWidth, latestTime, clientName],
   );
   const layout = useMemo(() => layoutHistory(calls, lanes, geometry), [calls, lanes, geometry]);
   const { bars, ticks, now, length } = layout;
@@ -97,6 +101,12 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   useLayoutEffect(() => {
     scroller.current?.scrollTo?.({ [isUpright ? 'top' : 'left']: target });
   }, [target, viewLength, isUpright, scroller]);
+
+  const stuckLane = stuck && scale * geometry.getLaneLine(stuck.lane);
+  useLayoutEffect(() => {
+    if (isUpright && stuckLane !== undefined)
+      containerRef.current?.scrollTo?.({ left: stuckLane - availableWidth / 2 });
+  }, [stuckLane, availableWidth, isUpright, containerRef]);
 
   function onKeyDown(event: KeyboardEvent<SVGSVGElement>) {
     const at = bars.findIndex(({ view }) => view === focusable?.view);
@@ -143,9 +153,7 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
             <g className="call-history-ticks">
               {ticks.map(({ position, at }) => (
                 <text key={position} {...geometry.placeTick(position)}>
-                  {unit === null
-                    ? formatThousands(at)
-                    : formatThousands(Math.floor(microsToMs(at)))}
+                  {formatTime(at)}
                 </text>
               ))}
               {lanes.map((clerk, lane) => {
@@ -157,6 +165,12 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
               className="call-history-now"
               {...toLine(toPoint(now, lanesStart), toPoint(now, lanesEnd))}
             />
+            {connected && (
+              <polyline
+                className="call-history-order"
+                points={markers.map(({ x, y }) => `${x},${y}`).join(' ')}
+              />
+            )}
             {bars.map((bar) => (
               <CallBar
                 key={keyOf(bar.view)}
@@ -170,12 +184,6 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
                 onHover={(on) => onHover(on ? bar.view.call : null)}
               />
             ))}
-            {connected && (
-              <polyline
-                className="call-history-order"
-                points={markers.map(({ x, y }) => `${x},${y}`).join(' ')}
-              />
-            )}
             {markers.map(({ view, ...marker }) => (
               <LinearizationMarker
                 key={keyOf(view)}

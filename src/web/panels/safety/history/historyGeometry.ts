@@ -12,12 +12,11 @@ export interface HistoryGeometry extends HistorySpacing {
   /** Where the lanes begin and end, across the time axis. The ticks' times stand before them. */
   readonly lanesStart: number;
   readonly lanesEnd: number;
-  /** From a bar's left edge to its label. */
-  readonly labelInset: number;
   toPoint(along: number, across: number): Point;
   placeName(lane: number): Point;
   placeTick(position: number): Point;
   placeBar(bar: CallBarLayout): Box;
+  placeLabel(bar: CallBarLayout): Point;
   /** Where a lane's line and its numbers lie, across the time axis. */
   getLaneLine(lane: number): number;
   getMarkerLine(lane: number): number;
@@ -26,10 +25,11 @@ export interface HistoryGeometry extends HistorySpacing {
 export const FONT_SIZE = 12;
 export const BAR_THICKNESS = 22;
 /** From the top of a bar, and of a line of text, to the text's baseline. */
-export const BAR_BASELINE = 15;
+const BAR_BASELINE = 15;
 export const TEXT_BASELINE = 11;
 const TEXT_HEIGHT = 16;
 const PADDING = 8;
+const AXIS_GAP = 6;
 
 const getLabelWidth = ({ label }: CallView): number => getMonospaceWidth(label) * FONT_SIZE;
 
@@ -49,7 +49,6 @@ export function createRowGeometry(names: readonly string[]): HistoryGeometry {
     names: { width: Math.max(ROWS.minNameWidth, ...nameWidths), height: lanesEnd },
     lanesStart: TEXT_HEIGHT,
     lanesEnd,
-    labelInset: PADDING,
     toPoint: (x, y) => ({ x, y }),
     placeName: (lane) => ({ x: 0, y: getTop(lane) + BAR_BASELINE }),
     placeTick: (x) => ({ x, y: TEXT_BASELINE }),
@@ -59,22 +58,34 @@ export function createRowGeometry(names: readonly string[]): HistoryGeometry {
       width: to - from,
       height: BAR_THICKNESS,
     }),
+    placeLabel: ({ lane, from }) => ({ x: from + PADDING, y: getTop(lane) + BAR_BASELINE }),
     getLaneLine: (lane) => getTop(lane) + BAR_THICKNESS / 2,
     getMarkerLine: (lane) => getTop(lane) + ROWS.markerOffset,
   };
 }
 
-/** `marker` is half the width of a number, which lies on its bar's left edge. */
-const COLUMNS = { axisWidth: 40, marker: 12, gap: 4, minBarWidth: 40, maxSpare: 160 };
+/** `marker` is the room for the half of a number that lies left of its bar. */
+const COLUMNS = {
+  marker: 9,
+  labelInset: 14,
+  gap: 4,
+  minBarWidth: 40,
+  maxSpare: 160,
+  barLength: 26,
+};
 
-/** Time runs downwards, and each client has a column. The columns share what their labels leave of `width`. */
+/**
+ * Time runs downwards, and each client has a column. The columns share what their labels leave of `width`.
+ * @param latestTime the longest text on the time axis
+ */
 export function createColumnGeometry(
   calls: readonly CallView[],
   lanes: readonly Address[],
   width: number,
+  latestTime: string,
 ): HistoryGeometry {
-  const { axisWidth, marker, gap, minBarWidth, maxSpare } = COLUMNS;
-  const labelInset = marker + gap;
+  const { marker, labelInset, gap, minBarWidth, maxSpare, barLength } = COLUMNS;
+  const axisWidth = FONT_SIZE * Math.max(getTextWidth(latestTime), getTextWidth('000')) + AXIS_GAP;
   const neededWidths = lanes.map((clerk) => {
     const ownCalls = calls.filter(({ call }) => call.clerk === clerk);
     const barWidth = labelInset + (max(ownCalls, getLabelWidth) ?? 0) + gap;
@@ -86,13 +97,12 @@ export function createColumnGeometry(
   const lanesEnd = axisWidth + sum(widths);
   return {
     gap: 10,
-    tickGap: 26,
+    tickGap: 30,
     pointGap: 7,
-    getBarLength: () => BAR_THICKNESS,
+    getBarLength: () => barLength,
     names: { width: lanesEnd, height: TEXT_HEIGHT },
     lanesStart: axisWidth,
     lanesEnd,
-    labelInset,
     toPoint: (y, x) => ({ x, y }),
     placeName: (lane) => ({ x: getLeft(lane) + labelInset, y: TEXT_BASELINE }),
     placeTick: (y) => ({ x: 0, y: y + FONT_SIZE / 3 }),
@@ -102,6 +112,11 @@ export function createColumnGeometry(
       width: (widths[lane] ?? 0) - marker - gap,
       height: to - from,
     }),
+    placeLabel({ lane, from, to, point }) {
+      // The label stands beside its number, because a long bar may be only partly in view.
+      const middle = Math.max(from + barLength / 2, Math.min(point ?? from, to - barLength / 2));
+      return { x: getLeft(lane) + labelInset, y: middle + FONT_SIZE / 3 };
+    },
     getLaneLine: getLeft,
     getMarkerLine: getLeft,
   };
