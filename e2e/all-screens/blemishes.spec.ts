@@ -72,11 +72,11 @@ test.describe('in a low window', () => {
   test('the button to earlier slots covers no number in a log without a title', async ({
     page,
   }) => {
-    const user = await openAfterPhases(page, '3', 0);
+    const user = await openAfterPhases(page, '5', 0);
     for (let request = 0; request < 13; request++) await user.button('Append').click();
     await user.button('Go to end').click();
     await user.button('Details').click();
-    await page.getByRole('tab', { name: 'Requests' }).click();
+    await page.setViewportSize({ width: 1280, height: 561 });
     const earlier = user.panel('Log').getByRole('button', { name: /^\d+ earlier/ });
     await expect(earlier).toHaveText('‹');
     expect(await findLastingBlemishes(page)).toEqual([]);
@@ -85,12 +85,13 @@ test.describe('in a low window', () => {
     expect(star.x).toBeGreaterThanOrEqual(button.x + button.width);
   });
 
-  test('a notice covers no server of the cluster, even where the drawer cuts the picture off', async ({
+  test('a notice covers no server of the cluster, even where the window cuts the picture off', async ({
     page,
   }) => {
     const user = await openAfterPhases(page, '7', 0);
     await user.pictureChoice('Cluster').click();
     await user.button('Details').click();
+    await page.setViewportSize({ width: 1280, height: 561 });
     await page.getByRole('tab', { name: 'Requests' }).click();
     await page.locator('.cluster-server').first().click();
     await expect(user.button('Undo this')).toBeVisible();
