@@ -15,8 +15,10 @@ export function useHomeScroll(): HomeScroll {
 
   useEffect(() => {
     function scrollToPart(): void {
-      if (layout.getState().home.part === 'top') page.current?.scrollTo({ top: 0 });
-      else {
+      if (layout.getState().home.part === 'top') {
+        // In a tiny window the page itself scrolls.
+        for (const scroller of [page.current, window]) scroller?.scrollTo({ top: 0 });
+      } else {
         course.current?.scrollIntoView();
         course.current?.focus({ preventScroll: true });
       }

@@ -1,4 +1,7 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useDeckSlide } from '../../hooks/useDeckSlide';
+import { usePageScrolls } from '../../hooks/usePageScrolls';
+import { useSession } from '../../hooks/useSession';
 import './slideWords.css';
 
 interface SlideWordsProps {
@@ -9,8 +12,18 @@ interface SlideWordsProps {
 
 /** A slide's caption or text, which is announced, and which has the focus when a lesson opens. */
 export function SlideWords({ isCaption, children }: SlideWordsProps): ReactNode {
+  const words = useRef<HTMLElement>(null);
+  const pageScrolls = usePageScrolls();
+  const { textSlide } = useDeckSlide();
+  const caption = useSession(({ lesson }) => lesson.question?.question ?? lesson.text);
+  const text = textSlide?.text ?? caption;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new slide returns to its words, since Next is far below them
+  useEffect(() => {
+    if (pageScrolls && window.scrollY > 0) words.current?.scrollIntoView();
+  }, [pageScrolls, text]);
   return (
     <section
+      ref={words}
       className="slide-words"
       aria-label={isCaption ? 'Caption' : undefined}
       data-announce
