@@ -1,0 +1,30 @@
+import type { ReactElement } from 'react';
+
+/** How to use the page without a mouse, sight or much room, in a section that expands. */
+export function AccessibilityHelp(): ReactElement {
+  return (
+    <details className="glossary">
+      <summary>Keyboard, screen reader and zoom</summary>
+      <ul>
+        <li>
+          <b>Keyboard.</b> The first presses of Tab offer links that skip to the controls, the
+          picture and playback. In a picture, ↑ and ↓ choose a message, and Enter acts on it.
+        </li>
+        <li>
+          <b>Screen reader.</b> Captions, questions and verdicts are spoken as they appear. Playing
+          does not wait for speech, so go phase by phase. A timeline reads in the order of time,
+          with a heading for each round or column. Only Orca with Chromium has been tried.
+        </li>
+        <li>
+          <b>Zoom.</b> Enlarge the page with the browser’s zoom, since it ignores the default font
+          size. In a very small window the whole page scrolls, also with ↑ and ↓.
+        </li>
+        <li>
+          <b>Known exceptions.</b> With a leader, messages are named p1a, p1b, p2a and p2b, and only
+          their descriptions say prepare, promise, accept and accepted. Wide text spacing can make a
+          diagram’s labels overlap.
+        </li>
+      </ul>
+    </details>
+  );
+}
