@@ -235,7 +235,7 @@ export class Paxoscope {
           const inside = [...node.childNodes].map(written).join('');
           return `<${[node.localName, ...attributes.sort()].join(' ')}>${inside}</${node.localName}>`;
         };
-        return written(element).replaceAll(/radix-[^"]*/g, '');
+        return written(element).replaceAll(/radix-[^"]*|_r_\w+?_/g, '');
       });
     });
     return (await Promise.all(parts)).join('\n');

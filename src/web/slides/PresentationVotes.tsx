@@ -39,6 +39,7 @@ export function PresentationVotes({ options, seq }: SlideDisplay): ReactNode {
   }, [snapshot, trace, eventIndex, seq, scenario, words, options, position]);
   return (
     <section className="slide-card slide-votes" aria-label="Votes">
+      <h2 className="visually-hidden">Votes</h2>
       <VotesDiagram model={model} fitRows={ROWS} />
     </section>
   );

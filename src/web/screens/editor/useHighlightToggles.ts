@@ -18,15 +18,17 @@ export function useHighlightToggles(
   const traced = useSession(({ trace }) => trace.messages);
   return useMemo(() => {
     const before = getStopKeys(stops, stop).point;
-    const getToggleAction = (target: HighlightableTarget): ClickAction => ({
-      label: isTargetHighlighted(snapshot, before, target, traced)
-        ? 'remove highlight'
-        : 'highlight it',
-      perform() {
-        const point = toggleHighlightTarget(snapshot, before, target, traced) ?? [];
-        write(withStopKeys(stops, stop, { point }));
-      },
-    });
+    function getToggleAction(target: HighlightableTarget): ClickAction {
+      const isPressed = isTargetHighlighted(snapshot, before, target, traced);
+      return {
+        label: isPressed ? 'remove highlight' : 'highlight it',
+        isPressed,
+        perform() {
+          const point = toggleHighlightTarget(snapshot, before, target, traced) ?? [];
+          write(withStopKeys(stops, stop, { point }));
+        },
+      };
+    }
     return {
       atServer: (_, server) => getToggleAction({ kind: 'server', server }),
       atMessage: (_, id) => getToggleAction({ kind: 'message', id }),

@@ -60,6 +60,8 @@ export interface PlacedNote {
   readonly kind: 'cut' | 'smaller-side' | 'larger-side' | 'quorum' | 'chosen';
   readonly lines: readonly TextLine[];
   readonly box: CenteredBox;
+  /** The servers that the note counts, where only its place tells them. */
+  readonly members?: readonly number[];
   /** Whether a line passes behind the note, which then needs a background. */
   readonly isCrossed?: boolean;
   /** The colour of the majority that the note describes. */

@@ -150,5 +150,7 @@ function findSideNote(
     points.flatMap((point) => listAround(point, steps * BESIDE_LINE)),
   );
   const isOnItsSide = (box: CenteredBox): boolean => isInHull(ground, box) === (side === sides[0]);
-  return findNote(isMajority ? 'larger-side' : 'smaller-side', label, places, drawing, isOnItsSide);
+  const kind = isMajority ? 'larger-side' : 'smaller-side';
+  const note = findNote(kind, label, places, drawing, isOnItsSide);
+  return note && { ...note, members: side };
 }

@@ -59,5 +59,7 @@ function findQuorumNote(quorum: QuorumModel, ground: Path, drawing: Drawing): Pl
     outlines.every((outline) => isInHull(outline, box) === (outline === ground));
   const isClear = counting && (grounds.length === 1 || isOnlyOnItsGround(counting.box));
   const place = isClear ? counting : placeAmong(quorum.namingLabel, cards, drawing, { ground });
-  return place && { kind: 'quorum', ...place, styleIndex: quorum.styleIndex };
+  return (
+    place && { kind: 'quorum', ...place, members: quorum.servers, styleIndex: quorum.styleIndex }
+  );
 }

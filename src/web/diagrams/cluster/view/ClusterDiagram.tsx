@@ -1,6 +1,8 @@
 import { type ButtonHTMLAttributes, type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { clamp } from '#lib/geometry';
+import { formatList } from '#protocols/shared/ruleText';
+import { formatAddress } from '#simulator/address';
 import { useElementSize } from '../../../design-system/useElementSize';
 import { formatClusterKey } from '../layout/clusterKey';
 import { findFreeCorner } from '../layout/findFreeCorner';
@@ -137,11 +139,15 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             <Line parts={[{ text: title, kind: 'strong' }]} />
           </div>
         ))}
-        {scene.notes.map(({ kind, lines, box, styleIndex, isCrossed }) => (
+        {scene.notes.map(({ kind, lines, box, members, styleIndex, isCrossed }) => (
           <div
             key={`${box.x} ${box.y}`}
             className="cluster-note"
             data-kind={kind}
+            {...(members && {
+              role: 'group',
+              'aria-label': formatList(members.map(formatAddress)),
+            })}
             data-crossed={isCrossed || undefined}
             data-look={getLook(styleIndex)}
             style={getPointStyle(box)}

@@ -99,6 +99,7 @@ export function MessageLabel(props: MessageLabelProps) {
   const { placed, isHighlighted, isOpen, buttonProps, children } = props;
   const { message, label, lines, visibleLines } = placed;
   const Element = buttonProps ? 'button' : 'div';
+  const words = message.lines.flatMap((line) => line.map(({ text }) => text)).join(' ');
   return (
     <div
       className="cluster-label"
@@ -114,7 +115,7 @@ export function MessageLabel(props: MessageLabelProps) {
         {...(buttonProps ? { type: 'button', ...buttonProps } : { role: 'img' })}
         className="cluster-message"
         aria-label={message.accessibleName}
-        aria-description={message.lines.flatMap((line) => line.map(({ text }) => text)).join(' ')}
+        aria-description={message.state === 'in-flight' ? `${words}. in flight` : words}
         data-category={message.category}
         data-look={getValueLook(message)}
         data-state={message.state}

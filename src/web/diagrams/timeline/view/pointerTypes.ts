@@ -8,6 +8,8 @@ export interface TimelineAction {
   readonly label: string;
   /** What else a mouse can do there. */
   readonly hint?: string | undefined;
+  /** Given if the click switches something on and off. */
+  readonly isPressed?: boolean | undefined;
   perform(): void;
 }
 
