@@ -34,6 +34,22 @@ test('the random user’s checks find each fault that is planted in a clean pict
   }
 });
 
+test('pointing at a log cell thickens its arrows, and doubles no label', async ({ page }) => {
+  const user = new Visitor(page, 'mouse');
+  await user.enterSandbox();
+  await user.button('Put').click();
+  await user.button('Go to end').click();
+  await user.playUntil(user.request('a=x ok'));
+  const timeline = user.panel('Timeline');
+  for (const server of ['S2', 'S3']) {
+    await user.cell(new RegExp(`^${server}, instance 0`)).hover();
+    const prepare = user.onTimeline(new RegExp(`^prepare 1.S1, S1 to ${server}`));
+    await user.playUntil(prepare.and(page.locator('[data-emphasized]')));
+    for (const name of [/^prepare/, /^accept(?!ed)/, /^decided/])
+      await expect(timeline.locator('text').filter({ hasText: name })).toHaveCount(1);
+  }
+});
+
 test.describe('in a low window', () => {
   test.use({ viewport: { width: 1280, height: 650 } });
 
