@@ -46,7 +46,7 @@ test('pointing at a log cell thickens its arrows, and doubles no label', async (
     const prepare = user.onTimeline(new RegExp(`^prepare 1.S1, S1 to ${server}`));
     await user.playUntil(prepare.and(page.locator('[data-emphasized]')));
     for (const name of [/^prepare/, /^accept(?!ed)/, /^decided/])
-      await expect(timeline.locator('text').filter({ hasText: name })).toHaveCount(1);
+      await expect(timeline.locator('.timeline-label text').filter({ hasText: name })).toHaveCount(1);
   }
 });
 
