@@ -20,6 +20,8 @@ export function WhyButton({ className }: { readonly className: string }): ReactN
         type="button"
         className={className}
         aria-haspopup="dialog"
+        // Spoken after an answer, its name would sound like another question.
+        data-announce={false}
         aria-disabled={!hasExplanation}
         onClick={() => hasExplanation && setOpenedAt(slide)}
       >
