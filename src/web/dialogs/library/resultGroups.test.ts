@@ -21,8 +21,7 @@ function nameOf(result) {
 const search = (query, page = session) =>
   searchEverything(page, catalogue, query).flatMap(({ entries }) => entries.map(nameOf));
 
-const listExperiments = (page) =>
-  offerExperiments(page, page.store.getState().scenario.cluster).map(({ title }) => title);
+const listExperiments = (page) => offerExperiments(page, page.store.getState().scenario.cluster);
 
 test.each([
   ['partition', ['lesson 2', 'Split the network']],
@@ -65,16 +64,20 @@ test('the groups go from lessons to lab tests', () => {
 });
 
 describe('topics', () => {
+  const experiments = [session, withLeader].flatMap(listExperiments);
+
   test('exist for every experiment and puzzle, and for nothing else', () => {
-    const experiments = [session, withLeader].flatMap(listExperiments);
-    expect(new Set(Object.keys(EXPERIMENT_TOPICS))).toEqual(new Set(experiments));
+    expect(new Set(Object.keys(EXPERIMENT_TOPICS))).toEqual(
+      new Set(experiments.map(({ id }) => id)),
+    );
     expect(new Set(Object.keys(PUZZLE_TOPICS))).toEqual(new Set(PUZZLES.map(({ id }) => id)));
   });
 
   test.each(Object.entries({ ...EXPERIMENT_TOPICS, ...PUZZLE_TOPICS }))(
     'each find %s',
-    (name, topics) => {
-      const page = listExperiments(session).includes(name) ? session : withLeader;
+    (id, topics) => {
+      const name = experiments.find((one) => one.id === id)?.title ?? id;
+      const page = listExperiments(session).some((one) => one.id === id) ? session : withLeader;
       for (const word of topics.split(' ')) expect(search(word, page), word).toContain(name);
     },
   );

@@ -1,6 +1,7 @@
 import { BE_THE_NETWORK_TITLE } from '#engine/scenario/beTheNetwork';
 import {
   createExperimentScenario,
+  type ExperimentId,
   getExperiments,
   hasUsersWork,
   playExperiment,
@@ -10,7 +11,10 @@ import type { ClusterSettings } from '#protocols/api/settings';
 import { showPanel } from '../layout';
 import type { PageSession } from '../pageSession';
 
+export type OfferedExperimentId = ExperimentId | 'beTheNetwork';
+
 export interface OfferedExperiment {
+  readonly id: OfferedExperimentId;
   readonly title: string;
   readonly summary: string;
   /** Replaces the run, and shows the diagram that it is about. */
@@ -23,6 +27,7 @@ export function offerExperiments(
   cluster: ClusterSettings,
 ): readonly OfferedExperiment[] {
   const scripted = getExperiments(cluster.protocol).map((experiment) => ({
+    id: experiment.id,
     title: experiment.title,
     summary: experiment.summary,
     play(): void {
@@ -31,6 +36,7 @@ export function offerExperiments(
     },
   }));
   const beTheNetwork: OfferedExperiment = {
+    id: 'beTheNetwork',
     title: BE_THE_NETWORK_TITLE,
     summary: 'You deliver each message',
     play: () => openBeTheNetwork(session, cluster.peers),
