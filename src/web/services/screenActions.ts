@@ -8,6 +8,7 @@ import { canUndoReplace, isSandboxView, type SandboxRuns } from './saving/sandbo
 import type { Navigation } from './url/navigation';
 import type { PageStores, Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
+import type { ReferencePosition } from './url/referenceLink';
 
 /** Moving between the screens. None of these loses the user's run. */
 export interface ScreenActions {
@@ -18,6 +19,8 @@ export interface ScreenActions {
   showCheck(): void;
   /** Without a link, shows the problem that was open last. */
   showPractice(link?: PracticeLink): void;
+  /** Shows *The algorithm on one page*, and closes the open dialog. */
+  showReference(position: ReferencePosition): void;
   /** Returns to the user's run, or starts one. */
   showSandbox(): Promise<void>;
   /** Opens the editor on the user's run, or on a new one. */
@@ -75,6 +78,10 @@ export function createScreenActions({
     showCheck: (): void => void goTo({ kind: 'screen', view: 'check' }),
     showPractice: (practice = layout.getState().practice): void =>
       void goTo({ kind: 'screen', view: 'practice', practice }),
+    showReference(reference: ReferencePosition): void {
+      session.openForm(null);
+      void goTo({ kind: 'screen', view: 'reference', reference });
+    },
     showSandbox,
     async showEditor(): Promise<void> {
       if (layout.getState().view !== 'write') {
