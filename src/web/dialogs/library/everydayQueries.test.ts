@@ -1,0 +1,110 @@
+// @vitest-environment happy-dom
+import { describe, expect, test } from 'vitest';
+import { GLOSSARY } from '#engine/scenario/course/glossary';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { getSearchIndex } from '../../services/course/catalogueSections';
+import { REFERENCE_TITLE } from '../../services/url/referenceLink';
+import { searchEverything } from './resultGroups';
+
+const { session } = await openTestPage('view=sandbox');
+const catalogue = await session.scenarios.loadFullCatalogue();
+
+const listGroups = (query) => searchEverything(session, catalogue, query).map(({ title }) => title);
+
+/** The titles of the results, without the lessons' numbers. */
+const search = (query) =>
+  searchEverything(session, catalogue, query)
+    .flatMap(({ entries }) => entries)
+    .map((result) => result.label ?? result.title.replace(/^\d+\. /, ''));
+
+test.each([
+  ['pseudocode', /algorithm on one page/i],
+  ['cheat sheet', /algorithm on one page/i],
+  ['glossary', /algorithm on one page|glossary/i],
+  ['paxos algorithm summary', /algorithm on one page/i],
+  ['leader crash', /Crash the leader|Takeover with holes/i],
+  ['crash the leader', /Crash the leader/i],
+  [
+    'what happens when the leader dies',
+    /Crash the leader|Takeover with holes|A stable leader skips/i,
+  ],
+  ['leader election', /A stable leader skips|Takeover with holes/i],
+  ['heartbeats', /A stable leader skips/i],
+  ['network partition', /Split the network/i],
+  ['split brain', /Split the network|A stable leader skips|Why two phases/i],
+  ['2f + 1', /Why two phases|Why consensus/i],
+  ['how many servers can fail', /Why two phases|Why consensus/i],
+  ['quorums', /Why two phases|Why consensus/i],
+  ['why majority', /Why two phases|Why consensus/i],
+  ['proposal number', /Why consensus|Why two phases|The highest ballot|algorithm on one page/i],
+  ['difference between chosen and decided', /The highest ballot/i],
+  ['livelock', /Dueling proposers and backoff|Race two proposers/i],
+  ['duelling proposers', /Dueling proposers and backoff|Race two proposers/i],
+  ['exponential backoff', /Dueling proposers and backoff/i],
+  ['Done()', /^Garbage collection$/i],
+  ['Min()', /^Garbage collection$/i],
+  ['Status Forgotten', /^Garbage collection$|From one value to a log/i],
+  ['Start(seq, v)', /From one value to a log/i],
+  ['free memory', /^Garbage collection$|Garbage collection with a leader/i],
+  ['noop', /Holes and no-ops|Make a hole/i],
+  ['gaps in the log', /Holes and no-ops|Make a hole|Takeover with holes/i],
+  ['duplicate requests', /At-most-once/i],
+  ['exactly once', /At-most-once/i],
+  ['stale reads', /At-most-once/i],
+  ['linearizability', /At-most-once/i],
+  ['P2A', /A stable leader skips|Late rejections|algorithm on one page/i],
+  ['ballot vs slot', /From one value to a log|A stable leader skips/i],
+  ['replace a node', /PMMC and reconfiguration/i],
+  ['raft vs paxos', /Paxos and its neighbours/i],
+  ['persistence', /The highest ballot|disk|algorithm on one page/i],
+  ['exam questions', /Practice/i],
+  ['lagging server catch up', /Holes and no-ops|Garbage collection with a leader|catch/i],
+])('"%s" is answered in the first three rows', (query, answer) => {
+  expect(search(query).slice(0, 3)).toContainEqual(expect.stringMatching(answer));
+});
+
+test.each([
+  ['punctuation', '“Min()”?', 'min'],
+  ['a slash', 'prepare/promise', 'prepare promise'],
+  ['a contraction', 'what’s a ballot', 'ballot'],
+  ['filler words', 'what happens when a node is behind', 'behind'],
+  ['the name Paxos', 'heartbeats in Paxos', 'heartbeats'],
+  ['a question of fillers', 'how does Paxos work', 'paxos'],
+  ['an ending', 'replacing', 'replaced'],
+  ['a doubled consonant', 'skipping', 'skipped'],
+  ['a synonym', 'leader died', 'leader dies'],
+])('%s changes nothing: "%s" is "%s"', (_rule, query, plain) => {
+  expect(search(plain)).not.toEqual([]);
+  expect(search(query)).toEqual(search(plain));
+});
+
+test('a number is not the start of a longer one', () => {
+  expect(search('lesson 1')[0]).toBe('Why consensus, and how Paxos agrees');
+  expect(search('lesson 10')[0]).toBe('Takeover with holes');
+});
+
+describe('a word that no result has', () => {
+  test('is left out, under a heading that says so', () => {
+    expect(listGroups('livelock xyzzy')).toEqual(['With some of your words']);
+    expect(search('livelock xyzzy')[0]).toBe('Dueling proposers and backoff');
+    expect(search('xyzzy dark mode')[0]).toBe('Use the dark theme');
+  });
+
+  test.each(['xyzzy', 'xyzzy plugh', '???', '([\\*', '日本語', 'zq/(zq'])(
+    'finds nothing alone: %s',
+    (query) => expect(search(query)).toEqual([]),
+  );
+});
+
+test('an exact answer is not followed by partial ones', () => {
+  expect(search('crash s2')).not.toContain('Crash server S1');
+});
+
+test('every name of a glossary term finds the reference page', { tags: ['slow'] }, () => {
+  for (const { term, synonyms = [] } of GLOSSARY)
+    for (const name of [term, ...synonyms]) expect(search(name), name).toContain(REFERENCE_TITLE);
+});
+
+test('the index is built once for a catalogue', () => {
+  expect(getSearchIndex(catalogue)).toBe(getSearchIndex(catalogue));
+});

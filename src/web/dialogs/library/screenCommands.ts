@@ -1,0 +1,63 @@
+import { BookOpen } from 'lucide-react';
+import { findTerms } from '#engine/scenario/course/findTerms';
+import { GLOSSARY } from '#engine/scenario/course/glossary';
+import { PROTOCOLS } from '#protocols/registry/protocols';
+import type { SearchQuery } from '../../services/course/searchQuery';
+import type { PageSession } from '../../services/pageSession';
+import { REFERENCE_TITLE, type ReferencePosition } from '../../services/url/referenceLink';
+import { showsRun } from '../../services/url/urlOptions';
+import type { FoundCommand } from './foundCommand';
+
+const GLOSSARY_TERMS = GLOSSARY.map(({ term }) => term);
+
+/** The commands that lead to the screens without a run: the reference page, Practice and Check your lab. */
+export function listScreenCommands(
+  session: PageSession,
+  query: SearchQuery,
+): readonly FoundCommand[] {
+  const { screens } = session;
+  const algorithm = chooseAlgorithm(session, query);
+  return [
+    {
+      label: REFERENCE_TITLE,
+      hint: 'The state and pseudo-code of every role, and the glossary',
+      keywords: 'pseudocode pseudo-code summary cheat sheet cheatsheet reference rules print',
+      terms: GLOSSARY_TERMS,
+      icon: BookOpen,
+      perform: () => screens.showReference({ algorithm, part: null }),
+    },
+    {
+      label: 'Glossary',
+      hint: 'Every term of the course, with its other names',
+      keywords: 'terms terminology definitions vocabulary',
+      icon: BookOpen,
+      perform: () => screens.showReference({ algorithm, part: 'glossary' }),
+    },
+    {
+      label: 'Practice',
+      hint: 'Exam problems, generated without end',
+      keywords: 'exams questions problems exercises quiz midterm',
+      perform: () => screens.showPractice(),
+    },
+    {
+      label: 'Check your lab',
+      hint: 'Check the logs of your own implementation',
+      keywords: 'checker logs traces own implementation code debug',
+      perform: screens.showCheck,
+    },
+  ];
+}
+
+/** The protocol that the query names, or else the one on the screen. */
+function chooseAlgorithm(
+  { store, layout }: PageSession,
+  query: SearchQuery,
+): ReferencePosition['algorithm'] {
+  // A protocol's label has its name as the first term.
+  const named = PROTOCOLS.find(({ label }) =>
+    query.terms.some((term) => term === findTerms(label)[0]?.entry),
+  );
+  if (named) return named.name;
+  const { view, reference } = layout.getState();
+  return showsRun(view) ? store.getState().snapshot.protocol : reference.algorithm;
+}
