@@ -165,3 +165,74 @@ test('the selected row is in view with its whole summary, and a projector has la
   await page.locator('html').evaluate((html) => html.setAttribute('data-theme', 'projector'));
   expect(await readSize()).toBeGreaterThan(1.2 * usualSize);
 });
+
+async function openSearch(page: Page, address = 'view=sandbox') {
+  await page.goto(`./#${address}`);
+  await new Paxoscope(page).button('Search').click();
+  return sheet(page).getByRole('combobox');
+}
+
+test('one status region says how many results there are', async ({ page }) => {
+  const field = await openSearch(page);
+  const status = await sheet(page).getByRole('status').elementHandle();
+  const readStatus = () => status.textContent();
+  expect(await readStatus()).toBe('');
+  await field.fill('glossary');
+  await expect.poll(readStatus).toBe('1 result');
+  await field.fill('hole');
+  await expect(chosen(page)).toContainText('Holes and no-ops');
+  expect(await readStatus()).toBe(`${await sheet(page).getByRole('option').count()} results`);
+  await field.fill('xyzzy');
+  await expect.poll(readStatus).toMatch(/^Nothing matches/);
+  await expect(sheet(page).getByRole('status')).toBeInViewport({ ratio: 1 });
+  await expect(sheet(page).getByRole('status').locator('*')).toHaveCount(0);
+});
+
+test('an input method keeps its keys while it composes', async ({ page }) => {
+  const field = await openSearch(page);
+  const input = await page.context().newCDPSession(page);
+  await input.send('Input.imeSetComposition', { text: 'hole', selectionStart: 4, selectionEnd: 4 });
+  await expect(chosen(page)).toContainText('Holes and no-ops');
+  for (const key of ['ArrowDown', 'Enter'])
+    await input.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, code: key });
+  await input.send('Input.insertText', { text: 'hole' });
+  // As in Safari, where the composition has ended by then.
+  await field.dispatchEvent('keydown', { key: 'Enter', keyCode: 229 });
+  await expect(chosen(page)).toContainText('Holes and no-ops');
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/scenario=course\/10-/);
+});
+
+test('at 400% zoom, the field and the footer scroll with the results', async ({ page }) => {
+  const field = await openSearch(page);
+  await page.setViewportSize({ width: 320, height: 256 });
+  const footerButton = sheet(page).getByRole('button', { name: 'Write a lesson' });
+  await field.fill('hole');
+  await expect(chosen(page)).toContainText('Holes and no-ops');
+  await expect(footerButton).not.toBeInViewport();
+  await page.keyboard.press('PageDown');
+  await expect(chosen(page)).toBeInViewport({ ratio: 0.99 });
+  await expect(field).not.toBeInViewport();
+  await footerButton.focus();
+  await expect(footerButton).toBeInViewport();
+});
+
+test('a question finds another protocol’s experiment, and a term the reference page', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  const field = await openSearch(page);
+  await field.fill('What happens when the leader dies?');
+  await sheet(page)
+    .getByRole('option', { name: /^Crash the leader/ })
+    .click();
+  await expect(page.getByRole('combobox', { name: 'Protocol' })).toHaveValue('multi');
+  await scope.button('Search').click();
+  await field.fill('P2A');
+  await sheet(page)
+    .getByRole('option', { name: /^The algorithm on one page/ })
+    .click();
+  await expect(page).toHaveURL(/#view=reference&algorithm=multi$/);
+  await expect(sheet(page)).toHaveCount(0);
+});
