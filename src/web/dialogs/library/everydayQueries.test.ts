@@ -78,7 +78,7 @@ test.each([
   expect(search(query)).toEqual(search(plain));
 });
 
-test('a number is not the start of a longer one', () => {
+test('a lesson is found by its number', () => {
   expect(search('lesson 1')[0]).toBe('Why consensus, and how Paxos agrees');
   expect(search('lesson 10')[0]).toBe('Takeover with holes');
 });
@@ -96,8 +96,8 @@ describe('a word that no result has', () => {
   );
 });
 
-test('an exact answer is not followed by partial ones', () => {
-  expect(search('crash s2')).not.toContain('Crash server S1');
+test.each(['crash s2', 'crash s9', 'restart s1'])('"%s" does not offer to crash S1', (query) => {
+  expect(search(query)).not.toContain('Crash server S1');
 });
 
 test('every name of a glossary term finds the reference page', { tags: ['slow'] }, () => {

@@ -8,6 +8,8 @@ export interface FoundCommand {
   readonly keywords: string;
   /** The glossary terms that it is also found by. */
   readonly terms?: readonly string[];
+  /** It acts on one server, so a query that matches it only in part may have meant another. */
+  readonly isForServer?: true;
   readonly icon?: LucideIcon;
   perform(): void;
 }

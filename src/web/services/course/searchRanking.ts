@@ -41,7 +41,8 @@ interface Occurrence {
   readonly passageCount: number;
 }
 
-function findOccurrence({ term, patterns }: Keyword, searched: Searchable<unknown>): Occurrence {
+function findOccurrence(keyword: Keyword, searched: Searchable<unknown>): Occurrence {
+  const { term, patterns } = keyword;
   const { subject, passages, lesson } = searched;
   const hasWords = ({ text }: Passage): boolean => patterns.every((pattern) => pattern.test(text));
   const isIn = (passage: Passage): boolean =>
@@ -49,7 +50,7 @@ function findOccurrence({ term, patterns }: Keyword, searched: Searchable<unknow
   const inPassages = passages.map(isIn);
   const passageCount = inPassages.filter(Boolean).length;
   function getStrength(): number {
-    if (term && term.lesson === lesson) return STRENGTHS.taught;
+    if (keyword.lesson === lesson) return STRENGTHS.taught;
     if (isIn(subject)) return STRENGTHS.subject;
     // A term may also be an everyday word, or the start of a word that is still being typed.
     const isMentioned = passageCount > 0 || hasWords(subject);
