@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { GLOSSARY } from '#engine/scenario/course/glossary';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { getSearchIndex } from '../../services/course/catalogueSections';
+import { getLibrarySections, getSearchIndex } from '../../services/course/catalogueSections';
+import { parseQuery } from '../../services/course/searchQuery';
 import { REFERENCE_TITLE } from '../../services/url/referenceLink';
 import { searchEverything } from './resultGroups';
 
@@ -103,6 +104,15 @@ test.each(['crash s2', 'crash s9', 'restart s1'])('"%s" does not offer to crash 
 test('every name of a glossary term finds the reference page', { tags: ['slow'] }, () => {
   for (const { term, synonyms = [] } of GLOSSARY)
     for (const name of [term, ...synonyms]) expect(search(name), name).toContain(REFERENCE_TITLE);
+});
+
+test('a scenario’s whole title, or its id, finds it first', { tags: ['slow'] }, () => {
+  for (const { id, title } of getLibrarySections(catalogue).flatMap(({ entries }) => entries)) {
+    expect(search(id)[0], id).toBe(title);
+    const { keywords, terms } = parseQuery(title, catalogue);
+    const isOneTerm = keywords.length === 1 && terms.length === 1;
+    if (!isOneTerm) expect(search(title)[0]).toBe(title);
+  }
 });
 
 test('the index is built once for a catalogue', () => {
