@@ -40,13 +40,13 @@ test('pointing at a log cell thickens its arrows, and doubles no label', async (
   await user.button('Put').click();
   await user.button('Go to end').click();
   await user.playUntil(user.request('a=x ok'));
-  const timeline = user.panel('Timeline');
+  const labels = user.panel('Timeline').locator('.timeline-label text');
   for (const server of ['S2', 'S3']) {
     await user.cell(new RegExp(`^${server}, instance 0`)).hover();
     const prepare = user.onTimeline(new RegExp(`^prepare 1.S1, S1 to ${server}`));
     await user.playUntil(prepare.and(page.locator('[data-emphasized]')));
     for (const name of [/^prepare/, /^accept(?!ed)/, /^decided/])
-      await expect(timeline.locator('.timeline-label text').filter({ hasText: name })).toHaveCount(1);
+      await expect(labels.filter({ hasText: name })).toHaveCount(1);
   }
 });
 
