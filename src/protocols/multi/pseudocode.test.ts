@@ -43,21 +43,21 @@ describe('the lines that ran', () => {
 
   test('of a takeover: the majority, the vote taken over, the gap', () => {
     expect(textsRun('leader.lead', 'leader.adopt', 'leader.fillGap')).toEqual([
-      'wait for promises from a majority',
-      'per slot, adopt the highest-ballot vote',
-      'fill each gap with a no-op',
+      'wait for a majority to promise this ballot',
+      'per undecided slot above applied:',
+      'adopt the highest-ballot vote',
+      'fill each gap before a vote with a no-op',
       'lead, and send accept for those slots',
     ]);
   });
 
   test('of a decision over all roles', () => {
     expect(textsRun('leader.decide', 'learner.decide', 'learner.hole')).toEqual([
-      'on a reply to an accept:',
+      'on a reply to an accept, if I lead:',
       'count it only if it accepts my ballot',
+      'count each server once per slot',
       'with votes from a majority: decide',
-      'on learning a decision: put it in the log',
-      'a leader’s “up to” decides only my votes',
-      'in that leader’s ballot',
+      'on a decision above applied: log it',
       'apply decided slots in order, up to a hole',
     ]);
   });

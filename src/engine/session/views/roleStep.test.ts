@@ -120,10 +120,11 @@ const CHECKS = {
 
 /** The words of a line, and the message that must have been sent if it is marked. */
 const SENDING_LINES = [
-  [/^reply, if|resend the reply/, 'reply'],
+  [/reply\(id|resend the reply/, 'reply'],
   [/^if new/, 'accept'],
-  [/^resend it/, 'decided'],
-  [/^tell all/, 'heartbeat'],
+  [/^resend (it until|it to those that have not promised|the prepare)/, 'prepare'],
+  [/^resend (accepts|it to those that have not accepted)/, 'accept'],
+  [/^send heartbeat|^periodically: tell all/, 'heartbeat'],
 ];
 
 function checkValues({ session, state }, subject, votes, checked) {

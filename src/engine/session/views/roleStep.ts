@@ -112,8 +112,11 @@ export function getRoleStep(
     fired.filter(({ rule }) => getExecutedLines([line], [rule], effects).has(line));
   const bugs = after.world.broken ?? [];
   const hidesBug = !showsAllBugs(allCode, bugs);
+  const rulesInUse = code.lines.flatMap((line) => (isLineInUse(line, settings) ? line.rules : []));
+  const isOnlyLineOfRun = (line: PseudocodeLine): boolean =>
+    listRuns(line).some(({ rule }) => !rulesInUse.includes(rule));
   const used = code.lines
-    .filter((line) => isLineInUse(line, settings) || listRuns(line).length > 0)
+    .filter((line) => isLineInUse(line, settings) || isOnlyLineOfRun(line))
     .map((line) => getLineInEdition(line, settings.edition));
 
   const lines = getLinesWithBugs(used, bugs).map((line, index): StepLine => {

@@ -28,6 +28,14 @@ async function open(id: string) {
 const countRows = (roles: readonly RolePseudocode[]) =>
   roles.reduce((rows, { lines }) => rows + 1 + lines.length, 0);
 
+/** The rows of the longer column. A role on its own breaks between handlers, and has no heading. */
+function countColumnRows(roles: readonly RolePseudocode[]) {
+  if (roles.length > 1) return Math.max(countRows(roles.slice(0, 1)), countRows(roles.slice(1)));
+  const [{ lines }] = roles;
+  const breaks = [...lines.keys()].filter((index) => lines[index].indent === 0);
+  return Math.min(...breaks.map((index) => Math.max(index, lines.length - index)));
+}
+
 describe.each(COURSE_LESSONS)('lesson $number', ({ scenarios }) => {
   test.each(scenarios)('every slide of %s has short code that its servers run', async (id) => {
     const { session, state, code, lines } = await open(id);
@@ -38,8 +46,7 @@ describe.each(COURSE_LESSONS)('lesson $number', ({ scenarios }) => {
       expect(pages).not.toEqual([]);
       for (const { roles } of pages) {
         for (const role of roles) expect(role.lines).not.toEqual([]);
-        expect(countRows(roles.slice(0, 1))).toBeLessThanOrEqual(MAX_ROWS);
-        expect(countRows(roles.slice(1))).toBeLessThanOrEqual(MAX_ROWS);
+        expect(countColumnRows(roles)).toBeLessThanOrEqual(MAX_ROWS);
       }
       for (const { text, indent } of lines()) {
         expect(2 * indent + text.length, text).toBeLessThanOrEqual(MAX_LINE_LENGTH);
@@ -88,6 +95,37 @@ test('finds what a server did last, even if others have acted since', async () =
   expect(step([2], 1)).toBeNull();
 });
 
+test.each(['course/10-takeover', 'course/09-stable-leader-clients'])(
+  'in %s, a leader’s step opens its tab, and a follower’s vote does not',
+  async (id) => {
+    const { session, state, step } = await open(id);
+    session.lesson.goToSlide(getSlides(state().scenario).length - 1);
+    const pagesByStep = { leader: new Set(), follower: new Set() };
+    for (let at = state().eventIndex; at > 0; at--) {
+      session.playback.seek(at);
+      const { rules = [], page } = step([1, 2, 3, 4, 5]) ?? {};
+      const hasRun = (pattern) => rules.some((rule) => pattern.test(rule));
+      if (hasRun(/^leader.(elect|lead|propose|decide|stepDown)$/)) pagesByStep.leader.add(page);
+      else if (hasRun(/^acceptor/) && !hasRun(/^service/)) pagesByStep.follower.add(page);
+    }
+    expect(pagesByStep).toEqual({
+      leader: new Set(['Leader']),
+      follower: new Set(['Acceptor and learner']),
+    });
+  },
+);
+
+test('a late reply has a line, but does not take the marks from the step before it', async () => {
+  const { session, state, lines, step } = await open('why-paxos/one-request');
+  expect(lines().flatMap(({ rules }) => rules)).toContain('proposer.ignoreReply');
+  session.lesson.setSteppingMode('events');
+  const isLateReply = () =>
+    session.record.recordAt(state().eventIndex)?.explanations[0]?.rule === 'proposer.ignoreReply';
+  for (let i = 0; i < 40 && !isLateReply(); i++) session.playback.step();
+  expect(isLateReply()).toBe(true);
+  expect(step([1, 2, 3], 0, true).eventIndex).toBeLessThan(state().eventIndex);
+});
+
 test('a step is routine only if it has nothing but heartbeats', () => {
   const script = [
     { say: 'Start' },
@@ -106,7 +144,7 @@ test('a step is routine only if it has nothing but heartbeats', () => {
 
 test('of the servers that apply a request, only the one that replies has that line marked', async () => {
   const { session, lines, step } = await open('why-paxos/one-request');
-  const reply = lines().filter(({ effect }) => effect === 'reply');
+  const reply = lines().filter(({ text }) => text.includes('reply(id'));
   const markedByServer = {};
   session.lesson.setSteppingMode('events');
   for (let i = 0; i < 40; i++) {

@@ -1,5 +1,6 @@
 import { sort, sum } from 'd3-array';
 import type { StepLine } from '#engine/session/views/roleStep';
+import { isMinorLine } from '#protocols/shared/pseudocode';
 
 export interface ShownLine extends StepLine {
   /** It stands for a whole handler, of which it is the first line. */
@@ -7,7 +8,7 @@ export interface ShownLine extends StepLine {
 }
 
 /**
- * The handlers that ran, as whole as `room` allows. Details give way first, and then the lines
+ * The handlers that ran, as whole as `room` allows. Minor lines give way first, and then the lines
  * furthest from those that ran. A line that ran always stays, and so do those that enclose it.
  * An `else` never shows without its `if`, and a branch that did not run shows whole or not at all.
  * If room is left, each other handler gets one line.
@@ -40,23 +41,22 @@ export function foldLines(
   const kept = new Set<ShownLine>(needed.flatMap(withContext));
   const getDistance = ({ index }: StepLine): number =>
     Math.min(...needed.map((one) => Math.abs(one.index - index)));
-  const isDetail = ({ topic }: StepLine): boolean => topic === 'detail';
   const hasBody = ({ index }: StepLine): boolean => lines[index + 1]?.indent === 1;
   const inOpenHandlers = lines.filter((line) => withAncestors(line).some((one) => kept.has(one)));
   const otherHandlers = lines.filter(
-    (line) => line.indent === 0 && !kept.has(line) && !isDetail(line),
+    (line) => line.indent === 0 && !kept.has(line) && !isMinorLine(line),
   );
 
   function withBody(line: StepLine): readonly StepLine[] {
     const isBranch = line.indent > 0 && !kept.has(line);
     const isInside = (one: StepLine): boolean => withAncestors(one).includes(line);
     return isBranch
-      ? lines.filter((one) => one === line || (!isDetail(one) && isInside(one)))
+      ? lines.filter((one) => one === line || (!isMinorLine(one) && isInside(one)))
       : [line];
   }
 
   const candidates = [
-    ...sort(inOpenHandlers, isDetail, getDistance),
+    ...sort(inOpenHandlers, isMinorLine, getDistance),
     ...sort(otherHandlers, getDistance).map((line) => ({ ...line, isFolded: hasBody(line) })),
   ];
   for (const line of candidates) {
