@@ -1,21 +1,19 @@
+import type { ReactElement } from 'react';
 import { DEFINITIONS } from '#engine/scenario/course/definitions';
 import { GLOSSARY } from '#engine/scenario/course/glossary';
 import { TermDefinition } from './TermDefinition';
 
 const ENTRIES = GLOSSARY.toSorted((a, b) => a.term.localeCompare(b.term, 'en'));
 
-/** All terms, in a section that expands. */
-export function Glossary() {
+/** All terms with their definitions, in alphabetical order. */
+export function Glossary({ linksToLessons = false }: { linksToLessons?: boolean }): ReactElement {
   return (
-    <details className="glossary">
-      <summary>Glossary</summary>
-      <ul>
-        {ENTRIES.map((entry) => (
-          <li key={entry.term}>
-            <TermDefinition entry={entry} definitions={DEFINITIONS} />
-          </li>
-        ))}
-      </ul>
-    </details>
+    <ul>
+      {ENTRIES.map((entry) => (
+        <li key={entry.term}>
+          <TermDefinition entry={entry} definitions={DEFINITIONS} linksToLesson={linksToLessons} />
+        </li>
+      ))}
+    </ul>
   );
 }

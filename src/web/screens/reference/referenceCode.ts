@@ -1,0 +1,25 @@
+import type { ProtocolName } from '#protocols/api/settings';
+import { getPseudocodeWithClient } from '#protocols/registry/pseudocode';
+import type { RolePseudocode } from '#protocols/shared/pseudocode';
+
+/** What the reference page shows of one protocol. */
+export interface ReferenceCode {
+  /** The servers' roles and the client, without the lines of optional features. */
+  readonly roles: readonly RolePseudocode[];
+  /** The names of those features. */
+  readonly extensions: readonly string[];
+  readonly legends: readonly string[];
+}
+
+export function getReferenceCode(protocol: ProtocolName): ReferenceCode {
+  const allRoles = getPseudocodeWithClient(protocol);
+  const roles = allRoles
+    .map((role) => ({ ...role, lines: role.lines.filter(({ extension }) => !extension) }))
+    .filter(({ lines }) => lines.length > 0);
+  const allLines = allRoles.flatMap(({ lines }) => lines);
+  return {
+    roles,
+    extensions: [...new Set(allLines.flatMap(({ extension }) => extension ?? []))],
+    legends: [...new Set(roles.flatMap(({ legend }) => legend ?? []))],
+  };
+}
