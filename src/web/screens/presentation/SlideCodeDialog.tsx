@@ -1,7 +1,8 @@
 import { type ReactElement, useEffect, useId, useRef, useState } from 'react';
 import { getRoleInstance } from '#engine/history/branchRecords';
-import { capitalize } from '#protocols/shared/protocolLabels';
+import { getRoleTitle } from '#protocols/shared/pseudocode';
 import { type Address, formatAddress } from '#simulator/address';
+import { ReferenceLink } from '../../components/ReferenceLink';
 import { RichText } from '../../components/RichText';
 import { Dialog } from '../../design-system/Dialog';
 import { getTabPanelProps, TabBar } from '../../design-system/TabBar';
@@ -9,6 +10,7 @@ import { useWindowKeys } from '../../design-system/useWindowKeys';
 import { useSession, useSessionPart } from '../../hooks/useSession';
 import { CodeListing } from '../../panels/inspector/code/CodeListing';
 import { useChartText } from '../../panels/inspector/roles/useChartText';
+import { REFERENCE_TITLE } from '../../services/url/referenceLink';
 import { useSlideDisplay } from '../../slides/useSlideDisplay';
 import {
   type CodePage,
@@ -56,6 +58,9 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
   const page = pages.find(({ title }) => title === (picked?.page ?? step?.page)) ?? pages[0];
   return (
     <Dialog title="Pseudo-code" className="slide-code" onClose={onClose}>
+      <ReferenceLink className="slide-code-reference" algorithm={snapshot.protocol}>
+        {REFERENCE_TITLE}
+      </ReferenceLink>
       <p className="slide-code-caption">
         <RichText text={caption ?? ''} />
       </p>
@@ -123,7 +128,7 @@ function PageContent({ page: { title, roles }, step, seq }: PageContentProps): R
       <div ref={columns} className="slide-code-columns">
         {roles.map((group) => (
           <section key={group.role}>
-            {roles.length > 1 && <h3>{capitalize(group.role)}</h3>}
+            {roles.length > 1 && <h3>{getRoleTitle(group)}</h3>}
             <CodeListing
               role={group.role}
               lines={markLines(group, step, seq, record, scenario)}
