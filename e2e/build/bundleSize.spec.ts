@@ -43,6 +43,30 @@ test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, { tag: '@
   expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
 });
 
+const MAX_REFERENCE_KB = 480;
+
+test(`the reference page loads under ${MAX_REFERENCE_KB} kB, and only when it is opened`, {
+  tag: '@ci',
+}, async ({ page }) => {
+  const loaded = codeLoadedBy(page);
+  await page.goto('./#view=reference');
+  await expect(page.getByRole('heading', { name: 'Glossary' })).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  const files = [...new Map(await Promise.all(loaded))];
+  const sum = files.reduce((total, [, bytes]) => total + bytes, 0);
+  expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(MAX_REFERENCE_KB * 1000);
+  const ownFiles = files.map(([name]) => name).filter((name) => name.includes('/Reference-'));
+  expect(ownFiles).not.toEqual([]);
+
+  const home = await page.context().newPage();
+  await withoutPrefetch(home);
+  const loadedByHome = codeLoadedBy(home);
+  await home.goto('./#view=home&part=course');
+  await expect(home.getByRole('link', { name: 'The algorithm on one page' })).toBeVisible();
+  await home.waitForLoadState('networkidle');
+  expect((await Promise.all(loadedByHome)).filter(([name]) => ownFiles.includes(name))).toEqual([]);
+});
+
 /** The name and size of each script and stylesheet. The list grows as the page loads. */
 function codeLoadedBy(page: Page): readonly Promise<readonly [string, number]>[] {
   const loaded: Promise<readonly [string, number]>[] = [];

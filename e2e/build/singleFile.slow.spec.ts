@@ -110,6 +110,7 @@ for (const [hash, ...clicks] of [
   ['view=write&scenario=introduction'],
   ['view=stage&scenario=course/06-holes&slide=7', 'Search'],
   ['view=practice&table=1:x,2:y,none'],
+  ['view=reference&algorithm=multi'],
 ])
   test(`the file lays out ${hash} like the hosted page`, async ({ page, context, fileUrl }) => {
     await context.setOffline(false);

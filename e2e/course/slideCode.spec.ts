@@ -9,6 +9,8 @@ const SCENARIOS = [
   'course/07-at-most-once-stale-read',
   'course/08-garbage-collection-min',
   'course/09-stable-leader-clients',
+  'course/10-takeover',
+  'course/13-waiting-leader',
   'bugs/clear-at-majority',
   'bugs/no-window',
 ];
