@@ -43,11 +43,11 @@ describe('the lines that ran', () => {
 
   test('of a takeover: the majority, the vote taken over, the gap', () => {
     expect(textsRun('leader.lead', 'leader.adopt', 'leader.fillGap')).toEqual([
-      'wait for a majority to promise this ballot',
+      'wait for promises from a majority',
       'per undecided slot above applied:',
       'adopt the highest-ballot vote',
-      'fill each gap before a vote with a no-op',
-      'lead, and send accept for those slots',
+      'or a no-op, if any later slot has a vote',
+      'lead; put those in proposals; send accepts',
     ]);
   });
 
@@ -55,8 +55,8 @@ describe('the lines that ran', () => {
     expect(textsRun('leader.decide', 'learner.decide', 'learner.hole')).toEqual([
       'on a reply to an accept, if I lead:',
       'count it only if it accepts my ballot',
-      'count each server once per slot',
       'with votes from a majority: decide',
+      'but keep the proposal, to compute n',
       'on a decision above applied: log it',
       'apply decided slots in order, up to a hole',
     ]);

@@ -120,7 +120,7 @@ const CHECKS = {
 
 /** The words of a line, and the message that must have been sent if it is marked. */
 const SENDING_LINES = [
-  [/reply\(id|resend the reply/, 'reply'],
+  [/reply\(id|is open: reply|resend the reply/, 'reply'],
   [/^if new/, 'accept'],
   [/^resend (it until|it to those that have not promised|the prepare)/, 'prepare'],
   [/^resend (accepts|it to those that have not accepted)/, 'accept'],

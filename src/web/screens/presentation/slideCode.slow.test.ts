@@ -144,7 +144,7 @@ test('a step is routine only if it has nothing but heartbeats', () => {
 
 test('of the servers that apply a request, only the one that replies has that line marked', async () => {
   const { session, lines, step } = await open('why-paxos/one-request');
-  const reply = lines().filter(({ text }) => text.includes('reply(id'));
+  const reply = lines().filter(({ text }) => text.includes('is open: reply'));
   const markedByServer = {};
   session.lesson.setSteppingMode('events');
   for (let i = 0; i < 40; i++) {
