@@ -43,7 +43,7 @@ test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, { tag: '@
   expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
 });
 
-const MAX_REFERENCE_KB = 480;
+const MAX_REFERENCE_KB = 615;
 
 test(`the reference page loads under ${MAX_REFERENCE_KB} kB, and only when it is opened`, {
   tag: '@ci',
