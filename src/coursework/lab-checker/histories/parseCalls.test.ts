@@ -111,7 +111,7 @@ describe('is rejected, with line and reason:', () => {
     [{ ...PUT, call: 'x' }, '"call": expected a whole number, found "x"'],
     [
       { ...PUT, return: 2 ** 53 },
-      '"return": expected a whole number or null, found 9007199254740992',
+      '"return": expected a time of at most 40 digits, less than 2^53 from the earliest call, found 9007199254740992',
     ],
     [{ ...PUT, call: 2 }, '"return": 1 lies before "call": 2'],
     [{ ...PUT, value: undefined }, 'missing "value" of a put'],

@@ -29,10 +29,10 @@ function operationOf(fields: Fields, since: bigint): HistoryOperation | string {
   const key = textOf(fields.get('key'));
   if (key === null) return fieldError(fields, 'key', 'a text');
   const call = timeOf(fields.get('call'), since);
-  if (call === null) return fieldError(fields, 'call', 'a whole number');
+  if (call === null) return timeError(fields, 'call', 'a whole number');
   const end = fields.get('return') === null ? null : timeOf(fields.get('return'), since);
   if (end === null && fields.get('return') !== null)
-    return fieldError(fields, 'return', 'a whole number or null');
+    return timeError(fields, 'return', 'a whole number or null');
   if (end !== null && end < call)
     return `"return": ${fields.get('return')} lies before "call": ${fields.get('call')}`;
   return withOp({ client, key, call, return: end }, fields);
@@ -48,9 +48,12 @@ function originOf(entries: readonly LogEntry[]): bigint {
   return isLong ? times.reduce((a, b) => (b < a ? b : a)) : 0n;
 }
 
+const MAX_TIME_DIGITS = 40;
+const WHOLE_NUMBER = new RegExp(`^-?\\d{1,${MAX_TIME_DIGITS}}$`);
+
 function wholeOf(given: unknown): bigint | null {
   const isWhole = typeof given === 'number' && Number.isInteger(given);
-  return isWhole || (typeof given === 'string' && /^-?\d{1,40}$/.test(given))
+  return isWhole || (typeof given === 'string' && WHOLE_NUMBER.test(given))
     ? BigInt(/^-?\d+$/.test(String(given)) ? String(given) : (given as number))
     : null;
 }
@@ -144,6 +147,13 @@ function textOf(value: unknown): string | null {
 
 function textOrNull(value: unknown): string | null | undefined {
   return value === null ? null : (textOf(value) ?? undefined);
+}
+
+/** Names the limit if the time is a whole number, since it was then refused for its size. */
+function timeError(fields: Fields, key: string, expected: string): string {
+  const isWhole = /^-?\d+$/.test(String(fields.get(key)));
+  const limit = `a time of at most ${MAX_TIME_DIGITS} digits, less than 2^53 from the earliest call`;
+  return fieldError(fields, key, isWhole ? limit : expected);
 }
 
 function fieldError(fields: Fields, key: string, expected: string): string {

@@ -3,6 +3,7 @@ import { type ItfRecord, type ItfValue, toCanonicalItfString } from '#engine/exp
 import { MAX_PEERS } from '#engine/scenario/format/limits';
 import { appendPointer, describeJsonValue, ParseError } from '#engine/scenario/format/parseError';
 import { isObject } from '#engine/scenario/format/primitiveSchemas';
+import { shortenValue } from '../lines/shortenValue';
 import type { ImportResult } from '../runs/parseLog';
 import {
   ANONYMOUS_PROPOSER,
@@ -42,7 +43,8 @@ function stepsOf(trace: ItfTrace): ImportedTrace {
       '/vars',
       `missing ${missing.join(', ')}: only traces of abstract Paxos can be shown`,
     );
-  const names = acceptorsOf(trace);
+  const acceptors = acceptorsOf(trace);
+  const names = acceptors.map(({ name }) => name);
   const known = new Set<string>();
   const steps: ImportedStep[] = [];
   for (const [index, state] of trace.states.entries()) {
@@ -56,7 +58,7 @@ function stepsOf(trace: ItfTrace): ImportedTrace {
       );
     for (const { value, text } of fresh.sort(byType)) {
       known.add(text);
-      steps.push(stepOf(value, names, index, pointer));
+      steps.push(stepOf(value, acceptors, index, pointer));
     }
   }
   return {
@@ -72,12 +74,22 @@ function stepsOf(trace: ItfTrace): ImportedTrace {
   };
 }
 
-function acceptorsOf(trace: ItfTrace): string[] {
+interface Acceptor {
+  /** The text of its whole value, by which messages name it. */
+  readonly id: string;
+  readonly name: string;
+}
+
+function acceptorsOf(trace: ItfTrace): Acceptor[] {
   const name = nameOf(trace, 'maxBal') as string;
-  const names = keysOf(trace.states[0]?.get(name)).map(displayNameOf);
-  if (names.length === 0 || names.length > MAX_PEERS)
+  const keys = keysOf(trace.states[0]?.get(name));
+  if (keys.length === 0 || keys.length > MAX_PEERS)
     throw new ParseError(appendPointer('/states/0', name), `expected 1 to ${MAX_PEERS} acceptors`);
-  return names.sort((a, b) => (a < b ? -1 : 1));
+  const areDisplayNamesDistinct = new Set(keys.map(displayNameOf)).size === keys.length;
+  const getName = areDisplayNamesDistinct ? displayNameOf : textOf;
+  return keys
+    .map((key) => ({ id: textOf(key), name: shortenValue(getName(key)) }))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /**
@@ -91,12 +103,15 @@ function keysOf(value: ItfValue | undefined): ItfValue[] {
   return value.kind === 'record' ? [...value.fields.keys()] : [];
 }
 
-const MAX_NAME = 20;
-
-/** Strips the type suffix that Apalache appends to strings. */
+/** Strips the type suffix that Apalache appends to strings, and writes a variant as "Acceptor(1)". */
 function displayNameOf(value: ItfValue): string {
-  const word = typeof value === 'string' ? value.replace(/_OF_[A-Z_]+$/, '') : textOf(value);
-  return word.slice(0, MAX_NAME);
+  if (typeof value === 'string') return value.replace(/_OF_[A-Z_]+$/, '');
+  const tag = isRecord(value) ? value.fields.get('tag') : undefined;
+  const content = isRecord(value) ? value.fields.get('value') : undefined;
+  if (typeof tag !== 'string' || content === undefined) return textOf(value);
+  const argument = displayNameOf(content);
+  const isUnit = argument === '()';
+  return isUnit ? tag : `${tag}(${argument})`;
 }
 
 function textOf(value: ItfValue): string {
@@ -154,14 +169,14 @@ const SLOT = 0;
 
 function stepOf(
   { fields }: ItfRecord,
-  names: readonly string[],
+  acceptors: readonly Acceptor[],
   index: number,
   pointer: string,
 ): ImportedStep {
   const kind = fields.get('type') as Type;
   const action = ACTION_BY_TYPE[kind];
   const isReply = action === 'promise' || action === 'accepted';
-  const from = isReply ? acceptorOf(fieldIn(fields, 'acc'), names, pointer) : null;
+  const from = isReply ? acceptorOf(fieldIn(fields, 'acc'), acceptors, pointer) : null;
   const ballot = createNumericBallot(numberOf(fields.get('bal'), 'bal', pointer));
   const value =
     action === 'accept' || action === 'accepted' ? valueIn(fields, 'val', pointer) : null;
@@ -201,14 +216,15 @@ function votesIn(fields: Fields, pointer: string): ImportedStep['votes'] {
 
 function acceptorOf(
   value: ItfValue | undefined,
-  names: readonly string[],
+  acceptors: readonly Acceptor[],
   pointer: string,
 ): number {
-  const address = value === undefined ? 0 : names.indexOf(displayNameOf(value)) + 1;
+  const given = value === undefined ? null : textOf(value);
+  const address = acceptors.findIndex(({ id }) => id === given) + 1;
   if (address > 0) return address;
   throw new ParseError(
     appendPointer(pointer, 'msgs'),
-    `expected "acc": one of ${names.join(', ')}`,
+    `expected "acc": one of ${acceptors.map(({ name }) => name).join(', ')}`,
   );
 }
 
@@ -219,7 +235,7 @@ function numberOf(value: ItfValue | undefined, field: string, pointer: string, m
     return Number(value);
   throw new ParseError(
     appendPointer(pointer, 'msgs'),
-    `expected "${field}": a ballot number from ${min}`,
+    `expected "${field}": a ballot number from ${min} to ${MAX_BALLOT}`,
   );
 }
 

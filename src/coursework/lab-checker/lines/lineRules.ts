@@ -65,7 +65,6 @@ export function setMessageKind(rules: string, name: string, kind: string | null)
   return [...rows, ...(kind === null ? [] : [`${kind} = ${name}`])].join('\n');
 }
 
-const MAX_RULES = 200;
 const MAX_RULE_LENGTH = 500;
 
 export function parseLineRules(text: string): LineRules {
@@ -74,7 +73,7 @@ export function parseLineRules(text: string): LineRules {
   const fields = new Map<string, FieldPart | null>();
   const structs = new Map<string, string[]>();
   const problems: string[] = [];
-  for (const [index, row] of text.split('\n').slice(0, MAX_RULES).entries()) {
+  for (const [index, row] of text.split('\n').entries()) {
     if (row.trim() === '') continue;
     const [, name = '', source = ''] = /^\s*(\S+)\s+(.*?)\s*$/.exec(row) ?? [];
     if (/^\{[\w\s,]+\}$/.test(source)) {

@@ -17,7 +17,8 @@ export interface RawBallot {
 }
 
 const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a number from 0';
-const MAX_LENGTH = 80;
+/** A ballot may contain its owner's address, and a host name has up to 253 characters. */
+const MAX_LENGTH = 500;
 const MAX_PARTS = 3;
 
 /** Consecutive lines mostly have the same ballot, and sharing it saves time and memory. */

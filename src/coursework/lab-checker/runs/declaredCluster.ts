@@ -36,7 +36,11 @@ export function parseDeclaredCluster({ fields }: LogEntry): DeclaredCluster {
     throw fieldError('peers', `a number of peers, 1 to ${MAX_IMPORTED_PEERS}`, peers);
   const isList = Array.isArray(acceptors) && isCount(acceptors.length) && acceptors.every(isName);
   if (acceptors !== undefined && !isCount(acceptors) && !isList)
-    throw fieldError('acceptors', 'a list of acceptors or their number', acceptors);
+    throw fieldError(
+      'acceptors',
+      `a list of acceptors or their number, 1 to ${MAX_IMPORTED_PEERS}`,
+      acceptors,
+    );
   if (unit !== undefined && !isTimeUnit(unit))
     throw fieldError('unit', '"s", "ms", "us" or "ns"', unit);
   const isJoin = fields.has('peer') && acceptors === peers;

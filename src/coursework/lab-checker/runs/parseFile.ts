@@ -220,13 +220,11 @@ function parseClusterMarker(entry: LogEntry): ClusterMarker {
   };
 }
 
-const MAX_NAME_LENGTH = 40;
-
 function findUnknownKind(fields: LogEntry['fields']): string | undefined {
   const kind = fields.get('kind');
   const isUnknown =
     typeof kind === 'string' && !findLineKind(kind) && kind.toLowerCase() !== CLUSTER_LINE_KIND;
-  return isUnknown ? kind.slice(0, MAX_NAME_LENGTH) : undefined;
+  return isUnknown ? kind : undefined;
 }
 
 /** Returns the reason for a parse error, or null on success. */

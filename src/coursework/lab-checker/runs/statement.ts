@@ -201,7 +201,6 @@ function isAbsent(value: unknown): boolean {
 }
 
 const EXPECTED_PEER = 'expected a peer: "S1", its number, or its name';
-const MAX_NAME = 40;
 
 /** Labs write -1 for an unknown peer. */
 export function parsePeer(fields: Fields, key: string): RawPeer | null {
@@ -209,7 +208,7 @@ export function parsePeer(fields: Fields, key: string): RawPeer | null {
   if (isAbsent(given) || given === -1 || given === '-1') return null;
   if (Number.isSafeInteger(given) && (given as number) >= 0) return given as number;
   if (typeof given === 'string' && /^\d{1,9}$/.test(given)) return Number(given);
-  if (typeof given === 'string' && given.length <= MAX_NAME) return given.trim();
+  if (typeof given === 'string') return given.trim();
   throw new ParseError(
     appendPointer('', key),
     `${EXPECTED_PEER}, found ${describeJsonValue(given)}`,

@@ -34,7 +34,7 @@ export function TraceLog({ index: { trace, slots, bySlot }, names, selectedStep 
     fields: [],
     rows: trace.names.map((name, i) => ({
       id: i + 1,
-      name,
+      name: names.peer(i + 1),
       accessibleName: name,
       detail: '',
       values: [],
@@ -62,7 +62,7 @@ export function TraceLog({ index: { trace, slots, bySlot }, names, selectedStep 
       };
     },
     // A ballot may contain its peer's name.
-    valueWidth: 5 + Math.max(...trace.names.map(getTextWidth)),
+    valueWidth: 5 + Math.max(...trace.names.map((_, i) => getTextWidth(names.peer(i + 1)))),
     notes: [],
     footerLines: 0,
   };

@@ -44,7 +44,7 @@ export function TraceTimeline({
 }: Props) {
   const { trace } = run;
   const [ref, { width }] = useElementSize<HTMLDivElement>();
-  const lanes = useMemo(() => getTraceLanes(trace), [trace]);
+  const lanes = useMemo(() => getTraceLanes(trace, names), [trace, names]);
   const { model, emphasizedArrows } = useMemo(() => {
     const count = Math.floor(width / STEP_WIDTH / zoom);
     const steps =

@@ -1,12 +1,15 @@
 import {
   formatImportedBallot,
+  getPeerName,
   type ImportedBallot,
   type ImportedStep,
 } from '#coursework/lab-checker/trace';
 import { getViolationSlot, listMentionedValues } from '#coursework/lab-checker/verdict/finding';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
 import { BADGE_STYLE_COUNT } from '#engine/narration/facts/valueBadges';
+import { shortenText, shortenTextAtStart } from '#lib/shortenText';
 import { compareBallots } from '#protocols/shared/ballot';
+import type { Address } from '#simulator/address';
 import type { VoteValue } from '../../../diagrams/votes/types';
 import { abbreviateValue } from './traceViewModel';
 
@@ -14,10 +17,43 @@ import { abbreviateValue } from './traceViewModel';
 export interface ShortNames {
   value(value: string): VoteValue;
   ballot(ballot: ImportedBallot): string;
+  /** For the heading of a lane, row or column. Sentences have the whole name. */
+  peer(address: Address): string;
 }
 
 export function createShortNames(run: CheckedRun): ShortNames {
-  return { value: nameValues(run), ballot: nameBallots(run.trace.steps) };
+  const names = shortenPeerNames(run.trace.names);
+  return {
+    value: nameValues(run),
+    ballot: nameBallots(run.trace.steps),
+    peer: (address) => getPeerName({ names }, address),
+  };
+}
+
+const MAX_PEER_LENGTH = 24;
+const SHORT_PEER_LENGTH = 12;
+/** How much of the names' common beginning stays before their first difference. */
+const CONTEXT_LENGTH = 4;
+
+/** If any name is long, all keep only the part that tells them apart: their beginning, end or middle. */
+export function shortenPeerNames(names: readonly string[]): readonly string[] {
+  if (names.every(({ length }) => length <= MAX_PEER_LENGTH)) return names;
+  const middle = countCommonCharacters(names) - CONTEXT_LENGTH;
+  const candidates = [
+    names.map((name) => shortenText(name, SHORT_PEER_LENGTH)),
+    names.map((name) => shortenTextAtStart(name, SHORT_PEER_LENGTH)),
+    names.map((name) =>
+      shortenText(shortenTextAtStart(name, name.length - middle), SHORT_PEER_LENGTH),
+    ),
+  ];
+  return candidates.find((short) => new Set(short).size === names.length) ?? names;
+}
+
+/** The length of the beginning that all the texts share. */
+function countCommonCharacters([first = '', ...others]: readonly string[]): number {
+  let count = 0;
+  while (count < first.length && others.every((it) => it[count] === first[count])) count++;
+  return count;
 }
 
 /** Short enough for a chip, and without white space that a page would not show. */

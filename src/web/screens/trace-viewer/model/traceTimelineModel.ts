@@ -1,7 +1,6 @@
 import {
   ANONYMOUS_PROPOSER,
   formatLineReference,
-  getPeerName,
   type ImportedStep,
   type ImportedTrace,
 } from '#coursework/lab-checker/trace';
@@ -28,10 +27,10 @@ import { describeTraceStep, getTraceArrows, type TraceArrow } from './traceViewM
 const PAIRING_RADIUS = 150;
 
 /** Steps without a named peer get an extra lane at the end. */
-export function getTraceLanes(trace: ImportedTrace): TimelineLane[] {
+export function getTraceLanes(trace: ImportedTrace, names: ShortNames): TimelineLane[] {
   const ids = trace.names.map((_, i) => i + 1);
   if (trace.steps.some(({ peer }) => peer === ANONYMOUS_PROPOSER)) ids.push(ANONYMOUS_PROPOSER);
-  return ids.map((id) => ({ id, name: getPeerName(trace, id) }));
+  return ids.map((id) => ({ id, name: names.peer(id) }));
 }
 
 export interface TimelineExcerpt {

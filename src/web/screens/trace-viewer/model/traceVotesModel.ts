@@ -123,7 +123,7 @@ export function buildTraceVotes(
   const omission = `${formatThousands(omitted)} other ${omitted === 1 ? 'ballot is' : 'ballots are'} left out.`;
   return {
     acceptors: acceptors.map(
-      (id) => `${getPeerName(trace, id)}${trace.isFromZero ? ` (peer\u00a0${id - 1})` : ''}`,
+      (id) => `${names.peer(id)}${trace.isFromZero ? ` (peer\u00a0${id - 1})` : ''}`,
     ),
     rows: rows.map(buildRow),
     chosen,

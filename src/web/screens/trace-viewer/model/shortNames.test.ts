@@ -1,0 +1,18 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { shortenPeerNames } from './shortNames';
+
+test.each([
+  ['10.0.0.#:7000', '10.0.0.1:7000'],
+  ['paxos-#.paxos-headless.default.svc.cluster.local:7000', 'paxos-1.paxo…'],
+  ['/var/tmp/824-1000/px-manyunreliable-31337-#', '…able-31337-1'],
+  ['http://consensus-service-#.eu-west.example.org:7000', '…ice-1.eu-we…'],
+])('peers named like %s are headed like %s', (form, first) => {
+  expect(shortenPeerNames(['1', '2', '3'].map((n) => form.replace('#', n)))[0]).toBe(first);
+});
+
+test('different peers never get the same heading', () => {
+  const parts = fc.array(fc.constantFrom('a', 'b', 'x'.repeat(20)), { maxLength: 6 });
+  const names = fc.uniqueArray(parts.map((it) => it.join('')));
+  fc.assert(fc.property(names, (given) => new Set(shortenPeerNames(given)).size === given.length));
+});
