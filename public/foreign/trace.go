@@ -11,6 +11,7 @@
 //
 // Kinds: prepare, promise, accept and accepted (with "value"), reject, decide (only "seq" and "value": the value that you
 // stored, as your application will read it), and forget (only "seq": you deleted that instance).
+// Log start (only "seq" and "value") at the top of Start, to check that only a proposed value is decided.
 // In Multi-Paxos, log p1b (with a list of "votes", each with its "slot") and p2b (with "slot") in place of promise and accepted.
 // Log in every branch that says yes, and when a peer calls itself. Then declare after JoinTrace that nothing is missing:
 //

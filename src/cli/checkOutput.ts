@@ -45,12 +45,14 @@ function formatExplanation(line: RunLine): string[] {
 /** What to do next, and what was checked and assumed. */
 function listCheckDetails(line: CheckLine): string[] {
   if (line.verdict === 'invalid') return [];
-  const { violations, reasons, checkSummary, assumptions, notes } = line;
+  const { violations, reasons, checkSummary, assumptions, notes, validity } = line;
   const others = violations
     .filter((it) => !isLeading(line, it))
     .map((it) => `${it.property} (${it.file}:${it.line})`);
   const isFailureUnexplained = line.verdict === 'ok' && line.testResult === 'failed';
+  const hasWarning = validity.status === 'warning';
   const details = [
+    hasWarning && `Warning: ${validity.message}`,
     line.testFailure && `The test’s last message: ${line.testFailure}`,
     isFailureUnexplained && `Next: ${getAdviceForOk(line)}`,
     ...reasons.flatMap(({ problem, advice }, i) => [i > 0 && problem, `Next: ${advice}`]),
@@ -58,6 +60,7 @@ function listCheckDetails(line: CheckLine): string[] {
     others.length > 0 && `Also violated: ${others.join(', ')}.`,
     ...notes.filter((note) => !reasons.some(({ problem }) => problem === note)),
     line.sampleReading,
+    !hasWarning && validity.message,
     [checkSummary, ...assumptions.map((assumption) => `Assumed: ${assumption}`)].join(' '),
   ];
   const sentences = [...new Set(details)].filter((it) => typeof it === 'string');
@@ -68,10 +71,11 @@ function listCheckDetails(line: CheckLine): string[] {
 
 /** Returns null if the input was invalid. */
 export function formatCheckTotal(lines: readonly CheckLine[]): string | null {
-  const [first] = lines;
-  if (!first || first.verdict === 'invalid') return null;
+  const checked = lines.filter((line) => line.verdict !== 'invalid');
+  const [first] = checked;
+  if (!first) return null;
   const runs = `${formatThousands(lines.length)} ${lines.length === 1 ? 'run' : 'runs'}`;
-  return `${runs}: ${summarizeVerdicts(lines)}. ${first.readSummary}`;
+  return `${runs}: ${summarizeVerdicts(checked)}. ${first.readSummary}`;
 }
 
 export function printCheckLine(line: CheckLine): void {

@@ -261,3 +261,14 @@ test('a huge file is refused by its size', async ({ skip }) => {
   const [line] = await checkTraceFiles([sparse]);
   expect(line.message).toContain('at most 2 GiB');
 });
+
+test('a value that nobody started is the first detail and is in the total, with exit status 0', async () => {
+  const valid = readFileSync(RIGHT, 'utf8');
+  const declared = valid.replace('"peers":3', '"peers":3,"complete":true');
+  const path = file('unstarted.jsonl', declared.replace(/("start".*"value": ?")/g, '$1other '));
+  const { status, errors } = await check(path);
+  expect(status).toBe(0);
+  expect(errors).toMatch(/^ {2}Warning: Validity may be violated/);
+  expect(errors).toContain('1 OK; 1 with a warning about validity.');
+  expect((await check(RIGHT)).errors).toContain('Validity holds');
+});

@@ -19,8 +19,9 @@ const IDLE_FACTOR = 2;
 /** Leaves out the counts, which change with every line. */
 function getFinding(line: CheckLine): string {
   if (line.verdict === 'invalid') return line.message;
-  const { verdict, title, violations, reasons, testResult, notes } = line;
-  return JSON.stringify([verdict, title, violations, reasons[0]?.code, testResult, notes.length]);
+  const { verdict, title, violations, reasons, testResult, notes, validity } = line;
+  const remarks = [notes.length, validity.unstarted];
+  return JSON.stringify([verdict, title, violations, reasons[0]?.code, testResult, remarks]);
 }
 
 let lastFiles: Awaited<ReturnType<typeof listWatchedFiles>> = [];

@@ -8,6 +8,7 @@ import { checkInBestOrder } from './chooseBallotOrder';
 import { findExcuse, getFinding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { describeSampleReading } from './sampleReading';
+import { checkValidity, type Validity } from './validity';
 import {
   type CheckedRun,
   type InconclusiveReason,
@@ -66,6 +67,8 @@ export interface RunVerdict {
   readonly unchecked: readonly string[];
   /** "Checked 8 of 10 properties on 98 events." */
   readonly checkSummary: string;
+  /** It is in neither `checked` nor `unchecked`, and has no effect on `verdict`. */
+  readonly validity: Validity;
   readonly assumptions: readonly string[];
   /** One line as it was read, if the run rests on the user's names for messages or fields. */
   readonly sampleReading: string | null;
@@ -147,6 +150,7 @@ function getRunVerdict(
     checked,
     unchecked,
     checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
+    validity: checkValidity(run, log.files),
     assumptions: listAssumptions(run),
     sampleReading: describeSampleReading(run),
     isFromZero: trace.isFromZero ?? false,

@@ -26,6 +26,7 @@ import {
   SHARED_CLASS_ADVICE,
 } from './mappingAdvice';
 import { adviseOnTimeout } from './timeoutAdvice';
+import type { Validity } from './validity';
 
 // The sentences of a verdict, shared by the page and the command line.
 
@@ -477,11 +478,15 @@ function describeGap(gap: InputGap): InconclusiveReason {
 
 const TOTAL_LABELS = { violation: 'with a violation', inconclusive: 'inconclusive', ok: 'OK' };
 
-/** "1 with a violation, 10 OK" */
-export function summarizeVerdicts(runs: readonly { readonly verdict: string }[]): string {
+/** "1 with a violation, 10 OK", or "11 OK; 2 with a warning about validity" */
+export function summarizeVerdicts(
+  runs: readonly { readonly verdict: string; readonly validity: Validity }[],
+): string {
   const totals = Object.entries(TOTAL_LABELS).flatMap(([verdict, label]) => {
     const { length } = runs.filter((run) => run.verdict === verdict);
     return length > 0 ? `${formatThousands(length)} ${label}` : [];
   });
-  return totals.join(', ');
+  const warnings = runs.filter(({ validity }) => validity.status === 'warning').length;
+  const warned = warnings > 0 ? `; ${formatThousands(warnings)} with a warning about validity` : '';
+  return `${totals.join(', ')}${warned}`;
 }

@@ -3,7 +3,7 @@ import { summarizeVerdicts } from '#coursework/lab-checker/verdict/verdictText';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { getVerdictLabel } from './verdict/VerdictBadge';
 
-/** Beyond this distance from the shown run, only violations and failed tests are listed. */
+/** Beyond this distance from the shown run, only violations, warnings and failed tests are listed. */
 const RUN_RADIUS = 100;
 
 interface Props {
@@ -13,7 +13,10 @@ interface Props {
 }
 
 export function RunSelect({ runs, shownIndex, onSelect }: Props) {
-  const bad = runs.filter((run) => run.verdict === 'violation' || run.testResult === 'failed');
+  const bad = runs.filter(
+    ({ verdict, validity, testResult }) =>
+      verdict === 'violation' || validity.status === 'warning' || testResult === 'failed',
+  );
   const nearby = runs.slice(Math.max(0, shownIndex - RUN_RADIUS), shownIndex + RUN_RADIUS);
   const listed = [...new Set([...nearby, ...bad.slice(0, RUN_RADIUS)])];
   return (
@@ -26,11 +29,12 @@ export function RunSelect({ runs, shownIndex, onSelect }: Props) {
       >
         {listed
           .sort((a, b) => a.run - b.run)
-          .map(({ run, title, verdict, violations, testResult, notes }) => (
+          .map(({ run, title, verdict, violations, testResult, notes, validity }) => (
             <option key={run} value={run - 1}>
               {`Run ${run} of ${formatThousands(runs.length)}${title ? `, ${title}` : ''}: `}
               {getVerdictLabel(verdict, violations)}
               {verdict === 'ok' && notes.length > 0 && ' with a note'}
+              {validity.status === 'warning' && ', validity warning'}
               {testResult && `, test ${testResult}`}
             </option>
           ))}

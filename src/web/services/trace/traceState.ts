@@ -68,6 +68,7 @@ export function getShownRunIndex({ log, chosenRun }: OpenedTrace, isGrowing: boo
     runs.findIndex(({ violations }) => violations.length > 0),
     isTestRunning ? -1 : runs.findIndex(({ testResult }) => testResult === 'failed'),
     runs.findIndex(({ possibleViolations }) => possibleViolations.length > 0),
+    runs.findIndex(({ validity }) => validity.status === 'warning'),
     isGrowing ? runs.length - 1 : -1,
     runs.findIndex(({ verdict }) => verdict === 'inconclusive'),
     log.runs.findIndex(({ checkResult }) => checkResult.notes.length > 0),

@@ -40,11 +40,13 @@ export function CheckDetails({
 }: Props): ReactNode {
   const text = usePhraseFormatter();
   const { trace, checkResult } = run;
-  const { assumptions, checkSummary } = verdict;
+  const { assumptions, checkSummary, validity } = verdict;
   // The card itself shows the checker's notes on a run that is OK.
   const notes = verdict.notes.filter(
     (note) => verdict.verdict !== 'ok' || !checkResult.notes.includes(note),
   );
+  const isValidityOnCard = verdict.verdict === 'ok' || validity.status === 'warning';
+  const summaries = [readSummary, checkSummary, ...(isValidityOnCard ? [] : [validity.message])];
 
   function describe({ property, judged, untold, violation, doubt }: ImportedPropertyVerdict) {
     if (violation)
@@ -78,7 +80,7 @@ export function CheckDetails({
   return (
     <>
       <p>
-        <CitingText text={[readSummary, checkSummary, ...notes].join(' ')} links={links} />{' '}
+        <CitingText text={[...summaries, ...notes].join(' ')} links={links} />{' '}
         {assumptions.length > 0 && `Assumed: ${assumptions.join(' ')}`}
       </p>
       <ul>

@@ -26,6 +26,15 @@ export function VerdictBadge({ verdict, violations }: Props): ReactElement {
   );
 }
 
+/** Marks a finding that does not change the verdict. It has the colours of a broken rule. */
+export function WarningBadge(): ReactElement {
+  return (
+    <strong className="verdict-badge" data-verdict="rule">
+      Warning
+    </strong>
+  );
+}
+
 /** What the test runner said, which is independent of the verdict. */
 export function TestResultBadge({
   result,
