@@ -6,6 +6,7 @@ import {
   findLesson,
   findNextLesson,
   formatLessonTitle,
+  listDeckVersions,
 } from '#engine/scenario/course/course';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
@@ -35,6 +36,7 @@ export function LessonSidebar({ options }: { readonly options: SlideOptions }): 
           {lesson ? `Lesson ${lesson.number} of ${COURSE_LESSONS.length}` : 'Start here'}
         </p>
         <h1>{lesson?.title ?? deck.title}</h1>
+        {deck.lesson && <CurrentVersionLink versionId={deck.lesson} />}
       </div>
       <Sections deck={deck} />
       {hint && (
@@ -59,6 +61,20 @@ export function LessonSidebar({ options }: { readonly options: SlideOptions }): 
         All lessons
       </a>
     </aside>
+  );
+}
+
+/** Leads from a former version of a lesson or the tour, which old links open, to the current one. */
+function CurrentVersionLink({ versionId }: { readonly versionId: string }): ReactNode {
+  const current = listDeckVersions(versionId).at(-1);
+  if (!current || current.id === versionId) return null;
+  return (
+    <p className="lesson-former">
+      This is an earlier version.{' '}
+      <LessonLink id={current.id} className="lesson-up-next">
+        Open the current one
+      </LessonLink>
+    </p>
   );
 }
 
