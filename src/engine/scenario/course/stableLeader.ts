@@ -1,15 +1,15 @@
 import type { CoursePart, SlideText } from './types';
 
 const ALGORITHM: SlideText = {
-  heading: 'Multi-Paxos, as in DSLabs',
+  heading: 'Multi-Paxos, in this design',
   text: `## Leader
 1. Run phase 1 once, for all slots. Step down on seeing a higher ballot.
 2. In each unfinished slot, propose the reported vote with the highest ballot, or else a no-op (next lesson).
-3. Put each new command in the next slot. Once a majority accepts, decide and tell the others.
+3. Put each new command in the next slot. Once a majority accepts, decide and tell the others. Resend prepares, accepts and decisions until they arrive.
 
 ## Every server
 1. Promise if \`ballot ≥ promised\`. A promise covers all slots, and reports all votes.
-2. Accept if \`ballot = promised\`. In both phases, write to disk before replying.
+2. Accept if \`ballot = promised\`. In both phases, write to disk before replying. (The servers of DSLabs never restart, so they need no disk.)
 3. On “decided ≤ n”, decide only votes from that leader’s ballot. An older vote may have lost (next lesson).`,
   notes: [
     'Two rules differ from lesson 4: a resent prepare gets its promise again, and only a prepare raises the promise. Both are safe, because a ballot has one owner, and nobody votes below a promise.',
@@ -26,15 +26,15 @@ const LAB_NAMES: SlideText = {
     '- Prepare is **P1A**, and the reply to it is **P1B**.',
     '- Accept is **P2A**, and the reply to it is **P2B**.',
     '- An instance is a **slot**, numbered from 1. An operation is a **command**.',
-    '- A server reports a slot as **CHOSEN** once it has decided it. A value can be chosen before any server knows.',
+    '- In the starter code, a slot is **CHOSEN** once the server has decided it. A value can be chosen before any server knows.',
   ].join('\n'),
   notes:
-    'These are the names in DSLabs lab 3. The course keeps saying chosen for a majority of votes in one ballot, and decided for what one server knows.',
+    'The CS 505 slides use these names for the messages, but DSLabs lets you define your own. The course keeps saying chosen for a majority of votes in one ballot, and decided for what one server knows.',
 };
 
 const PMMC_AND_DSLABS: SlideText = {
   heading: 'DSLabs simplifies PMMC',
-  text: `Both use the same ballots, majorities and two phases.
+  text: `Both use the same ballots, majorities and two phases. For DSLabs, the rest of this lesson is optional.
 
 ## PMMC
 - Each role is a process.
@@ -113,6 +113,8 @@ export const STABLE_LEADER: CoursePart = {
         'dslabs/d10-message-count',
         'multi/duel-wait',
         'multi/split-leader',
+        'bugs/no-retransmission',
+        'bugs/P1A-not-resent',
         'bugs/multi-local-read',
         'pmmc/lease',
         'bugs/lease-never-ends',
@@ -142,6 +144,7 @@ export const STABLE_LEADER: CoursePart = {
       ],
       related: [
         'multi/hole-slides',
+        'bugs/any-vote-is-decided',
         'bugs/holes-left-open',
         'bugs/merge-without-ballots',
         'bugs/slot-in-not-moved',
@@ -254,7 +257,7 @@ export const STABLE_LEADER: CoursePart = {
         { title: 'The three roles', slide: 2 },
         { title: 'Two leaders', slide: 7 },
         { title: 'PMMC and DSLabs', slide: 11 },
-        { title: 'New acceptors', slide: 12 },
+        { title: 'Optional: new acceptors', slide: 12 },
         { title: 'Exercise', slide: 15 },
         { title: 'The window', slide: 16 },
       ],
