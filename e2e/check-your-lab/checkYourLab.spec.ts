@@ -193,3 +193,20 @@ test('an inconclusive run opens on the line that its verdict names', async ({ pa
   await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText(name);
   await expectAccessible(page);
 });
+
+test('a log opens on the run that decides a value which nobody started', async ({ page }, info) => {
+  const valid = await readFile('public/foreign/right.jsonl', 'utf8');
+  const complete = valid.replace('"peers":3', '"peers":3,"complete":true');
+  const path = info.outputPath('unstarted.jsonl');
+  await writeFile(path, complete + complete.replace('"value":"apple"', '"value":"plum"'));
+  await choose(page, path);
+  const scope = new Paxoscope(page);
+  const verdict = scope.panel('Verdict');
+  await expect(verdict.getByText(/^Validity may be violated: apple is decided/)).toBeInViewport();
+  await verdict.getByRole('button', { name: /^line \d+$/ }).click();
+  await expect(scope.panel('Inspector')).toContainText(/"decided?".*apple/);
+  await expectAccessible(page);
+
+  await page.getByRole('combobox', { name: 'Run', exact: true }).selectOption('0');
+  await expect(verdict.getByText(/^Validity holds/)).toBeVisible();
+});

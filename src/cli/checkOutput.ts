@@ -52,12 +52,12 @@ function listCheckDetails(line: CheckLine): string[] {
   const isFailureUnexplained = line.verdict === 'ok' && line.testResult === 'failed';
   const hasWarning = validity.status === 'warning';
   const details = [
-    hasWarning && `Warning: ${validity.message}`,
     line.testFailure && `The test’s last message: ${line.testFailure}`,
     isFailureUnexplained && `Next: ${getAdviceForOk(line)}`,
     ...reasons.flatMap(({ problem, advice }, i) => [i > 0 && problem, `Next: ${advice}`]),
     ...formatExplanation(line),
     others.length > 0 && `Also violated: ${others.join(', ')}.`,
+    hasWarning && `Warning: ${validity.message}`,
     ...notes.filter((note) => !reasons.some(({ problem }) => problem === note)),
     line.sampleReading,
     !hasWarning && validity.message,

@@ -25,6 +25,7 @@ const check = (...lines) => checkTexts(toText(lines.flat()));
 test('a decided value that nobody started gives a warning, and the verdict stays ok', () => {
   expect(check(declare(), start(0, 'plum'), round(0, 'lime'))).toMatchObject({
     verdict: 'ok',
+    summary: 'No safety property is violated, except perhaps validity.',
     notes: [],
     validity: {
       status: 'warning',
@@ -61,8 +62,8 @@ test('validity follows the starts of generated runs, and changes nothing else', 
         started.map(([seq, value]) => start(seq, value)),
       );
       expect(result.validity.status).toBe(started.length === 0 ? 'unchecked' : ifStarted);
-      const { verdict, summary, notes, checked, unchecked } = check(lines);
-      expect(result).toMatchObject({ verdict, summary, notes, checked, unchecked });
+      const { verdict, notes, checked, unchecked } = check(lines);
+      expect(result).toMatchObject({ verdict, notes, checked, unchecked });
       seen.add(result.validity.status);
     }),
   );

@@ -135,11 +135,12 @@ function getRunVerdict(
   const leading = finding?.isCertain ? finding.violation : undefined;
   const isSummarized = finding && (leading || reasons[0]?.code === 'possible-violation');
   const findings = leading ? checkResult.violations : checkResult.possibleViolations;
+  const validity = checkValidity(run, log.files);
   return {
     run: number,
     title,
     verdict: violations.length > 0 ? 'violation' : reasons.length > 0 ? 'inconclusive' : 'ok',
-    summary: summarizeRun(trace, leading, reasons),
+    summary: summarizeRun(trace, leading, reasons, validity),
     leadingFinding: isSummarized ? report(finding.violation, 0, findings) : null,
     testResult: run.reading?.testResult ?? null,
     testFailure: run.reading?.testFailure ?? null,
@@ -150,7 +151,7 @@ function getRunVerdict(
     checked,
     unchecked,
     checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
-    validity: checkValidity(run, log.files),
+    validity,
     assumptions: listAssumptions(run),
     sampleReading: describeSampleReading(run),
     isFromZero: trace.isFromZero ?? false,

@@ -68,8 +68,10 @@ export function summarizeRun(
   trace: ImportedTrace,
   leading: ImportedViolation | undefined,
   reasons: readonly InconclusiveReason[],
+  validity: Validity,
 ): string {
-  if (!leading) return reasons[0]?.problem ?? 'No safety property is violated.';
+  const exception = validity.status === 'warning' ? ', except perhaps validity' : '';
+  if (!leading) return reasons[0]?.problem ?? `No safety property is violated${exception}.`;
   return `${leading.property} is violated on ${formatLineReference(trace, leading.line)}: ${renderPhrase(leading.sentence)}`;
 }
 

@@ -4,9 +4,9 @@ import { shortenPeerNames } from './shortNames';
 
 test.each([
   ['10.0.0.#:7000', '10.0.0.1:7000'],
-  ['paxos-#.paxos-headless.default.svc.cluster.local:7000', 'paxos-1.paxo…'],
-  ['/var/tmp/824-1000/px-manyunreliable-31337-#', '…able-31337-1'],
-  ['http://consensus-service-#.eu-west.example.org:7000', '…ice-1.eu-we…'],
+  ['paxos-#.paxos-headless.default.svc.cluster.local:7000', 'paxos-1.p…'],
+  ['/var/tmp/824-1000/px-manyunreliable-31337-#', '…e-31337-1'],
+  ['http://consensus-service-#.eu-west.example.org:7000', '…ice-1.eu…'],
 ])('peers named like %s are headed like %s', (form, first) => {
   expect(shortenPeerNames(['1', '2', '3'].map((n) => form.replace('#', n)))[0]).toBe(first);
 });
