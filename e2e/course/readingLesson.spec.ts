@@ -232,3 +232,14 @@ test('a 1024×768 window has room for the longest title of a lesson', async ({ p
   await expect(title).toBeInViewport({ ratio: 0.99 });
   expect(await title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
+
+for (const former of ['course/03-highest-ballot', 'course/09-stable-leader', 'ten-minutes'])
+  test(`the former version ${former} links to the current one`, async ({ page }) => {
+    await page.goto(`./#view=stage&scenario=${former}&slide=2`);
+    const heading = page.getByRole('complementary', { name: 'Lesson' }).getByRole('heading');
+    const title = await heading.innerText();
+    await link(page, 'Open the current one').click();
+    await expectSlide(page, 1);
+    await expect(heading).toHaveText(title);
+    await expect(link(page, 'Open the current one')).toHaveCount(0);
+  });
