@@ -45,9 +45,7 @@ const OMITTED_DECISIONS = {
   'course/05-replicated-log': ['slide 8: decided from S1 to S2'],
   'course/07-at-most-once-twice': [
     'slide 1: decided from S1 to S3',
-    'slide 1: decided from S2 to S1',
     'slide 2: decided from S1 to S3',
-    'slide 2: decided from S2 to S1',
   ],
   'course/12-leader-garbage-collection-five': ['slide 1: heartbeat from S1 to S3'],
 };
