@@ -71,7 +71,7 @@ function CurrentVersionLink({ versionId }: { readonly versionId: string }): Reac
   return (
     <p className="lesson-former">
       This is an earlier version.{' '}
-      <LessonLink id={current.id} className="lesson-up-next">
+      <LessonLink id={current.scenarios[0] as string} className="lesson-up-next">
         Open the current one
       </LessonLink>
     </p>
