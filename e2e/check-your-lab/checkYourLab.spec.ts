@@ -210,3 +210,18 @@ test('a log opens on the run that decides a value which nobody started', async (
   await page.getByRole('combobox', { name: 'Run', exact: true }).selectOption('0');
   await expect(verdict.getByText(/^Validity holds/)).toBeVisible();
 });
+
+test('the log’s rows tell long socket paths apart', async ({ page }, info) => {
+  const decisions = [0, 1, 2].map((n) => {
+    const peer = `/var/tmp/824-1000/px-manyunreliable-11111-${n}`;
+    return `${JSON.stringify({ kind: 'decide', peer, seq: 0, value: 'v' })}\n`;
+  });
+  const path = info.outputPath('sockets.jsonl');
+  await writeFile(path, decisions.join(''));
+  await choose(page, path);
+  await page.getByRole('tab', { name: 'Log' }).click();
+  const headings = page.getByRole('rowheader').locator('b');
+  await expect(headings).toHaveText([/-0$/, /-1$/, /-2$/]);
+  for (const heading of await headings.all())
+    expect(await heading.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});

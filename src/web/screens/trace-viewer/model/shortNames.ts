@@ -31,7 +31,6 @@ export function createShortNames(run: CheckedRun): ShortNames {
 }
 
 const MAX_PEER_LENGTH = 16;
-/** With its ellipses, this fits the heading of a log's row. */
 const SHORT_PEER_LENGTH = 9;
 /** How much of the names' common beginning stays before their first difference. */
 const CONTEXT_LENGTH = 4;
