@@ -7,8 +7,22 @@ const SLIDE_TIMING = { duration: SLIDE_MS, easing: 'ease-in-out', composite: 'ad
 /** A column that is nearer than this to its old place, in em, has not moved. */
 const TOLERANCE = 0.3;
 
+/** Whether another column passes this one from left to right. The texts of both would lie on each other on the way. */
+function isOvertaken<Key>(
+  key: Key,
+  before: ReadonlyMap<Key, number>,
+  after: ReadonlyMap<Key, number>,
+): boolean {
+  const oldPlace = before.get(key) as number;
+  const newPlace = after.get(key) as number;
+  return [...before].some(
+    ([other, place]) => place < oldPlace && (after.get(other) ?? newPlace) > newPlace,
+  );
+}
+
 /**
  * While a run is being watched, columns that have to make room slide to their new places.
+ * One that another overtakes fades out meanwhile.
  * @param places where each column is, in em, by a key that it keeps
  * @param findElements the elements that draw a column
  */
@@ -33,7 +47,11 @@ export function useSlidingColumns<Key>(
     if (shifts.length === 0) return;
     for (const { key, shift } of shifts) {
       const transform = [`translateX(${shift}em)`, 'none'];
-      for (const element of findElements(key)) element.animate?.({ transform }, SLIDE_TIMING);
+      const fades = isOvertaken(key, before, places);
+      for (const element of findElements(key)) {
+        element.animate?.({ transform }, SLIDE_TIMING);
+        if (fades) element.animate?.({ opacity: [1, 0, 0, 0, 1] }, SLIDE_MS);
+      }
     }
     // A new column would cover those that are still on their way.
     for (const key of places.keys()) {

@@ -40,6 +40,16 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
     (latest ?? root.parentElement?.querySelector('svg'))?.focus();
   });
 
+  /** Tells each drawn box whether its button is pointed at or focused, which CSS cannot do across the two layers. */
+  function markAttendedBoxes(): void {
+    const root = container.current;
+    for (const box of root?.querySelectorAll<HTMLElement>('.waiting-box') ?? [])
+      root?.parentElement
+        ?.querySelector(`.column-mark[data-arrow="${box.dataset.mark}"]`)
+        ?.toggleAttribute('data-attended', box.matches(':hover, :focus-within'));
+  }
+  useLayoutEffect(markAttendedBoxes);
+
   function act(type: 'deliver' | 'drop', id: number, { detail, currentTarget }: MouseEvent): void {
     wasKeyPressed.current = detail === 0;
     // After a mouse's click, Space and a clicker should still play the run.
@@ -55,12 +65,21 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
   });
 
   return (
-    <div ref={container} className="waiting-messages" style={{ fontSize }}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only watches the buttons inside it
+    <div
+      ref={container}
+      className="waiting-messages"
+      style={{ fontSize }}
+      onPointerOver={markAttendedBoxes}
+      onPointerOut={markAttendedBoxes}
+      onFocus={markAttendedBoxes}
+      onBlur={markAttendedBoxes}
+    >
       {listWaitingFolds(layout).map((fold) => (
         <FoldMenu key={fold.key} fold={fold} names={names} style={place(fold.box)} />
       ))}
-      {listWaitingBoxes(layout).map(({ key, id, box }) => (
-        <div key={key} className="waiting-box" style={place(box)}>
+      {listWaitingBoxes(layout).map(({ key, id, markId, box }) => (
+        <div key={key} className="waiting-box" data-mark={markId} style={place(box)}>
           <button
             type="button"
             className="waiting-deliver"

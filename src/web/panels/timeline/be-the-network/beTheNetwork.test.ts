@@ -94,6 +94,13 @@ const prepare = (ballot, to) => {
 };
 const ROUND = [1, ...prepare('1.S1', 'S2'), 'accept 1.S1, S1 to S2', 'accepted 1.S1, S2 to S1'];
 
+const listColumns = (run) =>
+  run.layOut().model.columns.columns.map(({ phase, group }) => `${phase} ${group}`);
+const readHeadings = ({ columns }) =>
+  columns.columns.map(({ texts }) =>
+    getText(texts.filter(({ kind }) => kind === 'heading').map(({ label }) => label)),
+  );
+
 function checkPicture(run, box) {
   const layout = run.layOut(box);
   const offered = [
@@ -258,7 +265,9 @@ describe('a duel of four ballots', () => {
       run.click(target);
       expect(checkPicture(run, box).columns.folds, String(target)).toEqual([]);
     }
-    expect(run.layOut(box).columns.columns).toHaveLength(9);
+    const headings = readHeadings(run.layOut(box));
+    expect(headings).toHaveLength(9);
+    expect(headings.filter((heading) => heading.includes('adopts'))).toHaveLength(2);
   });
 });
 
@@ -298,6 +307,53 @@ describe('the picture', () => {
     expect(getKey(run)).toMatch(/^time →/);
   });
 
+  it('frames only the votes that made the majority', () => {
+    const run = openNetwork();
+    run.click(...ROUND.slice(0, 4), 'accept 1.S1, S1 to S3', ...SECOND_BALLOT);
+    const { columns } = run.layOut(PRESENTED).model.columns;
+    expect(columns.flatMap(({ quorum }) => (quorum ? [quorum] : []))).toEqual([
+      [1, 2],
+      [2, 3],
+    ]);
+  });
+
+  it('swaps two columns when a request overtakes an older one', () => {
+    const run = openNetwork();
+    run.click(1, 3, 'prepare 1.S3, S3 to S2');
+    expect(listColumns(run)).toEqual(['prepare 1.S1', 'prepare 1.S3']);
+    run.click('prepare 1.S1, S1 to S2');
+    expect(listColumns(run)).toEqual(['prepare 1.S3', 'prepare 1.S1']);
+    checkPicture(run, PRESENTED);
+  });
+
+  it('outlines a vote that causes a rejection, if its prepare never came', () => {
+    const run = openNetwork();
+    run.click(1, 3, ...prepare('1.S3', 'S1'), 'accept 1.S3, S3 to S2', 'prepare 1.S1, S1 to S2');
+    const marks = checkPicture(run, PRESENTED).model.columns.columns.flatMap((one) => one.marks);
+    expect(marks.filter(({ isEmphasized }) => isEmphasized)).toMatchObject([
+      { kind: 'accepted', lane: 2 },
+    ]);
+  });
+
+  it.each([SANDBOX, PRESENTED, PHONE, LOW])(
+    'says "adopts" before a long value in $width px',
+    (box) => {
+      const run = openNetwork();
+      run.click(2, ...prepare('1.S2', 'S1'), 'accept 1.S2, S2 to S1', 3, ...prepare('1.S3', 'S1'));
+      expect(readHeadings(checkPicture(run, box)).at(-1)).toMatch(/^accept .*1\.S3 adopts/);
+    },
+  );
+
+  it('calls a copy of a dropped request a copy', () => {
+    const run = openNetwork();
+    run.click(2);
+    const id = run.findId('prepare 1.S2, S2 to S1');
+    run.session.actions.performByHand({ type: 'duplicate', wire: id }, '');
+    handleMessage(run.session, 'drop', id);
+    run.click(3, 'prepare 1.S3, S3 to S1', 'prepare 1.S2, S2 to S1');
+    expect(readHeadings(checkPicture(run, PRESENTED)).at(-1)).toMatch(/^prepare .*1\.S2 copy$/);
+  });
+
   it('follows the reader’s vocabulary', () => {
     const run = openNetwork();
     run.click(...ROUND);
@@ -315,6 +371,12 @@ describe('the picture', () => {
     const run = openNetwork(5, ['small-quorum']);
     run.click(...ROUND.slice(0, 4), 'accept 1.S1, S1 to S3', 5, ...prepare('1.S5', 'S4'));
     expect(getKey(run)).toMatch(/^framed: .* no server/);
+  });
+
+  it('does not call a group a majority if a bug lets it be smaller', () => {
+    const run = openNetwork(5, ['small-quorum']);
+    run.click(...ROUND.slice(0, 4), 'accept 1.S1, S1 to S3', 5, ...prepare('1.S5', 'S2'));
+    expect(getKey(run)).toMatch(/^framed: the two groups share S2/);
   });
 
   it.each(CLUSTER_SIZES)('of the cluster shows a promise above a vote in $width em', (size) => {

@@ -8,6 +8,8 @@ export interface WaitingBox {
   /** A request's box keeps it when it offers the reply, and so keeps the focus. */
   readonly key: string;
   readonly id: number;
+  /** The message by which the timeline knows the box, which is the request also while its reply waits. */
+  readonly markId: number | undefined;
   readonly box: Box;
 }
 
@@ -30,8 +32,8 @@ const MIN_WIDTH_FOR_WORDS = 4.5;
 
 export function listWaitingBoxes({ columns }: TimelineLayout): readonly WaitingBox[] {
   return (columns?.columns ?? []).flatMap(({ column, marks }) =>
-    marks.flatMap(({ mark: { lane, waiting }, box }) =>
-      waiting ? { key: `${column.key} ${lane}`, id: waiting.id, box } : [],
+    marks.flatMap(({ mark: { lane, waiting, message }, box }) =>
+      waiting ? { key: `${column.key} ${lane}`, id: waiting.id, markId: message?.id, box } : [],
     ),
   );
 }

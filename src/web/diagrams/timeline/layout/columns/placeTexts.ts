@@ -27,10 +27,12 @@ export const centreText = (kind: Kind, label: Label, x: number, y: number): Plac
 
 /** Centres the lines of a column's heading. An empty line keeps its row, so that the next is level with its neighbours. */
 export function placeHeading(lines: readonly Label[], x: number, rows: Rows): PlacedText[] {
-  const { headingTop, headingPitch } = rows;
-  const firstTop = headingTop + (headingPitch - LINE_HEIGHT) / 2;
+  const { headingTop, headingPitch, headingCount, tightHeadingTop } = rows;
+  const isTight = tightHeadingTop !== null && lines.length > headingCount;
+  const firstTop = isTight ? tightHeadingTop : headingTop + (headingPitch - LINE_HEIGHT) / 2;
+  const pitch = isTight ? LINE_HEIGHT : headingPitch;
   return lines.flatMap((label, index) =>
-    label.length > 0 ? centreText('heading', label, x, firstTop + index * headingPitch) : [],
+    label.length > 0 ? centreText('heading', label, x, firstTop + index * pitch) : [],
   );
 }
 

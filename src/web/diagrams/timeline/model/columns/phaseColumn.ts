@@ -52,10 +52,6 @@ export function getPhaseColumn(
   const firstStep = isLate ? Math.min(...steps) : phase.startedAt;
 
   const heading = getPhaseHeading(context, entry);
-  // Steady columns all narrow at once, and the order of their phases must still be seen.
-  const briefHeading = context.isSteady
-    ? heading.brief.with(0, [{ text: kind, tone: PHASE_TONES[kind] }])
-    : heading.brief;
   const marks = listPhaseMarks(context, entry);
   const responsesSoFar = listResponsesUpTo(context, phase, position);
   const tally = getPhaseTally(context, contest, phase, responsesSoFar);
@@ -71,7 +67,7 @@ export function getPhaseColumn(
   return {
     key: `${kind} ${ballotName} ${firstStep}`,
     phase: kind,
-    name: formatName([...heading.usual, footer]),
+    name: formatName([...heading.name, footer]),
     firstStep,
     lastStep: Math.max(firstStep, ...steps),
     heading: heading.usual,
@@ -82,7 +78,7 @@ export function getPhaseColumn(
     marks,
     footer: hasFooter ? footer : undefined,
     tally: hasFooter ? tally : undefined,
-    brief: { heading: briefHeading, footer: hasFooter ? briefFooter : undefined },
+    brief: { heading: heading.brief, footer: hasFooter ? briefFooter : undefined },
     line: getLine(context, phase),
     proposer: isLate ? undefined : ballot.proposer,
     repliesTo: ballot.proposer,
