@@ -6,6 +6,7 @@ export const SLIDE_MS = 400;
 const SLIDE_TIMING = { duration: SLIDE_MS, easing: 'ease-in-out', composite: 'add' } as const;
 /** A column that is nearer than this to its old place, in em, has not moved. */
 const TOLERANCE = 0.3;
+const OVERTAKEN_OPACITY = [1, 0.15, 0.15, 0.15, 1];
 
 /** Whether another column passes this one from left to right. The texts of both would lie on each other on the way. */
 function isOvertaken<Key>(
@@ -22,7 +23,7 @@ function isOvertaken<Key>(
 
 /**
  * While a run is being watched, columns that have to make room slide to their new places.
- * One that another overtakes fades out meanwhile.
+ * One that another overtakes fades meanwhile.
  * @param places where each column is, in em, by a key that it keeps
  * @param findElements the elements that draw a column
  */
@@ -50,7 +51,7 @@ export function useSlidingColumns<Key>(
       const fades = isOvertaken(key, before, places);
       for (const element of findElements(key)) {
         element.animate?.({ transform }, SLIDE_TIMING);
-        if (fades) element.animate?.({ opacity: [1, 0, 0, 0, 1] }, SLIDE_MS);
+        if (fades) element.animate?.({ opacity: OVERTAKEN_OPACITY }, SLIDE_MS);
       }
     }
     // A new column would cover those that are still on their way.
