@@ -1,4 +1,4 @@
-import { Square, SquareCheck } from 'lucide-react';
+import { Check, Square, SquareCheck } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { type FocusEvent, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import { recordPointerPress } from './focusTracking';
@@ -66,6 +66,38 @@ export function MenuGroup({ title, children }: MenuGroupProps): ReactElement {
       <MenuHeading>{title}</MenuHeading>
       {children}
     </DropdownMenu.Group>
+  );
+}
+
+interface MenuRadioGroupProps<Value extends string> {
+  readonly title: string;
+  readonly options: readonly { readonly value: Value; readonly label: string }[];
+  readonly value: Value;
+  onChange(value: Value): void;
+}
+
+/** A setting with one of several values. Choosing the current one changes nothing. */
+export function MenuRadioGroup<Value extends string>(
+  props: MenuRadioGroupProps<Value>,
+): ReactElement {
+  const { title, options, value, onChange } = props;
+  return (
+    <DropdownMenu.RadioGroup className="menu-group" aria-label={title} value={value}>
+      <MenuHeading>{title}</MenuHeading>
+      {options.map((option) => (
+        <DropdownMenu.RadioItem
+          key={option.value}
+          className="menu-item"
+          value={option.value}
+          onSelect={() => option.value !== value && onChange(option.value)}
+        >
+          <span>{option.label}</span>
+          <DropdownMenu.ItemIndicator asChild>
+            <Check size={16} aria-hidden="true" />
+          </DropdownMenu.ItemIndicator>
+        </DropdownMenu.RadioItem>
+      ))}
+    </DropdownMenu.RadioGroup>
   );
 }
 
