@@ -1,4 +1,5 @@
 import { group, max } from 'd3-array';
+import { isJsonEqual } from '#lib/json';
 import { type ChosenValue, getSlotFacts } from '#protocols/api/historyVariables';
 import { getConfigurations, getQuorumSizeAt } from '#protocols/registry/members';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
@@ -77,11 +78,26 @@ const indexRestarts = createAppendOnlyIndex(({ kind, server }: NotableEvent) =>
   kind === 'restart' ? server : null,
 );
 
+/** Whether the network or the user has made this message from another, which its sender sent only once. */
+export const isCopy = ({ uncounted, from, to }: TracedMessage): boolean =>
+  uncounted === true && from !== to;
+
+/** The message as its sender sent it, which is the message itself unless it is a copy. */
+function findOriginal({ trace }: RunSource, traced: TracedMessage): TracedMessage {
+  if (!isCopy(traced)) return traced;
+  for (let id = traced.id - 1; id > 0; id--) {
+    const earlier = trace.messages[id - 1] as TracedMessage;
+    const hasSameEnds = earlier.from === traced.from && earlier.to === traced.to;
+    if (hasSameEnds && !isCopy(earlier) && isJsonEqual(earlier.message, traced.message))
+      return earlier;
+  }
+  return traced;
+}
+
 /** A key that is equal for the prepares and accepts that one server sends in one ballot, without a restart between them. */
-function getBallotKey(
-  { trace }: RunSource,
-  { message, from, sentEventIndex }: TracedMessage,
-): string {
+function getBallotKey(source: RunSource, request: TracedMessage): string {
+  const { trace } = source;
+  const { message, from, sentEventIndex } = findOriginal(source, request);
   const restarts = getItemsAt(trace.notables, indexRestarts(trace.notables).get(from) ?? []);
   const restart = restarts.findLast(({ eventIndex }) => eventIndex <= sentEventIndex);
   return `${formatBallot(getMessageBallot(message))} ${from} ${restart?.eventIndex}`;
@@ -265,7 +281,6 @@ function explainBallot(
   const messages = [...requests, ...replies].sort((a, b) => a.id - b.id);
   const proposal = explainProposal(source, slot, ballot, messages);
   // The network's copy of an older request does not mean that its sender has moved on.
-  const isCopy = ({ uncounted, from, to }: TracedMessage): boolean => !!uncounted && from !== to;
   const successor = all.find(
     (one) =>
       one.from === first.from && one.id > first.id && !requests.includes(one) && !isCopy(one),

@@ -354,6 +354,16 @@ describe('the picture', () => {
     expect(readHeadings(checkPicture(run, PRESENTED)).at(-1)).toMatch(/^prepare .*1\.S2 copy$/);
   });
 
+  it('does not take a copy for a new ballot after its sender has restarted', () => {
+    const run = openNetwork();
+    const { performByHand } = run.session.actions;
+    run.click(2);
+    for (const type of ['crash', 'restart']) performByHand({ type, node: 2, storage: 'kept' }, '');
+    performByHand({ type: 'duplicate', wire: run.findId('prepare 1.S2, S2 to S1') }, '');
+    const marks = checkPicture(run, PRESENTED).model.columns.columns.flatMap((one) => one.marks);
+    expect(marks.filter(({ kind }) => kind === 'promised')).toHaveLength(1);
+  });
+
   it('follows the reader’s vocabulary', () => {
     const run = openNetwork();
     run.click(...ROUND);
