@@ -47,3 +47,20 @@ test.each(PROTOCOL_NAMES)(
     expect(state().snapshot.world).toBe(world);
   },
 );
+
+test.each(PROTOCOL_NAMES)(
+  'Be the network says that it plays basic Paxos only if %s is another protocol',
+  async (protocol) => {
+    const { session, state } = await openTestPage(`view=sandbox&protocol=${protocol}`);
+    offerExperiments(session, state().scenario.cluster)
+      .find(({ title }) => title === 'Be the network')
+      .play();
+    if (protocol === 'basic') return expect(state().toast).toBeNull();
+    expect(state().toast).toMatchObject({
+      text: 'Be the network plays basic Paxos, without a leader.',
+      undo: true,
+    });
+    session.actions.undo();
+    expect(state().scenario.cluster.protocol).toBe(protocol);
+  },
+);

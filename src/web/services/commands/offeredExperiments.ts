@@ -46,7 +46,14 @@ export function offerExperiments(
 
 function openBeTheNetwork(session: PageSession, peers: number): void {
   const replacesWork = hasUsersWork(session);
+  const scenario = createNetworkScenario(peers);
+  const { protocol } = session.store.getState().scenario.cluster;
+  const changesProtocol = protocol !== scenario.cluster.protocol;
   session.playback.pause();
-  session.open(createNetworkScenario(peers), null);
-  if (replacesWork) session.notices.showToast('The experiment has replaced your run.', true);
+  session.open(scenario, null);
+  const notes = [
+    ...(replacesWork ? ['The experiment has replaced your run.'] : []),
+    ...(changesProtocol ? [`${BE_THE_NETWORK_TITLE} plays basic Paxos, without a leader.`] : []),
+  ];
+  if (notes.length > 0) session.notices.showToast(notes.join(' '), true);
 }
