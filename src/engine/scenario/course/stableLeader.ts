@@ -29,7 +29,7 @@ const LAB_NAMES: SlideText = {
     '- In the starter code, a slot is **CHOSEN** once the server has decided it. A value can be chosen before any server knows.',
   ].join('\n'),
   notes:
-    'The CS 505 slides use these names for the messages, but DSLabs lets you define your own. The course keeps saying chosen for a majority of votes in one ballot, and decided for what one server knows.',
+    'In DSLabs you define the messages yourself, and these are their usual names. The course keeps saying chosen for a majority of votes in one ballot, and decided for what one server knows.\n\nThe CS 505 slides use all four names.',
 };
 
 const PMMC_AND_DSLABS: SlideText = {
