@@ -16,8 +16,16 @@ test('a Put is told in short sentences', () => {
     'A majority accepted, so a=x is now chosen.',
     'S1 learns that a=x is chosen.',
     'S1 has applied a=x and replies to C1.',
-    'C1 gets a reply from S1: a=x is answered.',
+    'C1 gets a reply from S1: a=x succeeded.',
   ]);
+});
+
+test('two steps of a round at one instant are told in their order', () => {
+  const run = openRun({ peers: 1 });
+  run.call();
+  expect(run.goByPhase(1)[0].caption).toBe(
+    'a=x is now chosen in instance 0, and S1 learns that a=x is chosen.',
+  );
 });
 
 test('a no-op has an article in every phase', () => {
