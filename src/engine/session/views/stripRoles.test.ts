@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { formatAddress } from '#simulator/address';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
+import { getNextBallot } from '../../snapshot/singleValue';
+import { beginBallot, createNetworkScenario, handleMessage } from '../sandbox/networkRun';
 import { getRoleViews } from './roleViews';
 import { getStripRoles, type StripRole } from './stripRoles';
 import { getCaptionSubject } from './subject';
@@ -14,7 +17,7 @@ const ROLES = {
 /** What the strip must show at each kind of milestone. */
 const MOVES = {
   basic: {
-    prepare: /proposer, \w+ to preparing: (it has a value|no decision came)/,
+    prepare: /proposer, \w+ to preparing: (it has a value|it has no decision yet)/,
     accept: /proposer, preparing to accepting: a majority promised/,
     decided: /proposer, accepting to decided: a majority accepted.*learner, unaware to decided/,
   },
@@ -69,6 +72,36 @@ function stepThroughRequests(protocol, peers: number) {
   stepToRest();
   return { stops, crashed, records: session.record };
 }
+
+describe('a reason fits every cause of its transition:', () => {
+  function listMoves(run, server: number): string {
+    const subject = { ...getCaptionSubject(run.state(), run.session.record), server };
+    return formatMoves(getStripRoles(subject, run.session.record));
+  }
+
+  test('a vote after the majority is not said to be too few', () => {
+    const run = openRun({ protocol: 'multi' });
+    run.call();
+    for (let i = 0; i < 30 && !run.caption().includes('already had the 2 it needs'); i++)
+      run.step();
+    expect(listMoves(run, 2)).toBe('leader, leading to leading: one more vote');
+  });
+
+  test('a retry by hand blames no timer, and a copied prepare is not called too low', () => {
+    const run = openRun({});
+    const { session, state } = run;
+    session.open(createNetworkScenario(3), null);
+    const propose = () => beginBallot(session, getNextBallot(state().snapshot, 1));
+    const findPrepare = () => state().snapshot.world.wires.findLast(({ to }) => to === 2).id;
+    propose();
+    session.actions.performByHand({ type: 'duplicate', wire: findPrepare() }, '');
+    handleMessage(session, 'deliver', findPrepare());
+    handleMessage(session, 'deliver', findPrepare());
+    expect(listMoves(run, 2)).toBe('acceptor, promised to promised: the ballot is not higher');
+    propose();
+    expect(listMoves(run, 1)).toContain('preparing to preparing: it has no decision yet');
+  });
+});
 
 describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
   test.each([3, 5])(

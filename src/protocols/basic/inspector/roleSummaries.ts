@@ -12,7 +12,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     },
     reasons: {
       PROPOSE: 'it has a value to propose',
-      RETRY: 'no decision came in time',
+      RETRY: 'it has no decision yet',
       'completes a majority of promises': 'a majority promised',
       'completes a majority of votes': 'a majority accepted',
       'rules out a majority': 'too many rejected it',
@@ -22,7 +22,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     routineReasons: {
       'count the promise': 'too few promises so far',
       'count the vote': 'too few votes so far',
-      'ignore a late reply': 'the reply came too late',
+      'ignore a late reply': 'the reply is of no use',
       'ignore a second Start': 'it is already proposing',
       'resend the decision': 'a server has not replied',
       'count the ack': 'a server got the decision',
@@ -38,7 +38,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     reasons: {
       promise: 'the highest ballot yet',
       accept: 'it has no higher promise',
-      'reject prepare': 'the ballot is too low',
+      'reject prepare': 'the ballot is not higher',
       'reject accept': 'it has a higher promise',
     },
     routineReasons: {},

@@ -34,7 +34,7 @@ const TRIGGERS: Readonly<Record<string, string>> = {
   PROGRESS: 'a progress report arrived',
   GRANT: 'a grant arrived',
   RECONFIGURED: 'the acceptors changed',
-  RETRY: 'its retry timer ran out',
+  RETRY: 'it is time to retry',
   CHECK: 'its check timer ran out',
   BACKOFF: 'its wait is over',
   DUE: 'its lease timer ran out',
