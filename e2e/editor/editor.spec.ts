@@ -315,7 +315,7 @@ test('Search opens the editor, whose steps skip polls, and closing it leaves Det
   const steps = 12;
   for (let i = 0; i < steps; i++) {
     await (i % 2 ? writing.words.press('PageDown') : writing.button('Step').click());
-    await expect(page.locator('.editor-event')).not.toContainText('polls Status');
+    await expect(page.locator('.editor-event')).not.toContainText('checks again in');
   }
   expect(Number(await writing.position.inputValue())).toBeGreaterThan(steps);
   await writing.button('Close the editor').click();
@@ -349,7 +349,7 @@ test('Next phase tells the phase, and not the poll that ends it', async ({ page 
     const before = await line.innerText();
     await writing.button('Next phase').click();
     await expect(line).not.toHaveText(before);
-    await expect(line).not.toContainText('polls Status');
+    await expect(line).not.toContainText('checks again in');
   }
   await expect(line).toContainText('C1');
   // Event 9 is a poll.

@@ -53,7 +53,7 @@ for (const [size, input, viewport] of [
       await expect(user.cell(/^S\d, instance 1, decided/)).toHaveCount(3);
       await expect(page.locator('.details-toggle')).toHaveAttribute('aria-expanded', 'false');
       await user.send('Put', 'a=z ok');
-      await user.playUntil(caption(user, /a=z is answered/));
+      await user.playUntil(caption(user, /a=z succeeded/));
     });
 
     test('one click blocks garbage collection, and a restart releases it', async ({ page }) => {

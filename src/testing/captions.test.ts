@@ -63,9 +63,9 @@ test('the narration still says each wording of captions.testkit.ts', { tags: ['s
 });
 
 test('a value is matched as text, and a part in brackets only if it is given', () => {
-  expect('a+=x is answered').toMatch(says.answered({ value: 'a+=x' }));
-  expect('aa=x is answered').not.toMatch(says.answered({ value: 'a+=x' }));
-  expect('aa=x is answered').toMatch(says.answered());
+  expect('a+=x succeeded').toMatch(says.answered({ value: 'a+=x' }));
+  expect('aa=x succeeded').not.toMatch(says.answered({ value: 'a+=x' }));
+  expect('aa=x succeeded').toMatch(says.answered());
   expect(() => says.answered({ server: 'S1' })).toThrow('cannot be filled with: server');
   expect(() => says.crashed()).toThrow('cannot be filled');
 });

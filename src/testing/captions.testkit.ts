@@ -11,7 +11,7 @@ const WORDINGS = {
   nowChosen: '[{value} ]is now chosen[ in {place}]',
   wasChosen: '[{value} ]was chosen in {place}',
   replyReceived: '[{client} ]gets a reply[ from {server}]',
-  answered: '[{value} ]is answered',
+  answered: '[{value} ]succeeded',
   crashed: '{server} crashes, but keeps its disk',
   stillMajority: '[{servers} ]were still a majority',
   majorityReachable: 'can still reach a majority',

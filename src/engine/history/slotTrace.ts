@@ -173,8 +173,8 @@ export function findSlotEvents(
 const isAbsent = (server: ServerStanding | undefined): boolean =>
   server !== undefined && !isPresent(server);
 
-/** A disk is lost either at the restart, or already at the crash. */
-function hasLostDisk({ event, before }: MarkedStep): boolean {
+/** Whether a step restarts a server with an empty disk. A disk is lost either at the restart, or already at the crash. */
+export function hasLostDisk({ event, before }: Pick<MarkedStep, 'event' | 'before'>): boolean {
   if (event.type !== 'restart') return false;
   return event.storage === 'lost' || before.world.nodes[event.node - 1]?.disk === null;
 }

@@ -2,6 +2,7 @@ import type { Address } from '#simulator/address';
 import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
 import { type PhraseOrString, phrase } from '../shared/phrase';
 import {
+  explainDeed,
   formatAnyServer,
   formatList,
   formatMajority,
@@ -9,6 +10,7 @@ import {
   formatServer,
   formatSlotRange,
   formatTally,
+  isDoubtfulMajority,
   nameNewValue,
   nameValue,
   pluralize,
@@ -36,9 +38,13 @@ const adoptBallot: SentenceFor<'acceptor.adopt'> = ({ ballot, before, votes, for
   return phrase`${me} promises ${formatBallot(ballot)} for every slot${why}. ${me} reports ${detail}.`;
 };
 
-const voteFor: SentenceFor<'acceptor.vote'> = ({ ballot, slot, value, before: earlier }, me) => {
-  const what = phrase`${me} accepts ${nameValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
-  if (!earlier) return phrase`${what}: that is the ballot it promised.`;
+const voteFor: SentenceFor<'acceptor.vote'> = (because, me) => {
+  const { ballot, slot, value, stored, before: earlier } = because;
+  const vote = phrase`${nameValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
+  if (stored !== value)
+    return phrase`${me} replies that it accepts ${vote}, but keeps ${nameValue(stored)}.`;
+  const what = phrase`${me} accepts ${vote}`;
+  if (!earlier) return explainDeed(because, what, phrase`: that is the ballot it promised`);
   if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} again, which changes nothing.`;
   const instead =
     earlier.value === value ? 'as it did at' : phrase`replacing ${nameValue(earlier.value)} at`;
@@ -52,7 +58,7 @@ const refuseP2A: SentenceFor<'acceptor.refuseP2A'> = ({ ballot, slot, promised }
   return phrase`${what}: it has promised ${promised ? `only ${formatBallot(promised)}, not that ballot` : 'no ballot'}.`;
 };
 
-const elect: SentenceFor<'leader.elect'> = ({ ballot, seen, why }, me) => {
+const elect: SentenceFor<'leader.elect'> = ({ ballot, seen, why, hasBug }, me) => {
   const asks = phrase`it sends prepare with ballot ${formatBallot(ballot)}`;
   const reasons: Record<ElectionReason, PhraseOrString> = {
     alone: phrase`${me} is the only server, so it starts an election immediately with ${formatBallot(ballot)}.`,
@@ -61,7 +67,7 @@ const elect: SentenceFor<'leader.elect'> = ({ ballot, seen, why }, me) => {
     unled: phrase`${me} has pre-votes from a majority and starts an election: ${asks}.`,
     'pause over': phrase`${me} ends its backoff and starts an election: ${asks}.`,
   };
-  return why ? reasons[why] : phrase`${me} runs phase 1: ${asks}.`;
+  return why && !hasBug ? reasons[why] : phrase`${me} runs phase 1: ${asks}.`;
 };
 
 const answerPreVote: SentenceFor<'leader.answerFirst'> = ({ from, isLed, leader }, me) => {
@@ -86,10 +92,11 @@ const follow: SentenceFor<'leader.follow'> = ({ ballot: higher, from }, me) => {
 
 /** Mentions log progress only once something is decided. */
 const describeHeartbeat: SentenceFor<'leader.beat'> = ({ decidedUpTo, cleared }, me) => {
-  const what = phrase`${me} sends a heartbeat: it is alive`;
-  if (decidedUpTo === 0) return phrase`${what}.`;
-  const executed = cleared > 0 ? phrase`, and every server has applied ${upTo(cleared)}` : '';
-  return phrase`${what}, and ${upTo(decidedUpTo)} is decided${executed}.`;
+  if (decidedUpTo === 0) return phrase`${me} sends a heartbeat: it is alive.`;
+  const says = phrase`${me}’s heartbeat says that the log is decided`;
+  if (cleared === decidedUpTo) return phrase`${says} and applied everywhere up to slot ${cleared}.`;
+  const applied = cleared > 0 ? phrase`, and applied everywhere up to slot ${cleared}` : '';
+  return phrase`${says} up to slot ${decidedUpTo}${applied}.`;
 };
 
 const lead: SentenceFor<'leader.lead'> = (because, me) => {
@@ -98,7 +105,28 @@ const lead: SentenceFor<'leader.lead'> = (because, me) => {
     open === 0
       ? `The next command goes to slot ${because.next}.`
       : phrase`It has ${open} open slot${open > 1 ? 's' : ''} to finish first.`;
-  return phrase`${me} leads with ${formatBallot(because.ballot)}: it has promises from ${formatMajority(because)}. ${rest}`;
+  const promises = isDoubtfulMajority(because)
+    ? ''
+    : phrase`: it has promises from ${formatMajority(because)}`;
+  return phrase`${me} leads with ${formatBallot(because.ballot)}${promises}. ${rest}`;
+};
+
+const adoptValue: SentenceFor<'leader.adopt'> = (because, me) => {
+  const { slot, value, reported, ballot } = because;
+  const proposal = phrase`${nameValue(value)} in slot ${slot}, now with ${formatBallot(ballot)}`;
+  return because.hasBug
+    ? phrase`${me} proposes ${proposal}.`
+    : phrase`${me} must propose ${proposal}: that value has the highest-ballot vote reported, at ${formatBallot(reported)}, and may be chosen.`;
+};
+
+const decide: SentenceFor<'leader.decide'> = (because, me) => {
+  const { from, slot, ballot, value } = because;
+  if (!because.accepted)
+    return phrase`${me} wrongly counts ${formatPossessive(from, me)} rejection as a vote, and takes ${nameValue(value)} for decided in slot ${slot}.`;
+  const entry = phrase`${nameValue(value)} in slot ${slot}`;
+  return isDoubtfulMajority(because)
+    ? phrase`${me} decides ${entry}.`
+    : phrase`${me} has votes for ${entry} at ${formatBallot(ballot)} from ${formatMajority(because)}. ${me} decides that value.`;
 };
 
 const ignorePromise: SentenceFor<'leader.ignorePromise'> = (because, me) => {
@@ -133,17 +161,16 @@ const ignoreVote: SentenceFor<'leader.ignoreVote'> = (because, me) => {
   return phrase`${what}: ${formatServer(from)} has already been counted.`;
 };
 
-const noteExecuted: SentenceFor<'leader.noteExecuted'> = (
-  { from, executed, bound, cleared },
-  me,
-) => {
+const noteExecuted: SentenceFor<'leader.noteExecuted'> = (because, me) => {
+  const { from, executed, bound, cleared } = because;
   const what = phrase`${me} learns that ${formatServer(from)} has applied ${upTo(executed)}`;
   return bound > cleared
-    ? phrase`${what}: now every server has applied ${upTo(bound)}.`
+    ? explainDeed(because, what, phrase`: now every server has applied ${upTo(bound)}`)
     : phrase`${what}.`;
 };
 
-const learn: SentenceFor<'learner.decide'> = ({ from, slot, value, byVote }, me) => {
+const learn: SentenceFor<'learner.decide'> = ({ from, slot, value, byVote, hasBug }, me) => {
+  if (hasBug) return phrase`${me} takes ${nameValue(value)} for decided in slot ${slot}.`;
   const what = phrase`${me} knows that ${nameValue(value)} is decided in slot ${slot}`;
   if (formatServer(from) === me) return phrase`${what}.`;
   if (byVote)
@@ -155,8 +182,8 @@ const learn: SentenceFor<'learner.decide'> = ({ from, slot, value, byVote }, me)
 
 export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'acceptor.adopt': adoptBallot,
-  'acceptor.promiseAgain': ({ from, ballot }, me) =>
-    phrase`${me} tells ${formatServer(from)} again that it has promised ${formatBallot(ballot)}.`,
+  'acceptor.promiseAgain': ({ from, ballot, hasBug }, me) =>
+    phrase`${me} tells ${formatServer(from)}${hasBug ? '' : ' again'} that it has promised ${formatBallot(ballot)}.`,
   'acceptor.refuseP1A': ({ ballot, promised }, me) =>
     phrase`${me} rejects ${formatBallot(ballot)}: it has already promised ${formatBallot(promised)}, which is higher.`,
   'acceptor.vote': voteFor,
@@ -164,8 +191,12 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'acceptor.ignoreCleared': ({ slot, cleared }, me) =>
     phrase`${me} ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
 
-  'leader.miss': ({ leader }, me) =>
-    phrase`${me} has not heard from ${silentLeader(leader, me)} since the last check. After one more silent check, ${me} starts an election.`,
+  'leader.miss': (because, me) =>
+    explainDeed(
+      because,
+      phrase`${me} has not heard from ${silentLeader(because.leader, me)} since the last check`,
+      `. After one more silent check, ${me} starts an election`,
+    ),
   'leader.elect': elect,
   'leader.askAgain': ({ ballot, silent }, me) =>
     phrase`${me} retransmits the prepare for ${formatBallot(ballot)}: it has no reply from ${formatAnyServer(silent)}.`,
@@ -184,10 +215,13 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     phrase`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   'leader.ignorePromise': ignorePromise,
   'leader.lead': lead,
-  'leader.adopt': ({ slot, value, reported, ballot }, me) =>
-    phrase`${me} must propose ${nameValue(value)} in slot ${slot}, now with ${formatBallot(ballot)}: that value has the highest-ballot vote reported, at ${formatBallot(reported)}, and may be chosen.`,
-  'leader.fillGap': ({ slot }, me) =>
-    phrase`${me} proposes a no-op in slot ${slot}: its majority reports no accepted value there, and nothing after a hole can be applied.`,
+  'leader.adopt': adoptValue,
+  'leader.fillGap': (because, me) =>
+    explainDeed(
+      because,
+      phrase`${me} proposes ${nameNewValue(because.value)} in slot ${because.slot}`,
+      phrase`: its majority reports no accepted value there, and nothing after a hole can be applied`,
+    ),
   'leader.propose': ({ slot, value, ballot }, me) =>
     phrase`${me} believes it leads, so it proposes ${nameNewValue(value)} in slot ${slot} with ${formatBallot(ballot)} without another phase 1.`,
   'leader.proposeNothing': ({ slot, value, decided }, me) =>
@@ -197,10 +231,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     because.accepted
       ? phrase`${me} counts ${formatPossessive(because.from, me)} vote in slot ${because.slot} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`
       : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote in slot ${because.slot}: ${formatTally(because)}.`,
-  'leader.decide': (because, me) =>
-    because.accepted
-      ? phrase`${me} has votes for ${nameValue(because.value)} in slot ${because.slot} at ${formatBallot(because.ballot)} from ${formatMajority(because)}. ${me} decides that value.`
-      : phrase`${me} wrongly counts ${formatPossessive(because.from, me)} rejection as a vote, and takes ${nameValue(because.value)} for decided in slot ${because.slot}.`,
+  'leader.decide': decide,
   'leader.ignoreVote': ignoreVote,
   'leader.sendP1A': ({ to, ballot, promised }, me) =>
     phrase`${me} sends ${formatServer(to)} the prepare of ${formatBallot(ballot)} again: ${formatServer(to)} replied that it has promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}, and so cannot vote.`,
@@ -216,8 +247,12 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'learner.merge': ({ from, first, count }, me) =>
     phrase`${me} merges the log that ${formatServer(from)} attached, and learns what is decided in slot ${first}${count > 1 ? ` and ${pluralize(count - 1, 'later slot')}` : ''}.`,
   'learner.decide': learn,
-  'learner.execute': ({ first, last }, me) =>
-    phrase`${me} applies ${formatSlotRange(first, last)}: everything up to there is decided.`,
+  'learner.execute': ({ first, last, ...context }, me) =>
+    explainDeed(
+      context,
+      phrase`${me} applies ${formatSlotRange(first, last)}`,
+      phrase`: everything up to there is decided`,
+    ),
   'learner.hole': ({ hole, last }, me) =>
     phrase`${me} must not apply slot ${last} yet: it does not yet know what is decided in slot ${hole}.`,
   'learner.report': ({ from, executed }, me) =>
@@ -225,8 +260,12 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'learner.lost': ({ from, slot }, me) =>
     phrase`${me} lacks slot ${slot}, which ${formatServer(from)} has garbage-collected: unless another server still has it, ${me} can never catch up without a snapshot.`,
 
-  'log.clear': ({ first, last }, me) =>
-    phrase`${me} garbage-collects ${formatSlotRange(first, last)}: every server has applied ${itOrThem(first, last)}.`,
+  'log.clear': ({ first, last, ...context }, me) =>
+    explainDeed(
+      context,
+      phrase`${me} garbage-collects ${formatSlotRange(first, last)}`,
+      phrase`: every server has applied ${itOrThem(first, last)}`,
+    ),
 };
 
 // ---- helpers ----

@@ -17,7 +17,8 @@ export type MultiRuleFacts = {
   'acceptor.adopt': Received & { before: Ballot | null; votes: number };
   'acceptor.promiseAgain': Received;
   'acceptor.refuseP1A': Received & { promised: Ballot };
-  'acceptor.vote': Received & SlotValue & { before: Vote | null };
+  /** `stored` is the value of the vote that it now holds, which only a bug makes differ from `value`. */
+  'acceptor.vote': Received & SlotValue & { before: Vote | null; stored: Value };
   'acceptor.refuseP2A': Received & SlotValue & { promised: Ballot | null };
   'acceptor.ignoreCleared': Received & { slot: number; cleared: number };
   'leader.miss': { misses: number; leader: Address | null };
@@ -34,7 +35,7 @@ export type MultiRuleFacts = {
   'leader.ignorePromise': Ignored & { isCounted: boolean };
   'leader.lead': Received & Tally & { open: number; next: number };
   'leader.adopt': OwnBallot & SlotValue & { reported: Ballot };
-  'leader.fillGap': OwnBallot & { slot: number };
+  'leader.fillGap': OwnBallot & SlotValue;
   'leader.propose': OwnBallot & SlotValue;
   'leader.proposeNothing': { value: Value; slot: number | null; decided: boolean };
   'leader.dropRequest': { value: Value; seen: Ballot | null };

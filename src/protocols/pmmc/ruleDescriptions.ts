@@ -3,6 +3,7 @@ import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
 import { type PhraseOrString, phrase } from '../shared/phrase';
 import type { Tally } from '../shared/ruleFacts';
 import {
+  explainDeed,
   formatAnyServer,
   formatMajority,
   formatPossessive,
@@ -10,6 +11,7 @@ import {
   formatServers,
   formatSlotRange,
   formatTally,
+  isDoubtfulMajority,
   nameNewValue,
   nameValue,
   pluralize,
@@ -66,12 +68,14 @@ const followBallot: SentenceFor<'acceptor.followBallot'> = ({ ballot, before, pv
   return phrase`${me}’s acceptor promises ${formatBallot(ballot)} for every slot${why}. ${me} reports ${reports(pvalues)}.`;
 };
 
-const acceptPvalue: SentenceFor<'acceptor.acceptPvalue'> = (
-  { ballot, slot, value, before: earlier },
-  me,
-) => {
-  const what = phrase`${me}’s acceptor accepts ${nameValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
-  if (!earlier) return phrase`${what}: that is the ballot it promised.`;
+const acceptPvalue: SentenceFor<'acceptor.acceptPvalue'> = (because, me) => {
+  const { ballot, slot, value, before: earlier } = because;
+  const vote = phrase`${nameValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
+  const isSecondValue = earlier && isSameBallot(earlier.ballot, ballot) && earlier.value !== value;
+  if (isSecondValue)
+    return phrase`${me}’s acceptor replies that it accepts ${vote}, but keeps ${nameValue(earlier.value)}.`;
+  const what = phrase`${me}’s acceptor accepts ${vote}`;
+  if (!earlier) return explainDeed(because, what, phrase`: that is the ballot it promised`);
   if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} again, which changes nothing.`;
   const instead =
     earlier.value === value ? 'as it did at' : phrase`replacing ${nameValue(earlier.value)} at`;
@@ -83,6 +87,35 @@ const refusePvalue: SentenceFor<'acceptor.refusePvalue'> = ({ ballot, slot, prom
   if (compareBallots(promised, ballot) > 0)
     return phrase`${what}: it has promised ${formatBallot(promised)}, which is higher.`;
   return phrase`${what}: it has promised ${promised ? `only ${formatBallot(promised)}, not that ballot` : 'no ballot'}.`;
+};
+
+const learn: SentenceFor<'replica.learn'> = ({ from, slot, value, hasBug }, me) => {
+  if (hasBug) return phrase`${me}’s replica takes ${nameValue(value)} for decided in slot ${slot}.`;
+  const source = formatServer(from) === me ? '' : phrase`: ${formatServer(from)} sent the decision`;
+  return phrase`${me}’s replica knows that ${nameValue(value)} is decided in slot ${slot}${source}.`;
+};
+
+const respect: SentenceFor<'leader.respect'> = ({ slot, value, reported, own, hasBug }, me) => {
+  const instead = own !== null && own !== value ? phrase` instead of ${nameNewValue(own)}` : '';
+  const proposal = phrase`${nameValue(value)} in slot ${slot}${instead}`;
+  return hasBug
+    ? phrase`${me}’s leader proposes ${proposal}.`
+    : phrase`${me}’s leader must propose ${proposal}: that value has a vote at ${formatBallot(reported)}, and may be chosen.`;
+};
+
+const reportAdopted: SentenceFor<'scout.adopted'> = (because, me) => {
+  const scout = `${me}’s scout for ${formatBallot(because.ballot)}`;
+  return isDoubtfulMajority(because)
+    ? phrase`${scout} ends phase 1, and reports ${reports(because.pvalues)}.`
+    : phrase`${scout} has promises from ${describeQuorum(because)}. The scout reports ${reports(because.pvalues)}.`;
+};
+
+const decide: SentenceFor<'commander.decide'> = (because, me) => {
+  const commander = phrase`${me}’s commander of slot ${because.slot}`;
+  const vote = phrase`${nameValue(because.value)} at ${formatBallot(because.ballot)}`;
+  return isDoubtfulMajority(because)
+    ? phrase`${commander} decides ${vote}, and tells every replica.`
+    : phrase`${commander} has votes for ${vote} from ${describeQuorum(because)}. It sends the decision to every replica.`;
 };
 
 // ---- all rules ----
@@ -97,39 +130,51 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.leaveRequest': (_, me) =>
     phrase`${me} ignores a request: only a replica that holds the lease serves clients.`,
   'replica.proposeSlot': ({ slot, value, to }, me) =>
-    phrase`${me}’s replica proposes ${nameNewValue(value)} for slot ${slot}, its next free one, to ${formatServers(to)}, which may lead.`,
+    phrase`${me}’s replica proposes ${nameNewValue(value)} for slot ${slot} to ${to.length > 1 ? 'every possible leader' : formatServers(to)}.`,
   'replica.windowFull': ({ slotOut, window, waiting }, me) =>
     phrase`${me}’s replica keeps ${requests(waiting)} waiting: its window ends at slot ${slotOut + window - 1} until slot ${slotOut} is applied.`,
-  'replica.learn': ({ from, slot, value }, me) =>
-    phrase`${me}’s replica knows that ${nameValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : phrase`: ${formatServer(from)} sent the decision`}.`,
+  'replica.learn': learn,
   'replica.ignoreDecision': ({ slot }, me) =>
     phrase`${me}’s replica receives a repeated decision for slot ${slot}.`,
   'replica.hole': ({ hole, last }, me) =>
     phrase`${me}’s replica must not apply slot ${last} yet: it does not know what is decided in slot ${hole}.`,
-  'replica.perform': ({ slot, value }, me) =>
-    phrase`${me}’s replica applies slot ${slot}, ${nameValue(value)}: every earlier slot is applied.`,
+  'replica.perform': ({ slot, value, ...context }, me) =>
+    explainDeed(
+      context,
+      phrase`${me}’s replica applies slot ${slot}, ${nameValue(value)}`,
+      phrase`: every earlier slot is applied`,
+    ),
   'replica.reconfigure': ({ slot, since, acceptors }, me) =>
     phrase`${me}’s replica finds a new configuration in slot ${slot}: from slot ${since} on, ${formatServers(acceptors)} ${acceptors.length === 1 ? 'votes' : 'vote'}.`,
   'replica.putBack': ({ slot, value, decided }, me) =>
     phrase`${me}’s replica proposed ${nameValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${nameValue(decided)} is decided: ${nameValue(value)} needs another slot.`,
   'replica.askAgain': ({ slot, value }, me) =>
-    phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${nameNewValue(value)} there, so that a leader that knows the decision replies with it.`,
-  'replica.readLocally': (_, me) =>
-    phrase`${me}’s replica answers a read locally: it holds the lease, and has applied every slot that had a vote when it requested the lease.`,
+    phrase`${me}’s replica still has no decision for slot ${slot}, so it proposes ${nameNewValue(value)} there.`,
+  'replica.readLocally': (because, me) =>
+    explainDeed(
+      because,
+      `${me}’s replica answers a read locally`,
+      phrase`: it holds the lease, and has applied every slot that had a vote when it requested the lease`,
+    ),
   'replica.report': ({ slotOut }, me) =>
     phrase`${me}’s replica reports to all servers that slot ${slotOut} is the next one it will apply.`,
   'replica.teach': ({ to, first, last, highest }, me) =>
     phrase`${me}’s replica tells ${formatServer(to)}, which ${highest ? 'reports less progress than before' : 'has reported no progress'}, what is decided in ${formatSlotRange(first, last)}.`,
 
   'leader.sendScouts': sendScouts,
-  'leader.active': ({ ballot }, me) =>
-    phrase`${me}’s leader is active: its scout reports that a majority of the acceptors has promised ${formatBallot(ballot)}.`,
-  'leader.ignoreAdopted': ({ ballot }, me) =>
-    phrase`${me}’s leader ignores a second report that a majority promised ${formatBallot(ballot)}: within one ballot, a leader must not change what it proposes.`,
-  'leader.respect': ({ slot, value, reported, own }, me) => {
-    const instead = own !== null && own !== value ? phrase` instead of ${nameNewValue(own)}` : '';
-    return phrase`${me}’s leader must propose ${nameValue(value)} in slot ${slot}${instead}: that value has a vote at ${formatBallot(reported)}, and may be chosen.`;
-  },
+  'leader.active': (because, me) =>
+    explainDeed(
+      because,
+      `${me}’s leader is active`,
+      phrase`: its scout reports that a majority of the acceptors has promised ${formatBallot(because.ballot)}`,
+    ),
+  'leader.ignoreAdopted': (because, me) =>
+    explainDeed(
+      because,
+      `${me}’s leader ignores a second report`,
+      phrase` that a majority promised ${formatBallot(because.ballot)}: within one ballot, a leader must not change what it proposes`,
+    ),
+  'leader.respect': respect,
   'leader.note': noteProposal,
   'leader.answerDecided': ({ from, slot, value }, me) =>
     phrase`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${nameValue(value)}.`,
@@ -152,8 +197,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
     phrase`${me}’s scout for ${formatBallot(ballot)} has no reply from ${formatAnyServer(to)} and retransmits.`,
   'scout.count': (because, me) =>
     phrase`${me}’s scout counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
-  'scout.adopted': (because, me) =>
-    phrase`${me}’s scout for ${formatBallot(because.ballot)} has promises from ${describeQuorum(because)}. The scout reports ${reports(because.pvalues)}.`,
+  'scout.adopted': reportAdopted,
   'scout.preempted': ({ from, ballot, higher }, me) =>
     phrase`${me}’s scout for ${formatBallot(ballot)} gives up: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
   'scout.stop': ({ ballot, since }, me) =>
@@ -167,8 +211,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
     phrase`${me}’s commander of slot ${slot} has no vote from ${formatAnyServer(to)} and retransmits.`,
   'commander.count': (because, me) =>
     phrase`${me}’s commander of slot ${because.slot} counts ${formatPossessive(because.from, me)} vote at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
-  'commander.decide': (because, me) =>
-    phrase`${me}’s commander of slot ${because.slot} has votes for ${nameValue(because.value)} at ${formatBallot(because.ballot)} from ${describeQuorum(because)}. It sends the decision to every replica.`,
+  'commander.decide': decide,
   'commander.preempted': ({ from, slot, ballot, higher }, me) =>
     phrase`${me}’s commander of slot ${slot} abandons ${formatBallot(ballot)}: ${formatServer(from)} has promised ${compareBallots(higher, ballot) > 0 ? `${formatBallot(higher)}, which is higher` : 'nothing higher, but rejected it'}.`,
   'commander.sendP1A': ({ to, ballot, promised }, me) =>
@@ -189,8 +232,12 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
     phrase`${me}’s acceptor ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
   'acceptor.refuseCleared': ({ slot, cleared }, me) =>
     phrase`${me}’s acceptor rejects an accept for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
-  'acceptor.clearLog': ({ first, last }, me) =>
-    phrase`${me} garbage-collects the proposals and accepted values of ${formatSlotRange(first, last)}: enough replicas have applied that much to help the others catch up.`,
+  'acceptor.clearLog': ({ first, last, ...context }, me) =>
+    explainDeed(
+      context,
+      phrase`${me} garbage-collects the proposals and accepted values of ${formatSlotRange(first, last)}`,
+      phrase`: enough replicas have applied that much to help the others catch up`,
+    ),
 
   'lease.ask': ({ to, isHeld }, me) =>
     phrase`${me}’s replica asks ${formatServers(to)} ${isHeld ? 'to renew its lease' : 'for the lease'}.`,

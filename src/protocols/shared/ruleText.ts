@@ -23,6 +23,8 @@ export type ContextFacts = {
   forgot?: boolean;
   /** Whether timers fire only when the user or a script says so. No time has run out then. */
   hasManualTimers?: boolean;
+  /** Whether a bug is enabled. A sentence then gives no reason that holds only for the correct rules. */
+  hasBug?: boolean;
 };
 
 /**
@@ -76,6 +78,16 @@ export function formatSlotRange(first: number, last: number): string {
 
 // ---- sentence fragments ----
 
+/**
+ * A sentence on what a server does, which ends with the correct rule's reason unless a bug is
+ * enabled. The reason begins with its own punctuation, as in ": every server has applied it".
+ */
+export const explainDeed = (
+  { hasBug }: ContextFacts,
+  deed: PhraseOrString,
+  reason: PhraseOrString,
+): Phrase => phrase`${deed}${hasBug ? '' : reason}.`;
+
 export function formatTally({ count, majority }: Tally): string {
   return count > majority
     ? `it already had the ${majority} it needs`
@@ -90,6 +102,13 @@ export function formatCountOfServers({ count, servers }: Tally & ContextFacts): 
 /** Whether a tally is a real majority. A bug can settle for fewer replies, or be wrong about how many it needs. */
 export const isMajority = ({ count, majority, servers = 0 }: Tally & ContextFacts): boolean =>
   count >= majority && 2 * count > servers;
+
+/**
+ * Whether a tally looks like a majority, but may not be one: a bug can count a reply twice, a stale
+ * one or a rejection. A sentence leaves such a tally out.
+ */
+export const isDoubtfulMajority = (because: Tally & ContextFacts): boolean =>
+  because.hasBug === true && isMajority(because);
 
 /**
  * The end of a clause such as "S1 has promises from …": "2 of 3 servers, a majority", or what a bug settles for.

@@ -83,7 +83,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
     [['{me} gets a reply from {from}: ', (seen, { from }) => returned(seen)?.answeredBy === from]],
     [
       [
-        '{value} is answered.',
+        '{value} succeeded.',
         (seen, { value }) => {
           const call = returned(seen);
           return (
@@ -167,12 +167,12 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
       ['nothing yet', ({ applied }) => applied === -1],
       ['everything up to {last}', ({ applied }, { last }) => applied === last],
     ],
-    [[': it starts polling Status.', (seen) => seen.hasTimer('poll')]],
+    [[': it starts checking for decisions.', (seen) => seen.hasTimer('poll')]],
   ],
   'replica.poll': [
     [
       [
-        '{me} polls Status: it does not yet know what is decided in instance {n}; it polls again in {ms} ms.',
+        '{me} knows of no decision in instance {n} yet, and checks again in {ms} ms.',
         (seen, { n, ms }) =>
           getOrCreateInstance(seen.peerBefore, n).learner.context.value === null &&
           seen.after.world.timers.some(

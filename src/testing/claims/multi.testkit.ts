@@ -519,27 +519,25 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.beat': [
     [
       [
-        '{me} sends a heartbeat: it is alive',
+        '{me}',
         (seen) => seen.toAll('heartbeat', () => true) && seen.server.leader.value === 'leading',
       ],
     ],
     [
-      ['.', ({ server }) => server.learner.context.executed === 0],
+      [' sends a heartbeat: it is alive.', ({ server }) => server.learner.context.executed === 0],
       [
-        ', and everything up to slot {last} is decided.',
+        '’s heartbeat says that the log is decided up to slot {last}.',
         (seen, { last }) =>
           isAllDecided(seen, last) &&
           seen.toAll('heartbeat', ({ decidedUpTo }) => decidedUpTo === last),
       ],
       [
-        ', and everything up to slot {last} is decided, and every server has applied everything up to slot {n}.',
-        (seen, { last, n }) =>
-          isAllDecided(seen, last) &&
-          hasEverybodyExecuted(seen, n) &&
-          seen.toAll(
-            'heartbeat',
-            ({ decidedUpTo, cleared }) => decidedUpTo === last && cleared === n,
-          ),
+        '’s heartbeat says that the log is decided up to slot {last}, and applied everywhere up to slot {n}.',
+        (seen, { last, n }) => announcesProgress(seen, last, n),
+      ],
+      [
+        '’s heartbeat says that the log is decided and applied everywhere up to slot {last}.',
+        (seen, { last }) => announcesProgress(seen, last, last),
       ],
     ],
   ],
@@ -837,6 +835,14 @@ function isAllDecided(seen: ObservedEvent, last: number): boolean {
 
 const hasEverybodyExecuted = ({ after }: ObservedEvent, last: number) =>
   after.facts.executed.every((executed) => executed >= last);
+
+const announcesProgress = (seen: ObservedEvent, decided: number, applied: number) =>
+  isAllDecided(seen, decided) &&
+  hasEverybodyExecuted(seen, applied) &&
+  seen.toAll(
+    'heartbeat',
+    ({ decidedUpTo, cleared }) => decidedUpTo === decided && cleared === applied,
+  );
 
 /** The server has not executed these slots, and another has garbage-collected them. */
 function lacksCleared({ server, received }: ObservedEvent, first: number, last: number): boolean {

@@ -10,6 +10,7 @@ import type { PmmcRuleId } from '#protocols/pmmc/ruleDescriptions';
 import type { KvRuleId } from '#protocols/shared/kv/index';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { BASIC_CLAIMS } from './basic.testkit';
+import { BUG_CLAIMS } from './bugs.testkit';
 import { KV_CLAIMS } from './kv.testkit';
 import { MULTI_CLAIMS } from './multi.testkit';
 import { ObservedEvent } from './observedEvent.testkit';
@@ -41,6 +42,13 @@ function findFile(rule: AnyRule): string {
   return `src/testing/claims/${name}.testkit.ts`;
 }
 
+/** The claim for a rule's sentence under a bug, if a bug is enabled and that claim holds. */
+function findTrueBugClaim(rule: AnyRule, sentence: string, seen: ObservedEvent) {
+  const claim = seen.after.world.broken?.length ? BUG_CLAIMS[rule] : undefined;
+  const heard = claim && matchPhrases(claim, sentence, seen.me, 'papers');
+  return heard?.phrases.every(([, isSo]) => isSo(seen, heard.said)) ? claim : undefined;
+}
+
 /** Checks event descriptions and tracks which phrases were used. */
 export class SentenceChecker {
   sentences = 0;
@@ -70,10 +78,11 @@ export class SentenceChecker {
   /** A sentence makes the same claim in the DSLabs vocabulary as in that of the papers. */
   judge({ rule, sentence, inDslabs, seen }: RuleSentence): void {
     this.sentences++;
-    const heard = matchPhrases(RULE_CLAIMS[rule], sentence, seen.me, 'papers');
+    const claim = findTrueBugClaim(rule, sentence, seen) ?? RULE_CLAIMS[rule];
+    const heard = matchPhrases(claim, sentence, seen.me, 'papers');
     if (!heard)
       this.wrong.set(`No claim matches ${rule}. Add or reword one in ${findFile(rule)}`, sentence);
-    if (!isDeepStrictEqual(matchPhrases(RULE_CLAIMS[rule], inDslabs, seen.me, 'dslabs'), heard))
+    if (!isDeepStrictEqual(matchPhrases(claim, inDslabs, seen.me, 'dslabs'), heard))
       this.wrong.set(`${rule} claims something else in the words of DSLabs`, inDslabs);
     for (const phrase of heard?.phrases ?? []) {
       const [template, isSo] = phrase;

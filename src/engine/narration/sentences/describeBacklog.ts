@@ -35,6 +35,7 @@ function describeTurn({ trace, records, eventIndex, snapshot }: RunSource): Phra
   const { clerk, id } = request.call;
   const previous = snapshot.facts.calls.findLast((one) => one.clerk === clerk && one.id === id - 1);
   if (!previous) return null;
-  const answer = formatAnswer(encodeOperation(previous), previous.result);
+  const hasBug = (snapshot.world.broken ?? []).length > 0;
+  const answer = formatAnswer(encodeOperation(previous), previous.result, { hasBug });
   return phrase`${formatAddress(clerk)}’s ${answer}. ${formatAddress(clerk)} sends ${nameValue(request.value)}`;
 }

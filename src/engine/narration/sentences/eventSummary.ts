@@ -12,6 +12,7 @@ import type { Explanation, RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
 import { findEnvelope } from '#simulator/world';
 import type { BranchRecords } from '../../history/branchRecords';
+import { hasLostDisk } from '../../history/slotTrace';
 import { getMainViolation } from '../../safety/mainViolation';
 import { type ChosenValue, getSlotFacts } from '../../safety/recordFacts';
 import type { Snapshot } from '../../scenario/run';
@@ -85,8 +86,9 @@ export function summarizeEvent(
   const broken = after.violations.slice(before.violations.length);
   const chosen = chosenBy(step);
   const fired = outcome.explanations.map((explanation) => firedIn(explanation, step));
-  const violations = broken.map((one) => toSummaryItem(one, after));
-  const worst = violations[broken.indexOf(getMainViolation(broken) as Violation)];
+  const main = getMainViolation(broken);
+  const violations = broken.map((one) => toSummaryItem(one, step, one === main));
+  const worst = violations[broken.indexOf(main as Violation)];
   return {
     ...(worst ? { headline: worst, instance: null } : headlineOf(step, fired, chosen)),
     details: [...violations, ...fired, ...lossesOf(step)],
@@ -156,6 +158,7 @@ function getContextFacts(
   return {
     servers: after.world.nodes.length,
     hasManualTimers: after.world.delivery === 'manual',
+    hasBug: (after.world.broken ?? []).length > 0,
     ...events.getContextFacts?.(facts, getServerState(before.world, node), outcome),
     forgot: hasForgotten(node, typeof seq === 'number' ? seq : null, before),
   };
@@ -191,10 +194,18 @@ function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
   return arriving ? [...losses, { rule: 'network.underWay', said: arriving }] : losses;
 }
 
-const toSummaryItem = (violation: Violation, { protocol }: Snapshot): EventSummaryItem => ({
-  rule: violation.property,
-  said: describeViolation(violation, protocol),
-});
+/** Words a violation. The event's main one takes the place of its caption, and so also tells of a restart with an empty disk. */
+function toSummaryItem(violation: Violation, step: Step, isMain: boolean): EventSummaryItem {
+  const { event, after } = step;
+  const sentence = describeViolation(violation, after.protocol);
+  const tellsOfDisk = isMain && event.type === 'restart' && hasLostDisk(step);
+  return {
+    rule: violation.property,
+    said: tellsOfDisk
+      ? phrase`${sentence} ${formatAddress(event.node)} has restarted with an empty disk.`
+      : sentence,
+  };
+}
 
 /** Says which value this event made chosen, or null. A later ballot with the already chosen value does not count. */
 function chosenBy({ event, outcome, before, after }: Step): PhraseOrString | null {

@@ -269,7 +269,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       const maxSeconds = scenario.playback.captionsOnly ? maxWithCaptionsOnly : 35;
       expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(maxSeconds);
       put();
-      expect(playOn().at(-1)).toMatch(/k=v (was chosen|chosen|once|is answered)/);
+      expect(playOn().at(-1)).toMatch(/k=v (was chosen|chosen|once|succeeded)/);
       expect(state().snapshot.facts.calls.at(-1).returnedAt).not.toBeNull();
       expect(state().snapshot.violations).toEqual([]);
     });

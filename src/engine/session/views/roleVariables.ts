@@ -40,5 +40,5 @@ export function describeRoleVariables(
     commander: commanders.find((one) => one.slot === slot),
   }[role];
   if (!counting) return null;
-  return `ballot ${formatBallot(counting.ballot)}, replies from ${formatReplies(counting.replies)}, majority ${counting.majority}`;
+  return `ballot ${formatBallot(counting.ballot)}, replies from ${formatReplies(counting.replies)}, needs ${counting.majority}`;
 }

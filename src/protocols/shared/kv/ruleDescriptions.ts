@@ -3,6 +3,7 @@ import type { RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
 import { inInstance, type PhraseOrString, phrase } from '../phrase';
 import {
+  type ContextFacts,
   formatServers,
   formatShortValue,
   nameNewValue,
@@ -25,8 +26,8 @@ export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
     phrase`${me} ${isCalling ? 'is still waiting for an answer' : 'pauses before its next request'}, so the new request is queued at position ${waiting}.`,
   'clerk.retry': ({ operation, silent, to, servers }, me) =>
     phrase`${me} has no reply from ${formatTargets(silent, servers, 'any server')} to its request ${formatCall(operation)}: it ${isJsonEqual(silent, to) ? 'retransmits' : `tries ${formatTargets(to, servers)}`}, without knowing whether the request took effect.`,
-  'clerk.return': ({ operation, from, result }, me) =>
-    phrase`${me} gets a reply from ${formatAddress(from)}: ${formatAnswer(operation, result)}.`,
+  'clerk.return': ({ operation, from, result, ...context }, me) =>
+    phrase`${me} gets a reply from ${formatAddress(from)}: ${formatAnswer(operation, result, context)}.`,
   'clerk.ignoreReply': ({ from }, me) =>
     phrase`${me} ignores ${formatAddress(from)}’s reply: ${me} already has an answer to that request.`,
   'replica.propose': ({ operation, seq }, me) =>
@@ -46,9 +47,13 @@ export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
       : describeOldRequest(operation, me);
   },
   'replica.heard': ({ max, applied }, me) =>
-    phrase`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it starts polling Status.`,
-  'replica.poll': ({ waitsFor, pollMs }, me) =>
-    phrase`${me} polls Status: it does not yet know what is decided${inInstance(waitsFor)}; it polls again in ${pollMs} ms.`,
+    phrase`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it starts checking for decisions.`,
+  'replica.poll': ({ waitsFor, pollMs, hasBug }, me) => {
+    const waits = hasBug
+      ? phrase`is still waiting for instance ${waitsFor}`
+      : phrase`knows of no decision${inInstance(waitsFor)} yet`;
+    return phrase`${me} ${waits}, and checks again in ${pollMs} ms.`;
+  },
   'replica.apply': ({ operation, seq }, me) =>
     phrase`${me} applies instance ${seq}: ${formatEntry(operation)}.`,
   'replica.skipRepeated': ({ operation, seq }, me) =>
@@ -90,10 +95,18 @@ function formatEntry(encoded: Value): PhraseOrString {
     : nameNewValue(encoded);
 }
 
-/** A clause on a request's answer, such as "a=1 is answered" or "“get a” returns x". */
-export function formatAnswer(encoded: Value | null, result: string | null): PhraseOrString {
+/**
+ * A clause on a request's answer, such as "a=1 succeeded" or "“get a” returns x". Under a bug a
+ * write only "is answered", because it may never take effect.
+ */
+export function formatAnswer(
+  encoded: Value | null,
+  result: string | null,
+  { hasBug }: ContextFacts,
+): PhraseOrString {
   const operation = encoded !== null ? decodeOperation(encoded) : null;
-  if (operation?.op !== 'get') return phrase`${formatCall(encoded)} is answered`;
+  if (operation?.op !== 'get')
+    return phrase`${formatCall(encoded)} ${hasBug ? 'is answered' : 'succeeded'}`;
   return result !== null
     ? phrase`${formatCall(encoded)} returns ${formatShortValue(result)}`
     : phrase`${formatCall(encoded)} finds nothing`;

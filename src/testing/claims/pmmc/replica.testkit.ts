@@ -61,10 +61,22 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
   'replica.proposeSlot': [
     [
       [
-        '{me}’s replica proposes {value} for slot {slot}, its next free one, to {servers}, which may lead.',
-        (seen, { value, servers, slot }) =>
-          slot >= (getServerBefore(seen).replica?.context.slotIn ?? 1) &&
-          sendsMessage(seen, servers, 'propose', { slot, value }),
+        '{me}’s replica proposes {value} for slot {slot} to ',
+        (seen, { slot }) => slot >= (getServerBefore(seen).replica?.context.slotIn ?? 1),
+      ],
+    ],
+    [
+      [
+        'every possible leader.',
+        (seen, { value, slot }) => {
+          const { configurations } = getServerAfter(seen).replica.context;
+          const { leaders } = configurations.findLast(({ since }) => since <= slot);
+          return sendsMessage(seen, leaders, 'propose', { slot, value });
+        },
+      ],
+      [
+        '{to}.',
+        (seen, { value, slot, to }) => sendsMessage(seen, [to], 'propose', { slot, value }),
       ],
     ],
   ],
@@ -144,9 +156,10 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
     ],
   ],
   'replica.askAgain': singlePhraseClaim(
-    '{me}’s replica has waited too long for slot {slot} and proposes {value} there, so that a leader that knows the decision replies with it.',
+    '{me}’s replica still has no decision for slot {slot}, so it proposes {value} there.',
     (seen, { value, slot }) =>
       slot >= (getServerBefore(seen).replica?.context.slotOut ?? 1) &&
+      getAt(getServerBefore(seen).replica.context.decisions, slot) === undefined &&
       seen.sent('propose').every((one) => one.slot !== slot || isValueShownAs(one.value, value)),
   ),
   'replica.readLocally': singlePhraseClaim(

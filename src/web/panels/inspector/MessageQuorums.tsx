@@ -70,7 +70,7 @@ function describeQuorum(
     return `It counted ${counted} for slot ${slot}, and ${validCount} ${accepted}`;
   const did = kind === 'promise' ? promised : accepted;
   const what = kind === 'accepted' && slot !== null ? `slot ${slot} at ${at}` : at;
-  return `The majority behind it: ${counted} ${did} ${what}`;
+  return `Behind it: ${counted} ${did} ${what}`;
 }
 
 function Name({ member: { server, message } }: { member: QuorumMember }) {

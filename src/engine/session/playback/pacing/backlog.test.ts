@@ -10,7 +10,7 @@ import { ROUND_MS } from './leg';
 import { createReader } from './readingTime';
 
 const BACKLOG = /with (\d+) more queued/;
-const TURN = /^C(\d)’s (.+) (?:is answered|returns .+|finds nothing)\. C1 sends (.+), with/;
+const TURN = /^C(\d)’s (.+) (?:succeeded|returns .+|finds nothing)\. C1 sends (.+), with/;
 const FRAME_MS = 50;
 
 function openWithRequests(options, requests) {
@@ -43,9 +43,9 @@ describe.each(PROTOCOL_NAMES)('a backlog in %s', (protocol) => {
     expect(countAnswers(sandbox)).toBe(5);
     expect(getTexts(captions.slice(0, 4))).toEqual([
       'C1 sends one request at a time: now a=x, with 4 more queued.',
-      'C1’s a=x is answered. C1 sends a=y, with 3 more queued.',
-      'C1’s a=y is answered. C1 sends a=z, with 2 more queued.',
-      'C1’s a=z is answered. C1 sends a=u, with 1 more queued.',
+      'C1’s a=x succeeded. C1 sends a=y, with 3 more queued.',
+      'C1’s a=y succeeded. C1 sends a=z, with 2 more queued.',
+      'C1’s a=z succeeded. C1 sends a=u, with 1 more queued.',
     ]);
     expect(captions[4].text).toMatch(says.answered({ value: 'a=u' }));
     for (const { ms } of captions.slice(1, 4)) expect(ms).toBeLessThanOrEqual(ROUND_MS + FRAME_MS);
