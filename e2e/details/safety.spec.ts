@@ -78,7 +78,7 @@ test('a violation stops the run; its proof is shown, highlighted and closed', as
   await expect(scope.button('Play')).toBeVisible();
   await alert.getByRole('button', { name: 'Show the proof' }).click();
   await expect(alert).toHaveCount(0);
-  const proof = scope.safety.getByRole('listitem').filter({ hasText: 'What happened.' });
+  const proof = scope.safety.getByRole('listitem').filter({ hasText: 'Go back before it' });
   await expect(proof.getByRole('button', { name: 'Proof' })).toBeFocused();
   await expect(proof).toContainText('S3');
   await expect(page.locator('.timeline-marker[data-kind="rule"]')).toHaveCount(1);
@@ -110,7 +110,7 @@ test('axe finds nothing in the safety panel', async ({ page }) => {
     .filter({ hasText: 'Some order of all calls' })
     .getByRole('button', { name: 'Proof' })
     .click();
-  await expect(scope.safety).toContainText('What happened.');
+  await expect(scope.safety).toContainText('Go back before it');
   await expectAccessible(page, ['dark', 'projector']);
   await scope.tab('Requests').click();
   await expect(scope.requests.locator('.safety-verdict')).toHaveText('Not linearizable');
