@@ -1,6 +1,7 @@
 import { group } from 'd3-array';
 import type { BranchRecords } from '#engine/history/branchRecords';
 import type { NotableEvent } from '#engine/history/runTrace';
+import { hasLostDisk, type StatusEvent } from '#engine/history/slotTrace';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { formatBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
@@ -73,8 +74,10 @@ export function getNotes(
       importance: importance ?? 'minor',
     });
   }
-  for (const notable of notables.slice(-MAX_DESCRIBED_STEPS))
-    add(notable.server, notable.eventIndex, describeNotable(notable));
+  for (const notable of notables.slice(-MAX_DESCRIBED_STEPS)) {
+    const lines = describeNotable({ ...notable, hasLostDisk: isEmptyRestart(notable, records) });
+    add(notable.server, notable.eventIndex, lines);
+  }
   const sentByStep = group(arrows, ({ sent }) => sent.step);
   const endedByStep = new Map(arrows.map((arrow) => [arrow.end.step, arrow]));
   for (const step of steps) {
@@ -112,16 +115,26 @@ const countParts = (
       .flatMap(({ kind, text }) => (kind === wanted ? text : [])),
   ).size;
 
+function isEmptyRestart({ kind, eventIndex }: NotableEvent, records: BranchRecords): boolean {
+  if (kind !== 'restart') return false;
+  const event = records.eventAt(eventIndex);
+  const before = records.snapshotAt(eventIndex - 1);
+  return event !== undefined && before !== undefined && hasLostDisk({ event, before });
+}
+
 /** The notable events that are not evident from a change of state. */
 export function describeNotable({
   kind,
   ballot,
-}: Pick<NotableEvent, 'kind' | 'ballot'>): readonly NoteLine[] {
+  hasLostDisk: isEmpty,
+}: Pick<NotableEvent, 'kind' | 'ballot'> & Pick<StatusEvent, 'hasLostDisk'>): readonly NoteLine[] {
   const status = (label: Label): NoteLine => ({ kind: 'status', label, past: label });
   const action = (label: Label): NoteLine => ({ ...status(label), isEvidence: true });
   const lines: Partial<Record<NotableEvent['kind'], NoteLine>> = {
     crash: { ...action(createLabel(['crashed'], 'fault')), kind: 'crash' },
-    restart: action(createLabel(['restarted'], 'strong')),
+    restart: action(
+      isEmpty ? createLabel(['disk lost'], 'fault') : createLabel(['restarted'], 'strong'),
+    ),
     pause: action(createLabel(['suspended'], 'fault')),
     resume: action(createLabel(['resumed'], 'strong')),
     lead: status(createLabel(['leader', formatBallot(ballot ?? null)], 'strong')),
