@@ -10,7 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 20_000 })
 
 /** Only the outcome of a contest says this. */
 const S5_ADOPTS_X = says.hadToAdopt({ server: 'S5', wanted: 'Y', value: 'X' });
-const OUTCOME = /is chosen (in \w+ \d+, )?in (ballot|both)|was chosen|could still be chosen/;
+const OUTCOME = /is chosen (in \w+ \d+, )?in (ballot|both)|was chosen/;
 
 /** Works in Present, where every action waits for Next. */
 class Whiteboard extends Paxoscope {

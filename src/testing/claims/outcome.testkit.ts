@@ -76,6 +76,19 @@ function wouldAnswer({ record, snapshot, world, facts }) {
   return false;
 }
 
+/** How often a server becomes leader in the next 6000 events, if the user does nothing. */
+function countFutureElections({ record, snapshot }, server) {
+  const { run } = record.getCurrentRun();
+  let count = 0;
+  let now = snapshot;
+  for (const _ of range(6000)) {
+    const didLead = getLeaders(now.world).includes(server);
+    now = run.step(now, run.nextUnscripted(now), []).state;
+    if (!didLead && getLeaders(now.world).includes(server)) count++;
+  }
+  return count;
+}
+
 const isAbsent = (run, server) =>
   !isUp(run, server) ||
   run.world.nodes[server - 1].deaf ||
@@ -420,7 +433,7 @@ const SLOT_CLAIMS = {
     listSlots(slots).every((slot, i) =>
       holds(run, slot, values.split(/, | and /)[i].replace(/^a (?=no-op)|^“(get .+)”$/, '$1')),
     ),
-  'a majority accepted VALUE, but never in the same ballot, so VALUE could still be chosen': (
+  'a majority accepted VALUE, but never in the same ballot, and VALUE was chosen instead': (
     run,
     loser,
     winner,
@@ -612,6 +625,28 @@ const RECOVERY_CLAIMS = {
       sent(run, name, 'prepare', (one) => (slot ? isIn(one, slot) : one.coversAllSlots)),
     ),
   'NODE leads now': (run, name) => leads(run, name) && reachesMajority(run, toAddress(name)),
+  'since then, NODE has taken over': (run, name) =>
+    leads(run, name) &&
+    reachesMajority(run, toAddress(name)) &&
+    listServers(run).some(
+      (one) =>
+        one !== toAddress(name) &&
+        inOrder([run.actions[0].index], noted(run, 'lead', `S${one}`), noted(run, 'lead', name)),
+    ),
+  'NODES( cannot hear each other, so they)? keep taking the lead in turn': (run, names, areApart) =>
+    forAll(names, (one) => countFutureElections(run, one) > 2) &&
+    (!areApart ||
+      forAll(names, (a) =>
+        forAll(
+          names,
+          (b) => a === b || run.world.cuts.some(({ from, to }) => from === a && to === b),
+        ),
+      )),
+  'NODE is back, but with an empty disk': (run, name) =>
+    run.last.event.type === 'restart' &&
+    run.last.event.node === toAddress(name) &&
+    (run.last.event.storage === 'lost' ||
+      run.record.snapshotAt(run.last.index - 1).world.nodes[toAddress(name) - 1].disk === null),
   'NODE leads now, but NODE also considers itself the leader': (run, name, rival) =>
     leads(run, name) &&
     reachesMajority(run, toAddress(name)) &&
@@ -648,14 +683,8 @@ const RECOVERY_CLAIMS = {
         answered(run, name, client),
       ) &&
       (!rounds || listSlots(slots).every((slot) => ranOwnRound(run, name, slot))),
-  'NODES HAS caught up on SLOTS(, so all servers can forget (?:it|them))?': (
-    run,
-    names,
-    slots,
-    isFreed,
-  ) =>
-    forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))) &&
-    (!isFreed || listServers(run).every((one) => getMin(run, one) > listSlots(slots).at(-1))),
+  'NODES HAS caught up on SLOTS': (run, names, slots) =>
+    forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))),
   'NODE has caught up on SLOTS: it learned (?:the values|VALUE) from NODE': (
     run,
     name,
@@ -675,7 +704,18 @@ const RECOVERY_CLAIMS = {
       listSlots(slots).every(
         (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
       ),
-  'VALUE was chosen, and now that NODES HAS caught up, (?:all servers|NODES) HAS forgotten SLOTS':
+  'VALUE was chosen, and now that NODES HAS caught up, (?:all servers|NODES) HAS forgotten SLOTS': (
+    run,
+    value,
+    name,
+    names,
+    slots,
+  ) =>
+    hasFreedSlots(run, value, name, names, slots) &&
+    (names ? toAddresses(names) : listServers(run)).every(
+      (one) => getLogCell(run.snapshot, one, listSlots(slots).at(-1)).state === 'forgotten',
+    ),
+  'VALUE was chosen, and now that NODES HAS caught up, (?:all servers|NODES) HAS cleared the votes in SLOTS':
     hasFreedSlots,
   'NODES have caught up on the \\w+ that they missed': (run, names) =>
     forAll(names, (one) =>
@@ -706,9 +746,7 @@ const RECOVERY_CLAIMS = {
   ) =>
     inOrder(chosen(run, value)) &&
     areAbsent(run, names) &&
-    listServers(run).every(
-      (one) => !reachesMajority(run, one) || getMin(run, one) <= listSlots(slots)[0],
-    ),
+    listServers(run).every((one) => getMin(run, one) <= listSlots(slots)[0]),
   'NODES HAS forgotten SLOTS, but NODE has not heard that all are done, and keeps it': (
     run,
     names,
@@ -841,7 +879,8 @@ const FAULT_CLAIMS = {
     ),
   'a single lost “?(.+?)(?:” message)? does no harm, because the next one repeats it'(run, name) {
     const lost = run.messages[run.last.event.wire - 1];
-    return lost.name === name && lost.fate === 'dropped' && /heartbeat/.test(lost.category);
+    const isHeartbeat = lost.name === name && /heartbeat/.test(lost.category);
+    return isHeartbeat && lost.fate === 'dropped' && getLeaders(run.world).length < 2;
   },
   'NODE’s reply was already on its way, so NODE got its answer': (run, server, client) =>
     inOrder(

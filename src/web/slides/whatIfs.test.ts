@@ -125,7 +125,7 @@ test('taking back the only drop returns to the slide, although its own loss was 
 });
 
 test.each([
-  ['hole', 4, 2, 'But S2 had already voted. A no-op fills'],
+  ['hole', 4, 2, 'A no-op fills a hole in instance 0. S2 is down, but had already voted.'],
   ['one-request', 3, 1, 'A no-op is an empty value.'],
   ['ask-first', 2, 3, 'a=x was chosen in ballot 2.S1, and that stands.'],
 ])(

@@ -112,7 +112,9 @@ function addSecondPart(
   // A routine forgetting is plain from the log.
   for (const other of parts.filter((part) => part !== main && part.kind !== 'min')) {
     const second = getWording(other, parts);
-    const pair = second && (leadsTo(other, main) ? join(second, first) : join(first, second));
+    if (!second) continue;
+    const needsLastPlace = first.endsWithReason === true && first.subject === second.subject;
+    const pair = leadsTo(other, main) || needsLastPlace ? join(second, first) : join(first, second);
     if (!pair) continue;
     const hasReason = main.kind === 'rejected' || other.kind === 'rejected';
     const fits = hasReason

@@ -392,7 +392,7 @@ test('votes of a majority in different ballots are the point of their contest', 
   run.act({ type: 'restart', node: 1 });
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    'A majority accepted X, but never in the same ballot, so Y could still be chosen.',
+    'A majority accepted X, but never in the same ballot, and Y was chosen instead.',
   );
 });
 
@@ -543,7 +543,7 @@ test('the election of a cut-off server follows the answer, and is part of the ou
       .slice(-2)
       .map(({ caption }) => caption),
   ).toEqual([
-    'C1 gets a reply from S2: a=x is answered.',
+    'C1 gets a reply from S2: a=x succeeded.',
     'A majority had already accepted a=x in one ballot, so it stays chosen. S3 has started an election, but cannot reach a majority.',
   ]);
 });
@@ -631,4 +631,66 @@ test('a retry is not told again while another client waits through a further act
   run.act({ type: 'crash', node: 1 });
   run.rest();
   expect(close(run)).not.toContain('C1');
+});
+
+function cutBothWays(run, a, b) {
+  run.act({ type: 'cut', link: { from: a, to: b } });
+  run.act({ type: 'cut', link: { from: b, to: a } });
+}
+
+test('elections that cannot end are said not to, also after a request', { tags: ['slow'] }, () => {
+  const endless = 'S1 and S2 cannot hear each other, so they keep taking the lead in turn.';
+  const run = openRun({ protocol: 'multi' });
+  cutBothWays(run, 1, 2);
+  expect(close(run)).toBe(`S2 took over as leader. ${endless}`);
+  run.call();
+  expect(close(run)).toBe(`S2 took over as leader, and got a=x chosen. ${endless}`);
+});
+
+test('a cut link between two followers starts no elections', { tags: ['slow'] }, () => {
+  const run = openRun({ protocol: 'multi' });
+  cutBothWays(run, 1, 3);
+  expect(close(run)).toBe('Every server can reach a majority.');
+});
+
+test('a second change of leader is told as one', { tags: ['slow'] }, () => {
+  const run = openRun({ protocol: 'pmmc' });
+  cutBothWays(run, 1, 3);
+  run.goByPhase();
+  run.call();
+  expect(close(run)).toBe(
+    'S1 took over as leader, and got a=x chosen. Since then, S3 has taken over.',
+  );
+});
+
+test.each(
+  ['basic', 'multi', 'pmmc'].flatMap((protocol) => [
+    [protocol, 'kept', 'lost'],
+    [protocol, 'lost', 'kept'],
+    [protocol, 'kept', 'kept'],
+  ]),
+)(
+  'in %s, with its disk %s at the crash and %s at the restart, the caption and the lane say if it is empty',
+  (protocol, atCrash, atRestart) => {
+    const run = openRun({ protocol });
+    run.call();
+    run.goByPhase();
+    run.act({ type: 'crash', node: 1, storage: atCrash });
+    run.goByPhase();
+    run.act({ type: 'restart', node: 1, storage: atRestart });
+    const isEmpty = [atCrash, atRestart].includes('lost');
+    expect(run.caption().includes('with an empty disk'), run.caption()).toBe(isEmpty);
+    const labels = run.model().notes.map(({ lines }) => getText(lines));
+    expect(labels).toContain(isEmpty ? 'disk lost' : 'restarted');
+    expect(labels).not.toContain(isEmpty ? 'restarted' : 'disk lost');
+  },
+);
+
+test('a server whose empty disk lacks a decision is said to have lost it', () => {
+  const run = openRun({});
+  run.call();
+  run.goByPhase();
+  run.act({ type: 'crash', node: 2 });
+  run.act({ type: 'restart', node: 2, storage: 'lost' });
+  expect(close(run)).toMatch(/^S2 is back, but with an empty disk\. S2 has yet to learn/);
 });

@@ -186,7 +186,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     if (!milestone || hasPart(milestone, 'action') || isBeforePaxos(run.scenario)) return null;
     const sentence = describeMilestone(milestone, words);
     const reason = describeEarlierVotes(milestone, branch().snapshot);
-    return reason ? `${reason} ${sentence}` : sentence;
+    return reason ? `${sentence} ${reason}` : sentence;
   }
 
   function returnToLesson(): void {

@@ -46,7 +46,7 @@ export function describeScatteredVotes(scope: OutcomeScope): Sentence {
   if (loser === undefined) return null;
   const { value, ballot } = contest.choices[0] as ChosenValue;
   return cite(
-    phrase`a majority accepted ${nameValue(loser)}, but never in the same ballot, so ${nameNewValue(value)} could still be chosen`,
+    phrase`a majority accepted ${nameValue(loser)}, but never in the same ballot, and ${nameNewValue(value)} was chosen instead`,
     { server: ballot.server, slot: contest.slot },
   );
 }

@@ -30,8 +30,6 @@ export function inSlotIfSeveral(scope: OutcomeScope, slot: number | undefined): 
 export const hasOrHave = ({ length }: readonly unknown[]): string =>
   length === 1 ? 'has' : 'have';
 
-export const itOrThem = ({ length }: readonly unknown[]): string => (length === 1 ? 'it' : 'them');
-
 export function nameTakeover({ leader, predecessor }: Takeover): string {
   const name = formatAddress(leader);
   if (predecessor === undefined) return `${name} was elected leader`;

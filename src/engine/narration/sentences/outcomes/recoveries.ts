@@ -26,9 +26,9 @@ import {
   findCatchUpSource,
   listOpenLags,
 } from '../../facts/slots/catchUps';
-import { getDecidedValue, isForgottenByAll } from '../../facts/slots/slotFacts';
+import { getDecidedValue } from '../../facts/slots/slotFacts';
 import { describeLostSlot } from '../describeLostSlot';
-import { hasOrHave, itOrThem, nameSlots, nameTakeover, type Sentence } from './names';
+import { hasOrHave, nameSlots, nameTakeover, type Sentence } from './names';
 
 export function describeTakeover(scope: OutcomeScope): Sentence {
   const { takeover, requests } = scope;
@@ -75,8 +75,18 @@ export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentenc
     : null;
 }
 
-export const describeLaterLeader = (scope: OutcomeScope): Sentence =>
-  scope.takeover?.leader === findConnectedLeader(scope.snapshot) ? null : describeNewLeader(scope);
+/** Names the leader that has replaced the one of the outcome's first sentence. */
+export function describeLaterLeader({ takeover, snapshot, events }: OutcomeScope): Sentence {
+  const leader = findConnectedLeader(snapshot);
+  if (!takeover || leader === undefined || leader === takeover.leader) return null;
+  const name = formatAddress(leader);
+  const wasElectedLater = events.some(
+    (one) => one.kind === 'lead' && one.server === leader && one.eventIndex > takeover.eventIndex,
+  );
+  return cite(wasElectedLater ? phrase`since then, ${name} has taken over` : `${name} leads now`, {
+    server: leader,
+  });
+}
 
 /**
  * Says who won a leader election that no fault or repair caused, as after lost heartbeats. It
@@ -203,11 +213,6 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
         evidence,
       ),
     );
-  if (first.followsRepair && canBeForgotten(scope, first))
-    return cite(
-      phrase`${subject} caught up on ${slots}, so all servers can forget ${itOrThem(missed)}`,
-      evidence,
-    );
   const how = servers.length === 1 ? describeLearning(scope, first, source) : null;
   return cite(phrase`${subject} caught up on ${slots}${how ? phrase`: ${how}` : ''}`, evidence);
 }
@@ -275,13 +280,6 @@ function hasProposedNoOps(
 const hasVoted = ({ facts }: Snapshot, server: Address, slot: number): boolean =>
   getSlotFacts(facts, slot).ballots.some(({ acceptors }) => acceptors.includes(server));
 
-/** Whether every server has forgotten the slots of this catch-up, and had kept them until it ended. */
-export function canBeForgotten(scope: OutcomeScope, { missed, until }: CatchUp): boolean {
-  const last = missed.at(-1) as number;
-  const wasKept = getStanding(scope, (until as number) - 1).min <= last;
-  return wasKept && isForgottenByAll(scope.snapshot, last) && !scope.hasBug;
-}
-
 function findStepDown(
   scope: OutcomeScope,
   { server, since, until }: Pick<CatchUp, 'server' | 'since' | 'until'>,
@@ -309,6 +307,17 @@ export function describeStepDown(scope: OutcomeScope): Sentence {
   return cite(`${formatAddress(server)} saw a higher ballot, and stepped down`, {
     server,
     citations,
+  });
+}
+
+/** Says that the user's latest action has brought a server back without its disk, which explains whatever that server lacks. */
+export function describeEmptyRestart({ actions, events }: OutcomeScope): Sentence {
+  const restart = events.findLast(
+    (one) => one.kind === 'restart' && one.eventIndex === actions.at(-1)?.eventIndex,
+  );
+  if (restart?.kind !== 'restart' || !restart.hasLostDisk) return null;
+  return cite(`${formatAddress(restart.server)} is back, but with an empty disk`, {
+    server: restart.server,
   });
 }
 
