@@ -175,7 +175,8 @@ function leadsTo(cause: MilestonePart, effect: MilestonePart): boolean {
 
 /**
  * Joins the clauses for two events into one, without repeating a shared subject, verb or predicate.
- * Null if either has no `brief` form, and so needs a sentence of its own.
+ * Null if either has no `brief` form, and so needs a sentence of its own, or if the second predicate
+ * would run on from the first one's reason.
  */
 function join(first: Wording, second: Wording): PhraseOrString | null {
   if (!first.brief || !second.brief) return null;
@@ -184,6 +185,7 @@ function join(first: Wording, second: Wording): PhraseOrString | null {
   if (subject === undefined || second.subject === undefined)
     return phrase`${first.brief}, and ${second.brief}`;
   if (subject === second.subject) {
+    if (first.endsWithReason) return null;
     const rest = (hasSameVerb && second.object) || second.predicate;
     if (rest) return phrase`${first.brief} and ${rest}`;
   } else if (hasSameVerb && first.plural && first.topic === second.topic)
