@@ -3,6 +3,7 @@ import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
 import { type PhraseOrString, phrase } from '../shared/phrase';
 import type { Tally } from '../shared/ruleFacts';
 import {
+  type ContextFacts,
   explainDeed,
   formatAnyServer,
   formatMajority,
@@ -105,7 +106,7 @@ const respect: SentenceFor<'leader.respect'> = ({ slot, value, reported, own, ha
 
 const reportAdopted: SentenceFor<'scout.adopted'> = (because, me) => {
   const scout = `${me}’s scout for ${formatBallot(because.ballot)}`;
-  return isDoubtfulMajority(because)
+  return isDoubtfulQuorum(because)
     ? phrase`${scout} ends phase 1, and reports ${reports(because.pvalues)}.`
     : phrase`${scout} has promises from ${describeQuorum(because)}. The scout reports ${reports(because.pvalues)}.`;
 };
@@ -113,7 +114,7 @@ const reportAdopted: SentenceFor<'scout.adopted'> = (because, me) => {
 const decide: SentenceFor<'commander.decide'> = (because, me) => {
   const commander = phrase`${me}’s commander of slot ${because.slot}`;
   const vote = phrase`${nameValue(because.value)} at ${formatBallot(because.ballot)}`;
-  return isDoubtfulMajority(because)
+  return isDoubtfulQuorum(because)
     ? phrase`${commander} decides ${vote}, and tells every replica.`
     : phrase`${commander} has votes for ${vote} from ${describeQuorum(because)}. It sends the decision to every replica.`;
 };
@@ -268,6 +269,10 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
 /** "2 acceptors, a majority". The cluster's size is left out, because a configuration may have fewer acceptors. */
 const describeQuorum = ({ count, majority }: Tally): string =>
   formatMajority({ count, majority }, pluralize(count, 'acceptor'));
+
+/** Like `describeQuorum`, this leaves out the cluster's size. */
+const isDoubtfulQuorum = ({ count, majority, hasBug = false }: Tally & ContextFacts): boolean =>
+  isDoubtfulMajority({ count, majority, hasBug });
 
 const who = (from: Address, me: string) =>
   formatServer(from) === me ? 'its own acceptor' : formatServer(from);

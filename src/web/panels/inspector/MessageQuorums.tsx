@@ -2,6 +2,7 @@ import type { MessageEvidence, QuorumMember, QuorumReport } from '#protocols/api
 import { getInspector } from '#protocols/registry/inspectors';
 import { formatBallot } from '#protocols/shared/ballot';
 import { capitalize, type ProtocolLabels } from '#protocols/shared/protocolLabels';
+import { pluralize } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { useSession } from '../../hooks/useSession';
 import { useProtocolTerms } from '../../hooks/useVocabulary';
@@ -42,10 +43,11 @@ function Quorum({
   servers: number;
   terms: ProtocolLabels;
 }) {
+  const hasBug = useSession(({ snapshot }) => Boolean(snapshot.world.broken?.length));
   const { formatValue } = useSession(({ snapshot }) => getInspector(snapshot.protocol));
   return (
     <>
-      <h4>{describeQuorum(quorum, servers, terms)}</h4>
+      <h4>{describeQuorum(quorum, servers, terms, hasBug)}</h4>
       <ul className="quorum">
         {quorum.members.map((member) => (
           <li key={member.server} data-refused={member.isRejection || undefined}>
@@ -57,11 +59,15 @@ function Quorum({
   );
 }
 
-/** Also gives the number of real votes, if rejections were counted too. */
+/**
+ * The heading of a quorum. Under a bug it says only what the sender counted, which may be too few
+ * replies, or repeated ones. It gives the number of real votes if rejections were counted too.
+ */
 function describeQuorum(
   { kind, ballot, slot, members }: QuorumReport,
   servers: number,
   { promised, accepted }: ProtocolLabels,
+  hasBug: boolean,
 ): string {
   const counted = `${members.length} of ${servers}`;
   const at = formatBallot(ballot);
@@ -70,7 +76,9 @@ function describeQuorum(
     return `It counted ${counted} for slot ${slot}, and ${validCount} ${accepted}`;
   const did = kind === 'promise' ? promised : accepted;
   const what = kind === 'accepted' && slot !== null ? `slot ${slot} at ${at}` : at;
-  return `Behind it: ${counted} ${did} ${what}`;
+  if (hasBug)
+    return `It counted ${pluralize(members.length, kind === 'promise' ? 'promise' : 'vote')} for ${what}`;
+  return `The majority behind it: ${counted} ${did} ${what}`;
 }
 
 function Name({ member: { server, message } }: { member: QuorumMember }) {

@@ -183,10 +183,10 @@ function describeAnswerTo({ snapshot }: OutcomeScope, request: RequestRoute | un
   );
 }
 
-/** A remark that a leader has skipped phase 1. Null in its ballot's first slot, where nothing is saved yet. */
+/** A remark that a leader has skipped phase 1. Null in its ballot's first slot, where nothing is saved yet, and under a bug. */
 export function describeBallotReuse(scope: OutcomeScope): string | null {
-  const { snapshot, request, trace, eventIndex } = scope;
-  if (!request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
+  const { snapshot, request, trace, eventIndex, hasBug } = scope;
+  if (hasBug || !request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;
   const { slot, ballot } = request.choice;
   const [previous] = getSlotFacts(snapshot.facts, slot - 1).chosen;
   if (!previous || !isSameBallot(previous.ballot, ballot)) return null;
