@@ -193,3 +193,35 @@ test('an inconclusive run opens on the line that its verdict names', async ({ pa
   await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText(name);
   await expectAccessible(page);
 });
+
+test('a log opens on the run that decides a value which nobody started', async ({ page }, info) => {
+  const valid = await readFile('public/foreign/right.jsonl', 'utf8');
+  const complete = valid.replace('"peers":3', '"peers":3,"complete":true');
+  const path = info.outputPath('unstarted.jsonl');
+  await writeFile(path, complete + complete.replace('"value":"apple"', '"value":"plum"'));
+  await choose(page, path);
+  const scope = new Paxoscope(page);
+  const verdict = scope.panel('Verdict');
+  await expect(verdict.getByText(/^Validity may be violated: apple is decided/)).toBeInViewport();
+  await verdict.getByRole('button', { name: /^line \d+$/ }).click();
+  await expect(scope.panel('Inspector')).toContainText(/"decided?".*apple/);
+  await expectAccessible(page);
+
+  await page.getByRole('combobox', { name: 'Run', exact: true }).selectOption('0');
+  await expect(verdict.getByText(/^Validity holds/)).toBeVisible();
+});
+
+test('the log’s rows tell long socket paths apart', async ({ page }, info) => {
+  const decisions = [0, 1, 2].map((n) => {
+    const peer = `/var/tmp/824-1000/px-manyunreliable-11111-${n}`;
+    return `${JSON.stringify({ kind: 'decide', peer, seq: 0, value: 'v' })}\n`;
+  });
+  const path = info.outputPath('sockets.jsonl');
+  await writeFile(path, decisions.join(''));
+  await choose(page, path);
+  await page.getByRole('tab', { name: 'Log' }).click();
+  const headings = page.getByRole('rowheader').locator('b');
+  await expect(headings).toHaveText([/-0$/, /-1$/, /-2$/]);
+  for (const heading of await headings.all())
+    expect(await heading.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});

@@ -26,6 +26,7 @@ import {
   SHARED_CLASS_ADVICE,
 } from './mappingAdvice';
 import { adviseOnTimeout } from './timeoutAdvice';
+import type { Validity } from './validity';
 
 // The sentences of a verdict, shared by the page and the command line.
 
@@ -67,8 +68,10 @@ export function summarizeRun(
   trace: ImportedTrace,
   leading: ImportedViolation | undefined,
   reasons: readonly InconclusiveReason[],
+  validity: Validity,
 ): string {
-  if (!leading) return reasons[0]?.problem ?? 'No safety property is violated.';
+  const exception = validity.status === 'warning' ? ', except perhaps validity' : '';
+  if (!leading) return reasons[0]?.problem ?? `No safety property is violated${exception}.`;
   return `${leading.property} is violated on ${formatLineReference(trace, leading.line)}: ${renderPhrase(leading.sentence)}`;
 }
 
@@ -477,11 +480,15 @@ function describeGap(gap: InputGap): InconclusiveReason {
 
 const TOTAL_LABELS = { violation: 'with a violation', inconclusive: 'inconclusive', ok: 'OK' };
 
-/** "1 with a violation, 10 OK" */
-export function summarizeVerdicts(runs: readonly { readonly verdict: string }[]): string {
+/** "1 with a violation, 10 OK", or "11 OK; 2 with a warning about validity" */
+export function summarizeVerdicts(
+  runs: readonly { readonly verdict: string; readonly validity: Validity }[],
+): string {
   const totals = Object.entries(TOTAL_LABELS).flatMap(([verdict, label]) => {
     const { length } = runs.filter((run) => run.verdict === verdict);
     return length > 0 ? `${formatThousands(length)} ${label}` : [];
   });
-  return totals.join(', ');
+  const warnings = runs.filter(({ validity }) => validity.status === 'warning').length;
+  const warned = warnings > 0 ? `; ${formatThousands(warnings)} with a warning about validity` : '';
+  return `${totals.join(', ')}${warned}`;
 }
