@@ -24,6 +24,7 @@ const SCREENS = {
   'a violation in Details': ['paused&scenario=bugs/keep-own-value', 'Go to end'],
   'a puzzle': ['view=sandbox&scenario=puzzles/ask-twice', 'Hint'],
   Practice: ['view=practice'],
+  'the algorithm': ['view=reference'],
   'a checked log': ['view=check', 'Open a sample with a bug'],
   'the editor': ['view=write&scenario=lost-decision'],
   'a wrong address': ['scenario=lost-decisio'],
@@ -159,7 +160,7 @@ test('a leader’s message keeps its name, and its description has the label’s
   await page.goto(`./#${lesson('10-takeover', 6)}`);
   const accept = new Paxoscope(page).onTimeline('p2a 1.S1, S1 to S2, slot 1: X');
   await expect(accept).toHaveAccessibleName('p2a 1.S1, S1 to S2, slot 1: X');
-  await expect(accept).toHaveAccessibleDescription(/^accept\. in flight/);
+  await expect(accept).toHaveAccessibleDescription(/^accept 1\.S1\. in flight/);
 });
 
 test('a highlighted arrow says so in the editor', async ({ page }) => {
