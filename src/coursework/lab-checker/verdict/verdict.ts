@@ -8,6 +8,7 @@ import { checkInBestOrder } from './chooseBallotOrder';
 import { findExcuse, getFinding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { describeSampleReading } from './sampleReading';
+import { checkValidity, type Validity } from './validity';
 import {
   type CheckedRun,
   type InconclusiveReason,
@@ -66,6 +67,8 @@ export interface RunVerdict {
   readonly unchecked: readonly string[];
   /** "Checked 8 of 10 properties on 98 events." */
   readonly checkSummary: string;
+  /** It is in neither `checked` nor `unchecked`, and has no effect on `verdict`. */
+  readonly validity: Validity;
   readonly assumptions: readonly string[];
   /** One line as it was read, if the run rests on the user's names for messages or fields. */
   readonly sampleReading: string | null;
@@ -132,11 +135,12 @@ function getRunVerdict(
   const leading = finding?.isCertain ? finding.violation : undefined;
   const isSummarized = finding && (leading || reasons[0]?.code === 'possible-violation');
   const findings = leading ? checkResult.violations : checkResult.possibleViolations;
+  const validity = checkValidity(run, log.files);
   return {
     run: number,
     title,
     verdict: violations.length > 0 ? 'violation' : reasons.length > 0 ? 'inconclusive' : 'ok',
-    summary: summarizeRun(trace, leading, reasons),
+    summary: summarizeRun(trace, leading, reasons, validity),
     leadingFinding: isSummarized ? report(finding.violation, 0, findings) : null,
     testResult: run.reading?.testResult ?? null,
     testFailure: run.reading?.testFailure ?? null,
@@ -147,6 +151,7 @@ function getRunVerdict(
     checked,
     unchecked,
     checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
+    validity,
     assumptions: listAssumptions(run),
     sampleReading: describeSampleReading(run),
     isFromZero: trace.isFromZero ?? false,
