@@ -1,4 +1,4 @@
-import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { phrase } from '#protocols/shared/phrase';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatServers } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
@@ -20,6 +20,7 @@ import {
   listNonVoters,
   losesMessages,
 } from '../facts/busyRunQueries';
+import { cite, type Statement } from '../facts/evidence';
 import { getRequestedAt } from '../facts/openRound';
 import type { RunSource } from '../facts/recentEvents';
 import { isInProgress, listCatchUps } from '../facts/slots/catchUps';
@@ -32,11 +33,11 @@ import { describeFact } from './factWords';
  * repair, so that the text stays long enough to be read. An event that makes it untrue gets a
  * caption of its own.
  */
-export function describeBusyCluster(source: RunSource): PhraseOrString {
+export function describeBusyCluster(source: RunSource): Statement {
   const { snapshot, trace, records } = source;
   const faults = describeFaults(snapshot);
   // The line above the caption names the obstacle, and offers its remedy.
-  if (faults !== null && findClusterObstacle(snapshot)) return faults;
+  if (faults !== null && findClusterObstacle(snapshot)) return cite(faults, {});
   const eventIndex = Math.max(getRequestedAt(trace, source.eventIndex), findLastAction(source));
   const start = {
     trace,
@@ -44,7 +45,9 @@ export function describeBusyCluster(source: RunSource): PhraseOrString {
     eventIndex,
     snapshot: records.snapshotAt(eventIndex) ?? snapshot,
   };
-  return phrase`${faults ?? describeHealth(snapshot)} ${describeLag(source, eventIndex) ?? describeProgress(start)}.`;
+  const lag = describeLag(source, eventIndex);
+  const { text, evidence } = lag === null ? describeProgress(start) : cite(lag, {});
+  return { text: phrase`${faults ?? describeHealth(snapshot)} ${text}.`, evidence };
 }
 
 function describeFaults(snapshot: Snapshot): string | null {
@@ -82,28 +85,35 @@ function describeLag(source: RunSource, start: number): string | null {
   return `${formatServers(behind)} ${isOrAre(behind.length)} still behind the others`;
 }
 
-function describeProgress(source: RunSource): PhraseOrString {
+function describeProgress(source: RunSource): Statement {
   const { snapshot, eventIndex } = source;
-  if (losesMessages(snapshot)) return 'A request may need several tries';
+  if (losesMessages(snapshot)) return cite('A request may need several tries', {});
   const leader = findConnectedLeader(snapshot);
   const leads = leader === undefined ? null : `${formatAddress(leader)} leads`;
   const nonVoters = leader === undefined ? [] : listNonVoters(snapshot, leader);
   if (nonVoters.length > 0) {
     const verb = nonVoters.length === 1 ? 'rejects' : 'reject';
-    return `${leads}, but ${formatServers(nonVoters)} never promised its ballot and so ${verb} its accepts`;
+    return cite(
+      `${leads}, but ${formatServers(nonVoters)} never promised its ballot and so ${verb} its accepts`,
+      {},
+    );
   }
   if (!hasAbsentServer(snapshot)) {
     const invitation = 'Try crashing a server or dropping a message';
-    return leads ? `${leads}. ${invitation}` : invitation;
+    return cite(leads ? `${leads}. ${invitation}` : invitation, {});
   }
   const connected = listConnected(snapshot);
   const deposed = getLeaders(snapshot.world).find((server) => !connected.includes(server));
   if (leads && deposed !== undefined)
-    return `${leads} the majority, but ${formatAddress(deposed)} still believes that it leads`;
+    return cite(
+      `${leads} the majority, but ${formatAddress(deposed)} still believes that it leads`,
+      {},
+    );
   const majority = leads ? `${leads} and reaches a majority` : phrase`A majority can still decide`;
   const holders = getStanding(source, eventIndex).minHeldBy.filter(
     (one) => !connected.includes(one),
   );
-  if (holders.length === 0) return majority;
-  return phrase`${majority}, but ${describeFact({ kind: 'collectionHeld', holders }, snapshot.protocol)}`;
+  if (holders.length === 0) return cite(majority, {});
+  const holdUp = describeFact({ kind: 'collectionHeld', holders }, snapshot.protocol);
+  return cite(phrase`${majority}, but ${holdUp}`, { state: 'min' });
 }

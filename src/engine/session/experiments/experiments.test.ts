@@ -301,9 +301,8 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(playOn().join()).not.toMatch(/\bMin\b|garbage/);
       const labels = getProtocolLabels(protocol);
       const { notes, rows } = buildLogModel({ ...state(), labels, ...RUNNING_LOG_OPTIONS });
-      // The log may only say why the race's winner is gone.
-      const others = notes.filter(({ text }) => !text.endsWith('since all have applied it.'));
-      expect([...others, ...rows.flatMap(({ holdUp }) => holdUp ?? [])]).toEqual([]);
+      const marks = rows.flatMap(({ holdUp, boundary }) => [holdUp ?? [], boundary ?? []].flat());
+      expect([...notes, ...marks]).toEqual([]);
     },
   );
 

@@ -128,12 +128,14 @@ function findSteppedEvidence(
 }
 
 function findRole(
-  { snapshot: { protocol }, scenario }: SessionState,
+  { snapshot: { protocol }, scenario, captionTopic }: SessionState,
   records: CurrentBranchReader,
   { state, eventIndex, kind }: CaptionEvidence,
   server: Address,
 ): string | null {
-  if (state === 'min' && kind !== 'min') return getForgettingRole(protocol);
+  // Under Keep sending the rounds go on, also while the caption says that Min is held up.
+  const isOnForgetting = state === 'min' && kind !== 'min' && captionTopic !== 'routine';
+  if (isOnForgetting) return getForgettingRole(protocol);
   if (state === 'cells') return getPresenter(protocol).getApplyingRole(scenario.cluster);
   const proposingRole = getProtocol(protocol).hasLeader ? 'leader' : 'proposer';
   if (eventIndex === undefined) return proposingRole;

@@ -45,3 +45,29 @@ test.each([
 ])('as a sentence, the sum of %j names each server', (known, text) => {
   expect(toSumNote(createSum(known)).text).toBe(text);
 });
+
+const withLeader = (known) => ({
+  ...createSum(known),
+  progressName: 'Applied',
+  progressVerb: 'applied',
+  minName: 'First kept',
+});
+
+test.each([
+  [
+    [4, 4, 1],
+    'S1 knows that S1 and S2 have applied up to 4 and S3 up to 1, so its first kept slot is 2.',
+  ],
+  [[1, 1, 1], 'S1 knows that all have applied up to 1, so its first kept slot is 2.'],
+  [[1, null, null], 'S1 has no report from S2 and S3, so its first kept slot is 0.'],
+])('with a leader, the sentence on %j uses no label as a noun', (known, text) => {
+  expect(toSumNote(withLeader(known)).text).toBe(text);
+});
+
+test.each([
+  [30, { unheard: 'none', ending: ': no report from S2 and S3' }],
+  [21, { unheard: '?', ending: ' until S1 hears more' }],
+])('with a leader, a sum of %i em says what it waits for', (logWidth, form) => {
+  const panels = { logWidth, padding: 0.5, titleTop: 0, headTop: 4.4 };
+  expect(fitMinSum(withLeader([1, null, null]), panels)).toMatchObject(form);
+});

@@ -216,7 +216,7 @@ describe('duplicates', () => {
 
 test('a PMMC row has only the markers of its roles', () => {
   const { field, notes } = logAt('pmmc/clearing', -1);
-  expect(notes).toEqual(['On S1, only the acceptor has cleared the earlier slots.']);
+  expect(notes).toEqual(['S1 has cleared only votes, and keeps the decisions.']);
   expect(field('min')).toEqual(['2', null, null, '2', '2']);
   expect(field('applied')).toEqual(['1', '1', '1', null, null]);
   expect(logAt('pmmc/takeover', 1).cells(2)[1]).toMatchObject({

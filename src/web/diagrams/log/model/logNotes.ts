@@ -97,7 +97,8 @@ export function describeKeptDecisions({ snapshot, labels, rows }: NoteContext): 
     )
     .map(({ server }) => server);
   if (servers.length === 0) return [];
-  const text = `On ${formatServers(servers)}, only the acceptor has ${labels.forgotten} the earlier ${labels.position}s.`;
+  const [keep, have] = servers.length > 1 ? ['keep', 'have'] : ['keeps', 'has'];
+  const text = `${formatServers(servers)} ${have} ${labels.forgotten} only votes, and ${keep} the decisions.`;
   return [{ kind: 'info', text }];
 }
 

@@ -14,12 +14,13 @@ const build = ({ snapshot, scenario }, sumServers) =>
     ...RUNNING_LOG_OPTIONS,
     notes: [describeKeptEntries],
     sumServers,
+    isCaptionOnMin: true,
   });
 
-/** The server that the note on kept entries, or a red label's clause, speaks of. */
+/** The server that the note on entries that wait for Min, or a red label's clause, speaks of. */
 const listNarrators = ({ notes, rows }) =>
   [
-    ...notes.map(({ text }) => text),
+    ...notes.map(({ text }) => text).filter((text) => text.includes('its Min waits')),
     ...rows.filter(({ isHoldUpClause }) => isHoldUpClause).map(({ holdUp }) => holdUp),
   ].map((text) => /S\d/.exec(text)[0]);
 

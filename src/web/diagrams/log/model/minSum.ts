@@ -5,6 +5,7 @@ import type { Evidence } from '#engine/narration/facts/evidence';
 import { listConnected } from '#engine/snapshot/connectedServers';
 import { canCall } from '#engine/snapshot/obstacles';
 import { getPresenter } from '#protocols/registry/presenters';
+import { getProtocol } from '#protocols/registry/protocols';
 import type { LogRowView } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
 import type { MinSum } from '../types';
@@ -75,6 +76,7 @@ function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
     server: formatAddress(row.server),
     progressName: getProgressMarker(source).label,
     minName,
+    progressVerb: getProtocol(snapshot.protocol).hasLeader ? labels.applied : undefined,
     terms: known.map(({ server, done }) => ({
       server: formatAddress(server),
       done: done < labels.first ? null : done,
