@@ -4,7 +4,6 @@ import { getServerState } from '#protocols/api/world';
 import { describeMessage } from '#protocols/registry/presenters';
 import { isHole, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { listServers } from '../../snapshot/connectedServers';
-import { getLogProgress } from '../../snapshot/logMarkers';
 import { findClusterObstacle, getCutOffServers } from '../../snapshot/obstacles';
 import { getLeaders } from '../../snapshot/requestOutlook';
 import { isAdopted } from '../facts/ballots/adoptionFacts';
@@ -51,7 +50,8 @@ export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): New
     case 'hole':
       return isInMissedSlot(part, catchUps) ? null : kind;
     case 'min':
-      return catchUps.some((catchUp) => isFreedBy(catchUp, part)) ? kind : null;
+      // After a repair, the only collection that is a milestone frees what a server had missed.
+      return catchUps.length > 0 ? kind : null;
     default:
       return null;
   }
@@ -96,16 +96,3 @@ const isInMissedSlot = (
 const isFutile = ({ step: { after, outcome } }: MilestonePart): boolean =>
   findClusterObstacle(after) !== null ||
   getCutOffServers(after, listServers(after)).includes(outcome.node ?? 0);
-
-/**
- * Whether this move of Min passes several of the slots that a server had missed, or the last of
- * them, after that server has applied them all.
- */
-function isFreedBy({ server, missed }: CatchUp, { step, slot: min = 0 }: MilestonePart): boolean {
-  // An earlier stop would hold up the store that is still filling.
-  const applied = getLogProgress(step.after, server).applied ?? -1;
-  if (missed.some((slot) => slot > applied)) return false;
-  const earlier = getLogProgress(step.before, step.outcome.node ?? 0).firstKept;
-  const freed = missed.filter((slot) => slot >= earlier && slot < min);
-  return freed.length > 1 || freed[0] === missed.at(-1);
-}

@@ -5,6 +5,7 @@ import type { Address } from '#simulator/address';
 import type { BranchStep } from '../../history/branch';
 import {
   createLagTracer,
+  findLatestLag,
   type LagTracer,
   listLagsBetween,
   type TimedHappening,
@@ -32,18 +33,23 @@ export interface StepLags {
 /** How many earlier messages and slot events are read. Only a recent one can still leave a server behind. */
 const MAX_EARLIER = 200;
 
-/**
- * Creates a function that says which slots each server has missed before a step. It must be given
- * consecutive steps, of which the first follows an event of the trace. Each result holds until the
- * next call.
- */
-export function followLags(trace: RunTrace): (step: BranchStep) => StepLags {
+/** Follows the servers' lags through consecutive steps, of which the first follows an event of the trace. */
+export interface LagFollower {
+  /** Moves on to the next step. The result holds until the next call. */
+  getLagsBefore(step: BranchStep): StepLags;
+  /** The slots that a server missed the last time that it fell behind, before the latest step. */
+  listLatestMissed(server: Address): readonly number[];
+}
+
+export function followLags(trace: RunTrace): LagFollower {
+  let start = 0;
   let tracer: LagTracer | undefined;
   let previous: BranchStep | undefined;
   const slotEvents: TimedHappening[] = [];
 
   function begin({ before, eventIndex }: BranchStep): LagTracer {
     const at = eventIndex - 1;
+    start = at;
     const count = countSlotEvents(trace.slotEvents, at);
     slotEvents.push(...trace.slotEvents.slice(Math.max(0, count - MAX_EARLIER), count));
     const messages = trace.messages
@@ -63,7 +69,7 @@ export function followLags(trace: RunTrace): (step: BranchStep) => StepLags {
     tracer?.append(marked, decisions, { messages: [], slotEvents });
   }
 
-  return (step) => {
+  function getLagsBefore(step: BranchStep): StepLags {
     tracer ??= begin(step);
     if (previous) pass(previous);
     previous = step;
@@ -77,5 +83,14 @@ export function followLags(trace: RunTrace): (step: BranchStep) => StepLags {
           )
           .map((server) => ({ server, missing: sort(getLacking(server)) })),
     };
-  };
+  }
+
+  function listLatestMissed(server: Address): readonly number[] {
+    const lag =
+      tracer?.getLags().findLast((one) => one.server === server) ??
+      findLatestLag(trace, server, start);
+    return [...new Set(lag?.missed.map(({ slot }) => slot))];
+  }
+
+  return { getLagsBefore, listLatestMissed };
 }

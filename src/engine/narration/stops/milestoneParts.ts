@@ -188,10 +188,7 @@ function findLogChanges(
     // moves in the course of some later round, and only the first of them is news.
     const getMin = (snapshot: Snapshot): number =>
       hasLeader ? getLogProgress(snapshot, node).firstKept : getHighestMin(snapshot);
-    // What is collected between a repair and its catch-up is only left over from before the fault.
-    const isLeftOver = hasLeader && lags.listBacklogs().length > 0;
-    if (getMin(after) > getMin(before) && !isLeftOver)
-      parts.push({ kind: 'min', slot: getMin(after) });
+    if (getMin(after) > getMin(before)) parts.push({ kind: 'min', slot: getMin(after) });
   }
   return parts;
 }

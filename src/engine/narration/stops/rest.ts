@@ -9,7 +9,7 @@ import { getStops, isCollectionStop } from './stops';
 
 /**
  * Whether *Play* continues from the event `eventIndex` to this stop: the stop must be later, and
- * more than a garbage collection. A leader garbage-collects soon after each request, which would
+ * more than a garbage collection. A leader garbage-collects soon after a request, which would
  * clear the log before anyone has read it. If nothing follows the collection, playback therefore
  * ends before it, and leaves it to the next press of *Play* or *Next phase*.
  */

@@ -1,0 +1,53 @@
+/*
+ * Garbage collection follows every request, and would otherwise take over runs about something else.
+ * It is news only the first time in a run without faults, and when it frees several slots that a
+ * server had missed. Both depend only on the events up to it, so Previous finds the same stops as
+ * Next phase.
+ */
+
+import { group } from 'd3-array';
+import { getProtocol } from '#protocols/registry/protocols';
+import type { BranchStep } from '../../history/branch';
+import { isFaultOrRepair, type RunTrace } from '../../history/runTrace';
+import { listServers } from '../../snapshot/connectedServers';
+import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers';
+import type { LagFollower } from './followLags';
+import type { MilestonePart } from './milestoneParts';
+
+/** Removes routine garbage collection from the parts of a group of simultaneous steps. */
+type CollectionFilter = (
+  steps: readonly BranchStep[],
+  parts: readonly MilestonePart[],
+) => readonly MilestonePart[];
+
+/** The filter must be given the groups in order, since a script's coming faults are in no trace. */
+export function createCollectionFilter(trace: RunTrace, lags: LagFollower): CollectionFilter {
+  let firstFault = trace.actions[0] ?? Infinity;
+
+  /** Whether the simultaneous moves of one server's Min are news. */
+  function isNews(moves: readonly MilestonePart[]): boolean {
+    const { before, outcome, eventIndex } = (moves[0] as MilestonePart).step;
+    const { step, slot: to = 0 } = moves.at(-1) as MilestonePart;
+    const { first, hasLeader } = getProtocol(before.protocol);
+    const from = hasLeader
+      ? getLogProgress(before, outcome.node ?? 0).firstKept
+      : getHighestMin(before);
+    if (from === first && eventIndex < firstFault) return true;
+    return listServers(before).some((server) => {
+      const missed = lags.listLatestMissed(server);
+      const applied = getLogProgress(step.after, server).applied ?? -1;
+      // An earlier stop would hold up the store that is still filling.
+      const hasCaughtUp = missed.every((slot) => slot <= applied);
+      return hasCaughtUp && missed.filter((slot) => from <= slot && slot < to).length > 1;
+    });
+  }
+
+  return (steps, parts) => {
+    const fault = steps.find(({ event }) => isFaultOrRepair(event));
+    firstFault = Math.min(firstFault, fault?.eventIndex ?? Infinity);
+    const moves = parts.filter(({ kind }) => kind === 'min');
+    const byServer = [...group(moves, ({ step }) => step.outcome.node).values()];
+    const hasNews = byServer.some(isNews);
+    return hasNews ? parts : parts.filter(({ kind }) => kind !== 'min');
+  };
+}
