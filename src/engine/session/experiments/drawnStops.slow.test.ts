@@ -6,6 +6,7 @@ import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { findUnlabelled, layOutCaptioned } from '#testing/web/diagrams/citations.testkit';
 import { findColumnProblems, layOutShownColumns } from '#testing/web/diagrams/citedColumns.testkit';
+import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
 import {
   buildFocusedTimeline,
   ROUND_OPTIONS,
@@ -20,6 +21,10 @@ import { getSubject } from '../views/subject';
 import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
 import { getFeaturedBugs } from './featuredBugs';
 import { createRunWithoutBug } from './withoutBug';
+
+const BOX = PICTURE_BOXES['1280×720'];
+/** The messages that tell how far their sender has come. */
+const REPORTS = ['promise', 'heartbeat-reply', 'progress'];
 
 const readTexts = ({ texts }) => getText(texts.map(({ label }) => label));
 
@@ -75,6 +80,52 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
       if (protocol === 'basic') expect(isForgottenByAll(state().snapshot, seq)).toBe(false);
     },
   );
+
+  function open(title, peers) {
+    const experiment = getExperiments(protocol).find((one) => one.title === title);
+    const run = openRun({ protocol });
+    playExperiment(run.session, createExperimentScenario(experiment, { protocol, peers }));
+    run.session.playback.pause();
+    return run;
+  }
+
+  test.each([3, 5])('the loser of a split of %i servers learns from a drawn sender', (peers) => {
+    const run = open('Split the network', peers);
+    const loser = run.model().columns.columns.find(({ proposer }) => proposer).proposer;
+    const isLearned = ({ kind, lane }) => kind === 'learned' && lane === loser;
+    const findColumn = () =>
+      layOutShownColumns(run).columns.find(({ column }) => column.marks.some(isLearned))?.column;
+    while (!findColumn()) expect(run.goByPhase(1)).toHaveLength(1);
+    const { proposer, marks } = findColumn();
+    expect(proposer).toBe(run.state().trace.messages[marks.find(isLearned).message.id - 1].from);
+  });
+
+  test.each([3, 5])(
+    'the first collection of %i servers draws each report that it took',
+    (peers) => {
+      const run = open('Block garbage collection', peers);
+      run.goByPhase(1);
+      const { server, terms } = layOutSandboxLog(run.session, BOX).model.minSum;
+      const isReport = ({ id, to }) =>
+        `S${to}` === server && REPORTS.includes(run.state().trace.messages[id - 1].message.kind);
+      const senders = run
+        .model()
+        .arrows.filter(isReport)
+        .map(({ from }) => `S${from}`);
+      const reporters = terms.map((term) => term.server).filter((one) => one !== server);
+      expect(senders.toSorted()).toEqual(reporters);
+    },
+  );
+
+  test('no stop of garbage collection folds a slot, or leaves out one that its caption names', () => {
+    const run = open('Block garbage collection', 3);
+    visitStops(run, () => {
+      const { tracks } = layOutSandboxLog(run.session, BOX);
+      const named = /(\d) to (\d)/.exec(run.caption())?.slice(1).map(Number) ?? [];
+      expect(tracks.filter(({ isFold }) => isFold)).toEqual([]);
+      expect(tracks.map(({ column }) => column.slot)).toEqual(expect.arrayContaining(named));
+    });
+  });
 
   describe.each(getFeaturedBugs(protocol))('the bug $id', ({ id }) => {
     const load = () => loadBundled(getBugLessonId(protocol, id));

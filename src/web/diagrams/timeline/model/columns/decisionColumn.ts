@@ -3,6 +3,7 @@
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { DecisionEvent } from '#engine/history/slotTrace';
 import { type AcceptorResponse, isVote } from '#engine/narration/facts/ballots/phases';
+import { listMessagesSentAt } from '#engine/narration/facts/traceSelections';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { formatAddress } from '#simulator/address';
 import type { Column, ColumnMark } from '../../types/columns';
@@ -18,7 +19,7 @@ import {
   getSlotName,
   listAnnouncements,
 } from './columnParts';
-import type { DecisionsEntry } from './phaseHistory';
+import type { DecisionsEntry, PhaseHistoryEntry } from './phaseHistory';
 import { LATE_MARK } from './turningPoints';
 
 /** Null if a slide hides all its messages. */
@@ -26,11 +27,11 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
   const { terms, contest } = context;
   const { decisions } = entry;
   const first = decisions[0] as DecisionEvent;
-  const announcements = listAnnouncements(context, first);
-  const isHidden =
-    announcements.length > 0 && announcements.every((one) => context.isHidden?.(one));
+  const passedOn = listAnnouncements(context, first);
+  const isHidden = passedOn.length > 0 && passedOn.every((one) => context.isHidden?.(one));
   if (isHidden) return null;
 
+  const announcements = passedOn.length > 0 ? passedOn : listCatchUpMessages(context, entry);
   const chip = getChip(context, first.value);
   const title: Label = [{ text: terms.decided, tone: 'decided' }];
   const marks = [
@@ -58,6 +59,30 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
     decidedValue: isFirst ? first.value : undefined,
     proposer: announcements[0]?.from,
   };
+}
+
+/**
+ * The messages of the one later sending from which all of the entry's servers have learned, such as
+ * a resend after a repair. Empty if they learned otherwise, or if it began before the previous entry
+ * that all lanes pass, since the column would then show it on the wrong side of a fault.
+ */
+function listCatchUpMessages(
+  context: BallotContext,
+  entry: DecisionsEntry,
+): readonly TracedMessage[] {
+  const { trace, contest, entries } = context;
+  const causes = entry.decisions.map(({ causeId }) => trace.messages[(causeId ?? 0) - 1]);
+  const sentAt = causes[0]?.sentEventIndex ?? 0;
+  const isOfSending = (one: TracedMessage | undefined): boolean =>
+    one?.sentEventIndex === sentAt && announcesDecision(one, contest.slot);
+  const isSentBefore = (other: PhaseHistoryEntry): boolean => {
+    if (other.kind === 'status') return sentAt <= other.event.eventIndex;
+    // An announcement belongs to the column of its sender's own decision.
+    return other.kind === 'decisions' && other.decisions.some((one) => one.eventIndex === sentAt);
+  };
+  const earlier = entries.slice(0, entries.indexOf(entry));
+  if (!causes.every(isOfSending) || earlier.some(isSentBefore)) return [];
+  return listMessagesSentAt(trace, sentAt).filter(isOfSending);
 }
 
 /** Whether the server's latest vote was for another value, which would otherwise be the last mark on its lane. */

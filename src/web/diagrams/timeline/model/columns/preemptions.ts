@@ -1,6 +1,9 @@
+import type { TracedMessage } from '#engine/history/runTrace';
 import { listBetween } from '#engine/history/traceQueries';
 import { getNotableKind } from '#engine/history/visibleChanges';
+import { describeMessage } from '#protocols/registry/presenters';
 import { type Ballot, formatBallot } from '#protocols/shared/ballot';
+import { renderPhrase, toPhrase } from '#protocols/shared/phrase';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Column, ColumnMark, ColumnsModel, Stretch } from '../../types/columns';
 import type { Label } from '../../types/marks';
@@ -32,15 +35,20 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
     if (reign < 0) return current;
     if (drawn.has(cause.id)) return endReignAtCause(current, reign, cause.id, step);
     const message = getColumnMessage(source, cause);
+    // A message that was sent before a fault or repair must not seem to set out after it.
+    const isSentInColumn = !current.columns
+      .slice(0, begun)
+      .some(({ isTurningPoint, firstStep }) => isTurningPoint && firstStep >= cause.sentEventIndex);
     const column: Column = {
       key: `preempted ${step}`,
       name: `${formatAddress(server)} is preempted`,
       firstStep: step,
       lastStep: step,
-      heading: describeNews(source, step),
+      heading: describeNews(source, step, isSentInColumn ? cause : undefined),
       // In a narrow column, the word of the mark stands upright and reaches into the heading.
       brief: { heading: [] },
       marks: [{ lane: server, kind: 'preempted', word: 'preempted', message }],
+      ...(isSentInColumn && { proposer: cause.from, line: { kind: 'solid', tone: 'plain' } }),
       ...rankPreemption(current.columns.slice(0, begun), server),
     };
     // The latest column may have a later decision of this server, and its lane must read in order.
@@ -57,13 +65,24 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
   }, model);
 }
 
-/** The heading of a preemption's column: the higher ballot of which the leader hears in this step. */
-function describeNews({ records }: ColumnSource, step: number): readonly Label[] {
+/**
+ * The heading of a preemption's column: the higher ballot of which the leader hears in this step.
+ * `drawn` is the message that tells it, if the column shows its sender.
+ */
+function describeNews(
+  { records, vocabulary }: ColumnSource,
+  step: number,
+  drawn: TracedMessage | undefined,
+): readonly Label[] {
   const stepDown = records
     .recordAt(step)
     ?.explanations.find(({ rule }) => getNotableKind(rule) === 'stepDown');
   const higher = stepDown?.because.higher as Ballot | undefined;
-  return higher ? [[{ text: 'hears of' }], [{ text: formatBallot(higher), tone: 'strong' }]] : [];
+  if (!higher) return [];
+  const ballot = formatBallot(higher);
+  if (!drawn) return [[{ text: 'hears of' }], [{ text: ballot, tone: 'strong' }]];
+  const name = renderPhrase(toPhrase(describeMessage(drawn.message).name), vocabulary);
+  return [[{ text: name, tone: 'strong' }], [{ text: ballot }]];
 }
 
 /**
