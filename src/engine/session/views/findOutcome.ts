@@ -15,6 +15,7 @@ import { findIgnoredProposal } from '../../narration/facts/openRound';
 import { describeHarm } from '../../narration/sentences/describeHarm';
 import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
+import { describeMinGoal } from '../../narration/sentences/outcomes/minGoal';
 import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries';
 import { toSentence } from '../../narration/sentences/toSentence';
 import { describeViolation } from '../../narration/sentences/violationSummaries';
@@ -93,9 +94,15 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
   }
   const known = OUTCOMES.get(snapshot);
   const scope = known?.scope ?? findScope(source, records);
-  const outcome = known ? known.outcome : describeOutcome(scope);
+  const outcome = known ? known.outcome : (describePuzzleGoal(scope) ?? describeOutcome(scope));
   OUTCOMES.set(snapshot, { scope, outcome });
   return outcome ?? (isCollecting ? null : describePlainResult(scope, records));
+}
+
+/** A puzzle about Min is told by what became of Min, whatever else its faults did. */
+function describePuzzleGoal(scope: OutcomeScope): Outcome | null {
+  const sentence = describeMinGoal(scope);
+  return sentence && { ...sentence, text: toSentence(sentence.text) };
 }
 
 /** Whether the run rests at the cursor. An answer also ends its story if no further milestone follows in it. */

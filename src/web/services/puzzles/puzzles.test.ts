@@ -7,6 +7,7 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import { says } from '#testing/captions.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { listTakeBacks } from '../clicks/puzzleClicks';
 import { crashAfter, drop, openPuzzle } from './puzzles.testkit';
 
@@ -59,7 +60,7 @@ const MISSES = {
   'stale-read': [[drop('decided', 'S1', 'S2')], /S1|S2/, ['S1 answered x']],
   min: [
     [{ ...drop('promise', 'S3', 'S1'), isLatest: true }],
-    says.stillMajority(),
+    /^S3’s .* so S1’s Min moved to 1/,
     ['S1’s Min is 1'],
   ],
   'two-leaders': [[drop('p1a', 'S2', 'S1')], /pear/, ['S1 only learned pear']],
@@ -104,6 +105,24 @@ test.each(Object.entries(MISSES))(
     expect(session.record.getCurrentRun().path).toEqual(clicked);
   },
 );
+
+test('the puzzle on Min draws each reply that carries Done, and its caption names the one that moved Min', () => {
+  const { session, state, click, puzzle } = openPuzzle('min');
+  const replies = buildSandboxTimeline(session).arrows.filter(({ from }) => from === 3);
+  expect(replies.map(({ category }) => category)).toEqual(['promise', 'accepted', 'ack']);
+  const captions = replies.map(({ category }) => {
+    const caption = getCaption(state(), session.record);
+    click({ ...drop(category, 'S3', 'S1'), isLatest: true });
+    return caption;
+  });
+  expect(captions).toEqual(
+    ['promise', '“accepted” message', 'ack'].map(
+      (noun) => `S3’s ${noun} brought the last Done that S1 lacked, so S1’s Min moved to 1.`,
+    ),
+  );
+  expect(puzzle().faultCount).toBe(3);
+  expect(getCaption(state(), session.record)).toContain('S1’s Min');
+});
 
 test('the series has every bundled puzzle, and each links to the start of a section', () => {
   const files = PUZZLES.map(({ id }) => `${id.replace('puzzles/', '')}.json`);

@@ -2,6 +2,7 @@ import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { getStanding, listBetween, listSentBetween } from '#engine/history/traceQueries';
 import type { Evidence } from '#engine/narration/facts/evidence';
 import { getMessageEndedAt } from '#engine/narration/facts/traceSelections';
+import { findMinGoalServer } from '#engine/scenario/runKinds';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { type CarriedDone, findCarriedDone } from '#engine/snapshot/minStanding';
 import { getMessageCategory } from '#protocols/registry/messages';
@@ -50,6 +51,18 @@ function findProposersMove(source: TimelineSource, focus: ReadonlySet<number>): 
   // Where a fault holds Min back, the point is that it stays, and not how it got there.
   const isHeld = move && getStanding(source, move.eventIndex).minHeldBy.length > 0;
   return move && !isHeld ? [move.eventIndex] : [];
+}
+
+/** The ids of the messages that carry a Done, in a puzzle about Min. Each may defeat the player's plan, so all are drawn. */
+export function listGoalCarriers({
+  scenario,
+  trace,
+  eventIndex,
+}: TimelineSource): readonly number[] {
+  if (findMinGoalServer(scenario) === null) return [];
+  return listSentBetween(trace, 0, eventIndex, MAX_EARLIER_MESSAGES)
+    .filter(({ message }) => (describeMessage(message).done ?? -1) >= 0)
+    .map(({ id }) => id);
 }
 
 /** The Done of a dropped message, if no message before it had brought that to its receiver. */

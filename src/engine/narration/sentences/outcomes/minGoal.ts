@@ -1,0 +1,46 @@
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatAddress } from '#simulator/address';
+import { listBetween } from '../../../history/traceQueries';
+import { hasBusyClient } from '../../../history/visibleChanges';
+import { findMinGoalServer } from '../../../scenario/runKinds';
+import { getLogProgress } from '../../../snapshot/logMarkers';
+import { findCarriedDone, findMinStanding } from '../../../snapshot/minStanding';
+import { cite, citeMessage } from '../../facts/evidence';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
+import { getCause } from '../../facts/recentEvents';
+import { findMinReason } from '../../facts/slots/minFacts';
+import { describeFact } from '../factWords';
+import { nameMessage } from '../faultWords';
+import type { Sentence } from './names';
+
+/**
+ * In a puzzle whose goal names a server's Min, says which message moved that Min, or else why it is
+ * no higher. Null while that server is down or a client waits, which is then the greater news.
+ */
+export function describeMinGoal(scope: OutcomeScope): Sentence {
+  const { snapshot, run, trace, eventIndex, hasBug } = scope;
+  const server = findMinGoalServer(run.scenario);
+  if (server === null || hasBug || hasBusyClient(snapshot.world)) return null;
+  const standing = findMinStanding(snapshot, run.scenario.cluster, [server]);
+  if (standing?.observer !== server) return null;
+  const { min, lowestHeard } = standing;
+  const evidence = { server, state: 'min' } as const;
+
+  const move = listBetween(trace.notables, 0, eventIndex).findLast(
+    (one) => one.kind === 'forget' && one.server === server,
+  );
+  const cause = move && getCause(scope, move.eventIndex);
+  const before = move && scope.records.snapshotAt(move.eventIndex - 1);
+  const carried = cause && findCarriedDone(cause.message, min);
+  const wasDone = before !== undefined && (getLogProgress(before, server).done ?? -1) >= min - 1;
+  if (cause && carried && wasDone && !getProtocol(snapshot.protocol).hasLeader) {
+    const name = formatAddress(server);
+    return cite(
+      `${nameMessage(cause)} brought the last Done that ${name} lacked, so ${name}’s Min moved to ${min}`,
+      { ...evidence, citations: citeMessage(cause, 'done') },
+    );
+  }
+  const holders = standing.holders.map((one) => one.server);
+  const reason = findMinReason(snapshot, { observer: server, min, holders }, lowestHeard);
+  return reason && cite(describeFact(reason, snapshot.protocol), evidence);
+}
