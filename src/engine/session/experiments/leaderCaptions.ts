@@ -20,13 +20,3 @@ export function startElection(script: ScriptBuilder, candidate: PeerName, old: P
   const voters = script.servers.filter((server) => server !== candidate && server !== old);
   script.point(...voters.map((to) => sent({ kind: 'p1a', from: candidate, to })));
 }
-
-/** The caption for the promise of a server that has missed the leader's election. */
-export function sayLatePromise(script: ScriptBuilder, leader: PeerName, late: PeerName): void {
-  const ballot = script.getPromisedBallot(leader);
-  script.say(
-    `${leader} resends the prepare that ${late} missed. ${late}’s promise comes too late to change slot 1, but lets ${late} vote in ${ballot}.`,
-    { promised: { peer: late, ballot } },
-  );
-  script.point(sent({ kind: 'p1a', from: leader, to: late }));
-}

@@ -1,4 +1,3 @@
-import { cross } from 'd3-array';
 import { expect, test } from 'vitest';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
@@ -51,10 +50,10 @@ test.each(sampleCases(ALL))(
   },
 );
 
-test.each(sampleCases(cross(['Race two proposers', 'Split the network'], [3, 5, 4, 7])))(
-  'in %s with %i servers, the old leader is seen to promise before it votes in slot 2',
-  (title, peers) => {
-    const run = open('multi', title, peers);
+test.each(sampleCases([3, 5, 4, 7]))(
+  'in the split of %i servers, the old leader is seen to promise before it votes in slot 2',
+  (peers) => {
+    const run = open('multi', 'Split the network', peers);
     const old = findOldLeader(run);
     run.goByPhase();
     const isVote = ({ from, message }) => from === old && message.slot === 2 && message.accepted;
@@ -75,6 +74,16 @@ test.each([3, 5])(
   },
 );
 
+test.each([3, 5])(
+  'in the race of %i servers, the winner’s accept to the old leader is lost, and never rejected',
+  (peers) => {
+    const run = open('multi', 'Race two proposers', peers);
+    const old = findOldLeader(run);
+    run.goByPhase();
+    expect(listLane(run, old).join()).toMatch(/^lost,accepted,lost,learned,decided$/);
+  },
+);
+
 test('in the race, the old leader’s lane is thick only up to the rejections that stop it', () => {
   const run = open('multi', 'Race two proposers');
   const old = findOldLeader(run);
@@ -84,11 +93,11 @@ test('in the race, the old leader’s lane is thick only up to the rejections th
   expect(reign.to).toBe(columns.findIndex(({ proposer }) => proposer === old) + 0.5);
 });
 
-test('in the split, the old leader’s preemption is headed with the ballot that it hears of', () => {
+test('in the split, the old leader’s preemption shows the heartbeat and its sender', () => {
   const run = open('multi', 'Split the network');
   while (!run.caption().includes('stops leading')) run.goByPhase(1);
   const outlined = run.model().columns.columns.find(({ isOutlined }) => isOutlined);
-  expect(getText(outlined.heading)).toBe('hears of 1.S3');
+  expect([getText(outlined.heading), outlined.proposer]).toEqual(['heartbeat 1.S3', 3]);
 });
 
 test('in the hole, the retry of a request that is applied already stays pale, with its answer', () => {
