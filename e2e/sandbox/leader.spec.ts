@@ -69,3 +69,21 @@ test('the leader is killed by a click, and the next one fills the hole it left',
     await stepUntilSeen(scope, scope.cell(`${name}, slot 4, cleared`), 400);
   }
 });
+
+for (const [width, height] of [
+  [1280, 720],
+  [1280, 561],
+  [1024, 768],
+  [800, 600],
+] as const)
+  test(`at ${width}×${height}, a leader’s experiments begin with its crash, and the three main ones stay in view`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto('./#view=sandbox&protocol=multi');
+    for (const name of ['Race two proposers', 'Make a hole', 'Block garbage collection'])
+      await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
+    await page.getByRole('button', { name: 'Experiments', exact: true }).click();
+    const items = page.getByRole('menuitem', { name: /^(Crash the leader|Race two proposers)/ });
+    await expect(items).toHaveText([/^Crash the leader/, /^Race two proposers/]);
+  });

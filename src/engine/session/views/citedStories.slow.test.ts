@@ -150,7 +150,7 @@ test.each([
 
 test('a request whose proposal is in flight stays in the story of its rival', () => {
   const run = openRun({ protocol: 'pmmc' });
-  const [race] = getExperiments('pmmc');
+  const race = getExperiments('pmmc').find(({ id }) => id === 'race');
   playExperiment(run.session, createExperimentScenario(race, { protocol: 'pmmc', peers: 3 }));
   run.session.playback.pause();
   run.goByPhase();

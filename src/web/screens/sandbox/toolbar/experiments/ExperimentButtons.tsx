@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react';
 import { Menu } from '../../../../design-system/Menu';
 import { BugMenuItems } from './BugMenuItems';
-import { MAIN_EXPERIMENT_COUNT, useExperiments } from './useExperiments';
+import { isMainExperiment, useExperiments } from './useExperiments';
 import './experiments.css';
 
 /** The main experiments in one line, for Details and the cluster's picture. */
 export function ExperimentButtons(): ReactElement {
-  const experiments = useExperiments().slice(0, MAIN_EXPERIMENT_COUNT);
+  const experiments = useExperiments().filter(isMainExperiment);
   return (
     <div className="experiment-buttons">
       {experiments.map(({ title, summary, play }) => (
