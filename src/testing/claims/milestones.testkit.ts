@@ -472,23 +472,8 @@ const CLAUSES = [
     },
   ],
   [
-    /^S(\d)’s (\w+) (brings|relays) Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
-    (run, sender, name, verb, done, server, min, last) =>
-      hasForgotten(run, server, min, last) &&
-      done === last &&
-      run.parts.some(({ kind, step }) => {
-        const { from, to, message } = step.outcome.ended?.wire ?? {};
-        const isRoute = kind === 'min' && from === Number(sender) && to === Number(server);
-        return (
-          isRoute &&
-          ['message', message.kind].includes(name) &&
-          message[verb === 'relays' ? 'allDone' : 'done'] === Number(done)
-        );
-      }),
-  ],
-  [
-    /^All servers have reached Done (\d+), so S(\d)’s Min moves to (\d+): it forgets instances? (?:\d+–)?(\d+)/,
-    (run, done, server, min, last) => hasForgotten(run, server, min, last) && done === last,
+    /^S(\d) now knows that every server is done with instances? (?:\d+–)?(\d+): its Min moves to (\d+)$/,
+    (run, server, last, min) => hasForgotten(run, server, min, last),
   ],
   LOST_SLOT_CLAIM,
   ...CONTEST_CLAIMS,

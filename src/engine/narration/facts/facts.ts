@@ -1,5 +1,4 @@
 import type { Value } from '#protocols/shared/value';
-import type { MessageCategory } from '#protocols/shared/viewModels';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 
@@ -75,14 +74,6 @@ export interface Forgetting {
    * the cause.
    */
   readonly isNotable: boolean;
-  /** The message that brought the Done from which the new Min follows. Null if no single one did. */
-  readonly carrier: DoneCarrier | null;
-}
-
-export interface DoneCarrier {
-  readonly from: Address;
-  readonly category: MessageCategory;
-  readonly isRelayed: boolean;
 }
 
 export type SlotFact =
