@@ -78,6 +78,16 @@ test('a question is followed by its choices in order, and a choice by only its v
   await expect(new Paxoscope(page).button('Next')).toBeFocused();
 });
 
+test('after an exercise, the focus goes to Next', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto(`./#${lesson('01-first-customer', 4)}`);
+  const deliver = scope.panel('Exercise').getByRole('button', { name: /^Deliver/ });
+  for (let move = 0; move < 2; move++) await deliver.first().press('Enter');
+  await expect(scope.panel('Verdict')).toContainText('Solved');
+  await page.keyboard.press('PageDown');
+  await expect(scope.button('Next')).toBeFocused();
+});
+
 test('under Play, each caption of an experiment is said once and in order', async ({ page }) => {
   const speech = await listen(page);
   const scope = new Paxoscope(page);
