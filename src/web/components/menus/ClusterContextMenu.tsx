@@ -60,7 +60,7 @@ function ClusterMenuContent({ target }: { target: ClusterMenuTarget }) {
             <span aria-hidden>▸</span>
           </ContextMenu.SubTrigger>
           <ContextMenu.Portal>
-            <ContextMenu.SubContent className="menu" collisionPadding={8}>
+            <ContextMenu.SubContent className="menu context-menu" collisionPadding={8}>
               <CommandMenuItems actions={links} target={null} />
             </ContextMenu.SubContent>
           </ContextMenu.Portal>
