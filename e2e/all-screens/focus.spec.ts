@@ -109,7 +109,10 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   'a breakpoint, from a menu': { button: named('Run until'), item: 'Breakpoint…' },
   'the menu of conditions': { button: named('Run until'), opens: 'menu' },
   'View settings': { button: named('More'), item: 'View settings…' },
-  'the messages by kind': { button: (scope) => scope.page.locator('.counter-button') },
+  'the messages by kind': {
+    scenario: 'opening&view=bench&details=events',
+    button: (scope) => scope.page.locator('.counter-button'),
+  },
 };
 
 test.describe('closing an overlay restores the focus', () => {

@@ -137,7 +137,7 @@ test('a slow pattern is stopped and named, and a link does not apply it to other
   await expect(page.getByText('too slow')).toHaveCount(0);
 
   await page.locator(files).setInputFiles(logOf(noise, 'INFO paxos peer 0 promised 5'));
-  await expect(scope.panel('Patterns').getByRole('alert')).toContainText(
+  await expect(scope.panel('Patterns').getByRole('alert').last()).toContainText(
     `too slow and was stopped: ${slow}`,
   );
   await page

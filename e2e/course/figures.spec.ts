@@ -13,7 +13,7 @@ const DRAWN = {
     'The same history in Raft': ['gap', 'term 1', 'refuses Y', 'X'],
     'The same election in Raft': ['for me?', 'I have', '★', 'W'],
     'A snapshot replaces the log': ['crashed', 'k=a', 'k=c', 'snapshot', 'k is c'],
-    'State transfer': ['I need slot 1', 'slots 1–3', 'slot 4', 'key k', 'k=d✓✓ appliedd'],
+    'State transfer': ['I need slot 1', 'slots 1–3', 'slot 4', 'key k', 'k=d✓✓ appliedk: d'],
     'Quorums that survive a liar': ['lies', 'honest', 'has 3 votes', 'has only 2 votes'],
   },
   // An earlier version of the lesson.
