@@ -139,7 +139,7 @@ test('the header is the same on every screen, and a full-screen slide has none',
   // The sandbox adds tools of its own between the links and Search.
   const getPlaces = () =>
     header
-      .locator(':is(a, button):not(.header-tools *)')
+      .locator(':is(a, button):not(.header-tools *, .skip-link)')
       .evaluateAll((all) =>
         all.map((one) => [one.textContent, one.getBoundingClientRect().toJSON()]),
       );
