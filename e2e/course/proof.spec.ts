@@ -56,9 +56,7 @@ test('a lecturer shows the votes and the proof with Next and Back alone', async 
   const votes = region(page, 'Votes');
   await openRun(page);
   await pressNextUntil(page, 'Which value does S1 propose?');
-  await expect(votes.getByRole('row', { name: /^2\.S1/ })).toHaveText(
-    /^2\.S1S1: promisedS2: promised$/,
-  );
+  await expect(votes.getByRole('row', { name: /^2\.S1/ })).toHaveText(/^2\.S1promisedpromised$/);
   await expect(votes).not.toContainText('reported');
   await page.keyboard.press('PageDown');
   await expect(votes.getByRole('row', { name: /^1\.S2/ })).toContainText('bananareported');
@@ -79,19 +77,15 @@ test('a lecturer shows the votes and the proof with Next and Back alone', async 
 
   await pressNextUntil(page, 'Why a chosen value stays chosen');
   await page.keyboard.press('PageDown');
-  await expect(votes.locator('[data-lit]')).toHaveText([/: vfirst$/, /: later$/]);
+  await expect(votes.locator('[data-lit]')).toHaveText(['vfirst', 'later']);
   await page.getByRole('button', { name: /So the highest vote/ }).click();
-  await expect(votes.locator('[data-lit]')).toHaveText([
-    /: vhighest$/,
-    /: vaccepted$/,
-    /: vaccepted$/,
-  ]);
+  await expect(votes.locator('[data-lit]')).toHaveText(['vhighest', 'vaccepted', 'vaccepted']);
   await page.getByRole('button', { name: /Repeat for d/ }).click();
   await expect(votes.locator('[data-lit]')).toHaveText([
-    /: wreported$/,
-    /: vreported$/,
-    /: vhighest$/,
-    /: vaccepted$/,
-    /: vaccepted$/,
+    'wreported',
+    'vreported',
+    'vhighest',
+    'vaccepted',
+    'vaccepted',
   ]);
 });
