@@ -127,7 +127,7 @@ async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): 
   if (width >= 380) expect(await listControlsUnderNotice(page)).toEqual([]);
   const isLaptop = width >= 1280;
   if (isLaptop)
-    for (const link of await page.getByRole('banner').getByRole('link').all())
+    for (const link of await page.getByRole('banner').locator('a:not(.skip-link)').all())
       await link.click({ trial: true });
   await playUntil(says.retried({ client: 'C1' }));
   await expectLogFields(page, 'a: x');

@@ -37,7 +37,8 @@ function readRow({ page }: Paxoscope, server: number) {
         holes: read('[data-hole]').length,
         done: findCell('.log-bar', 'right'),
         min: findCell('.log-boundary', 'left'),
-        store: read('[data-field="store"] b'),
+        // Without the key that only a screen reader gets.
+        store: read('[data-field="store"] b').map((text) => text.replace(/^\w+: /, '')),
       };
     });
 }
