@@ -145,8 +145,8 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             className="cluster-note"
             data-kind={kind}
             {...(members && {
-              role: 'group',
-              'aria-label': formatList(members.map(formatAddress)),
+              role: 'note',
+              'aria-label': `Of ${formatList(members.map(formatAddress))}`,
             })}
             data-crossed={isCrossed || undefined}
             data-look={getLook(styleIndex)}
