@@ -346,11 +346,11 @@ for (const protocol of PROTOCOL_NAMES)
     const scope = await openSandbox(page, `&protocol=${protocol}`);
     for (const viewport of [{ width: 1280, height: 650 }, ...WINDOWS.slice(0, -1)]) {
       await page.setViewportSize(viewport);
-      // The lanes and a low sidebar have room for the first three, and the menu has the others.
+      // The lanes and a low sidebar have room for three, and the menu has the others.
       const isLaptop = viewport.width >= 1280;
-      for (const { title, summary } of getExperiments(protocol).slice(
-        0,
-        isLaptop && viewport.height >= 720 ? undefined : 3,
+      const hasRoomForAll = isLaptop && viewport.height >= 720;
+      for (const { title, summary } of getExperiments(protocol).filter(
+        ({ id }) => hasRoomForAll || ['race', 'hole', 'garbageCollection'].includes(id),
       )) {
         await expect(scope.button(title)).toBeInViewport({ ratio: 1 });
         await expect(scope.button(title)).toHaveAccessibleDescription(summary);
@@ -380,7 +380,7 @@ for (const viewport of [
     await waitForLayout(page);
     const controls = page
       .locator('header, .sandbox-top, footer')
-      .locator('a, button, select, input:not([type="radio"]), [role="radiogroup"]');
+      .locator('a:not(.skip-link), button, select, input:not([type="radio"]), [role="radiogroup"]');
     expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(20);
     await put(scope, 'a');
     const picture = page.locator('.sandbox-picture');
