@@ -1,3 +1,4 @@
+import { isCopy } from '#engine/narration/facts/ballots/contest';
 /* The column of *Ballots* in which servers learn the slot's value. It also shows who was told in vain. */
 
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
@@ -63,8 +64,8 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
 
 /**
  * The messages of the one later sending from which all of the entry's servers have learned, such as
- * a resend after a repair. Empty if they learned otherwise, or if it began before the previous entry
- * that all lanes pass, since the column would then show it on the wrong side of a fault.
+ * a resend after a repair. Empty if they learned otherwise, as from a copy, or if it began before
+ * the previous entry that all lanes pass, since the column would then show it on the wrong side of a fault.
  */
 function listCatchUpMessages(
   context: BallotContext,
@@ -74,7 +75,7 @@ function listCatchUpMessages(
   const causes = entry.decisions.map(({ causeId }) => trace.messages[(causeId ?? 0) - 1]);
   const sentAt = causes[0]?.sentEventIndex ?? 0;
   const isOfSending = (one: TracedMessage | undefined): boolean =>
-    one?.sentEventIndex === sentAt && announcesDecision(one, contest.slot);
+    one?.sentEventIndex === sentAt && !isCopy(one) && announcesDecision(one, contest.slot);
   const isSentBefore = (other: PhaseHistoryEntry): boolean => {
     if (other.kind === 'status') return sentAt <= other.event.eventIndex;
     // An announcement belongs to the column of its sender's own decision.
