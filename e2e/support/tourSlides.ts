@@ -36,7 +36,11 @@ const STARS = [/★ a=x/, /★ a=y/];
 const THE_PROBLEM: readonly Drawn[] = [
   { chapter: 1, cards: [/^S1, .*store empty/, /^S2, .*store empty/, /^S3, .*store empty/] },
   { chapter: 1, labels: [/request a=x/, /request a=y/], rows: all(/empty/) },
-  { chapter: 1, labels: [/applies a=x/, /applies a=y/], rows: [/^S1 y$/, /^S2 y$/, /^S3 x$/] },
+  {
+    chapter: 1,
+    labels: [/applies a=x/, /applies a=y/],
+    rows: [/^S1 a: y$/, /^S2 a: y$/, /^S3 a: x$/],
+  },
   { chapter: 1, rows: all(/a=x.*a=y.* y/) },
   { chapter: 1, rows: all(/a=x.*a=y/) },
 ];
