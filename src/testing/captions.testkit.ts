@@ -28,7 +28,6 @@ const WORDINGS = {
   catchingUp: '[{server} is ]catching up[ on the {slots} that it missed]',
   caughtUp: '[{server} has ]caught up',
   minMoves: 'Min moves[ to {min}]',
-  forgets: 'forgets',
   garbageCollects: 'garbage-collects',
   allServersUp: 'All servers are up',
 };

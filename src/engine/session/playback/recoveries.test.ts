@@ -87,7 +87,7 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     expect(told).toMatch(says.catchingUp({ slots: new RegExp(`${slots.length} \\w+`) }));
     expect(captions.at(-1), told).toMatch(inOrder(startsWith(`S${server} `), says.caughtUp()));
     expect(captions.slice(0, -1).join('\n')).not.toMatch(
-      anyOf(says.forgets(), says.garbageCollects()),
+      anyOf(says.minMoves(), says.garbageCollects()),
     );
     if (getLeader(sandbox) !== leader)
       expect(told).toMatch(
