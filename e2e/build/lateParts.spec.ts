@@ -38,6 +38,18 @@ test('the picture stays until Details has arrived, and the page says why', async
   await expect(page.getByText('Downloading…')).toBeHidden();
 });
 
+test('Present shows no other caption while its own has not arrived', async ({ page }) => {
+  const request = holdRequest(page, '**/assets/PresentedRun-*.js');
+  const scope = await openSandbox(page);
+  await scope.button('Put').click();
+  await scope.button('Present').click();
+  const caption = page.getByRole('region', { name: 'Caption' });
+  await expect(caption).toBeFocused();
+  await expect(caption).toHaveText('');
+  await (await request).continue();
+  await expect(caption).toContainText('a=x');
+});
+
 test('a stylesheet that failed in the background is requested again', async ({ page }) => {
   await page.clock.install();
   const request = holdRequest(page, DETAILS_STYLES);

@@ -6,7 +6,6 @@ import { useMediaQuery } from '../../design-system/useMediaQuery';
 import { useSession } from '../../hooks/useSession';
 import { getHeadingHeight } from './headingHeight';
 import { useSlideMode } from './hooks/slideMode';
-import { PresentationCaption } from './PresentationCaption';
 import { PresentationQuestion } from './PresentationQuestion';
 import { NoteIfRoom } from './reading/NoteIfRoom';
 import './slideHeading.css';
@@ -18,8 +17,8 @@ interface SlideHeadingProps {
   readonly isTall: boolean;
   /** An exercise has no questions, and needs their room for its controls. */
   readonly isExercise: boolean;
-  /** Replaces the slide's caption. */
-  readonly children?: ReactNode;
+  /** The caption. */
+  readonly children: ReactNode;
 }
 
 /**
@@ -43,7 +42,7 @@ export function SlideHeading({ isTall, isExercise, children }: SlideHeadingProps
       className="slide-heading"
       style={{ '--heading-height': height } as CSSProperties}
     >
-      {children ?? <PresentationCaption />}
+      {children}
       {!isExercise && !hasStrip && (
         <div className="presentation-questions">
           <PresentationQuestion />
