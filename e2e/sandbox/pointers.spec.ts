@@ -88,3 +88,19 @@ for (const pointerType of ['touch', 'pen'])
       await expect(getFaults(page)).toHaveAccessibleName(/S1’s accept to S3 was dropped/);
     });
   });
+
+for (const [hasTouch, arrowHint, networkHint] of [
+  [false, 'Click an arrow to drop it', 'Leave it, or click its ✕'],
+  [true, 'Tap an arrow to drop it', 'Leave it undelivered'],
+])
+  test.describe(hasTouch ? 'on a tablet' : 'with a mouse', () => {
+    test.use({ hasTouch, viewport: { width: 1366, height: 1024 } });
+
+    test('the sidebar says how this device loses a message', async ({ page }) => {
+      await page.goto('./#view=sandbox');
+      const sidebar = page.getByRole('complementary', { name: 'Controls' });
+      await expect(sidebar.getByText(arrowHint)).toBeVisible();
+      await sidebar.getByRole('button', { name: 'Be the network' }).click();
+      await expect(sidebar.getByText(networkHint)).toBeVisible();
+    });
+  });

@@ -6,7 +6,7 @@ import { TOUR_ID } from '#engine/scenario/course/tour';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { PuzzleLink } from '../../components/puzzles/PuzzleLink';
 import { onPlainClick } from '../../design-system/onPlainClick';
-import { useMediaQuery } from '../../design-system/useMediaQuery';
+import { useClickWord } from '../../design-system/useClickWord';
 import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
 import { useSessionPart } from '../../hooks/useSession';
 import { browserFrameScheduler } from '../../services/browser';
@@ -33,7 +33,7 @@ export function Home(): ReactElement {
     else void showSandbox();
   }
 
-  const isTouch = useMediaQuery('(pointer: coarse)');
+  const click = useClickWord();
   return (
     <>
       <main ref={page} className="home" onScroll={onScroll}>
@@ -44,7 +44,7 @@ export function Home(): ReactElement {
                 See how <span className="hero-subject">Paxos agrees</span>
               </h1>
               <p>
-                {`Three servers keep one log. ${isTouch ? 'Tap' : 'Click'} an arrow to drop a message, or a server to crash it. They still agree.`}
+                {`Three servers keep one log. ${click} an arrow to drop a message, or a server to crash it. They still agree.`}
               </p>
             </div>
             <div className="hero-actions">

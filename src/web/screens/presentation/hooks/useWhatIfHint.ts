@@ -1,5 +1,5 @@
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
-import { useMediaQuery } from '../../../design-system/useMediaQuery';
+import { useClickWord } from '../../../design-system/useClickWord';
 import { useDeckSlide } from '../../../hooks/useDeckSlide';
 import { useAttempt } from './useAttempt';
 
@@ -7,10 +7,10 @@ import { useAttempt } from './useAttempt';
 export function useWhatIfHint(options: SlideOptions): string | null {
   const { textSlide, isPending } = useDeckSlide();
   const hasAttempt = useAttempt() !== null;
-  const isTouch = useMediaQuery('(hover: none)');
+  const click = useClickWord();
   const hasOnlyVotes = options.diagrams.join() === 'votes';
   if (textSlide || isPending || hasAttempt || hasOnlyVotes) return null;
-  return `${isTouch ? 'Tap' : 'Click'} ${describeTargets(options)}`;
+  return `${click} ${describeTargets(options)}`;
 }
 
 function describeTargets({ diagrams, picture }: SlideOptions): string {

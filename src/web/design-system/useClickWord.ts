@@ -1,0 +1,5 @@
+import { useMediaQuery } from './useMediaQuery';
+
+/** The word with which a hint asks for a click on this device. */
+export const useClickWord = (): 'Click' | 'Tap' =>
+  useMediaQuery('(pointer: coarse)') ? 'Tap' : 'Click';
