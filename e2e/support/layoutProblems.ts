@@ -4,7 +4,7 @@ import type { Frame, Page } from '@playwright/test';
  * Describes everything a user cannot currently see or reach; empty if there is nothing. Each
  * control, once scrolled to, must be fully in the window and uncovered. Panels must have a usable
  * size, cards and clerks must not touch, text in the header, tabs and cards must not be clipped,
- * and the page must not scroll sideways.
+ * the page must not scroll sideways, and nothing may scroll on past its visible content.
  */
 export async function findLayoutProblems(page: Page | Frame): Promise<string[]> {
   return page.evaluate(() => {
@@ -21,12 +21,24 @@ export async function findLayoutProblems(page: Page | Frame): Promise<string[]> 
     const { scrollWidth, clientWidth } = document.documentElement;
     if (scrollWidth > clientWidth) faults.push(`the page is ${scrollWidth} px wide`);
 
+    // A text for screen readers is positioned absolutely, so it can lengthen an outer scroller.
+    const scrollers = all('*').filter((one) => /auto|scroll/.test(getComputedStyle(one).overflowY));
+    const heights = scrollers.map((one) => one.scrollHeight);
+    const hiddenTexts = all('.visually-hidden');
+    for (const text of hiddenTexts) text.style.position = 'fixed';
+    for (const [i, scroller] of scrollers.entries())
+      if (heights[i] > scroller.scrollHeight + 1) fail('scrolls into blank space', scroller);
+    for (const text of hiddenTexts) text.style.position = '';
+
     for (const panel of all('[data-region]')) {
       const { width, height } = panel.getBoundingClientRect();
       // Beside a slide's lanes, the log is only as wide as the columns that the slide asks for.
       const fitsColumns = panel.matches('.slide-diagrams .timeline-with-log [data-region="Log"]');
-      // The row under the picture is meant to show one event.
-      const minHeight = panel.closest('.latest-event') ? 24 : 120;
+      // The latest event is meant to be one row, and so are the servers' buttons under a tab.
+      const isOneRow = panel.matches(
+        '.latest-event *, .details-panel:not([data-tab="inspector"]) > [data-region="Cluster"]',
+      );
+      const minHeight = isOneRow ? 24 : 120;
       // Beside a contest for the first slot, a log has only that slot, the next one and the store.
       const minWidth = panel.matches('.timeline-and-log [data-region="Log"]') ? 160 : 220;
       if ((width < minWidth && !fitsColumns) || height < minHeight)
