@@ -83,8 +83,9 @@ function selectLatest(
     .filter((series) => isShort || series.some(({ lastStep }) => lastStep >= faultStep))
     .slice(-maxCount);
   const hasEarlierButton = isCut || faultStep < (latest[0]?.[0] ?? open).firstStep;
-  // The button takes the room of one band, unless the open one is as narrow as a catch-up.
-  return hasEarlierButton && !isCatchUp ? latest.slice(1 - maxCount) : latest;
+  // The button takes the room of one band, unless one is as narrow as a catch-up.
+  const hasCatchUp = [open, ...latest.flat()].some(({ subject }) => subject.kind === 'catchUp');
+  return hasEarlierButton && !hasCatchUp ? latest.slice(1 - maxCount) : latest;
 }
 
 const listOwnSlots = (bands: readonly Band[]): readonly number[] =>
