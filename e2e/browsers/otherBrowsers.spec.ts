@@ -77,7 +77,9 @@ for (const [name, open, when, restrict] of [
     await page.addInitScript(restrict);
     await open(page);
     await button(page, 'Copy link').click();
-    await expect(page.locator('[data-announce]').filter({ hasText: 'Copied.' })).toBeAttached();
+    // The announcer is inert behind a modal dialog, which has a status of its own.
+    const spoken = page.locator('[data-announce], dialog [role="status"]');
+    await expect(spoken.filter({ hasText: 'Copied.' })).toBeAttached();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     expect(link).toMatch(/#view=stage&(order|run)=/);
     await expect(page.getByRole('textbox', { name: `Link to the ${name}` })).toHaveValue(link);
