@@ -157,3 +157,15 @@ test('Send many requests has a button in the dock, and starts playing', async ({
   await scope.button('Send').click();
   await scope.playUntil(scope.button('Pause'));
 });
+
+test('a store’s value has its entry’s colour, not that of the field’s remarks', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await scope.button('Put').click();
+  await scope.toEnd();
+  const entry = new KeyValue(scope).replica('S1').locator('b');
+  const color = await entry.evaluate((one) => getComputedStyle(one).color);
+  await expect(entry.getByText('x', { exact: true })).toHaveCSS('color', color);
+});
