@@ -94,6 +94,18 @@ for (const [index, { hash, width, height, event, regions }] of EMBEDS.entries())
     await expect(page.getByRole('region')).toHaveCount(regions.length);
   });
 
+test('the links of 5e47252b open the algorithm on one page', { tag: '@ci' }, async ({ page }) => {
+  const links = JSON.parse(readFileSync('fixtures/releases/5e47252b/reference-links.json', 'utf8'));
+  for (const { hash, protocol, glossaryInView } of links) {
+    await page.goto('about:blank');
+    await page.goto(`./${hash}`);
+    await expect(page.getByRole('heading', { name: protocol, exact: true })).toBeVisible();
+    const glossary = page.getByRole('heading', { name: 'Glossary' });
+    if (glossaryInView) await expect(glossary).toBeInViewport();
+    else await expect(glossary).not.toBeInViewport();
+  }
+});
+
 test.describe('from 34461c14', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

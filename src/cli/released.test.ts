@@ -20,6 +20,7 @@ const from2b37f154 = (name: string): string => `fixtures/releases/2b37f154/comma
 const fromBece63d1 = (name: string): string => `fixtures/releases/bece63d1/commands/${name}`;
 const from34461c14 = (name: string): string => `fixtures/releases/34461c14/commands/${name}`;
 const fromBe003277 = (name: string): string => `fixtures/releases/be003277/commands/${name}`;
+const from5e47252b = (name: string): string => `fixtures/releases/5e47252b/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -142,6 +143,12 @@ test.each([
     'scenario',
     fromBe003277(name),
     [fromBe003277(`${name}.json`)],
+    0,
+  ]),
+  ...['validity-ok-17', 'validity-warning-17', 'validity-unchecked-17'].map((name) => [
+    'check',
+    from5e47252b(name),
+    [from5e47252b(`${name}.jsonl`)],
     0,
   ]),
   ['scenario', fromBece63d1('monitor-14'), [fromBece63d1('monitor-14.json')], 0],
