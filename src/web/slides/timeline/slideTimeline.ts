@@ -1,4 +1,5 @@
 import type { TracedMessage } from '#engine/history/runTrace';
+import { findLatestRoundStart } from '#engine/narration/facts/bands/latestRound';
 import type { SlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
 import { isRoutine } from '#engine/narration/facts/traceSelections';
 import type { Snapshot } from '#engine/scenario/run';
@@ -93,7 +94,7 @@ export function findStepAfterSlide(
 
 /**
  * What happened in a slide's step, in front of the past.
- * @param focusStep the step's first event
+ * @param stepStart the step's first event
  * @param highlight null if the slide points at nothing
  * @param leftAtEvent where a what-if or an exercise began. What the slide left out before then stays
  * out, but what follows is drawn.
@@ -101,7 +102,7 @@ export function findStepAfterSlide(
  */
 export function buildSlideTimeline(
   source: TimelineSource,
-  focusStep: number,
+  stepStart: number,
   options: SlideOptions,
   highlight: SlideHighlight | null,
   leftAtEvent: number | null = null,
@@ -111,6 +112,9 @@ export function buildSlideTimeline(
   const columns = buildSlideColumns(source, options, highlight, leftAtEvent);
   if (columns) return columns;
 
+  // No slide comes before the first, so the past that it hides is the run's earlier rounds.
+  const hidesEarlierRounds = stepStart === 0 && !options.showsPast && !options.isGrowing;
+  const focusStep = hidesEarlierRounds ? findLatestRoundStart(source) : stepStart;
   const { trace, eventIndex, snapshot } = source;
   const sent = trace.messages.slice(
     Math.max(0, snapshot.world.sent - 10 * MAX_MESSAGES),
