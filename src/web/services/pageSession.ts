@@ -155,6 +155,8 @@ export interface ScenarioActions {
 export interface SharingActions {
   /** Encodes the current branch and cursor for {@link createRunHash}. */
   share(): Promise<EncodedLink>;
+  /** Whether the user has asked to share their speaker notes and solutions. Opening another run ends that. */
+  readonly includesPrivateParts: StoreApi<boolean>;
   /** Saves immediately instead of when idle. */
   saveNow(): Promise<void>;
   /** How long the session will last, going by the latest save. Null before the first. */

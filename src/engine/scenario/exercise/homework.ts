@@ -1,23 +1,42 @@
 import * as v from 'valibot';
 import type { Scenario, Step } from '../format';
+import type { Challenge } from '../format/types';
 import { createRun } from '../run';
 import type { EncodedLink } from '../sharing/link/codec';
 import { encodeSharedRun } from '../sharing/link/sharedRun';
 import { type Recording, recordAsScenario } from '../sharing/record/recordAsScenario';
 import { type RunPath, replayRunPath, runGeneratorToEnd } from '../sharing/replay';
 
-/** The exercise without anything that gives the answer away: solution, decoys and notes. */
-export function toHomework(scenario: Scenario): Scenario {
-  if (!scenario.challenge) return scenario;
-  const { solution: _solution, decoys: _decoys, ...challenge } = scenario.challenge;
-  return { ...scenario, script: scenario.script.map(withoutNotes), challenge };
+/** The exercise without anything that gives the answer away. */
+export const toHomework = (scenario: Scenario): Scenario =>
+  scenario.challenge ? withoutPrivateParts(scenario) : scenario;
+
+/** The slides of a playlist belong to one run only if they have the same scenario object. */
+const publicScenarios = new WeakMap<Scenario, Scenario>();
+
+/** The scenario without its solution, decoys and notes. It is the same object if it has none. */
+export function withoutPrivateParts(scenario: Scenario): Scenario {
+  const known = publicScenarios.get(scenario);
+  if (known) return known;
+  const script = scenario.script.map(withoutNotes);
+  const challenge = scenario.challenge && withoutSolution(scenario.challenge);
+  const isSame =
+    challenge === scenario.challenge && script.every((step, i) => step === scenario.script[i]);
+  const result = isSame ? scenario : { ...scenario, script, ...(challenge && { challenge }) };
+  publicScenarios.set(scenario, result);
+  return result;
+}
+
+function withoutSolution(challenge: Challenge): Challenge {
+  const { solution, decoys, ...rest } = challenge;
+  return solution || decoys ? rest : challenge;
 }
 
 function withoutNotes(step: Step): Step {
-  if (step.verb === 'note') return { ...step, arg: { text: '' } };
+  if (step.verb === 'note') return step.arg.text ? { ...step, arg: { text: '' } } : step;
   if (step.verb !== 'say') return step;
-  const { notes: _notes, ...arg } = step.arg;
-  return { ...step, arg };
+  const { notes, ...arg } = step.arg;
+  return notes ? { ...step, arg } : step;
 }
 
 /** Drops what comes after `length` events, such as actions that were undone. */

@@ -4,6 +4,7 @@ import type { PageSession } from '../../services/pageSession';
 import { downloadScenario } from '../../services/saving/saveRecording';
 import { describeCopiedLink, getPageUrl } from '../../services/url/pageUrl';
 import { encodePlaceLink } from '../../services/url/placeLink';
+import { describePrivateParts } from '../../services/url/privateParts';
 
 /** Returns a status message. */
 export const downloadLesson = async (session: PageSession): Promise<string> =>
@@ -20,8 +21,8 @@ export async function copyLessonLink(
   const linking = encoding.then((it) => (it.ok ? getPageUrl(it.hash) : null));
   const [encoded, link, isCopied] = await Promise.all([encoding, linking, copyText(linking, null)]);
   if (!encoded.ok) return { link, status: `Cannot create a link: ${encoded.reason}` };
-  return {
-    link,
-    status: isCopied ? describeCopiedLink() : 'The browser blocked copying. Copy the link above.',
-  };
+  const result = isCopied
+    ? describeCopiedLink()
+    : 'The browser blocked copying. Copy the link above.';
+  return { link, status: `${result} ${describePrivateParts(session)}`.trimEnd() };
 }

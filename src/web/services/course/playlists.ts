@@ -9,7 +9,7 @@ import {
   type ScenarioEntry,
 } from '#engine/scenario/format/playlist';
 import { findScenarioError } from '#engine/scenario/run';
-import { getDefaultSteppingMode } from '#engine/scenario/runKinds';
+import { getDefaultSteppingMode, isOwnRun } from '#engine/scenario/runKinds';
 import { digestScenario } from '#engine/scenario/sharing/digests';
 import type { ActivePlaylist, LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import {
@@ -179,6 +179,13 @@ export async function getCurrentPlaylist({
   const id =
     scenarioId && (await isUnmodified(scenario, scenarioId, scenarios.load)) ? scenarioId : null;
   return { title: scenario.title, slides: getScenarioSlides(scenario, id) };
+}
+
+/** The slides that *Present* shows. A run of the user's own has none, since it goes from stop to stop. */
+export function getPresentedPlaylist({ order, store }: PageSession): LoadedPlaylist {
+  const { scenario, scenarioId } = store.getState();
+  const slides = isOwnRun(scenario) ? [] : getScenarioSlides(scenario, scenarioId);
+  return order.getState() ?? { title: scenario.title, slides };
 }
 
 /** A scenario with a changed seed or protocol has to be written out in full. */

@@ -1,6 +1,6 @@
 import type { DraftSlide } from '#engine/history/captionedBranch';
 import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
-import { getDraftSlides } from '#engine/session/drafts/lessonDraft';
+import { getDraftSlides, hasDraftEdits } from '#engine/session/drafts/lessonDraft';
 import type { PageSession } from '../pageSession';
 import { encodeDraftLessonLink } from './recordDraft';
 
@@ -11,8 +11,18 @@ export function getEditedSlides({ layout, draft, record }: PageSession): readonl
   return slides.filter(({ text }) => text !== '');
 }
 
+/** Whether *Present* would show a lesson that the user is writing, in place of the run. */
+export function hasWrittenSlides({ layout, draft, record }: PageSession): boolean {
+  const branch = record.getCaptionedBranch();
+  const isWriting = layout.getState().view === 'write' || hasDraftEdits(draft.getState(), branch);
+  return isWriting && getDraftSlides(draft.getState(), branch).some(({ text }) => text !== '');
+}
+
 /** Encodes the lesson in the editor, so that it opens at its first slide. */
 export function encodeEditedLesson(page: PageSession): Promise<EncodedLink> {
   const [first] = getEditedSlides(page);
-  return encodeDraftLessonLink(page, page.draft.getState(), first?.eventIndex ?? 0);
+  return encodeDraftLessonLink(page, page.draft.getState(), {
+    cursor: first?.eventIndex ?? 0,
+    keepsPrivateParts: page.sharing.includesPrivateParts.getState(),
+  });
 }

@@ -6,6 +6,7 @@ import { getDrawing } from '#engine/session/state/lookBack';
 import { serializePlaylist } from '../course/playlists';
 import { encodeEditedLesson, getEditedSlides } from '../drafts/editedLesson';
 import type { PageSession } from '../pageSession';
+import { toSharedPlaylist } from './privateParts';
 import { formatResume } from './resumeOption';
 import { createRunHash, MAX_HASH_LENGTH } from './urlHash';
 import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions';
@@ -49,21 +50,21 @@ export async function encodePlaceLink(
   const step = getFigureStep(shown);
   if (step > 0) options.push(`step=${step}`);
   const at = shown.at + offset;
-  const whole = await linkToSlide(deck, at, options);
+  const whole = await linkToSlide(page, deck, at, options);
   if (deck.lesson || deck.name || (whole.ok && whole.hash.length <= maxLength)) return whole;
-  return linkToSlide({ ...deck, slides: deck.slides.slice(at, at + 1) }, 0, options);
+  return linkToSlide(page, { ...deck, slides: deck.slides.slice(at, at + 1) }, 0, options);
 }
 
-/** The speaker notes of the user's playlist are left out. */
 async function linkToSlide(
+  page: PageSession,
   { lesson, name, title, slides }: ActivePlaylist,
   at: number,
   options: readonly string[],
 ): Promise<PlaceLink> {
   let deck = lesson ? `scenario=${lesson}` : `playlist=${name}`;
   if (!lesson && !name) {
-    const withoutNotes = slides.map(({ notes: _notes, ...slide }) => slide);
-    const link = await encodePlaylistLink(serializePlaylist({ title, slides: withoutNotes }));
+    const shared = toSharedPlaylist(page, { title, slides });
+    const link = await encodePlaylistLink(serializePlaylist(shared));
     if (!link.ok) return link;
     deck = `order=${link.text}`;
   }

@@ -14,6 +14,8 @@ export function FullPageLink(): ReactElement {
 
   /** Also runs on hover and focus, for the browser's own ways to open or copy a link. */
   async function update(): Promise<string | null> {
+    // An embed has only what its author chose to share, so nothing more is left out.
+    page.sharing.includesPrivateParts.setState(true);
     const link = await encodePlaceLink(page);
     if (!link.ok) return null;
     const { theme } = page.store.getState().preferences;

@@ -6,13 +6,16 @@ import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { FileLinkNote } from '../../../components/FileLinkNote';
 import { copyText } from '../../../design-system/copyText';
 import { downloadFile } from '../../../design-system/downloadFile';
+import { usePageSession } from '../../../hooks/useSession';
 import { serializePlaylist } from '../../../services/course/playlists';
 import { createExportFileName } from '../../../services/saving/sessionExport';
 import { getPageUrl } from '../../../services/url/pageUrl';
+import { describePrivateParts, toSharedPlaylist } from '../../../services/url/privateParts';
 import { createPlaylistHash } from '../../../services/url/urlHash';
 
 /** Saves the playlist as a file or copies a link to it. */
 export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist }) {
+  const page = usePageSession();
   const field = useRef<HTMLInputElement>(null);
   const [link, setLink] = useState('');
   const [status, setStatus] = useState('');
@@ -20,7 +23,7 @@ export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPl
   useEffect(() => setStatus(''), [playlist]);
 
   async function copy(): Promise<void> {
-    const encoding = encodePlaylistLink(serializePlaylist(playlist));
+    const encoding = encodePlaylistLink(serializePlaylist(toSharedPlaylist(page, playlist)));
     const linking = encoding.then((it) => (it.ok ? getPageUrl(createPlaylistHash(it.text)) : null));
     const [encoded, address, isCopied] = await Promise.all([
       encoding,
@@ -33,6 +36,7 @@ export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPl
     else setStatus(`Cannot create a link: ${encoded.reason}.`);
   }
 
+  const privateNote = describePrivateParts(page);
   return (
     <>
       <button
@@ -64,6 +68,7 @@ export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPl
         value={link}
         onFocus={({ target }) => target.select()}
       />
+      {status && privateNote && <p>{privateNote}</p>}
       {status && <FileLinkNote />}
     </>
   );
