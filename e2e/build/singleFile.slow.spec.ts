@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import {
   checkSampleLog,
   downloadText,
+  exportExperiment,
   findCounterexample,
   sendRequest,
 } from '../support/mainFlows';
@@ -88,6 +89,7 @@ test('from a file: images embed their fonts, and a link opens when pasted into a
   await page.goto(`${fileUrl}#paused&scenario=opening`);
   await scope.step(8);
   await scope.button('Share').click();
+  await page.getByRole('combobox', { name: 'What to draw' }).selectOption('Timeline');
   expect(await downloadText(page, 'Timeline as SVG')).toContain('url(data:font/woff2');
   await expect(page.getByText('The recipient needs Paxoscope too')).toBeVisible();
   const link = await page.getByRole('textbox', { name: /^Link to/ }).inputValue();
@@ -138,3 +140,8 @@ for (const [hash, ...clicks] of [
       expect(await readStyles(single)).toEqual(await readStyles(page)),
     ).toPass({ timeout: 20_000 });
   });
+
+test('from a file: a run leaves as slides and as a PDF', async ({ page, fileUrl }) => {
+  await page.goto(`${fileUrl}#view=sandbox`);
+  await exportExperiment(page);
+});

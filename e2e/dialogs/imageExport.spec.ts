@@ -8,6 +8,8 @@ import { expect, test } from '../support/test';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function take(page: Page, name: string): Promise<{ file: Download; path: string }> {
+  const [what] = name.split(' as ');
+  await page.getByRole('combobox', { name: 'What to draw' }).selectOption(what);
   const started = page.waitForEvent('download');
   await page.getByRole('dialog', { name: 'Share' }).getByRole('button', { name }).click();
   const file = await started;
@@ -62,7 +64,7 @@ for (const theme of ['light', 'dark'] as const) {
 
     await scope.button('Share').click();
     const timeline = await take(page, 'Timeline as SVG');
-    expect(timeline.file.suggestedFilename()).toMatch(/^paxoscope-timeline-[a-z-]+\.svg$/);
+    expect(timeline.file.suggestedFilename()).toMatch(/^paxoscope-timeline-[a-z-]+-step-008\.svg$/);
     const found = await inspect(alone, await readFile(timeline.path, 'utf8'));
     expect(found).toMatchObject({ wellFormed: true, root: 'svg', active: 0, reaching: 0 });
     // The font is embedded.
@@ -259,4 +261,64 @@ test('an exported log cuts a long value where the screen does', async ({ page, c
   const { texts } = await inspect(await context.newPage(), await readFile(path, 'utf8'));
   const laterLines = texts.filter((text) => text.startsWith('W'));
   expect(laterLines).toEqual(Array(3).fill(expect.stringMatching(/^W+…$/)));
+});
+
+test('without its embedded font, no text of a picture collides or is cut off', async ({
+  page,
+  context,
+}) => {
+  const scope = new Paxoscope(page);
+  const alone = await context.newPage();
+  await page.goto('./#view=sandbox');
+  for (const experiment of ['Make a hole', 'Race two proposers', 'Block garbage collection']) {
+    await scope.button(experiment).click();
+    await expect(scope.button('Pause')).toBeVisible();
+    await scope.toEnd();
+    await scope.button('Share').click();
+    const svg = await readFile((await take(page, 'Presentation as SVG')).path, 'utf8');
+    await page.keyboard.press('Escape');
+    await alone.setContent(svg.replace(/@font-face{[^}]*}/g, ''));
+    const faults = await alone.locator('text').evaluateAll((texts) => {
+      const edge = document.querySelector('svg').getBoundingClientRect().right;
+      const boxes = texts.map((text) => text.getBoundingClientRect());
+      const collide = (a: DOMRect, b: DOMRect): boolean =>
+        Math.abs(a.bottom - b.bottom) < a.height / 4 &&
+        Math.min(a.right, b.right) - Math.max(a.left, b.left) > a.height / 3;
+      const words = texts.map((text) => text.textContent);
+      return words.filter(
+        (word, i) =>
+          boxes[i].right > edge ||
+          boxes.some((other, j) => words[j] !== word && collide(boxes[i], other)),
+      );
+    });
+    expect(faults, experiment).toEqual([]);
+  }
+});
+
+test('a right-to-left value stays in its cell', async ({ page, context }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await page.getByRole('textbox', { name: 'Value' }).fill('مرحبا');
+  await scope.button('Put').click();
+  await expect(scope.button('Pause')).toBeVisible();
+  await scope.toEnd();
+  await scope.button('Share').click();
+  const alone = await context.newPage();
+  await alone.goto(pathToFileURL((await take(page, 'Log as SVG')).path).href);
+  const overhangs = await alone.locator('text', { hasText: 'مرحبا' }).evaluateAll((texts) =>
+    texts.map((text) => {
+      const own = text.getBoundingClientRect();
+      // The last box that is drawn under the text's left end is its cell.
+      const cell = [...document.querySelectorAll('rect')]
+        .map((rect) => rect.getBoundingClientRect())
+        .findLast(
+          ({ left, right, top, bottom }) =>
+            left <= own.left && own.left < right && top <= own.top + 2 && own.bottom - 2 <= bottom,
+        );
+      return own.right - cell.right;
+    }),
+  );
+  // Three cells, three stores and the caption.
+  expect(overhangs).toHaveLength(7);
+  expect(Math.max(...overhangs)).toBeLessThan(0);
 });

@@ -148,7 +148,7 @@ test.describe('at 1280×720', () => {
     await expect(page.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
     // It has the longest remark.
     await page.getByRole('combobox', { name: 'Format' }).selectOption('Jepsen history (JSON)');
-    await expectToFit(page, ['Copy link', 'Copy HTML', 'Save file', 'Export']);
+    await expectToFit(page, ['Copy link', 'Copy HTML', 'Save slides', 'Save file', 'Export']);
   });
 
   test('a lesson’s Share needs no scrolling, also with a range of slides', async ({ page }) => {

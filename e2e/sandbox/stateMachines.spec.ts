@@ -152,6 +152,7 @@ test('on a laptop, a role’s chart opens beside the log and follows the run', a
   ).toHaveText('majority accepted');
   await scope.button('Share').click();
   const download = page.waitForEvent('download');
+  await page.getByRole('combobox', { name: 'What to draw' }).selectOption('Log');
   await scope.button('Log as SVG').click();
   expect(await readFile(await (await download).path(), 'utf8')).toContain('>Store<');
   await page.keyboard.press('Escape');

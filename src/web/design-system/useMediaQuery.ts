@@ -1,4 +1,12 @@
-import { useCallback, useMemo, useSyncExternalStore } from 'react';
+import { useCallback, useContext, useMemo, useSyncExternalStore } from 'react';
+import { BREAKPOINTS } from './breakpoints';
+import { SheetContext } from './sheetContext';
+
+/** The queries that diagrams ask, and that have one answer on a sheet. */
+const ON_A_SHEET: Readonly<Record<string, boolean>> = {
+  [BREAKPOINTS.phone]: false,
+  [BREAKPOINTS.portrait]: false,
+};
 
 export function useMediaQuery(query: string): boolean {
   const list = useMemo(() => matchMedia(query), [query]);
@@ -9,5 +17,6 @@ export function useMediaQuery(query: string): boolean {
     },
     [list],
   );
-  return useSyncExternalStore(subscribe, () => list.matches);
+  const fixed = useContext(SheetContext) ? ON_A_SHEET[query] : undefined;
+  return useSyncExternalStore(subscribe, () => fixed ?? list.matches);
 }

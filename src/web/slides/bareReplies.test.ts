@@ -10,7 +10,7 @@ import { getText } from '../diagrams/timeline/types/marks';
 import {
   createThumbnailSession,
   getSlideState,
-} from '../screens/presentation/lecture/thumbnailSessions';
+} from '../screens/presentation/deck/thumbnailSessions';
 import { buildSlideTimeline } from './timeline/slideTimeline';
 
 /** How the cluster draws S3's late rejection and S4's vote. */

@@ -22,7 +22,7 @@ import { createCardShape, fitCardContent } from '../diagrams/cluster/layout/text
 import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
 import { explainServer } from '../diagrams/cluster/model/serverReason';
 import { toPlainText } from '../diagrams/cluster/types';
-import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
+import { createThumbnailSession } from '../screens/presentation/deck/thumbnailSessions';
 import { getTimedOutNodes, selectMovingMessages, selectSlideMessages } from './slideMessages';
 
 /** `number` starts at 1. */

@@ -104,7 +104,7 @@ test.each([false, true])(
   async (isEdited) => {
     Object.defineProperty(document, 'fonts', {
       configurable: true,
-      value: { ready: new Promise(() => {}) },
+      value: Object.assign(new EventTarget(), { ready: new Promise(() => {}) }),
     });
     // Later test files share this document.
     onTestFinished(() => void Reflect.deleteProperty(document, 'fonts'));

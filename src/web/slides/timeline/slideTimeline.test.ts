@@ -4,7 +4,7 @@ import { decodeScenario } from '#engine/scenario/format/index';
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '#engine/session/state/preferences';
 import { getText } from '../../diagrams/timeline/types/marks';
-import { createThumbnailSession } from '../../screens/presentation/lecture/thumbnailSessions';
+import { createThumbnailSession } from '../../screens/presentation/deck/thumbnailSessions';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 
 const send = (verb) => (kind, from, to) => ({ [verb]: { kind, from, to } });

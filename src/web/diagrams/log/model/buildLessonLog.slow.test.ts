@@ -10,7 +10,7 @@ import {
 } from '#engine/session/lesson/slideOptions';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { COURSE_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { getSlideState } from '../../../screens/presentation/lecture/thumbnailSessions';
+import { getSlideState } from '../../../screens/presentation/deck/thumbnailSessions';
 import { measureLog } from '../sizes';
 import { getCellText } from '../types';
 import { buildLessonLog } from './buildLessonLog';

@@ -46,10 +46,15 @@ beforeEach(() => {
 afterEach(() => void vi.restoreAllMocks());
 
 async function take(page: HTMLElement, act: (does: () => void) => Promise<void>, name: string) {
+  const select = page.querySelector('select');
+  await act(() => {
+    [select.value] = name.split(' as ');
+    select.dispatchEvent(new Event('change', { bubbles: true }));
+  });
   const button = page.querySelector<HTMLElement>(`button[aria-label="${name}"]`);
   await act(() => button?.click());
   const statusText = () =>
-    page.querySelector('[aria-label="Pictures"] [role="status"]')?.textContent;
+    page.querySelector('[aria-label="Picture"] [role="status"]')?.textContent;
   await vi.waitFor(async () => {
     await act(() => {});
     expect(statusText()).not.toBe('Drawing…');
@@ -69,7 +74,9 @@ describe('image export', () => {
     const { session, page, act } = await renderWithSession(view, {}, SCRIPT);
     await act(() => stepTimes(session, 4));
     expect(await take(page, act, `${panel} as SVG`)).toBe('Saved.');
-    expect(saved.map(({ name }) => name)).toEqual([`paxoscope-${panel.toLowerCase()}-a-test.svg`]);
+    expect(saved.map(({ name }) => name)).toEqual([
+      `paxoscope-${panel.toLowerCase()}-a-test-step-004.svg`,
+    ]);
     const text = (await saved[0]?.blob.text()) ?? '';
     const picture = new DOMParser().parseFromString(text, 'application/xml');
     const elements = [...picture.querySelectorAll('*')];

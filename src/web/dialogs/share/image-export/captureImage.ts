@@ -1,5 +1,5 @@
 import { copySvgElement } from './copySvgElement';
-import { getEmbeddedFontCss } from './fonts';
+import { getEmbeddedFontCss, withPortableFallback } from './fonts';
 import { type HtmlToSvgContext, htmlToSvg } from './htmlToSvg';
 import {
   createSvgDocument,
@@ -54,30 +54,30 @@ export async function capturePanel(
   );
 }
 
-/** Captures a whole element, without title or caption. */
+/** A slide's buttons are content, such as a question's options or the cluster's servers. */
+const SLIDE_CONTROLS = 'dialog, .presentation-controls, .click-action';
+
+/** Captures a slide or a sheet, without title or caption. */
 export async function captureElement(
   element: Element,
   captions: ImageCaptions,
-  part: Partial<Pick<HtmlToSvgContext, 'area' | 'controls'>> = {},
+  area: DOMRect = element.getBoundingClientRect(),
 ): Promise<SvgImage> {
   const patterns = createStripePatterns();
-  const { area = element.getBoundingClientRect() } = part;
   const { ascentOf } = createTextMeasurer();
-  const drawn = htmlToSvg(element, { ...part, patterns, area, ascentOf });
+  const drawn = htmlToSvg(element, { controls: SLIDE_CONTROLS, patterns, area, ascentOf });
   const theme = readImageTheme(getComputedStyle(document.documentElement));
   return toSvgImage(createFragment(area, drawn), captions, theme, patterns);
 }
 
-/** Captures the slide on the screen. Its buttons are content, such as a question's options. */
+/** Captures the slide on the screen. */
 export function captureSlide(captions: ImageCaptions): Promise<SvgImage> {
   const slide = document.querySelector('.app > .presentation');
   const controls = slide?.querySelector('.presentation-controls');
   if (!slide || !controls) throw new Error('no slide is shown');
   const { x, y, width } = slide.getBoundingClientRect();
-  return captureElement(slide, captions, {
-    area: new DOMRect(x, y, width, controls.getBoundingClientRect().top - y),
-    controls: 'dialog, .presentation-controls, .click-action',
-  });
+  const height = controls.getBoundingClientRect().top - y;
+  return captureElement(slide, captions, new DOMRect(x, y, width, height));
 }
 
 async function toSvgImage(
@@ -139,7 +139,7 @@ function readImageTheme(theme: CSSStyleDeclaration): ImageTheme {
     background: read('--image-ground') || '#ffffff',
     ink: read('--ink') || '#000000',
     mutedColour: read('--ink-2') || '#4a4a4a',
-    font: read('--font') || 'sans-serif',
+    font: withPortableFallback(read('--font') || 'sans-serif'),
     scale: Number(read('--scale')) || 1,
   };
 }

@@ -1,3 +1,4 @@
+import { withPortableFallback } from './fonts';
 import { getPaintAttributes, parsePaint } from './paint';
 import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode';
 
@@ -118,7 +119,7 @@ export function getFontAttributes(style: CSSStyleDeclaration): SvgAttributes {
   const isPrecise = read('text-rendering').toLowerCase() === 'geometricprecision';
   const spacing = Number.parseFloat(read('letter-spacing'));
   return {
-    'font-family': read('font-family'),
+    'font-family': withPortableFallback(read('font-family')),
     'font-size': Number.parseFloat(read('font-size')) || 12,
     ...(read('font-weight') !== '400' && { 'font-weight': read('font-weight') || 400 }),
     ...(anchor !== '' && anchor !== 'start' && { 'text-anchor': anchor }),

@@ -12,37 +12,45 @@ import { svgToPng } from './svgToPng';
 
 export type ImageFormat = 'svg' | 'png';
 
+/** What a picture's file is called. */
+export interface ImageName {
+  /** Such as "Timeline" or "Slide 3". */
+  readonly what: string;
+  readonly title: string;
+  /** The event that a run's picture shows. Null for a slide, which has a number. */
+  readonly step: number | null;
+  readonly format: ImageFormat;
+}
+
 /** Downloads the visible part of a panel. Returns false if the panel is not on the page. */
 export async function downloadPanelImage(
   panel: ExportablePanel,
-  format: ImageFormat,
+  name: ImageName,
   captions: ImageCaptions,
 ): Promise<boolean> {
   const image = await capturePanel(panel, captions);
-  if (image) await save(image, `${panel} ${captions.title}`, format);
+  if (image) await save(image, name);
   return image !== null;
 }
 
 export async function downloadElementImage(
   element: Element,
-  name: string,
-  format: ImageFormat,
+  name: ImageName,
   captions: ImageCaptions,
 ): Promise<void> {
-  await save(await captureElement(element, captions), `${name} ${captions.title}`, format);
+  await save(await captureElement(element, captions), name);
 }
 
-export async function downloadSlideImage(
-  name: string,
-  format: ImageFormat,
-  title: string,
-): Promise<void> {
-  const image = await captureSlide({ title, subtitle: name, narration: '' });
-  await save(image, `${name} ${title}`, format);
+export async function downloadSlideImage(name: ImageName): Promise<void> {
+  await save(await captureSlide({ title: name.title, subtitle: name.what, narration: '' }), name);
 }
 
-async function save(image: SvgImage, title: string, format: ImageFormat): Promise<void> {
-  const name = createExportFileName(title, `.${format}`);
+/** Leading zeros keep a run's pictures in order. */
+const STEP_DIGITS = 3;
+
+async function save(image: SvgImage, { what, title, step, format }: ImageName): Promise<void> {
+  const suffix = step === null ? '' : `-step-${String(step).padStart(STEP_DIGITS, '0')}`;
+  const name = createExportFileName(`${what} ${title}`, `${suffix}.${format}`);
   if (format === 'svg') downloadFile(name, 'image/svg+xml', image.svg);
   else downloadFile(name, 'image/png', await svgToPng(image));
 }

@@ -1,6 +1,13 @@
 /** Above this size, the image falls back to system fonts. */
 const MAX_EMBEDDED_FONT_BYTES = 400_000;
 
+/**
+ * Replaces the system's font in a list of families by Arial. Slide and drawing programs ignore an
+ * embedded font, and texts collide in a wider one. Arial and its stand-ins are narrower than the page's.
+ */
+export const withPortableFallback = (families: string): string =>
+  families.replace('system-ui', 'Arial, Helvetica, "Liberation Sans"');
+
 /** One `@font-face` of the page, which covers a subset of characters. */
 interface FontFaceInfo {
   readonly family: string;

@@ -47,6 +47,7 @@ export function htmlToSvg(
 }
 
 const NO_CLIP: TextClip = {
+  left: Number.NEGATIVE_INFINITY,
   right: Number.POSITIVE_INFINITY,
   bottom: Number.POSITIVE_INFINITY,
   hasEllipsis: false,
@@ -76,9 +77,14 @@ function convertText(
   };
   return getRenderedTextLines(node, limit).map(({ text, left, top, height }) => {
     const y = top - context.area.top + height * context.ascentOf(style);
-    return createSvgNode('text', { x: left - context.area.left, y, ...attributes }, [text]);
+    return createSvgNode('text', { x: left - context.area.left, y, ...attributes }, [
+      style.direction === 'rtl' ? embedRightToLeft(text) : text,
+    ]);
   });
 }
+
+/** Keeps the order of a right-to-left line's words. Few programs know SVG's own `direction`. */
+const embedRightToLeft = (text: string): string => `\u202b${text}\u202c`;
 
 function convertIcon(icon: SVGSVGElement, context: HtmlToSvgContext): SvgNode[] {
   const box = icon.getBoundingClientRect();
@@ -101,10 +107,12 @@ function getChildrenInPaintOrder(element: Element): Node[] {
 
 function getClipInside(style: CSSStyleDeclaration, box: DOMRect, limit: TextClip): TextClip {
   if (style.overflowX === 'visible' || style.overflowX === '') return limit;
+  // Only a right-to-left line overflows at the left.
+  const left = style.direction === 'rtl' ? Math.max(limit.left, box.left) : limit.left;
   const right = Math.min(limit.right, box.right - parsePx(style.borderRightWidth));
   const bottom = style.overflowY === 'visible' ? limit.bottom : Math.min(limit.bottom, box.bottom);
   const isClamped = Number(style.webkitLineClamp) > 0;
-  return { right, bottom, hasEllipsis: isClamped || style.textOverflow === 'ellipsis' };
+  return { left, right, bottom, hasEllipsis: isClamped || style.textOverflow === 'ellipsis' };
 }
 
 /** Handles lines drawn with an empty, absolutely positioned `::after`. */

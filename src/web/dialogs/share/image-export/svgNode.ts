@@ -1,3 +1,4 @@
+import { escapeXml, escapeXmlAttribute } from '#lib/xml';
 import { formatSvgNumber } from '../../../design-system/roundedBox';
 
 /**
@@ -24,7 +25,7 @@ export function createSvgNode(
 export function serializeSvg({ tag, attributes, children }: SvgNode): string {
   const listed = Object.entries(attributes).map(
     ([name, value]) =>
-      ` ${name}="${escapeAttribute(typeof value === 'number' ? formatSvgNumber(value) : value)}"`,
+      ` ${name}="${escapeXmlAttribute(typeof value === 'number' ? formatSvgNumber(value) : value)}"`,
   );
   const opening = `<${tag}${listed.join('')}`;
   if (children.length === 0) return `${opening}/>`;
@@ -32,25 +33,4 @@ export function serializeSvg({ tag, attributes, children }: SvgNode): string {
     typeof one === 'string' ? escapeXml(one) : serializeSvg(one),
   );
   return `${opening}>${content.join('')}</${tag}>`;
-}
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-};
-
-function escapeXml(text: string): string {
-  return [...text]
-    .map((char) => ENTITIES[char] ?? (isValidXmlChar(char) ? char : '\ufffd'))
-    .join('');
-}
-
-const escapeAttribute = (text: string): string => escapeXml(text).replaceAll('"', '&quot;');
-
-/** XML cannot represent most control characters or lone surrogates. */
-function isValidXmlChar(char: string): boolean {
-  const code = char.codePointAt(0) as number;
-  if (code < 0x20) return code === 0x09 || code === 0x0a || code === 0x0d;
-  return !(code >= 0xd800 && code <= 0xdfff) && code !== 0xfffe && code !== 0xffff;
 }

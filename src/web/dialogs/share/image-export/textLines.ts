@@ -8,6 +8,7 @@ export interface TextLine {
 
 /** The edges at which text is clipped, and whether it then ends with an ellipsis. */
 export interface TextClip {
+  readonly left: number;
   readonly right: number;
   readonly bottom: number;
   readonly hasEllipsis: boolean;
@@ -25,11 +26,8 @@ export function getRenderedTextLines(node: Text, limit: TextClip): TextLine[] {
   return groupIntoLines(shown).flatMap((line, index, lines) => {
     // SVG drops leading whitespace, so position the line at its first visible character.
     const chars = line.slice(line.findIndex(({ text }) => text.trim() !== ''));
-    const [first] = chars;
     const isContinued = shown.length < all.length && index === lines.length - 1;
-    const visible = clipText(chars, limit, isContinued);
-    if (!first || visible.trim() === '') return [];
-    return [{ text: visible, left: first.box.left, top: first.box.top, height: first.box.height }];
+    return clipLine(chars, limit, isContinued) ?? [];
   });
 }
 
@@ -59,20 +57,30 @@ function groupIntoLines(chars: readonly CharBox[]): CharBox[][] {
 
 const TOLERANCE_PX = 0.5;
 
-/** @param isContinued whether the text goes on in lines that are clipped */
-function clipText(
+/**
+ * The part of a line that shows. Null if there is none, as of text that is only for screen readers.
+ * @param isContinued whether the text goes on in lines that are clipped
+ */
+function clipLine(
   chars: readonly CharBox[],
-  { right, hasEllipsis }: TextClip,
+  { left, right, hasEllipsis }: TextClip,
   isContinued: boolean,
-): string {
-  const whole = chars.map(({ text }) => text).join('');
-  const fits = chars.every(({ box }) => box.right <= right + TOLERANCE_PX);
-  if (fits && !isContinued) return whole;
-  const rightLimit = hasEllipsis ? right - (chars[0]?.box.width ?? 0) : right;
-  const visible = chars
-    .filter(({ box }) => box.right <= rightLimit + TOLERANCE_PX)
-    .map(({ text }) => text);
-  // Text that is only for screen readers is clipped entirely, and must leave no ellipsis behind.
-  const endsInEllipsis = hasEllipsis && visible.length > 0;
-  return visible.join('') + (endsInEllipsis ? '…' : '');
+): TextLine | null {
+  const getInside = (margin: number): readonly CharBox[] =>
+    chars.filter(
+      ({ box }) => box.left >= left - TOLERANCE_PX && box.right <= right - margin + TOLERANCE_PX,
+    );
+  const isCut = isContinued || getInside(0).length < chars.length;
+  const endsInEllipsis = isCut && hasEllipsis;
+  const visible = getInside(endsInEllipsis ? (chars[0]?.box.width ?? 0) : 0);
+  const text = visible.map((char) => char.text).join('');
+  const [first] = visible;
+  if (!first || text.trim() === '') return null;
+  return {
+    text: endsInEllipsis ? `${text}…` : text,
+    // In a right-to-left script, the first letter is not the leftmost one.
+    left: Math.min(...visible.map(({ box }) => box.left)),
+    top: first.box.top,
+    height: first.box.height,
+  };
 }

@@ -16,12 +16,15 @@ export interface SlideMode {
   readonly toggleLargeSlides: (() => void) | null;
 }
 
-export const SlideModeContext = createContext<SlideMode>({
+/** A large slide in front of a class. */
+export const LECTURE_MODE: SlideMode = {
   layout: 'lecture',
   hasReader: false,
   judgesChoices: false,
   toggleLargeSlides: null,
-});
+};
+
+export const SlideModeContext = createContext(LECTURE_MODE);
 
 export const useSlideMode = (): SlideMode => useContext(SlideModeContext);
 

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { usePageSession } from '../../../hooks/useSession';
+import { usePageSession, useSession } from '../../../hooks/useSession';
 import type { PresentationContext } from '../../../services/commands/presentationCommands';
 import { loadCode } from '../../../services/loadCode';
 import type { SpeakerWindowHandle } from './speaker/useSpeakerSync';
@@ -18,10 +18,11 @@ const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'];
  * are downloaded at the first input, because the browser's Print command cannot wait.
  */
 export function LectureTools({ presentation, speaker }: LectureToolsProps): ReactNode {
-  const { reportError } = usePageSession();
-  const { ui } = presentation;
-  const hasSheet = useStore(ui, ({ sheet }) => sheet === 'overview' || sheet === 'hand-out');
-  const isOpen = hasSheet || speaker !== null;
+  const { reportError, openForm } = usePageSession();
+  const { ui, isOwnRun } = presentation;
+  const isOverviewOpen = useStore(ui, ({ sheet }) => sheet === 'overview');
+  const isHandoutOpen = useSession(({ form }) => form?.kind === 'handout');
+  const isOpen = isOverviewOpen || isHandoutOpen || speaker !== null;
   const [code, setCode] = useState<Awaited<ReturnType<typeof loadDialogs>>>();
   useEffect(() => {
     if (code) return;
@@ -31,13 +32,15 @@ export function LectureTools({ presentation, speaker }: LectureToolsProps): Reac
       loadDialogs().then(setCode, (error) => {
         if (!isOpen) return;
         ui.setState({ sheet: null });
+        openForm(null);
         reportError(error);
       });
     }
     for (const type of INPUT_EVENTS)
       window.addEventListener(type, load, { capture: true, signal: listening.signal });
-    if (isOpen) load();
+    // Presenting a run has taken an input already.
+    if (isOpen || isOwnRun) load();
     return () => listening.abort();
-  }, [code, isOpen, ui, reportError]);
+  }, [code, isOpen, isOwnRun, ui, openForm, reportError]);
   return code && <code.LectureDialogs presentation={presentation} speaker={speaker} />;
 }

@@ -9,7 +9,7 @@ import { getCourseSections, getScenarioGroups } from '../../../services/course/c
 import { loadDraftSlides, loadLessonSlides } from '../../../services/course/playlistEditing';
 import { isPlaylistDraft } from '../../../services/drafts/draftStorage';
 import { FIRST_LESSON_ID } from '../../../services/url/initialView';
-import { SlideText, SlideThumbnail } from './SlideThumbnail';
+import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail';
 
 /** Tells a draft's id from a scenario's. */
 const DRAFT = 'draft:';

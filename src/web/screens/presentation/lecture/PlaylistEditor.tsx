@@ -16,6 +16,7 @@ import { usePageSession } from '../../../hooks/useSession';
 import { normalizeKeyPress } from '../../../services/commands/command';
 import { updatePlaylist } from '../../../services/course/playlistEditing';
 import { serializePlaylist } from '../../../services/course/playlists';
+import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail';
 import { LessonSlidePicker } from './LessonSlidePicker';
 import { PlaylistSelectionBar } from './PlaylistSelectionBar';
 import {
@@ -29,7 +30,6 @@ import {
 } from './playlistEdits';
 import { SharePlaylistButtons } from './SharePlaylistButtons';
 import { SlidePositionSelect } from './SlidePositionSelect';
-import { SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getSpeakerNotes } from './slideExtras';
 import { TextSlideFields } from './TextSlideFields';
 

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import type { QuizQuestion } from '#engine/history/questions';
 import type { LoadedSlide } from '#engine/session/lesson/playlistSlides';
-import { LessonTextScope } from '../SlideThumbnail';
+import { LessonTextScope } from '../../deck/SlideThumbnail';
 
 interface QuestionPreviewProps {
   readonly question: QuizQuestion;

@@ -7,7 +7,7 @@ import {
   findSpeakerCommand,
   type SpeakerCommandId,
 } from '../../../../services/commands/presentationCommands';
-import { LessonTextScope, SlideText, SlideThumbnail } from '../SlideThumbnail';
+import { LessonTextScope, SlideText, SlideThumbnail } from '../../deck/SlideThumbnail';
 import { getQuestionsAfterSlide, getSpeakerNotes } from '../slideExtras';
 import { LectureClock } from './LectureClock';
 import { QuestionPreview } from './QuestionPreview';
@@ -31,7 +31,13 @@ export function SpeakerView({ playlist, status, absence, sendCommand }: SpeakerV
   const { title, slides } = playlist;
   const { at, asked, isBlank } = status;
   const [current, next] = [slides[at], slides[at + 1]];
-  if (!current) return null;
+  if (!current)
+    return (
+      <main className="speaker-waiting" data-announce>
+        <h1>This run has no slides</h1>
+        <p>The clicker still works here. Notes return when you present a lesson.</p>
+      </main>
+    );
   return (
     <div className="speaker">
       <header className="speaker-top">
@@ -127,11 +133,9 @@ function CurrentSlide({
       </h2>
       <p className="speaker-caption">
         {whatIf ? (
-          (whatIf.caption ?? (
-            <>
-              <strong>What if</strong> {formatList(whatIf.done)}?
-            </>
-          ))
+          <>
+            <strong>What if</strong> {formatList(whatIf.done)}?
+          </>
         ) : (
           <SlideText of={current} isNewRun={startsNewRun(slides, at)} />
         )}

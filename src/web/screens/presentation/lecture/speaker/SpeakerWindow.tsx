@@ -5,7 +5,7 @@ import type { Preferences } from '#engine/session/state/preferences';
 import { ErrorBoundary } from '../../../../components/ErrorBoundary';
 import { SessionProvider } from '../../../../hooks/useSession';
 import { useApplyTheme } from '../../../../hooks/useTheme';
-import { createThumbnailSession } from '../thumbnailSessions';
+import { createThumbnailSession } from '../../deck/thumbnailSessions';
 import { type SendSpeakerCommand, SpeakerView } from './SpeakerView';
 import {
   applyPresentationMessage,

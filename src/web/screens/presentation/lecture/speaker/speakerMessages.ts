@@ -17,8 +17,6 @@ export interface PresentationStatus {
   readonly whatIf: {
     readonly snapshot: Snapshot;
     readonly done: readonly string[];
-    /** Replaces the question in the user's own run. */
-    readonly caption?: string;
   } | null;
 }
 

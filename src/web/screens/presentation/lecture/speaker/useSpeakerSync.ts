@@ -1,14 +1,12 @@
 import { useEffect } from 'react';
-import { isOwnRun } from '#engine/scenario/runKinds';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
-import { getCaption } from '#engine/session/views/caption';
 import { usePageSession } from '../../../../hooks/useSession';
 import { randomId } from '../../../../services/browser';
 import {
   type PresentationContext,
   runSpeakerCommand,
 } from '../../../../services/commands/presentationCommands';
-import { getCurrentPlaylist } from '../../../../services/course/playlists';
+import { getPresentedPlaylist } from '../../../../services/course/playlists';
 import type { PageSession } from '../../../../services/pageSession';
 import { CONNECTION_TIMEOUT_MS } from './speakerConnection';
 import type {
@@ -55,7 +53,6 @@ function connectToSpeaker(
   >(speaker.pairId, speaker.getWindow, onMessage);
   let lastSent = '';
   let isConnected = false;
-  let latestRequest = 0;
   let hasHeardSpeaker = false;
   // A hidden window's pings are slowed, so silence alone does not end the lecture.
   const presenceTimer = window.setInterval(() => {
@@ -77,15 +74,12 @@ function connectToSpeaker(
       presentation.ui.setState({ isBlank: false });
       session.lessonPlayer.goToSlide(does.goTo);
     } else if (does) runSpeakerCommand(session, presentation, does);
-    if (asks) void sendPlaylist();
+    if (asks) sendPlaylist();
     else channel.send({ stage: ownId, standing: getStatus(session, presentation) });
   }
 
-  async function sendPlaylist(): Promise<void> {
-    const request = ++latestRequest;
-    const playlist = await getCurrentPlaylist(session);
-    // A newer request has superseded this one.
-    if (request !== latestRequest) return;
+  function sendPlaylist(): void {
+    const playlist = getPresentedPlaylist(session);
     channel.send({ stage: ownId, standing: getStatus(session, presentation), programme: playlist });
   }
 
@@ -109,15 +103,15 @@ function connectToSpeaker(
   const unsubscribers = [
     session.store.subscribe((now, before) => {
       if (now.scenario === before.scenario || session.order.getState()) sendStatusIfChanged();
-      else void sendPlaylist();
+      else sendPlaylist();
     }),
     session.order.subscribe((now, before) => {
       if (now?.slides === before?.slides) sendStatusIfChanged();
-      else void sendPlaylist();
+      else sendPlaylist();
     }),
     presentation.ui.subscribe(sendStatusIfChanged),
   ];
-  void sendPlaylist();
+  sendPlaylist();
   return () => {
     window.clearInterval(presenceTimer);
     for (const unsubscribe of unsubscribers) unsubscribe();
@@ -129,19 +123,15 @@ function connectToSpeaker(
 }
 
 function getStatus(
-  { order, store, lessonPlayer, record }: PageSession,
+  { order, store, lessonPlayer }: PageSession,
   { ui }: PresentationContext,
 ): PresentationStatus {
-  const { lesson, snapshot, scenario } = store.getState();
-  const own = isOwnRun(scenario) && { caption: getCaption(store.getState(), record) };
+  const { lesson, snapshot } = store.getState();
   return {
     at: order.getState()?.at ?? Math.max(0, lesson.slide),
     figureStep: getFigureStep(order.getState()),
     asked: lesson.question?.step ?? null,
     isBlank: ui.getState().isBlank,
-    whatIf:
-      lesson.leftAtSlide === null
-        ? null
-        : { snapshot, done: lessonPlayer.describeActions(), ...own },
+    whatIf: lesson.leftAtSlide === null ? null : { snapshot, done: lessonPlayer.describeActions() },
   };
 }

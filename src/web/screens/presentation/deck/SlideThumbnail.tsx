@@ -1,22 +1,28 @@
 import { type CSSProperties, memo, type ReactNode, useMemo } from 'react';
+import type { QuizQuestion } from '#engine/history/questions';
 import type { Snapshot } from '#engine/scenario/run';
 import { isRunSlide, type LoadedSlide, type RunSlide } from '#engine/session/lesson/playlistSlides';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
 import { RichText } from '../../../components/RichText';
+import { SheetContext } from '../../../design-system/sheetContext';
 import { useElementSize } from '../../../design-system/useElementSize';
 import { useIsOnScreen } from '../../../design-system/useIsOnScreen';
 import { SessionProvider, useSession } from '../../../hooks/useSession';
+import { RunPicture, RunWords } from '../../../slides/RunSlide';
 import { SlideFigure } from '../../../slides/SlideFigure';
 import { IdeaMark, NewRunMark } from '../../../slides/SlideMarks';
 import { useSlideDisplay, useSlideOptions } from '../../../slides/useSlideDisplay';
 import { Figure } from '../figures/Figure';
-import { TextSlideBody } from './TextSlideBody';
-import { createThumbnailSession, getSlideState } from './thumbnailSessions';
+import { TextSlideBody } from '../lecture/TextSlideBody';
+import type { DeckSlide } from './deck';
+import { isStopSlide } from './runStops';
+import { createThumbnailSession, getSlideState, type SlideVariant } from './thumbnailSessions';
 import '../../../slides/presentation.css';
+import '../../../slides/sheet.css';
 import './slideThumbnail.css';
 
 interface SlideThumbnailProps {
-  readonly of: LoadedSlide;
+  readonly of: DeckSlide;
   /** Shown instead of the slide's own state during a what-if. */
   readonly snapshot?: Snapshot | null;
   /** Draws the diagrams only while they are on the screen, for long lists. */
@@ -32,6 +38,14 @@ export const SlideThumbnail = memo(function SlideThumbnail({
   isLazy = false,
   step,
 }: SlideThumbnailProps) {
+  if (isStopSlide(of))
+    return (
+      <SessionProvider value={of.stop}>
+        <ScaledBox isWide isStop isLazy={isLazy}>
+          <RunPicture />
+        </ScaledBox>
+      </SessionProvider>
+    );
   if (!isRunSlide(of))
     return (
       <ScaledBox isWide>
@@ -49,17 +63,20 @@ export const SlideThumbnail = memo(function SlideThumbnail({
   );
 });
 
-interface SlideScopeProps extends SlideThumbnailProps {
+interface SlideScopeProps extends SlideVariant {
   readonly of: RunSlide;
+  /** A question after the slide, which is shown in its place. */
+  readonly question?: QuizQuestion | null;
   readonly children: ReactNode;
 }
 
 /** Renders its children in a session that is frozen at the slide. */
-function SlideScope({ of: { scenario, index }, snapshot = null, children }: SlideScopeProps) {
+export function SlideScope({ of, question, snapshot, answered, children }: SlideScopeProps) {
+  const { scenario, index } = of;
   const preferences = useSession((state) => state.preferences);
   const staticSession = useMemo(
-    () => createThumbnailSession(scenario, index, preferences, snapshot),
-    [scenario, index, preferences, snapshot],
+    () => createThumbnailSession(scenario, question ?? index, preferences, { snapshot, answered }),
+    [scenario, index, question, preferences, snapshot, answered],
   );
   return <SessionProvider value={staticSession}>{children}</SessionProvider>;
 }
@@ -90,19 +107,28 @@ function ThumbnailContent({ isLazy, hasHistory }: ThumbnailContentProps): ReactN
 
 interface ScaledBoxProps {
   readonly isWide: boolean;
+  /** A run's stop has a larger picture than a lesson's slide. */
+  readonly isStop?: boolean;
   readonly isLazy?: boolean;
   readonly children: ReactNode;
 }
 
 /** Measures its width for the stylesheet, because not every browser can divide two lengths. */
-function ScaledBox({ isWide, isLazy = false, children }: ScaledBoxProps): ReactNode {
+function ScaledBox({ isWide, isStop, isLazy = false, children }: ScaledBoxProps): ReactNode {
   const [box, { width }] = useElementSize<HTMLDivElement>();
   const [content, isOnScreen] = useIsOnScreen<HTMLDivElement>();
   const style = { '--box-width': width } as CSSProperties;
   return (
-    <div ref={box} className="slide-thumbnail" data-wide={isWide} inert aria-hidden="true">
+    <div
+      ref={box}
+      className="slide-thumbnail"
+      data-wide={isWide}
+      data-stop={isStop}
+      inert
+      aria-hidden="true"
+    >
       <div ref={isLazy ? content : null} className="slide-thumbnail-diagrams" style={style}>
-        {(isOnScreen || !isLazy) && children}
+        <SheetContext value={true}>{(isOnScreen || !isLazy) && children}</SheetContext>
       </div>
     </div>
   );
@@ -120,7 +146,7 @@ export function LessonTextScope({ of, children }: LessonTextScopeProps) {
 }
 
 interface SlideTextProps {
-  readonly of: LoadedSlide;
+  readonly of: DeckSlide;
   readonly isNewRun?: boolean;
 }
 
@@ -136,6 +162,14 @@ function SlideMarks({ isNewRun }: { readonly isNewRun: boolean }): ReactNode {
 
 /** A slide's marks and caption. For a slide that is only text, its heading or else its first line. */
 export const SlideText = memo(function SlideText({ of, isNewRun = false }: SlideTextProps) {
+  if (isStopSlide(of))
+    return (
+      <SessionProvider value={of.stop}>
+        <span className="stop-words">
+          <RunWords />
+        </span>
+      </SessionProvider>
+    );
   if (!isRunSlide(of) && of.figure)
     return <RichText text={of.text} isAboutRun={false} values={of.values ?? []} />;
   if (!isRunSlide(of))

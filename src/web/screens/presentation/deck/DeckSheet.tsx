@@ -1,0 +1,84 @@
+import type { ReactNode } from 'react';
+import { findLesson } from '#engine/scenario/course/course';
+import { isRunSlide, type TextSlide } from '#engine/session/lesson/playlistSlides';
+import { LessonPicture } from '../../../design-system/LessonPicture';
+import { SessionProvider } from '../../../hooks/useSession';
+import { RunHeading, RunPicture, SheetHeading } from '../../../slides/RunSlide';
+import { Sheet } from '../../../slides/Sheet';
+import { SlideFigure } from '../../../slides/SlideFigure';
+import { useSlideDisplay } from '../../../slides/useSlideDisplay';
+import { Figure } from '../figures/Figure';
+import { FigureCaption } from '../figures/FigureCaption';
+import { LECTURE_MODE, SlideModeContext } from '../hooks/slideMode';
+import { TextSlideBody } from '../lecture/TextSlideBody';
+import { PresentationCaption } from '../PresentationCaption';
+import { SlideHeading } from '../SlideHeading';
+import type { DeckPage } from './deck';
+import { isStopSlide } from './runStops';
+import { SlideScope } from './SlideThumbnail';
+import '../presentationTextSlide.css';
+
+/** One press of Next, drawn as in a lecture: a page of the PDF, or a slide of the .pptx. */
+export function DeckSheet({ slide, step, question, answered }: DeckPage): ReactNode {
+  if (isStopSlide(slide))
+    return (
+      <SessionProvider value={slide.stop}>
+        <Sheet>
+          <SheetHeading>
+            <RunHeading />
+          </SheetHeading>
+          <RunPicture />
+        </Sheet>
+      </SessionProvider>
+    );
+  return (
+    <SlideModeContext value={LECTURE_MODE}>
+      <Sheet>
+        {isRunSlide(slide) ? (
+          <SlideScope of={slide} question={question} answered={answered}>
+            <LessonSlide />
+          </SlideScope>
+        ) : (
+          <SlideWithoutRun slide={slide} step={step} />
+        )}
+      </Sheet>
+    </SlideModeContext>
+  );
+}
+
+function LessonSlide(): ReactNode {
+  return (
+    <>
+      <SlideHeading isTall={false} isExercise={false}>
+        <PresentationCaption />
+      </SlideHeading>
+      <div className="slide-body">
+        <SlideFigure {...useSlideDisplay()} />
+      </div>
+    </>
+  );
+}
+
+interface SlideWithoutRunProps {
+  readonly slide: TextSlide;
+  readonly step: number;
+}
+
+function SlideWithoutRun({ slide, step }: SlideWithoutRunProps): ReactNode {
+  if (slide.figure)
+    return (
+      <>
+        <FigureCaption slide={slide} />
+        <div className="slide-body">
+          <Figure name={slide.figure} step={step} />
+        </div>
+      </>
+    );
+  const lesson = slide.kind === 'title' ? findLesson(slide.lesson) : undefined;
+  return (
+    <div className="presentation-text">
+      <TextSlideBody slide={slide} />
+      {lesson && <LessonPicture number={lesson.number} />}
+    </div>
+  );
+}

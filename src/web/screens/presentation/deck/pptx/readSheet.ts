@@ -1,0 +1,128 @@
+/* Turns a drawn sheet into a slide: its words stay text, and its diagrams become one picture. */
+
+import type { Box } from '#lib/geometry';
+import { captureElement } from '../../../../dialogs/share/image-export/captureImage';
+import { parsePaint } from '../../../../dialogs/share/image-export/paint';
+import { svgToPng } from '../../../../dialogs/share/image-export/svgToPng';
+import type { FileSlide, Paragraph, SlidePicture, TextBox, TextRun } from './types';
+
+const TITLE = '.presentation-caption, .text-slide > h2';
+const OTHER_TEXTS =
+  '.question-option, .question-explanation, .text-slide > :is(p, ul, ol), .text-slide-columns > *';
+const PICTURE = '.slide-body, .presentation-text > svg';
+
+export async function readSheet(sheet: Element, notes: string): Promise<FileSlide> {
+  const title = sheet.querySelector(TITLE);
+  const picture = sheet.querySelector(PICTURE);
+  return {
+    title: title && readTextBox(title, sheet),
+    texts: [...sheet.querySelectorAll(OTHER_TEXTS)].map((text) => readTextBox(text, sheet)),
+    picture: picture && (await readPicture(picture, sheet)),
+    notes,
+  };
+}
+
+function locate(element: Element, sheet: Element): Box {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  const origin = sheet.getBoundingClientRect();
+  return { x: x - origin.x, y: y - origin.y, width, height };
+}
+
+async function readPicture(picture: Element, sheet: Element): Promise<SlidePicture> {
+  const captions = { title: '', subtitle: '', narration: '' };
+  const image = await captureElement(sheet, captions, picture.getBoundingClientRect());
+  const png = new Uint8Array(await (await svgToPng(image)).arrayBuffer());
+  return { box: locate(picture, sheet), png, description: describePicture(picture) };
+}
+
+/** The diagrams, their bands and columns, and the log's cells. Every message would be too much. */
+const DESCRIBED =
+  ':is(svg, [role="img"], [role="heading"], [role="grid"], [role="gridcell"], section)[aria-label]';
+const MAX_DESCRIPTION_LENGTH = 1000;
+
+/** The names that a screen reader gets in the page, as far as they fit. */
+function describePicture(picture: Element): string {
+  const names = [...picture.querySelectorAll(DESCRIBED)].map((part) => `${part.ariaLabel}. `);
+  let description = '';
+  for (const name of new Set(names)) {
+    if (description.length + name.length > MAX_DESCRIPTION_LENGTH) break;
+    description += name;
+  }
+  return description.trimEnd();
+}
+
+function readTextBox(element: Element, sheet: Element): TextBox {
+  const { borderLeftWidth, borderLeftColor } = getComputedStyle(element);
+  const hasFrame = Number.parseFloat(borderLeftWidth) > 0;
+  return {
+    box: locate(element, sheet),
+    paragraphs: readParagraphs(element),
+    outline: hasFrame ? toHex(borderLeftColor) : null,
+  };
+}
+
+/** What begins a paragraph. A hold-up has a line of its own above the caption. */
+const PARAGRAPH = 'p, h2, h3, li, .hold-up, .held-reminder, .question-option';
+
+function readParagraphs(element: Element): readonly Paragraph[] {
+  const paragraphs: Paragraph[] = [];
+  let previous: Element | null = null;
+  let runs: TextRun[] = [];
+  for (const { text, parent } of listTexts(element)) {
+    const block = parent.closest(PARAGRAPH) ?? element;
+    if (block !== previous) {
+      runs = [];
+      paragraphs.push({ ...readParagraphStyle(block, previous), runs });
+    }
+    runs.push(readRun(text, parent));
+    previous = block;
+  }
+  return paragraphs;
+}
+
+interface ShownText {
+  readonly text: string;
+  readonly parent: Element;
+}
+
+function listTexts(parent: Element): readonly ShownText[] {
+  if (getComputedStyle(parent).display === 'none' || parent.matches('.visually-hidden')) return [];
+  // The right answer's tick is an icon.
+  if (parent.matches('.lucide-check')) return [{ text: '✓ ', parent }];
+  return [...parent.childNodes].flatMap((node) => {
+    if (node instanceof Element) return listTexts(node);
+    return node.textContent ? [{ text: node.textContent, parent }] : [];
+  });
+}
+
+function readParagraphStyle(block: Element, previous: Element | null): Omit<Paragraph, 'runs'> {
+  const isItem = block.matches('li');
+  const gap = previous
+    ? block.getBoundingClientRect().top - previous.getBoundingClientRect().bottom
+    : 0;
+  const itemMarker = block.matches('ol > li') ? 'number' : 'bullet';
+  return {
+    marker: isItem ? itemMarker : null,
+    isRightToLeft: getComputedStyle(block).direction === 'rtl',
+    spaceBefore: Math.max(0, gap),
+  };
+}
+
+const MIN_BOLD_WEIGHT = 600;
+
+/** A value keeps its colour, as a highlight. */
+function readRun(text: string, parent: Element): TextRun {
+  const { fontSize, fontWeight, fontStyle, color } = getComputedStyle(parent);
+  const chip = parent.closest('.value-chip');
+  return {
+    text,
+    size: Number.parseFloat(fontSize),
+    isBold: Number(fontWeight) >= MIN_BOLD_WEIGHT,
+    isItalic: fontStyle === 'italic',
+    colour: toHex(color) ?? '000000',
+    highlight: chip && toHex(getComputedStyle(chip).backgroundColor),
+  };
+}
+
+const toHex = (colour: string): string | null =>
+  parsePaint(colour)?.colour.slice(1).toUpperCase() ?? null;
