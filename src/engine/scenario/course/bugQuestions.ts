@@ -24,7 +24,7 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   'ignore-P1B': 'a new leader ignored reported values',
   'keep-own-value': 'the proposer kept its own value',
   'late-rejections': 'a reply did not say yes or no',
-  'lease-never-ends': 'a server kept reading after its lease expired',
+  'lease-never-ends': 'a server’s permission to answer reads never expired',
   'local-read': 'a server answered a Get from its own store',
   'lower-ballot-accepted': 'an acceptor accepted any ballot',
   'lowest-ballot-wins': 'the lowest ballot won',

@@ -12,9 +12,9 @@ const ALGORITHM: SlideText = {
 2. Accept if \`ballot = promised\`. In both phases, write to disk before replying. (The servers of DSLabs never restart, so they need no disk.)
 3. On “decided ≤ n”, decide only votes from that leader’s ballot. An older vote may have lost (next lesson).`,
   notes: [
-    'Two rules differ from lesson 4: a resent prepare gets its promise again, and only a prepare raises the promise. Both are safe, because a ballot has one owner, and nobody votes below a promise.',
-    'Prepare needed >, but now a resent one gets its promise again. That is safe because a ballot has one owner, so the repeated promise goes to the same server.',
-    'Accept needed ≥ and raised the promise, but now only a prepare raises it. Neither acceptor votes below its promise, and refusing a higher ballot is no worse than losing the message.',
+    'In lesson 4, promising needed > and accepting needed ≥. Here promising needs ≥, so a resent prepare is answered again. Accepting needs =, so only a prepare raises the promise. Both changes are safe.',
+    'Promising again is safe because a ballot has one owner, so the repeated promise goes to the same server.',
+    'In lesson 4, an accept also raised the promise. Neither kind of acceptor votes below its promise, and refusing a higher ballot is no worse than losing the message.',
     'The argument of lesson 3 holds for each slot. It never needs an acceptor to vote, only that it keeps its promise and reports its last vote.',
     'A server trusts only votes in the leader’s ballot because an older vote may be for another value. Lesson 10 explains the leader’s second rule.',
   ].join('\n\n'),
