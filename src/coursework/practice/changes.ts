@@ -158,7 +158,7 @@ export const CHANGES: readonly Change[] = [
       '-compare the rounds, then the servers',
       '+compare the servers, then the rounds',
     ],
-    why: 'Safety needs only unique ballots in an order that all servers agree on. But this can block progress: if the highest server gets promises from a majority and crashes, no other can ever outbid it.',
+    why: 'Safety needs only unique ballots in an order that all servers agree on. But this can block progress: if the highest server gets promises from a majority and crashes, no other can ever exceed its ballot.',
     lesson: 4,
   },
   {

@@ -734,7 +734,7 @@ const RECOVERY_CLAIMS = {
             inOrder(chosen(run, value, slot), caughtUp(run, `S${one}`, [slot])),
         ),
     ),
-  'NODES HAS yet to learn the values? of SLOTSWAITING': (run, names, slots) =>
+  'NODES HAS not yet learned the values? of SLOTSWAITING': (run, names, slots) =>
     forAll(names, (one) => listSlots(slots).every((slot) => lacks(run, one, slot))),
   'NODES are still behind the othersWAITING': (run, names) =>
     forAll(names, (one) => lacksAny(run, one)),

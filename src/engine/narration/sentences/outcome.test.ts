@@ -692,5 +692,5 @@ test('a server whose empty disk lacks a decision is said to have lost it', () =>
   run.goByPhase();
   run.act({ type: 'crash', node: 2 });
   run.act({ type: 'restart', node: 2, storage: 'lost' });
-  expect(close(run)).toMatch(/^S2 is back, but with an empty disk\. S2 has yet to learn/);
+  expect(close(run)).toMatch(/^S2 is back, but with an empty disk\. S2 has not yet learned/);
 });

@@ -78,5 +78,5 @@ ${formatRules(PROPOSER)}
 ## Acceptor
 ${formatRules(ACCEPTOR)}`,
   notes:
-    'Each rule links to a run that breaks without it: pick one, and predict what goes wrong. The notation is that of the MIT lab and its exams. The lab’s servers never restart, so they need no disk.\n\nAn acceptor that refuses a prepare or an accept replies with a rejection, which carries n_p so that the proposer can outbid it. Let the class pick a rule.',
+    'Each rule links to a run that breaks without it: pick one, and predict what goes wrong. The notation is that of the MIT lab and its exams. The lab’s servers never restart, so they need no disk.\n\nAn acceptor that refuses a prepare or an accept replies with a rejection, which carries n_p so that the proposer can exceed it. Let the class pick a rule.',
 };

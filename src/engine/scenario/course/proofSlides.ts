@@ -34,7 +34,7 @@ export const PROOF: readonly SlideText[] = [
     heading: 'Without a chosen value',
     text: 'Back to ballot 3, but suppose that S3 never voted, so nothing is chosen. Is there now a majority that lets you propose **Bob**?',
     notes:
-      'Ann now has two votes of five. The rule is the same, because a proposer sees only the votes of the three acceptors that it asks.\n\nOne majority misses both votes for Ann, and its promises stop ballot 2 for good. With the other nine, the proposer must adopt Ann.',
+      'Ann now has two votes of five. The rule is the same, because a proposer sees only the votes of the three acceptors that it asks.\n\nOne majority misses both votes for Ann, and its promises stop ballot 2 forever. With the other nine, the proposer must adopt Ann.',
     figure: 'proof-not-chosen',
     values: VALUES,
     steps: 3,

@@ -351,7 +351,7 @@ export function describeLags(scope: OutcomeScope): Sentence {
     return cite(phrase`${formatServers(servers)} are still behind the others${wait}`, evidence);
   const values = slots.length === 1 ? 'value' : 'values';
   return cite(
-    phrase`${formatServers(servers)} ${hasOrHave(servers)} yet to learn the ${values} of ${nameSlots(scope, ...slots)}${wait}`,
+    phrase`${formatServers(servers)} ${hasOrHave(servers)} not yet learned the ${values} of ${nameSlots(scope, ...slots)}${wait}`,
     evidence,
   );
 }

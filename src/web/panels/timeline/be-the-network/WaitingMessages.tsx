@@ -90,7 +90,7 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
             type="button"
             className="waiting-drop"
             aria-label={`Drop ${names.get(id)}`}
-            title="Drop it for good"
+            title="Drop it permanently"
             onClick={(event) => act('drop', id, event)}
           >
             <X aria-hidden="true" />
