@@ -15,6 +15,10 @@ export interface ImportedTrace {
   /** A leader collects its promises slot by slot, so the protocol counts as basic Paxos. */
   readonly hasSlotsInP1b?: boolean;
   readonly peers: number;
+  /** The number of peers that the cluster line gives, which the log may exceed. */
+  readonly declaredPeers?: number;
+  /** The peers have names instead of numbers, so their order is only alphabetical. */
+  readonly hasNamedPeers?: boolean;
   readonly voters: TraceAcceptors;
   readonly shows: TraceCompleteness;
   /** Every message between two peers is logged, though what a peer does for itself may not be. */
@@ -56,6 +60,8 @@ export interface TraceAcceptors {
    * True if the acceptors are known; false if they were guessed from who is asked and who replies.
    */
   readonly isDeclared: boolean;
+  /** Only their number is declared, so they are the first peers. */
+  readonly isByCount?: boolean;
   /** They are not declared, but a proposer is seen to ask all of them, so the guess is relied on. */
   readonly isAssumed?: boolean;
   /** They are the peers that vote or are asked to, since the others have other roles. */

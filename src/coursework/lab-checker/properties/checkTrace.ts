@@ -8,6 +8,7 @@ import {
 import { REPLACED_VOTE_TOPIC } from './acceptorProperties';
 import { agreementProperty } from './agreementProperties';
 import { checkClientCalls } from './clientHistory';
+import { noteExtraPeers } from './extraPeers';
 import { findUnpreparedBallot } from './leaders';
 import { createTraceLedger, type ImportedChoice, type TraceLedger } from './ledger';
 import { inferLogCoverage } from './logCoverage';
@@ -118,7 +119,7 @@ function checkProperties(trace: ImportedTrace): TraceCheckResult {
     verdicts,
     violations,
     possibleViolations: sortByStep(verdicts.map(({ doubt }) => doubt)),
-    notes: tallies.flatMap(({ notes }) => [...notes.values()]),
+    notes: [...noteExtraPeers(trace), ...tallies.flatMap(({ notes }) => [...notes.values()])],
     voteAfterDecision: [...agreement.notes.values()][0] ?? null,
     orderFindings: tallies.flatMap(({ property, violation, failures }) =>
       property.comparesBallots && failures > 0

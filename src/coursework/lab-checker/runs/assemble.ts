@@ -65,8 +65,9 @@ export function assembleTrace(
   for (const text of ballots.keys()) named.add(/^\d{1,9}\.(S[1-9])$/.exec(text)?.[1] ?? null);
   named.delete(null);
   const hasSilentAcceptors = typeof acceptors === 'number' && acceptors > countPeers(statements);
+  const declaredPeers = declared('peers');
   const peers = assignPeerAddresses(named as Set<RawPeer>, {
-    peers: declared('peers') ?? (hasSilentAcceptors ? acceptors : null),
+    peers: declaredPeers ?? (hasSilentAcceptors ? acceptors : null),
     owner: ownerIn(statements),
   });
   const logged = hasInvalidLines ? 'some' : completeness;
@@ -88,10 +89,12 @@ export function assembleTrace(
     protocol,
     ...(hasSlotsInP1b && { hasSlotsInP1b }),
     peers: peers.names.length,
+    ...(declaredPeers !== null && { declaredPeers }),
     names: peers.names,
+    ...(peers.isNamed && { hasNamedPeers: true }),
     ...(peers.isFromZero && { isFromZero: true }),
     voters: inferAcceptors(steps, peers, acceptors, {
-      peers: declared('peers'),
+      peers: declaredPeers,
       isAll: shows !== 'some',
     }),
     shows,

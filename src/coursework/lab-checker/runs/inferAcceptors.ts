@@ -18,7 +18,12 @@ export function inferAcceptors(
   { peers, isAll }: { readonly peers: number | null; readonly isAll: boolean },
 ): TraceAcceptors {
   const all = names.map((_, i) => i + 1);
-  if (typeof declared === 'number') return { acceptors: all.slice(0, declared), isDeclared: true };
+  const takeFirst = (count: number): TraceAcceptors => ({
+    acceptors: all.slice(0, count),
+    isDeclared: true,
+    ...(count < all.length && { isByCount: true }),
+  });
+  if (typeof declared === 'number') return takeFirst(declared);
   if (declared !== null)
     return { acceptors: [...new Set(declared.map(addressOf))], isDeclared: true };
   const votes = new Set<Address | null>();
@@ -32,8 +37,7 @@ export function inferAcceptors(
   const hasOtherRole = all.some((it) => votes.has(it)) && hasRoleThatNoVoterHas(steps, votes);
   // A single proposer that never votes may be a peer that does not log its calls to itself.
   const haveOwnRole = hasOtherRole && others.length > 1;
-  if (peers !== null && !isAll && !haveOwnRole)
-    return { acceptors: all.slice(0, peers), isDeclared: true };
+  if (peers !== null && !isAll && !haveOwnRole) return takeFirst(peers);
   const roleOf = (address: Address) => names[address - 1]?.replace(/\d+$/, '');
   const roles = new Set(all.filter((address) => votes.has(address)).map(roleOf));
   const isNumbered = (address: Address) => roleOf(address) !== names[address - 1];

@@ -8,6 +8,7 @@ export interface PeerDirectory {
   /** Ordered by address, starting at 1. */
   readonly names: readonly string[];
   readonly isFromZero?: boolean;
+  readonly isNamed?: boolean;
   addressOf(raw: RawPeer): Address;
 }
 
@@ -76,5 +77,5 @@ function named(given: readonly RawPeer[], { peers }: PeerNumberingHints): PeerDi
   const names = given.map(String).sort(order.compare);
   for (let i = names.length; i < (peers ?? 0); i++) names.push(`peer ${i + 1}`);
   const addresses = new Map(names.map((name, i) => [name, i + 1]));
-  return { names, addressOf: (raw) => addresses.get(String(raw)) as Address };
+  return { names, isNamed: true, addressOf: (raw) => addresses.get(String(raw)) as Address };
 }

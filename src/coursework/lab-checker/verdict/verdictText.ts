@@ -173,9 +173,15 @@ function describeUndeclaredVote(
     ? 'majorities could not be checked'
     : 'that vote was not counted. No decision needs it';
   const numbering = trace.isFromZero ? ` ${PEER_NUMBERING}` : '';
+  const { acceptors, isByCount } = trace.voters;
+  const names = formatPeerNames(trace, acceptors);
+  const assumed =
+    isByCount && trace.hasNamedPeers
+      ? `the acceptors are taken to be the first ${acceptors.length} in alphabetical order, ${names}`
+      : `the declared acceptors are ${names}`;
   return {
     code: 'undeclared-acceptor',
-    problem: `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but the declared acceptors are ${formatPeerNames(trace, trace.voters.acceptors)}, so ${effect}.${numbering}`,
+    problem: `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but ${assumed}, so ${effect}.${numbering}`,
     advice:
       'Correct the declared acceptors. Changing them during a run is not supported, so check a test in which they stay the same.',
   };
