@@ -203,8 +203,9 @@ test('a log opens on the run that decides a value which nobody started', async (
   const scope = new Paxoscope(page);
   const verdict = scope.panel('Verdict');
   await expect(verdict.getByText(/^Validity may be violated: apple is decided/)).toBeInViewport();
-  await verdict.getByRole('button', { name: /^line \d+$/ }).click();
   await expect(scope.panel('Inspector')).toContainText(/"decided?".*apple/);
+  const line = await verdict.getByRole('button', { name: /^line \d+$/ }).innerText();
+  await expect(scope.panel('Inspector')).toContainText(new RegExp(`${line}\\b`, 'i'));
   await expectAccessible(page);
 
   await page.getByRole('combobox', { name: 'Run', exact: true }).selectOption('0');

@@ -1,4 +1,5 @@
-import { sum } from 'd3-array';
+import { min, sum } from 'd3-array';
+import type { ImportedAction } from '../trace';
 import type { Field } from './fieldNames';
 import type { UnparsedLine } from './logEntries';
 
@@ -8,6 +9,8 @@ export interface UnreadLine extends UnparsedLine {
   readonly isMessage: boolean;
   /** Its kind or message name, if that is what was not understood. */
   readonly name?: string | undefined;
+  /** What its kind means, if that much could be read. */
+  readonly act?: ImportedAction | undefined;
   /** It is an event that the user must correct, not text that needs a pattern. */
   readonly isInvalid: boolean;
   /** The candidates for its `field` on all the lines that lack the same part. */
@@ -21,6 +24,8 @@ export interface UnreadSummary {
   readonly messages: number;
   /** The first with a known cause, or else the first of those, or else the first of all. */
   readonly first: UnreadLine | null;
+  /** The first line that is a decision, or a message of unknown kind that could be one. */
+  readonly possibleDecision: number | null;
   /** The message names that map to no kind. */
   readonly unknownNames: readonly string[];
 }
@@ -40,6 +45,9 @@ function withSamples(first: UnreadLine | null, lines: readonly UnreadLine[]): Un
   return { ...first, samples: alike.flatMap(({ field }) => field?.candidates ?? []) };
 }
 
+const mayBeDecision = ({ act }: UnreadLine): boolean =>
+  act === undefined || act === 'decide' || act === 'decided';
+
 export function summarizeUnreadLines(lines: readonly UnreadLine[]): UnreadSummary {
   const messages = lines.filter(({ isMessage }) => isMessage);
   const names = [...messages, ...lines].flatMap((it) => (!it.isInvalid && it.name) || []);
@@ -47,6 +55,7 @@ export function summarizeUnreadLines(lines: readonly UnreadLine[]): UnreadSummar
     count: lines.length,
     messages: messages.length,
     first: withSamples(findLeadingLine(lines), lines),
+    possibleDecision: min(messages.filter(mayBeDecision), ({ line }) => line) ?? null,
     unknownNames: [...new Set(names)],
   };
 }
@@ -57,6 +66,7 @@ export function mergeUnreadSummaries(summaries: readonly UnreadSummary[]): Unrea
     count: sum(summaries, ({ count }) => count),
     messages: sum(summaries, ({ messages }) => messages),
     first: findLeadingLine(firsts),
+    possibleDecision: min(summaries, ({ possibleDecision }) => possibleDecision) ?? null,
     unknownNames: [...new Set(summaries.flatMap(({ unknownNames }) => unknownNames))],
   };
 }

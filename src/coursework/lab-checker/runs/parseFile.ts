@@ -102,6 +102,7 @@ export function parseFile(
           isInvalid: true,
           isMessage: true,
           name: findUnknownKind(fields),
+          act: findLineKind(fields.get('kind'))?.act,
         });
         clusterIds.set(line, parseClusterId(fields));
         break;
@@ -148,8 +149,9 @@ export function parseFile(
     if (statement.reading?.misfit) return true;
     const reason = attempt(() => checkConsistency(statement));
     if (reason === null) return true;
-    unread.push({ line: statement.line, reason, isInvalid: true, isMessage: true });
-    clusterIds.set(statement.line, statement.clusterId);
+    const { line, kind, clusterId } = statement;
+    unread.push({ line, reason, isInvalid: true, isMessage: true, act: kind.act });
+    clusterIds.set(line, clusterId);
     return false;
   });
   const failures = markers.some(isFailure) ? findTestFailures(file.text, offset) : [];

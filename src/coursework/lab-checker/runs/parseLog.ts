@@ -11,6 +11,7 @@ import {
   hasKnownCause,
   mergeUnreadSummaries,
   summarizeUnreadLines,
+  type UnreadLine,
   type UnreadSummary,
 } from '../lines/unreadLines';
 import type { ImportedFile, ImportedTrace, TraceCompleteness } from '../trace';
@@ -181,7 +182,7 @@ export function parseLogFiles(
     const allParts = [...parts, ...run.eventless];
     const unread = mergeUnreadSummaries([
       ...allParts.map((part) => part.unread),
-      summarizeUnreadLines(problems.map((it) => ({ ...it, isInvalid: true, isMessage: true }))),
+      summarizeUnreadLines(problems),
     ]);
     const previous = previousRuns.get(run);
     const follows =
@@ -266,7 +267,13 @@ function completeRun(group: RunGroup) {
   const statements = markSelfReceipts(readable.statements, logsLocalCalls);
   // Of several problems on one line, the last in this list explains the others.
   const problems = [...readable.problems, ...completed.problems, ...sound.problems];
-  const problemsByLine = new Map(problems.map((it) => [it.line, it]));
+  const problemsByLine = new Map<number, UnreadLine>(
+    problems.map((it) => [it.line, { ...it, isInvalid: true, isMessage: true }]),
+  );
+  for (const { line, kind } of all) {
+    const problem = problemsByLine.get(line);
+    if (problem) problemsByLine.set(line, { ...problem, act: kind.act });
+  }
   return {
     ...group,
     hasPairedReplies: completed.hasPairedReplies,

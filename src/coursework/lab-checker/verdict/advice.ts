@@ -87,7 +87,9 @@ const UNSEEN_BUGS =
   'look for a bug that stalls progress, a decided value that is not stored as it was logged, or a bug outside Paxos.';
 
 /** What to do after a run that violates nothing. */
-export function getAdviceForOk({ testResult, testFailure }: RunVerdict): string {
+export function getAdviceForOk({ testResult, testFailure, validity }: RunVerdict): string {
+  if (validity.status === 'warning')
+    return 'Find out where that decided value came from, starting with the first line that carries it.';
   if (testResult !== 'failed')
     return `This covers only what happened in this run. Also check tests with an unreliable network. If a test still fails, ${UNSEEN_BUGS}`;
   return (

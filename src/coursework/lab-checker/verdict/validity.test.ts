@@ -43,6 +43,13 @@ test('the warning counts the instances that decide the value of another', () => 
   );
 });
 
+test('a stray value is traced to the instance where it was started', () => {
+  const starts = [start(0, 'fig'), start(1, 'plum')];
+  expect(check(declare(), starts, round(0, 'plum'), round(1, 'plum')).validity.message).toBe(
+    'Validity may be violated: plum is decided in instance 0 (line 10), but nobody started it there. It was started in instance 1 (line 3). Check whether a value or a vote is shared between instances.',
+  );
+});
+
 test('validity follows the starts of generated runs, and changes nothing else', () => {
   const values = fc.constantFrom('a', 'b', { op: 'put' });
   const starts = fc.array(fc.tuple(fc.constantFrom(0, 1, undefined), values), { maxLength: 5 });
@@ -51,10 +58,11 @@ test('validity follows the starts of generated runs, and changes nothing else', 
   fc.assert(
     fc.property(starts, decisions, fc.boolean(), (started, decided, isComplete) => {
       const lines = [declare(isComplete), ...decided.flatMap((value, seq) => round(seq, value))];
-      const isValid = decided.every(
-        (value, seq) =>
-          value === null || started.some(([at = seq, it]) => at === seq && it === value),
-      );
+      const wasStarted = (value, seq) =>
+        started.some(([at = seq, it]) => at === seq && it === value);
+      const isValid =
+        decided.some((value) => value !== null) &&
+        decided.every((value, seq) => value === null || wasStarted(value, seq));
       const ifInvalid = isComplete ? 'warning' : 'unchecked';
       const ifStarted = isValid ? 'ok' : ifInvalid;
       const result = check(
@@ -70,10 +78,48 @@ test('validity follows the starts of generated runs, and changes nothing else', 
   expect(seen.size).toBe(3);
 });
 
-test('a decided null is named as exempt', () => {
-  expect(check(declare(), start(0, 'a'), round(0, null)).validity.message).toBe(
+test('a null among other decided values is named as exempt', () => {
+  const starts = [start(0, 'a'), start(1, 'b')];
+  expect(check(declare(), starts, round(0, null), round(1, 'b')).validity.message).toBe(
     'Validity holds: every decided value other than null in the log was started.',
   );
+});
+
+test('a run that decides only null gives a warning about the first decision', () => {
+  const starts = [start(0, 'a'), start(1, 'b')];
+  expect(check(declare(), starts, round(0, null), round(1, null))).toMatchObject({
+    verdict: 'ok',
+    validity: {
+      status: 'warning',
+      message: expect.stringContaining('every decision is null, as in instance 0 (line 10).'),
+      unstarted: { line: 10, slot: 0, value: 'null' },
+    },
+  });
+});
+
+const VALID = [declare(), start(0, 'a'), ...round(0, 'a')];
+
+test('a line that validity does not need may be unreadable', () => {
+  for (const line of [{ kind: 'promise', peer: 1, seq: 'one', ballot: 1 }, start(1)])
+    expect(check(VALID, line).validity.status).toBe('ok');
+});
+
+test('a start without a value excuses only the decisions of its instance', () => {
+  expect(check(VALID, start(1), round(1, 'b'), round(2, 'c')).validity).toMatchObject({
+    status: 'warning',
+    unstarted: { slot: 2, value: 'c' },
+  });
+});
+
+test('a decision that may come from the previous run gives no warning', () => {
+  const [late] = round(1, 'b').slice(-1);
+  const previous = [declare(), start(1, 'b'), ...round(1, 'b').slice(0, -1)];
+  const files = [{ name: '0.log', text: toText([...previous, ...VALID, late]) }];
+  const { runs } = checkFiles(files, {}, (_, match) => match()).log.verdict;
+  expect(runs.map(({ validity }) => validity.message)).toEqual([
+    expect.stringContaining('Validity holds'),
+    'Validity was not checked, because some decisions may belong to the previous run.',
+  ]);
 });
 
 const fixture = (name) => readFileSync(new URL(`../fixtures/${name}`, import.meta.url), 'utf8');
@@ -83,6 +129,16 @@ test.each([
   ['no "start" line', [toText([declare(), ...round(0, 'a')])]],
   ['no "start" line with a value', [toText([declare(), start(0), ...round(0, 'a')])]],
   ['no decided value', [toText([declare(), start(0, 'a'), ...round(0, 'a').slice(0, 3)])]],
+  ['"start" on line 12 shows no value', [toText([...VALID, start(1), ...round(1, 'b')])]],
+  ['line 12 could not be read', [toText([...VALID, { kind: 'decide', peer: 1, seq: 'one' }])]],
+  ['line 12 could not be read', [toText([...VALID, { kind: 'decide', peer: 1, value: 'b' }])]],
+  ['line 12 could not be read', [toText([...VALID, { kind: 'setled', peer: 1, seq: 1 }])]],
+  ['line 12 shows no value', [toText([...VALID, { kind: 'decide', peer: 1, seq: 1 }])]],
+  ['end of the log', [`${toText(VALID)}{"kind":"decide","peer":1,"seq":1,"value":"z`]],
+  [
+    'every decision in the log is null',
+    [toText([declare(false), start(0, 'a'), ...round(0, null)])],
+  ],
   ['DSLabs', [fixture('dslabs-stale-read.log')]],
   ['may be missing', [toText([declare(), start(0, 'b'), start(-5, 'a'), ...round(0, 'a')])]],
   [

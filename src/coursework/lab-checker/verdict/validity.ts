@@ -1,9 +1,11 @@
+import { group, least } from 'd3-array';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { usesOneBallotForAllSlots } from '../lineKinds';
 import { citeLines, formatImportedValue, formatSlotSuffix } from '../properties/sentenceParts';
 import type { ImportedRun } from '../runs/parseLog';
 import { NULL_VALUE } from '../runs/statement';
 import {
+  formatLineReference,
   type ImportedFile,
   type ImportedStep,
   type ImportedTrace,
@@ -34,21 +36,42 @@ export function checkValidity(run: ImportedRun, files: readonly ImportedFile[]):
   const obstacle = findObstacle(run);
   if (obstacle) return reportUnchecked(obstacle);
   const decisions = trace.steps.filter(isDecision);
-  if (decisions.length === 0) return reportUnchecked('the log shows no decided value');
+  const unreadDecision = describeUnreadDecision(run);
+  if (decisions.length === 0)
+    return reportUnchecked(unreadDecision ?? 'the log shows no decided value');
 
-  const unstarted = findUnstartedDecisions(trace, decisions);
-  if (unstarted.length === 0) return reportOk(decisions);
+  // A null among other values may be a no-op. If there are no others, the started values were lost.
+  const isAllLost = decisions.every(isNull);
+  const starts = indexStarts(trace);
+  const unstarted = decisions.filter(
+    (it) => (isAllLost || !isNull(it)) && !findStart(starts, it.position, it.value),
+  );
+  if (unstarted.length === 0)
+    return unreadDecision ? reportUnchecked(unreadDecision) : reportOk(decisions);
+
   const lateLines = new Set(trace.lateLines);
   const ownUnstarted = unstarted.filter(({ line }) => !lateLines.has(line));
-  const [first] = ownUnstarted;
-  if (!first) return reportUnchecked('some decisions may belong to the previous run');
-  if (mayLackStarts(run)) return reportUnchecked('"start" lines may be missing from the log');
+  const [firstOwn] = ownUnstarted;
+  if (!firstOwn) return reportUnchecked('some decisions may belong to the previous run');
+  if (isAllLost && unreadDecision) return reportUnchecked(unreadDecision);
+  if (mayLackStarts(run))
+    return reportUnchecked(isAllLost ? ONLY_NULL : '"start" lines may be missing from the log');
+
+  const findValuelessStart = ({ position }: Decision) => findStart(starts, position, null);
+  const certain = ownUnstarted.filter((it) => !findValuelessStart(it));
+  const [first] = certain;
+  if (!first) {
+    const line = formatLineReference(trace, findValuelessStart(firstOwn)?.line ?? 0);
+    return reportUnchecked(`the "start" on ${line} shows no value`);
+  }
   return {
     status: 'warning',
-    message: describeUnstarted(trace, first, ownUnstarted),
+    message: isAllLost ? describeAllLost(trace, first) : describeUnstarted(trace, first, certain),
     unstarted: { ...locateLine(files, first.line), slot: first.position, value: first.value },
   };
 }
+
+const ONLY_NULL = 'every decision in the log is null, and lines may be missing';
 
 /** Says why the run has no `start` lines to compare its decisions with, or returns null. */
 function findObstacle({ trace, reading }: ImportedRun): string | null {
@@ -56,27 +79,49 @@ function findObstacle({ trace, reading }: ImportedRun): string | null {
   // The reader makes `start` steps from client requests, whose text is not the value in the log.
   if (reading?.isDslabs || trace.clients) return 'that is not supported for a DSLabs log';
   if (trace.isSearch) return 'the log mixes many executions';
-  return trace.steps.some(isStart) ? null : 'the log has no "start" line with a value';
+  return trace.steps.some(isValuedStart) ? null : 'the log has no "start" line with a value';
 }
 
-const isStart = ({ act, value }: ImportedStep): boolean => act === 'start' && value !== null;
+/** Says why the run may have a decision whose value is unknown, or returns null. */
+function describeUnreadDecision({ trace, reading }: ImportedRun): string | null {
+  const unreadLine = reading?.unread.possibleDecision;
+  if (unreadLine)
+    return `${formatLineReference(trace, unreadLine)} could not be read, and may be a decision`;
+  const valueless = trace.steps.find(isValuelessDecision);
+  if (valueless)
+    return `the decision on ${formatLineReference(trace, valueless.line)} shows no value`;
+  return reading?.truncatedFiles.length ? 'the end of the log could not be read' : null;
+}
+
+const isNull = ({ value }: ImportedStep): boolean => value === NULL_VALUE;
+
+const isValuedStart = ({ act, value }: ImportedStep): boolean => act === 'start' && value !== null;
 
 const isDecision = (step: ImportedStep): step is Decision =>
   (step.act === 'decide' || step.act === 'decided') &&
   step.position !== null &&
   step.value !== null;
 
-/** A start without a slot counts for every slot. Its order does not matter, since it may be logged late. */
-function findUnstartedDecisions(trace: ImportedTrace, decisions: readonly Decision[]): Decision[] {
-  const toKey = (slot: number | null, value: string | null): string => `${slot} ${value}`;
-  const started = new Set(trace.steps.filter(isStart).map((it) => toKey(it.position, it.value)));
-  return decisions.filter(
-    ({ position, value }) =>
-      value !== NULL_VALUE &&
-      !started.has(toKey(position, value)) &&
-      !started.has(toKey(null, value)),
+/** A message that announces a decision may name its ballot instead of its value. */
+const isValuelessDecision = ({ act, value, ballot }: ImportedStep): boolean =>
+  value === null && (act === 'decide' || (act === 'decided' && ballot === null));
+
+/** The starts by slot and then by value. Null stands for a slot or a value that the line does not show. */
+type StartIndex = ReadonlyMap<number | null, ReadonlyMap<string | null, readonly ImportedStep[]>>;
+
+const indexStarts = ({ steps }: ImportedTrace): StartIndex =>
+  group(
+    steps.filter(({ act }) => act === 'start'),
+    ({ position }) => position,
+    ({ value }) => value,
   );
-}
+
+/** A start without a slot counts for every slot. Its order does not matter, since it may be logged late. */
+const findStart = (
+  starts: StartIndex,
+  slot: number,
+  value: string | null,
+): ImportedStep | undefined => (starts.get(slot)?.get(value) ?? starts.get(null)?.get(value))?.[0];
 
 /** A start precedes its decision, so a file that ends early hides it only from another file's decision. */
 function mayLackStarts({ trace, reading }: ImportedRun): boolean {
@@ -90,10 +135,17 @@ function reportUnchecked(cause: string): Validity {
 }
 
 function reportOk(decisions: readonly Decision[]): Validity {
-  const exemption = decisions.some(({ value }) => value === NULL_VALUE) ? ' other than null' : '';
+  const exemption = decisions.some(isNull) ? ' other than null' : '';
   const message = `Validity holds: every decided value${exemption} in the log was started.`;
   return { status: 'ok', message, unstarted: null };
 }
+
+/** For example, " in instance 0 (line 9)". */
+const formatPlace = (trace: ImportedTrace, { position, line }: ImportedStep): string =>
+  `${formatSlotSuffix(trace, position)} ${citeLines(trace, line)}`;
+
+const describeAllLost = (trace: ImportedTrace, first: Decision): string =>
+  `Validity may be violated: values were started, but every decision is null, as${formatPlace(trace, first)}. Check whether a proposer adopts the empty vote of an acceptor that has accepted nothing.`;
 
 function describeUnstarted(
   trace: ImportedTrace,
@@ -102,10 +154,16 @@ function describeUnstarted(
 ): string {
   const slotCount = new Set(all.map(({ position }) => position)).size;
   const slots = usesOneBallotForAllSlots(trace.protocol) ? 'slots' : 'instances';
-  const place = `${formatSlotSuffix(trace, first.position)} ${citeLines(trace, first.line)}`;
+  const origins = trace.steps.filter(({ act, value }) => act === 'start' && value === first.value);
+  const origin = least(origins, ({ line }) => Math.abs(line - first.line));
   return [
-    `Validity may be violated: ${formatImportedValue(first.value)} is decided${place}, but nobody started it there.`,
-    ...(slotCount > 1 ? [`In all, ${formatThousands(slotCount)} ${slots} have such a value.`] : []),
-    'That is a bug, unless the value is your library’s own no-op.',
-  ].join(' ');
+    `Validity may be violated: ${formatImportedValue(first.value)} is decided${formatPlace(trace, first)}, but nobody started it there.`,
+    origin && `It was started${formatPlace(trace, origin)}.`,
+    slotCount > 1 && `In all, ${formatThousands(slotCount)} ${slots} have such a value.`,
+    origin
+      ? `Check whether a value or a vote is shared between ${slots}.`
+      : 'That is a bug, unless the value is your library’s own no-op.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -89,7 +89,11 @@ export function RunViewer({ imported, runIndex }: Props) {
     () => (isProof ? union(filterSteps(index, filter), proof) : filterSteps(index, filter)),
     [index, filter, isProof, proof],
   );
-  const [namedStep] = useMemo(() => findStepsCitedIn(trace, verdict.summary), [trace, verdict]);
+  const [namedStep] = useMemo(() => {
+    const { summary, validity } = verdict;
+    const hasOnlyWarning = verdict.verdict === 'ok' && validity.status === 'warning';
+    return findStepsCitedIn(trace, hasOnlyWarning ? validity.message : summary);
+  }, [trace, verdict]);
   const wantedStep = choices.step ?? finding?.violation.step ?? namedStep ?? trace.steps.length - 1;
   const selectedStep = sliceAround(visible, wantedStep + 1, 1, 0)[0] ?? visible[0] ?? 0;
   const listed = useMemo(
