@@ -1,4 +1,4 @@
-import { gradeSubmission } from '#engine/scenario/exercise/grade';
+import { gradeSubmission, mayHoldAttempt } from '#engine/scenario/exercise/grade';
 import { readCommandLine, reportUsageError } from './command';
 import { escapeControls } from './escapeControls';
 import { isSameFile, wouldOverwriteInput, writeLines } from './gradeOutput';
@@ -60,8 +60,10 @@ async function main(args: readonly string[], options: Options): Promise<void> {
     const isSkipped = (path: string): boolean =>
       [exerciseFile, out].some((other) => other && isSameFile(path, other));
     const submissions = findSubmissions(files, isSkipped, (note) => notes.add(note));
-    for await (const { source, parts } of submissions)
+    for await (const { source, parts, isExtraReceipt } of submissions) {
+      if (isExtraReceipt && !(await mayHoldAttempt(exercise, parts))) continue;
       report({ ...source, ...(await gradeSubmission(exercise, parts)) });
+    }
     notes.add(formatTotal(results.map(({ verdict }) => verdict)));
   }
   // A table's columns depend on all its rows.

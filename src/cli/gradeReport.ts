@@ -4,6 +4,7 @@ import { formatActionCount } from '#engine/scenario/exercise/attempt';
 import type { Grade } from '#engine/scenario/exercise/gradeRun';
 import { escapeControls } from './escapeControls';
 import { isLink, type SubmissionSource } from './submissions/findSubmissions';
+import { IDENTITY_KEYS } from './submissions/identity';
 
 export type GradeLine = SubmissionSource & Grade;
 
@@ -25,7 +26,8 @@ const COLUMNS = ['student', 'verdict', 'actions', 'par', 'message', 'file', 'row
 
 /** The header and one row per line. Without the byte-order mark, Excel garbles accented names. */
 export function formatCsv(lines: readonly GradeLine[]): string[] {
-  const columns = lines.some(({ id }) => id) ? [...COLUMNS, 'id'] : COLUMNS;
+  const hasIdentities = lines.some((line) => IDENTITY_KEYS.some((key) => line[key]));
+  const columns = hasIdentities ? [...COLUMNS, ...IDENTITY_KEYS] : COLUMNS;
   return [
     `\ufeff${columns.join(',')}`,
     ...lines.map((line) => escapeControls(formatCsvLine(line, columns))),

@@ -1,4 +1,6 @@
+import { range } from 'd3-array';
 import type { Cells } from './cells';
+import type { Identity } from './identity';
 
 // Tells what the columns of a class list hold, by their headers or, in any language, their contents.
 
@@ -8,6 +10,8 @@ const ENGLISH_HEADER =
   /^((first|last|full|given|family|your|student|user|sis|login)[ _]?){0,2}(name|surname|student|user|login|id( number)?|number|e-?mail( address)?)\W*$/i;
 const OTHER_HEADER =
   /^((vor|nach|familien|vollständiger )name|(pré)?nom( de famille| complet)?|(nombre|(cog|sobre)?nome)( completo| y apellidos)?|apellido\(?s?\)?|(voor|achter)?naam|имя|фамилия|姓名|氏名|名前|이름)[\s:*]*$/i;
+const ID_HEADER =
+  /^((your|student|user|sis|login)[ _]?){0,2}(id([ _]?number)?|number|no|login|user[ _]?name|sid|matrikel(nummer|nr)|identifier)\W*$/i;
 const EMAIL = /^[^\s@]+@[^\s@.]+\.[^\s@]+$/;
 /** A time of day, or a date in digits. */
 const TIME = /^(?=.{0,60}$).*(\d:\d\d|\d[./-]\d\d?[./-]\d)/;
@@ -47,4 +51,38 @@ export function findNameColumns(header: Cells, rows: readonly Cells[]): number[]
     (cells) => cells.length > 0 && !isMostly(cells, TIME) && !isLinks(cells),
   );
   return [other >= 0 ? other : first];
+}
+
+/**
+ * The columns that hold the parts of a student's identity. A name may be spread over several.
+ * @param studentColumns those that `findNameColumns` gives
+ */
+export function findIdentityColumns(
+  header: Cells,
+  rows: readonly Cells[],
+  studentColumns: readonly number[],
+): Record<keyof Identity, readonly number[]> {
+  const all = range(Math.max(...rows.map(({ length }) => length), 0));
+  const holds = (column: number, pattern: RegExp): boolean =>
+    isMostly(getColumn(rows, column), pattern);
+  const isNumberedStudent = (column: number): boolean =>
+    studentColumns.includes(column) && holds(column, /^\d+$/);
+  const ids = all.filter((it) => ID_HEADER.test(header[it] ?? '') || isNumberedStudent(it));
+  const filledIds = ids.filter((column) => getColumn(rows, column).length > 0);
+  // Microsoft Forms numbers its responses in a first column named "ID".
+  const countsRows = (column: number): boolean =>
+    getColumn(rows, column).every((cell, index) => cell === String(index + 1));
+  const id = filledIds.find((column) => !countsRows(column)) ?? filledIds[0];
+  const emails = all.filter((column) => holds(column, EMAIL));
+  const email = emails.find((column) => /mail/i.test(header[column] ?? '')) ?? emails[0];
+  const isName = (column: number): boolean =>
+    !ids.includes(column) &&
+    !emails.includes(column) &&
+    !/mail/i.test(header[column] ?? '') &&
+    holds(column, /\p{L}/u);
+  return {
+    id: id === undefined ? [] : [id],
+    name: studentColumns.filter(isName),
+    email: email === undefined ? [] : [email],
+  };
 }

@@ -3,22 +3,24 @@ import { dirname, resolve } from 'node:path';
 import type { SubmissionPart } from '#engine/scenario/exercise/grade';
 import { type Entry, getFileSystemEntry, type IsSkipped } from './entries';
 import { stripHtml } from './html';
+import type { Identity } from './identity';
 import { type Content, openEntry } from './openEntry';
-import { groupByStudent, groupMoodleFolders, isFromMoodle } from './students';
+import { groupByStudent, groupMoodleFolders, isFromMoodle, type StudentFiles } from './students';
 import { readClassTable } from './table';
 
 /** Says whose submission this is. A file that is named on the command line has only `file`. */
-export interface SubmissionSource {
+export interface SubmissionSource extends Identity {
   readonly file: string;
   readonly row?: number;
   readonly student?: string;
-  readonly id?: string;
 }
 
 /** All that one student handed in. */
 export interface Submission {
   readonly source: SubmissionSource;
   readonly parts: readonly SubmissionPart[];
+  /** See `StudentFiles.isExtraReceipt`. */
+  readonly isExtraReceipt?: boolean;
 }
 
 /** Receives an assumption that the instructor should check. */
@@ -46,13 +48,10 @@ export async function* findSubmissions(
   const isClass = args.length > 1 && isWholeFolder(args, isSkipped);
   for (const group of isClass ? await groupByStudent(entries) : groupMoodleFolders(entries)) {
     const [first] = group.entries;
-    const { file, id } = group;
     const student = group.student ?? (first && 'list' in first ? first.name : undefined);
-    if (first && !isClass && !isFromMoodle(first)) yield* readClass(first, { file }, note);
-    else {
-      const source = { file, ...(student && { student }), ...(id && { id }) };
-      yield* readStudents(source, await openAll(group.entries), note);
-    }
+    if (first && !isClass && !isFromMoodle(first))
+      yield* readClass(first, { file: group.file }, note);
+    else yield* readGroup(group, student, note);
   }
 }
 
@@ -78,10 +77,22 @@ async function* readClass(
   const groups = await groupByStudent(content.entries);
   const [only, other] = content.entries;
   // Zipping a folder puts the class one level down.
-  if (only && !other && groups[0]?.entries[0] === only && !groups[0].student)
-    return yield* readClass(only, { file: only.path, student: `${entry.name}/${only.name}` }, note);
-  for (const { file, entries, id, student = entries[0]?.name ?? '' } of groups)
-    yield* readStudents({ file, student, ...(id && { id }) }, await openAll(entries), note);
+  if (only && !other && groups[0]?.entries[0] === only && !groups[0].student) {
+    const student = `${entry.name}/${only.name}`;
+    return yield* readClass(only, { file: only.path, student, ...groups[0].identity }, note);
+  }
+  for (const group of groups)
+    yield* readGroup(group, group.student ?? group.entries[0]?.name, note);
+}
+
+async function* readGroup(
+  { file, entries, identity, isExtraReceipt = false }: StudentFiles,
+  student: string | undefined,
+  note: Note,
+): AsyncGenerator<Submission> {
+  const source = { file, ...(student && { student }), ...identity };
+  for await (const submission of readStudents(source, await openAll(entries), note))
+    yield { ...submission, isExtraReceipt };
 }
 
 async function openAll(entries: readonly Entry[]): Promise<Content> {
@@ -105,11 +116,11 @@ async function* readStudents(
   else if (typeof table === 'string') yield { source, parts: [{ file, reason: table }] };
   else {
     for (const text of table.notes) note(text);
-    for (const { row, student, cells } of table.rows) {
+    for (const { row, student, identity, cells } of table.rows) {
       const texts = cells.filter(Boolean).map((cell) => ({ file, text: stripHtml(cell) }));
       const isNamedByRow = table.rows.length > 1 || (isClass && student !== '');
       yield {
-        source: isNamedByRow ? { file, row, ...(student && { student }) } : source,
+        source: isNamedByRow ? { file, row, ...(student && { student }), ...identity } : source,
         parts: texts.length > 0 ? texts : [{ file, reason: 'the row is empty' }],
       };
     }

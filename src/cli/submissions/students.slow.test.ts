@@ -30,11 +30,11 @@ test.each([
   );
 });
 
-test('the id is the last column, even if only a later argument has ids', async () => {
+test('the id follows the row, even if only a later argument has ids', async () => {
   const files = ['link.txt', 'gradescope.zip'].map(fixture);
   const { lines } = await runCli('grade', EXERCISE, ...files, '--csv');
-  expect(lines[0]).toBe('\ufeffstudent,verdict,actions,par,message,file,row,id');
-  expect(lines.slice(1).map((line) => line.split(',').at(-1))).toEqual(['', '"5010"', '"5020"']);
+  expect(lines[0]).toBe('\ufeffstudent,verdict,actions,par,message,file,row,id,name,email');
+  expect(lines.slice(1).map((line) => line.split(',').at(-3))).toEqual(['', '"5010"', '"5020"']);
 });
 
 const PACKINGS: [string, (files: Files) => Promise<unknown[]>][] = [

@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { parse } from 'yaml';
+import { findBlackboardFiles } from './blackboard';
 import { type Entry, RefusedFile } from './entries';
+import { createIdentity, type Identity } from './identity';
 import { openEntry } from './openEntry';
 
 /** The entries of a class's folder that one student handed in. */
@@ -9,8 +11,9 @@ export interface StudentFiles {
   readonly file: string;
   /** Undefined unless the export of a course platform names the student. */
   readonly student?: string;
-  /** Tells students of the same name apart. */
-  readonly id?: string;
+  readonly identity?: Identity;
+  /** A platform's receipt beside the student's files, which counts only if it holds an attempt. */
+  readonly isExtraReceipt?: boolean;
   readonly entries: readonly Entry[];
 }
 
@@ -18,10 +21,11 @@ interface Owner {
   /** What the names of all the student's entries begin with. */
   readonly prefix: string;
   readonly student: string;
+  readonly identity: Identity;
 }
 
 /** Moodle exports a student's online text and files separately. */
-const MOODLE_NAME = /^(.+_\d+)_assignsubmission_/;
+const MOODLE_NAME = /^((.+)_(\d+))_assignsubmission_/;
 /** `NAME_[LATE_]USERID_`, then a file's id and name, or the page with a link or text. */
 const CANVAS_NAME =
   /^((?:([^\p{Lu}\s.]+?)_(?:LATE_|late_)?(\d+)|(?:LATE_)?(anon_[A-Za-z\d]{5}))_)(?:\d+_.|((?:link|text)\.html$))/u;
@@ -34,10 +38,12 @@ export async function groupByStudent(entries: readonly Entry[]): Promise<Student
   const metadata = entries.find(({ name }) => name === GRADESCOPE_METADATA);
   if (metadata) return groupGradescope(metadata, entries);
   const isCanvas = isCanvasExport(entries);
-  return groupByOwner(
+  const blackboard = await findBlackboardFiles(entries);
+  const groups = groupByOwner(
     entries,
     (it) => getMoodleOwner(it) ?? (isCanvas ? getCanvasOwner(it) : null),
   );
+  return groups.map((group) => ({ ...blackboard.get(group.entries[0] as Entry), ...group }));
 }
 
 /** Among arguments that are not a whole class, only a student's folders from Moodle belong together. */
@@ -58,21 +64,22 @@ function groupByOwner(
     const earlier = groups.get(pattern)?.entries ?? [];
     groups.set(pattern ?? entry, {
       file: pattern && earlier.length > 0 ? pattern : entry.path,
-      ...(owner && { student: owner.student }),
+      ...(owner && { student: owner.student, identity: owner.identity }),
       entries: [...earlier, entry],
     });
   }
   return [...groups.values()];
 }
 
-function getMoodleOwner({ name }: Entry): Owner | null {
-  const [prefix, student] = MOODLE_NAME.exec(name) ?? [];
-  return prefix && student ? { prefix, student } : null;
+function getMoodleOwner(entry: Entry): Owner | null {
+  const [prefix, student, name, id] = MOODLE_NAME.exec(entry.name) ?? [];
+  return prefix && student ? { prefix, student, identity: createIdentity({ id, name }) } : null;
 }
 
 function getCanvasOwner(entry: Entry): Owner | null {
   const [, prefix, name, id, anonymous] = CANVAS_NAME.exec(entry.name) ?? [];
-  return prefix ? { prefix, student: anonymous ?? `${name}_${id}` } : null;
+  if (!prefix) return null;
+  return { prefix, student: anonymous ?? `${name}_${id}`, identity: createIdentity({ id, name }) };
 }
 
 /**
@@ -128,7 +135,7 @@ const toRefused = (sibling: Entry, name: string, reason: string): Entry => ({
   read: () => Promise.reject(new RefusedFile(reason)),
 });
 
-type Submitters = Map<string, Pick<StudentFiles, 'student' | 'id'>[]>;
+type Submitters = Map<string, Pick<StudentFiles, 'student' | 'identity'>[]>;
 
 /** Students get ids only if the export has any, or if two of them share a name. */
 function identifySubmitters(submissions: v.InferOutput<typeof metadataSchema>): Submitters {
@@ -137,6 +144,8 @@ function identifySubmitters(submissions: v.InferOutput<typeof metadataSchema>): 
     members: submission[':submitters'].map((one) => ({
       student: one[':name'] || one[':email'] || name,
       id: one[':sid'] || one[':email'] || name,
+      name: one[':name'],
+      email: one[':email'],
       hasSid: Boolean(one[':sid']),
     })),
   }));
@@ -147,7 +156,10 @@ function identifySubmitters(submissions: v.InferOutput<typeof metadataSchema>): 
   return new Map(
     groups.map(({ name, members }) => [
       name,
-      members.map(({ student, id }) => ({ student, ...(needsIds && { id }) })),
+      members.map((member) => ({
+        student: member.student,
+        identity: createIdentity({ ...member, id: needsIds ? member.id : undefined }),
+      })),
     ]),
   );
 }

@@ -1,11 +1,19 @@
 import { groups } from 'd3-array';
 import { type Cells, checkQuotes, detectDelimiter, hasText, parseRecords } from './cells';
-import { findNameColumns, isStudentHeader, looksLikeHeader, RUN } from './columns';
+import {
+  findIdentityColumns,
+  findNameColumns,
+  isStudentHeader,
+  looksLikeHeader,
+  RUN,
+} from './columns';
+import { createIdentity, type Identity } from './identity';
 
 export interface StudentRow {
   /** From 1, as in a spreadsheet. */
   readonly row: number;
   readonly student: string;
+  readonly identity: Identity;
   readonly cells: Cells;
 }
 
@@ -90,11 +98,18 @@ function findStudents(file: string, records: readonly Cells[]): ClassTable | nul
   const header = known >= 0 ? known : above.findIndex((cells) => cells !== null);
   const body = records.slice(header + 1, records.findLastIndex(hasText) + 1);
   const nameColumns = findNameColumns(records[known] ?? [], body);
+  const { id, name, email } = findIdentityColumns(records[header] ?? [], body, nameColumns);
   const rows = body
     .map((cells, index) => {
-      const names = nameColumns.map((column) => cells[column] ?? '');
-      const student = names.filter((name) => name !== '' && !RUN.test(name)).join(', ');
-      return { row: header + index + 2, student, cells };
+      const read = (columns: readonly number[]): string[] =>
+        columns.map((column) => cells[column] ?? '').filter((it) => it !== '' && !RUN.test(it));
+      const student = read(nameColumns).join(', ');
+      const identity = createIdentity({
+        id: read(id)[0],
+        name: read(name).join(' '),
+        email: read(email).find((cell) => cell.includes('@')),
+      });
+      return { row: header + index + 2, student, identity, cells };
     })
     // A blank line is a row only in a table of one column.
     .filter(({ cells }) => hasText(cells) || cells.length > 1 || example.length === 1)

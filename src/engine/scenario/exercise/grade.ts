@@ -34,15 +34,32 @@ export async function gradeSubmission(
   submission: string | readonly SubmissionPart[],
 ): Promise<Grade> {
   const parts = typeof submission === 'string' ? [{ file: '', text: submission }] : submission;
+  const findings = await gradeParts(exercise, parts);
+  const attempts = findings.filter(({ isAttempt }) => isAttempt);
+  return attempts.length > 0
+    ? mergeAttempts(attempts)
+    : explainMissingAttempt(findings, listFiles(parts).length > 1);
+}
+
+/** Whether a submission has an attempt, or something unreadable that could be one. */
+export async function mayHoldAttempt(
+  exercise: Exercise,
+  parts: readonly SubmissionPart[],
+): Promise<boolean> {
+  const findings = await gradeParts(exercise, parts);
+  return findings.some(({ isAttempt, grade }) => isAttempt || grade.verdict === 'invalid');
+}
+
+async function gradeParts(
+  exercise: Exercise,
+  parts: readonly SubmissionPart[],
+): Promise<Finding[]> {
   const findings: Finding[] = [];
   for (const part of parts) {
     const found = 'text' in part ? await gradeText(exercise, part.text) : refuse(part.reason);
     if (found) findings.push({ ...found, file: part.file });
   }
-  const attempts = findings.filter(({ isAttempt }) => isAttempt);
-  return attempts.length > 0
-    ? mergeAttempts(attempts)
-    : explainMissingAttempt(findings, listFiles(parts).length > 1);
+  return findings;
 }
 
 const refuse = (reason: string): GradedRun => ({ grade: invalid(reason), isAttempt: false });

@@ -1,0 +1,80 @@
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { describe, expect, test } from 'vitest';
+import { runCli } from '#testing/cli/runCli.testkit';
+import { EXERCISE, grade, HOMEWORK_LINK, LINK, SOLVED, writeFolder } from './submissions.testkit';
+import { readClassTable } from './table';
+
+const getIdentity = ({ id, name, email }) => ({ id, name, email });
+
+test.each([
+  ['Moodle', 'Ann_B Lee_7_assignsubmission_file_a.txt', { id: '7', name: 'Ann_B Lee' }],
+  ['Canvas', 'leeann_LATE_12345_link.html', { id: '12345', name: 'leeann' }],
+  ['Blackboard', 'Homework_3_ab123_attempt_2026-10-04-12-30-11_a_b.txt', { id: 'ab123' }],
+  ['no platform', 'ann_101.txt', {}],
+])('the name of a file from %s gives its student', async (_, file, identity) => {
+  expect((await grade({ [file]: LINK }, '.')).map(getIdentity)).toEqual([identity]);
+});
+
+test('the CSV appends id, name and email to the released columns', async () => {
+  const folder = writeFolder({
+    'submission_metadata.yml': 'one:\n  :submitters:\n  - { :name: "=Al", :email: a@x.org }\n',
+    'one/link.txt': LINK,
+  });
+  const { lines } = await runCli('grade', EXERCISE, folder, '--csv');
+  expect(parse(lines.join('\n'), { bom: true })).toEqual([
+    ['student', 'verdict', 'actions', 'par', 'message', 'file', 'row', 'id', 'name', 'email'],
+    ["'=Al", 'solved', '6', '6', '', join(folder, 'one'), '', '', "'=Al", 'a@x.org'],
+  ]);
+});
+
+test.each([
+  ['name,id,sis_id', 'Ann Lee,101,00123', { id: '101', name: 'Ann Lee' }],
+  [
+    'First name,Last name,ID number,Email address',
+    'Ann,Lee,007,a@x.org',
+    { id: '007', name: 'Ann Lee', email: 'a@x.org' },
+  ],
+  ['Username,Last Name,First Name', 'alee,Lee,Ann', { id: 'alee', name: 'Lee Ann' }],
+  ['ID,Email,Name,Student ID', '1,a@x.org,Ann,s77', { id: 's77', name: 'Ann', email: 'a@x.org' }],
+  ['Email,Name', 'anonymous,Ann', { name: 'Ann' }],
+  ['Name,ID number,Username', 'Ann,,a@x.org', { id: 'a@x.org', name: 'Ann', email: 'a@x.org' }],
+  ['Zeit,E-Mail-Adresse,Matrikelnummer', '10:00,a@x.org,101', { id: '101', email: 'a@x.org' }],
+  ['Student', '4711', { id: '4711' }],
+])('a class list with the columns %s', (header, row, identity) => {
+  const { rows } = readClassTable('class.csv', `${header},Link\n${row},${LINK}\n`);
+  expect(rows.map((it) => it.identity)).toEqual([identity]);
+});
+
+describe('a receipt of Blackboard', () => {
+  const getName = (user, end = '.txt') => `HW_3_${user}_attempt_2026-10-04-12-30-11${end}`;
+  const getReceipt = (text) => `Name: Ann Lee (a_lee)\r\nAssignment: HW_3\r\n\r\n${text}\r\n`;
+  const FILE = { [getName('a_lee', '_link.txt')]: LINK };
+
+  test.each([
+    ['no link', 'There is no student submission text data for this assignment.'],
+    ['only the homework', HOMEWORK_LINK],
+  ])('with %s is skipped beside a file, and names its student', async (_, text) => {
+    expect(await grade({ [getName('a_lee')]: getReceipt(text), ...FILE }, '.')).toMatchObject([
+      { student: getName('a_lee', '_link.txt'), id: 'a_lee', name: 'Ann Lee', ...SOLVED },
+    ]);
+  });
+
+  test.each([
+    ['an attempt', LINK, 'solved'],
+    ['a damaged attempt', LINK.slice(0, -40), 'invalid'],
+  ])('with %s is graded', async (_, text, verdict) => {
+    const lines = await grade({ [getName('a_lee')]: getReceipt(text), ...FILE }, '.');
+    expect(lines).toHaveLength(2);
+    expect(lines.find(({ student }) => student === getName('a_lee')).verdict).toBe(verdict);
+  });
+
+  test('is reported if its student has handed in no file', async () => {
+    const files = { [getName('bo')]: 'Name: Bo (bo)', [getName('bo').replace('-11.', '-12.')]: '' };
+    const lines = await grade({ ...files, ...FILE }, '.');
+    expect(lines.filter(({ id }) => id === 'bo')).toMatchObject([
+      { verdict: 'invalid' },
+      { verdict: 'invalid' },
+    ]);
+  });
+});
