@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
+import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { GLOSSARY } from '#engine/scenario/course/glossary';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { getLibrarySections, getSearchIndex } from '../../services/course/catalogueSections';
 import { parseQuery } from '../../services/course/searchQuery';
+import { GO_TEST_NAMES } from '../../services/course/searchTopics';
 import { REFERENCE_TITLE } from '../../services/url/referenceLink';
 import { searchEverything } from './resultGroups';
 
@@ -99,6 +101,42 @@ describe('a word that no result has', () => {
 
 test.each(['crash s2', 'crash s9', 'restart s1'])('"%s" does not offer to crash S1', (query) => {
   expect(search(query)).not.toContain('Crash server S1');
+});
+
+test('only a query with the word "empty" offers to empty a disk', async () => {
+  const { session: page } = await openTestPage('view=sandbox');
+  const find = (query) =>
+    searchEverything(page, catalogue, query).flatMap(({ entries }) => entries);
+  find('crash s2')[0].perform();
+  for (const query of ['restart s2', 'restart s2 from disk', 'reboot s2 with its disk'])
+    expect(
+      find(query).flatMap(({ label }) => label ?? []),
+      query,
+    ).toEqual(['Restart server S2']);
+  expect(find('restart s2 empty disk')[0].label).toBe('Restart server S2 with an empty disk');
+});
+
+test.each([
+  ['why does Min() not advance', 'Garbage collection'],
+  ['deaf proposer', 'T-P02 Deaf proposer'],
+  ['call local acceptor without RPC', expect.stringMatching(/^A server calls itself/)],
+])('a term’s lesson comes first only if nothing fits better: "%s"', (query, first) => {
+  expect(search(query)[0]).toEqual(first);
+});
+
+test('a term’s lesson is listed whatever else the query says', { tags: ['slow'] }, () => {
+  for (const { term, lesson } of GLOSSARY.filter((entry) => entry.term !== 'Paxos'))
+    for (const other of ['advance', 'deaf'])
+      expect(search(`${term} ${other}`), term).toContain(COURSE_LESSONS[lesson - 1].title);
+});
+
+test('each of the MIT lab’s tests is found by its name in Go, before longer names', () => {
+  const tests = catalogue.filter(({ id }) => id.startsWith('mit-'));
+  expect(new Set(Object.keys(GO_TEST_NAMES))).toEqual(new Set(tests.map(({ id }) => id)));
+  for (const name of Object.values(GO_TEST_NAMES)) {
+    const titles = tests.filter(({ id }) => GO_TEST_NAMES[id] === name).map(({ title }) => title);
+    expect(search(name).slice(0, titles.length).sort(), name).toEqual(titles.sort());
+  }
 });
 
 test('every name of a glossary term finds the reference page', { tags: ['slow'] }, () => {

@@ -10,6 +10,8 @@ export interface FoundCommand {
   readonly terms?: readonly string[];
   /** It acts on one server, so a query that matches it only in part may have meant another. */
   readonly isForServer?: true;
+  /** It destroys something, so only a query with this word finds it. */
+  readonly requiredWord?: string;
   readonly icon?: LucideIcon;
   perform(): void;
 }

@@ -5,9 +5,10 @@ import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { parseQuery } from '../../services/course/searchQuery';
 import { listCommands, listExperiments } from './searchCommands';
 
-const listAll = (session, query = '') => listCommands(session, parseQuery(query, []));
-const listLabels = (session) => listAll(session).map(({ label }) => label);
-const run = (session, label, query = '') =>
+// The word "empty" unlocks the one command that a query must ask for.
+const listAll = (session, query) => listCommands(session, parseQuery(query, []));
+const listLabels = (session) => listAll(session, 'empty').map(({ label }) => label);
+const run = (session, label, query = 'empty') =>
   listAll(session, query)
     .find((command) => command.label === label)
     .perform();

@@ -71,12 +71,12 @@ function getWeight(occurrences: readonly Occurrence[]): number {
 /** With this many passages, a keyword earns half of the most that repeating it can earn. */
 const TYPICAL_PASSAGE_COUNT = 3;
 
-/** The share of a query's weight that an item must have to match at all. */
+/** The share of a query's weight that an item must have to match at all, unless it teaches one of its terms. */
 const MIN_SHARE = 0.4;
 
 /** The items that have all or much of the query, the best first. */
 export function rankMatches<Item>(
-  { keywords }: SearchQuery,
+  { keywords, terms }: SearchQuery,
   all: readonly Searchable<Item>[],
 ): Match<Item>[] {
   const rows = all.map((searched) => ({
@@ -88,7 +88,9 @@ export function rankMatches<Item>(
     const weigh = (getValue: (one: Occurrence) => number | boolean | undefined): number =>
       sum(found, (one, i) => Number(getValue(one)) * (weights[i] ?? 0));
     const foundWeight = weigh(({ strength }) => strength !== STRENGTHS.absent);
-    if (foundWeight === 0 || foundWeight < MIN_SHARE * sum(weights)) return [];
+    const hasEnough = foundWeight > 0 && foundWeight >= MIN_SHARE * sum(weights);
+    const teachesTerm = terms.some(({ lesson }) => lesson === searched.lesson);
+    if (!hasEnough && !teachesTerm) return [];
     const repetition = weigh(({ passageCount: count }) => count / (count + TYPICAL_PASSAGE_COUNT));
     // Keywords that share a slide are more likely to be what was asked than scattered ones.
     const bestPassage = max(searched.passages, (_, i) => weigh(({ inPassages }) => inPassages[i]));
