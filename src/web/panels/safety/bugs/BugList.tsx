@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import { Search } from 'lucide-react';
-import { useId, useMemo, useState } from 'react';
+import { useId, useMemo, useRef, useState } from 'react';
 import { useSession, useSessionPart } from '../../../hooks/useSession';
 import { BugCard } from './BugCard';
 import { getBugListingGroups } from './bugListings';
@@ -25,8 +25,14 @@ export function BugList() {
     [cluster, catalogue],
   );
   const heading = useId();
+  const scroller = useRef<HTMLDivElement>(null);
+  function filter(next: string): void {
+    setText(next);
+    // The best matches are the first, and the field stays in view while the list scrolls.
+    scroller.current?.scrollTo({ top: 0 });
+  }
   return (
-    <div className="safety-scroll bug-list">
+    <div ref={scroller} className="safety-scroll bug-list">
       <p className="bug-list-intro">
         One bug is enough to break Paxos. Enable one and keep playing, or let <b>Explore</b> find a
         run that breaks it. A change takes effect at the current event.
@@ -38,7 +44,7 @@ export function BugList() {
           aria-label="Filter the bugs"
           placeholder={`Filter ${all} bugs`}
           value={text}
-          onChange={(event) => setText(event.target.value)}
+          onChange={(event) => filter(event.target.value)}
         />
         <span className="bug-list-count" data-announce>
           {text.trim() !== '' && `${count} of ${all}`}

@@ -1,3 +1,4 @@
+import { groups } from 'd3-array';
 import { SAFETY_PROPERTIES } from '#engine/safety/properties/all';
 import { propertyHasName } from '#engine/safety/properties/lookup';
 import { type BugCard, getAvailableBugs } from '#engine/scenario/bugCatalogue';
@@ -19,13 +20,16 @@ export interface BugListing extends BugCard, BugDescription {
   readonly lesson: string | null;
 }
 
-/** The bugs of one role. */
+/** The bugs of one role, or those that match a filter only outside their titles. */
 export interface BugListingGroup {
   readonly role: string;
   readonly cards: readonly BugListing[];
 }
 
-/** The cluster's bugs that match `text`, grouped by role and worded in the given vocabulary. */
+/**
+ * The cluster's bugs that match `text`, grouped by role and worded in the given vocabulary. If some
+ * titles match, the other matches follow in a group of their own.
+ */
 export function getBugListingGroups(
   cluster: Pick<ClusterSettings, 'protocol' | 'clerks'>,
   catalogue: readonly CatalogueEntry[],
@@ -33,14 +37,22 @@ export function getBugListingGroups(
   vocabulary: VocabularyName = 'papers',
 ): readonly BugListingGroup[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
-  const groups = new Map<string, BugListing[]>();
-  for (const rule of getAvailableBugs(cluster)) {
-    const card = inVocabulary(vocabulary, createListing(rule, cluster.protocol, catalogue));
-    const searchText = getSearchText(card);
-    if (!words.every((word) => searchText.includes(word))) continue;
-    groups.set(card.role, [...(groups.get(card.role) ?? []), card]);
-  }
-  return [...groups].map(([role, cards]) => ({ role, cards }));
+  const matches = getAvailableBugs(cluster)
+    .map((rule) => inVocabulary(vocabulary, createListing(rule, cluster.protocol, catalogue)))
+    .filter((card) => words.every((word) => getSearchText(card).includes(word)));
+  const titled = matches.filter((card) => hasWordsInTitle(card, words));
+  const leading = titled.length > 0 ? titled : matches;
+  const others = matches.filter((card) => !leading.includes(card));
+  return [
+    ...groups(leading, ({ role }) => role).map(([role, cards]) => ({ role, cards })),
+    ...(others.length > 0 ? [{ role: 'Other matches', cards: others }] : []),
+  ];
+}
+
+/** Only the start of a word counts, so "get" is not in "forget". */
+function hasWordsInTitle({ title }: BugListing, words: readonly string[]): boolean {
+  const titleWords = title.toLowerCase().split(/\s+/);
+  return words.every((word) => titleWords.some((it) => it.startsWith(word)));
 }
 
 function createListing(

@@ -52,6 +52,17 @@ describe('the bug lab', () => {
     expect(some.length).toBeLessThan(cards(BASIC, []).length);
     expect(getBugListingGroups(BASIC, [], 'xyzzy')).toEqual([]);
   });
+
+  test('lists the bugs with the word in their title first', () => {
+    const groups = getBugListingGroups({ ...BASIC, clerks: 1 }, [], 'get');
+    const others = groups.at(-1);
+    const listTitles = (group) => group.cards.map(({ title }) => title);
+    expect(others.role).toBe('Other matches');
+    expect(listTitles(others).join()).not.toMatch(/\bget/i);
+    const first = groups.slice(0, -1).flatMap(listTitles);
+    expect(first).toContain('Get reads the local map');
+    for (const title of first) expect(title).toMatch(/\bget/i);
+  });
 });
 
 describe('toggling a bug', () => {
