@@ -5,7 +5,9 @@ import { TOUR_VERSIONS } from './tour';
 
 /** Two lines of the strip below a slide. */
 const MAX_LENGTH = 220;
-const LECTURER_CUE = /\b(Ask|Cover|Point out|[Ss]tudents?|the class|the board|CS 505)\b/;
+const LECTURER_CUE = /\b(Ask|Cover|Point out|[Ss]tudents?|the class|the board)\b/;
+/** Only this lesson is about the CS 505 slides themselves. Elsewhere they are a pointer for the lecturer. */
+const LATE_REJECTIONS = 'course/11-short-replies';
 
 const VERSIONS = [...TOUR_VERSIONS, ...COURSE_LESSONS.flatMap(({ versions }) => versions)];
 
@@ -24,6 +26,7 @@ describe.each(VERSIONS)('the notes of $id', { tags: ['slow'] }, (version) => {
       expect.soft(paragraph, notes).not.toBe('');
       expect.soft(paragraph.length, paragraph).toBeLessThanOrEqual(MAX_LENGTH);
       expect.soft(paragraph).not.toMatch(LECTURER_CUE);
+      if (version.id !== LATE_REJECTIONS) expect.soft(paragraph).not.toContain('CS 505');
     }
   });
 });
