@@ -88,11 +88,11 @@ const UNSEEN_BUGS =
 
 /** What to do after a run that violates nothing. */
 export function getAdviceForOk({ testResult, testFailure, validity }: RunVerdict): string {
+  const timeout = adviseOnTimeout(testFailure);
+  if (timeout) return timeout;
   if (validity.status === 'warning')
     return 'Find out where that decided value came from, starting with the first line that carries it.';
   if (testResult !== 'failed')
     return `This covers only what happened in this run. Also check tests with an unreliable network. If a test still fails, ${UNSEEN_BUGS}`;
-  return (
-    adviseOnTimeout(testFailure) ?? `No Paxos line explains why the test failed, so ${UNSEEN_BUGS}`
-  );
+  return `No Paxos line explains why the test failed, so ${UNSEEN_BUGS}`;
 }
