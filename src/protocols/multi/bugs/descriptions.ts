@@ -18,7 +18,7 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'merge-without-ballots': {
     summary:
-      'A new leader adopts the first value that it finds for a slot, starting with its own. It must adopt the value with the highest ballot, the only one that can have been chosen.',
+      'A new leader adopts the first value that it finds for a slot, starting with its own. It must adopt the value with the highest ballot, because if any value is already chosen, it is that one.',
     hint: 'Leave S1 with a value that only it accepted, choose another with S2 and S3, and let S1 lead again.',
   },
   'holes-left-open': {
@@ -28,12 +28,12 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'made-up-filler': {
     summary:
-      'A new leader fills a slot that has no reported value with “nil”, which no client sent. It must propose a no-op, the only command that is known to change nothing.',
+      'A new leader fills a slot that has no reported value with “nil”, which no client sent. It must propose a no-op, because any other command could do something that no client asked for.',
     hint: 'Leave a hole below an accepted slot, and let another server take over.',
   },
   'no-clear-bound': {
     summary:
-      'A new leader looks for holes starting at slot 1. It must start after the applied and garbage-collected slots, which are finished rather than empty.',
+      'A new leader looks for holes starting at slot 1. It must start after the applied and garbage-collected slots, because they look empty but already have a chosen value.',
     hint: 'Let a slot be garbage-collected, and elect a new leader.',
   },
   'slot-in-not-moved': {
@@ -48,7 +48,7 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'min-over-answers': {
     summary:
-      'A leader garbage-collects what all responding servers have applied. It must treat a server that has not replied as having applied nothing.',
+      'A leader garbage-collects what all responding servers have applied. It must treat a server that has not replied as having applied nothing, because that server could never learn a garbage-collected slot.',
     hint: 'Cut S3 off from the start, and send two heartbeats.',
   },
   'announces-over-holes': {
@@ -68,17 +68,17 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'lower-ballot-accepted': {
     summary:
-      'An acceptor accepts every P2A. It must reject a ballot below the one that it promised, because a promise rules out all lower ballots.',
+      'An acceptor accepts every P2A. It must reject a ballot below the one that it promised, because the new leader picks its values without knowing of this vote.',
     hint: 'Elect a second leader while a P2A of the first is in flight, then deliver that P2A.',
   },
   'stores-every-pvalue': {
     summary:
-      'An acceptor rejects a P2A of another ballot but still stores its value. A stored value counts as accepted, so it must store only what it accepts.',
+      'An acceptor rejects a P2A of another ballot but still stores its value. It must store only what it accepts, because a stored value counts as a vote that the new leader was never told of.',
     hint: 'Deliver a P2A to an acceptor that has promised a higher ballot, and look at its log.',
   },
   'vote-keeps-old-value': {
     summary:
-      'An acceptor that already has a value in the slot records the new ballot but keeps the old value. It must update ballot and value together.',
+      'An acceptor that already has a value in the slot records the new ballot but keeps the old value. It must update ballot and value together, because a later leader would otherwise adopt the old value as the newest vote.',
     hint: 'Leave S1 with a value that only it accepted, and let S3 propose another value in that slot.',
   },
   'new-ballot-wipes-votes': {
@@ -98,7 +98,7 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'amnesia-np': {
     summary:
-      'After a restart, an acceptor has its accepted values but no promise. It must write the promise to disk before replying, or it may then promise a lower ballot.',
+      'After a restart, an acceptor has its accepted values but no promise. It must write the promise to disk before replying, because the new leader relies on it to reject every lower ballot.',
     hint: 'Restart an acceptor after its promise to the new leader and before a late P1A from the old one.',
   },
   'amnesia-vote': {

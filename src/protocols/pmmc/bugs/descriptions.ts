@@ -33,12 +33,12 @@ export const PMMC_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'stores-every-pvalue': {
     summary:
-      'An acceptor stores a pvalue that it rejects. An old ballot can then complete a majority after a new leader was told that nothing is accepted.',
+      'An acceptor stores a proposal (a pvalue) that it rejects. It must store only what it accepts, because an old ballot could otherwise complete a majority after a new leader was told that nothing is accepted.',
     hint: 'Hold S1’s P2A until S2 leads, then deliver it.',
   },
   'lower-ballot-preempts': {
     summary:
-      'A commander gives up when an acceptor has promised a lower ballot. Only a higher ballot preempts it: an acceptor with a lower one has merely missed the P1A.',
+      'A commander gives up when an acceptor has promised a lower ballot. Only a higher ballot preempts it, because an acceptor with a lower one has merely missed the P1A.',
     hint: 'Drop the P1A to S3, and then every message to S2.',
   },
   'lease-never-ends': {
