@@ -39,12 +39,9 @@ test.each(PROTOCOL_NAMES)(
 
 test.each([
   ['x', false],
-  ['xyz', true],
+  ['xy', true],
 ])(
   'after a follower has missed %j, the collection that frees them is a stop: %s',
-  {
-    tags: ['slow'],
-  },
   (values, isStop) => {
     const run = open('multi');
     run.act({ type: 'crash', node: 3 });
