@@ -83,7 +83,7 @@ export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
   },
   'majority-of-replies': {
     summary:
-      'A proposer assumes that silent servers are dead and needs only a majority of the replies. A correct proposer needs a majority of all servers, because the silent ones may be alive and deciding another value.',
+      'A proposer assumes that silent servers are dead and needs only a majority of the replies. A correct proposer needs a majority of all servers, because the silent ones may be alive and voting for another value.',
     hint: 'Partition five servers into two and three, and propose on both sides.',
   },
   'count-rejections': {
