@@ -24,7 +24,11 @@ describe('a history of client calls', () => {
     expect([title, reason]).toEqual(['This history is linearizable', '2 calls were checked.']);
     expect(calls).toMatchObject([
       { label: 'put = a', number: 1 },
-      { label: 'get → a', number: 2, description: 'P1 get → a: took effect as number 2.' },
+      {
+        label: 'get → a',
+        number: 2,
+        description: 'P1 get → a: could have taken effect as number 2.',
+      },
     ]);
     expect([...clients.values()]).toEqual(['P0', 'P1']);
   });

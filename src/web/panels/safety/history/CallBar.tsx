@@ -57,7 +57,11 @@ export function CallBar(props: CallBarProps) {
           rx={box.rx + 3}
         />
       )}
-      <text {...geometry.placeLabel(bar)}>{view.label}</text>
+      {geometry.placeLabel(bar).map(({ text, ...start }) => (
+        <text key={start.y} {...start}>
+          {text}
+        </text>
+      ))}
     </g>
   );
 }

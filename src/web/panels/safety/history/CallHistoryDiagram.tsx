@@ -39,6 +39,8 @@ interface CallHistoryDiagramProps {
   readonly connected: boolean;
   /** Time runs downwards, which suits a narrow panel. */
   readonly isUpright?: boolean;
+  /** Whether the numbers are known to follow the log. */
+  readonly followsLog?: boolean;
 }
 
 const PROBE_WIDTH = 100;
@@ -50,7 +52,12 @@ const LARGE_SCALE = 1.3;
 /** A lane for each client and a bar for each call, with a marker at its linearization point. */
 export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   const { calls, lanes, highlighted, connected, onSelect, onHover } = props;
-  const { nameOf: clientName = formatAddress, unit = 'ms', isUpright = false } = props;
+  const {
+    nameOf: clientName = formatAddress,
+    unit = 'ms',
+    isUpright = false,
+    followsLog = false,
+  } = props;
   const [probe, { width: probeWidth }] = useElementSize<HTMLSpanElement>();
   const [containerRef, { width: availableWidth }] = useElementSize<HTMLDivElement>();
   const [active, setActive] = useState<string | null>(null);
@@ -90,7 +97,8 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
     )
     .sort((a, b) => a.number - b.number);
 
-  const orderHint = stuck ? HINT_STUCK : HINT;
+  const numbersHint = followsLog ? HINT_LOG : HINT;
+  const orderHint = stuck ? HINT_STUCK : numbersHint;
   const hint = `${markers.length > 0 ? `${orderHint} ` : ''}Times are not to scale.`;
 
   // Scroll to the call that cannot be linearized, or else to the present.
@@ -200,7 +208,8 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
 }
 
 const HINT_STUCK = 'The numbers give a valid order of the calls that returned before it.';
-const HINT = 'The numbers give one order that explains the results.';
+const HINT = 'The numbers give one order in which the calls could have taken effect.';
+const HINT_LOG = 'The numbers follow the order of the log.';
 
 const toLine = (from: Point, to: Point) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y });
 

@@ -12,6 +12,8 @@ const CALLS = [
 ];
 
 const bars = (page: HTMLElement) => [...page.querySelectorAll<SVGElement>('.call-history-call')];
+/** A label may be broken at its spaces. */
+const readLabel = (bar: SVGElement) => bar.textContent.replaceAll(' ', '');
 const points = (page: HTMLElement) =>
   [...page.querySelectorAll('.call-history-point')].map(({ textContent }) => textContent);
 const chip = (page: HTMLElement, text: string) => {
@@ -40,11 +42,8 @@ describe('the history', () => {
     expect(bars(page)[0]?.dataset.open).toBe('true');
     expect(points(page)).toEqual([]);
     await act(() => session.playback.goToEnd());
-    expect(bars(page).map(({ textContent }) => textContent)).toEqual([
-      'append k+=x',
-      'get k → x',
-      'put m=1',
-    ]);
+    expect(bars(page).map(readLabel)).toEqual(['k+=x', 'getk→x', 'm=1']);
+    expect(page.textContent).toContain('The numbers follow the order of the log.');
     expect(points(page)).toEqual(['1', '2', '3']);
     expect(page.querySelector('.safety-verdict')?.textContent).toBe('Linearizable: all 3 results');
   });
@@ -53,7 +52,7 @@ describe('the history', () => {
     const { session, page, act } = await renderWithSession(<CallHistoryTab />, SERVICE, CALLS);
     await act(() => session.playback.goToEnd());
     await act(() => chip(page, 'm').click());
-    expect(bars(page).map(({ textContent }) => textContent)).toEqual(['put m=1']);
+    expect(bars(page).map(({ textContent }) => textContent)).toEqual(['m=1']);
     expect(chip(page, 'm').getAttribute('aria-pressed')).toBe('true');
     await act(() => chip(page, 'All keys').click());
     expect(bars(page)).toHaveLength(3);
@@ -83,6 +82,8 @@ describe('the history', () => {
     expect(page.querySelector('.safety-verdict')?.textContent).toBe('Not linearizable');
     expect(page.querySelector('.call-history-reason')?.textContent).toContain('cannot be placed');
     const stuck = bars(page).filter(({ dataset }) => dataset.stuck);
-    expect(stuck.map(({ textContent }) => textContent)).toEqual(['get x → nothing']);
+    expect(stuck.map((bar) => bar.getAttribute('aria-label'))).toEqual([
+      'C2 get x: it fits no valid order.',
+    ]);
   });
 });

@@ -1,5 +1,4 @@
-import { getTextWidth } from '../../../diagrams/textWidth';
-import { FONT_SIZE } from './historyGeometry';
+import { getMarkerWidth } from './historyGeometry';
 
 interface LinearizationMarkerProps {
   /** The call's position in the linearization. */
@@ -11,7 +10,7 @@ interface LinearizationMarkerProps {
 
 /** A numbered marker at the point where a call took effect. */
 export function LinearizationMarker({ number, x, y, highlighted }: LinearizationMarkerProps) {
-  const width = Math.max(17, getTextWidth(String(number)) * FONT_SIZE + 9);
+  const width = getMarkerWidth(number);
   return (
     <g
       className="call-history-point"

@@ -1,9 +1,10 @@
-import { max, sum } from 'd3-array';
+import { max, sort, sum } from 'd3-array';
 import type { CallView } from '#engine/session/views/linearizabilityView';
 import type { Box, Point, Size } from '#lib/geometry';
 import type { Address } from '#simulator/address';
 import { getMonospaceWidth, getTextWidth } from '../../../diagrams/textWidth';
 import type { CallBarLayout, HistorySpacing } from './historyLayout';
+import { wrapLabel } from './wrapLabel';
 
 /** Turns positions along the time axis into places in the drawing. Sizes are in pixels at scale 1. */
 export interface HistoryGeometry extends HistorySpacing {
@@ -16,10 +17,15 @@ export interface HistoryGeometry extends HistorySpacing {
   placeName(lane: number): Point;
   placeTick(position: number): Point;
   placeBar(bar: CallBarLayout): Box;
-  placeLabel(bar: CallBarLayout): Point;
+  placeLabel(bar: CallBarLayout): readonly LabelLine[];
   /** Where a lane's line and its numbers lie, across the time axis. */
   getLaneLine(lane: number): number;
   getMarkerLine(lane: number): number;
+}
+
+/** One line of a call's label, and where its baseline starts. */
+interface LabelLine extends Point {
+  readonly text: string;
 }
 
 export const FONT_SIZE = 12;
@@ -30,6 +36,12 @@ export const TEXT_BASELINE = 11;
 const TEXT_HEIGHT = 16;
 const PADDING = 8;
 const AXIS_GAP = 6;
+/** The room beside the last column for the outline of a call that cannot be placed. */
+const BAR_OUTLINE = 4;
+
+/** The width of the marker with a call's number. */
+export const getMarkerWidth = (number: number): number =>
+  Math.max(17, getTextWidth(String(number)) * FONT_SIZE + 9);
 
 const getLabelWidth = ({ label }: CallView): number => getMonospaceWidth(label) * FONT_SIZE;
 
@@ -58,7 +70,9 @@ export function createRowGeometry(names: readonly string[]): HistoryGeometry {
       width: to - from,
       height: BAR_THICKNESS,
     }),
-    placeLabel: ({ lane, from }) => ({ x: from + PADDING, y: getTop(lane) + BAR_BASELINE }),
+    placeLabel: ({ view, lane, from }) => [
+      { text: view.label, x: from + PADDING, y: getTop(lane) + BAR_BASELINE },
+    ],
     getLaneLine: (lane) => getTop(lane) + BAR_THICKNESS / 2,
     getMarkerLine: (lane) => getTop(lane) + ROWS.markerOffset,
   };
@@ -67,15 +81,37 @@ export function createRowGeometry(names: readonly string[]): HistoryGeometry {
 /** `marker` is the room for the half of a number that lies left of its bar. */
 const COLUMNS = {
   marker: 9,
-  labelInset: 14,
-  gap: 4,
-  minBarWidth: 40,
+  labelEnd: 2,
+  /** Up to this many columns shrink to fit. More of them scroll sideways. */
+  maxFitted: 5,
+  minCharacters: { fitted: 3, scrolled: 7 },
   maxSpare: 160,
   barLength: 26,
+  lineHeight: 14,
 };
 
+const CHARACTER_WIDTH = getMonospaceWidth('0') * FONT_SIZE;
+
 /**
- * Time runs downwards, and each client has a column. The columns share what their labels leave of `width`.
+ * Divides a width among columns. Those that need less than an equal share leave the rest to the
+ * others, and spare room goes to all.
+ */
+function shareWidth(width: number, needs: readonly number[]): readonly number[] {
+  const spare = (width - sum(needs)) / needs.length;
+  if (spare >= 0) return needs.map((need) => need + Math.min(spare, COLUMNS.maxSpare));
+  let left = width;
+  let limit = 0;
+  for (const [index, need] of sort(needs).entries()) {
+    limit = left / (needs.length - index);
+    if (need > limit) break;
+    left -= need;
+  }
+  return needs.map((need) => Math.min(need, limit));
+}
+
+/**
+ * Time runs downwards, and each client has a column. The columns share `width`, and labels wrap to
+ * fit them. They exceed it only if there are so many that their labels could not be read.
  * @param latestTime the longest text on the time axis
  */
 export function createColumnGeometry(
@@ -84,22 +120,38 @@ export function createColumnGeometry(
   width: number,
   latestTime: string,
 ): HistoryGeometry {
-  const { marker, labelInset, gap, minBarWidth, maxSpare, barLength } = COLUMNS;
+  const { marker, labelEnd, maxFitted, minCharacters, barLength, lineHeight } = COLUMNS;
   const axisWidth = FONT_SIZE * Math.max(getTextWidth(latestTime), getTextWidth('000')) + AXIS_GAP;
-  const neededWidths = lanes.map((clerk) => {
+  const labelInset = getMarkerWidth(max(calls, ({ number }) => number) ?? 0) / 2 + labelEnd;
+  const margins = marker + labelInset + labelEnd;
+  const getWidth = (characters: number): number => margins + characters * CHARACTER_WIDTH;
+  const minWidth = getWidth(minCharacters.fitted);
+  const leastShare = lanes.length > maxFitted ? getWidth(minCharacters.scrolled) : minWidth;
+  const needs = lanes.map((clerk) => {
     const ownCalls = calls.filter(({ call }) => call.clerk === clerk);
-    const barWidth = labelInset + (max(ownCalls, getLabelWidth) ?? 0) + gap;
-    return marker + Math.max(minBarWidth, barWidth) + gap;
+    return Math.max(minWidth, margins + (max(ownCalls, getLabelWidth) ?? 0));
   });
-  const spare = Math.floor((width - axisWidth - sum(neededWidths)) / lanes.length);
-  const widths = neededWidths.map((needed) => needed + Math.max(0, Math.min(spare, maxSpare)));
+  // Rounding up keeps a label that just fits on one line.
+  const shares = shareWidth(width - axisWidth - BAR_OUTLINE - lanes.length, needs);
+  const widths = shares.map((share, lane) =>
+    Math.ceil(Math.max(share, Math.min(leastShare, needs[lane] ?? 0))),
+  );
   const getLeft = (lane: number): number => axisWidth + sum(widths.slice(0, lane)) + marker;
-  const lanesEnd = axisWidth + sum(widths);
+  const lanesEnd = axisWidth + sum(widths) + BAR_OUTLINE;
+
+  function getLines({ call, label }: CallView): readonly string[] {
+    const room = (widths[lanes.indexOf(call.clerk)] ?? minWidth) - margins;
+    return wrapLabel(label, Math.floor(room / CHARACTER_WIDTH));
+  }
+
+  const getBarLength = (view: CallView): number =>
+    barLength + (getLines(view).length - 1) * lineHeight;
+
   return {
     gap: 10,
     tickGap: 30,
     pointGap: 7,
-    getBarLength: () => barLength,
+    getBarLength,
     names: { width: lanesEnd, height: TEXT_HEIGHT },
     lanesStart: axisWidth,
     lanesEnd,
@@ -109,13 +161,16 @@ export function createColumnGeometry(
     placeBar: ({ lane, from, to }) => ({
       x: getLeft(lane),
       y: from,
-      width: (widths[lane] ?? 0) - marker - gap,
+      width: (widths[lane] ?? 0) - marker,
       height: to - from,
     }),
-    placeLabel({ lane, from, to, point }) {
+    placeLabel({ view, lane, from, to, point }) {
       // The label stands beside its number, because a long bar may be only partly in view.
-      const middle = Math.max(from + barLength / 2, Math.min(point ?? from, to - barLength / 2));
-      return { x: getLeft(lane) + labelInset, y: middle + FONT_SIZE / 3 };
+      const half = getBarLength(view) / 2;
+      const middle = Math.max(from + half, Math.min(point ?? from, to - half));
+      const firstLine = middle - half + barLength / 2 + FONT_SIZE / 3;
+      const x = getLeft(lane) + labelInset;
+      return getLines(view).map((text, index) => ({ text, x, y: firstLine + index * lineHeight }));
     },
     getLaneLine: getLeft,
     getMarkerLine: getLeft,
