@@ -100,7 +100,7 @@ test.each<[bug: string, expected: readonly string[]]>([
   [
     'made-up-filler',
     [
-      'Rule broken: S3 merged the logs wrongly in 1.S3.',
+      'Rule broken: S3’s value in slot 1 is not the required one.',
       'Safety violated: no client sent the command that won.',
     ],
   ],
@@ -111,7 +111,7 @@ test.each<[bug: string, expected: readonly string[]]>([
       'Safety violated: S1’s store has diverged from the log.',
     ],
   ],
-  ['answers-kept-for-ever', ['Rule broken: S1’s store or replies do not match the log.']],
+  ['answers-kept-for-ever', ['Rule broken: S1 still caches old replies.']],
   [
     'local-read',
     [

@@ -23,7 +23,7 @@ const promiseMonotonePerSlot = slotProperty(
     id: 'SD-promise-monotone',
     kind: 'rule',
     alsoKnownAs: ['A3'],
-    says: 'An acceptor never breaks a promise: n_p and n_a never decrease, even across restarts, and n_a is never above n_p.',
+    says: 'An acceptor’s promise and vote never go back, even across restarts, and its vote is never above its promise.',
   },
   {
     concerns: (view) =>
@@ -51,12 +51,15 @@ const promiseMonotonePerSlot = slotProperty(
       const vote = highestVote(known, node);
       const evidence: ServerEvidence[] = [{ node, did: 'promised', ballot: promised, value: null }];
       if (!isSameBallot(promised, is.promised))
-        evidence.push({ node, did: 'promised', ballot: is.promised, value: null });
+        evidence.push({ node, did: 'promised', ballot: is.promised, value: null, isCurrent: true });
       if (vote) evidence.push({ node, did: 'voted', ...vote });
       const held = is.vote ?? { ballot: null, value: null };
-      if (!isSameVote(vote, is.vote)) evidence.push({ node, did: 'voted', ...held });
-      const quorum = promised && getPromiseQuorum(facts, slot, promised);
-      return { deeds: evidence, quorums: quorum && quorum.acceptors.length > 0 ? [quorum] : [] };
+      if (!isSameVote(vote, is.vote))
+        evidence.push({ node, did: 'voted', ...held, isCurrent: true });
+      const isPromiseKept = isSameBallot(promised, is.promised);
+      if (!promised || isPromiseKept) return { deeds: evidence };
+      const quorum = getPromiseQuorum(facts, slot, promised);
+      return { deeds: evidence, quorums: quorum.acceptors.includes(node) ? [quorum] : [] };
     },
   },
 );

@@ -1,3 +1,4 @@
+import { type ComparedValues, compared } from '#protocols/api/properties/comparedValues';
 import {
   getChosenQuorums,
   getVoteQuorum,
@@ -11,6 +12,7 @@ import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { RuleFacts } from '#simulator/actor';
+import type { Address } from '#simulator/address';
 import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts';
 import { ACCEPTOR_PROPERTIES } from './acceptors';
 import { slotProperty } from './slotStep';
@@ -60,7 +62,8 @@ export const validityProperty = slotProperty(
     concerns: ({ chose, learned }) => chose || learned,
     check({ known }) {
       const unproposed = findOutcome(known, ({ value }) => !known.proposed.includes(value));
-      return unproposed ? { value: unproposed.value } : null;
+      if (!unproposed) return null;
+      return { value: unproposed.value, ...compared({ requestedValues: known.proposed }) };
     },
     prove: proveByOutcomes,
   },
@@ -74,11 +77,17 @@ export const learnedIsChosenProperty = slotProperty(
   },
   {
     concerns: ({ learned }) => learned,
-    check({ known }) {
+    check({ known, step }) {
       const early = known.learned.find(
         ({ value }) => !known.chosen.some((choice) => choice.value === value),
       );
-      return early ? { learner: early.server, value: early.value } : null;
+      if (!early) return null;
+      const { ended } = step.outcome;
+      const cause = ended?.how === 'received' ? ended.wire : null;
+      const values: ComparedValues = cause
+        ? { decidedOn: { kind: cause.message.kind, from: cause.from } }
+        : {};
+      return { learner: early.server, value: early.value, ...compared(values) };
     },
     prove: (_step, facts, { seq, value }) => ({
       ...outcomes(facts, seq as number),
@@ -98,7 +107,16 @@ export const stabilityProperty = slotProperty(
       const [old, now] = [previous?.decided ?? null, is?.decided ?? null];
       return is && old !== null && old !== now ? { before: old, after: now } : null;
     },
-    prove: proveByOutcomes,
+    prove: (_step, facts, { seq, server, before, after }) => {
+      const decision = { node: server as Address, did: 'learned', ballot: null } as const;
+      return {
+        quorums: getChosenQuorums(facts, seq as number),
+        deeds: [
+          { ...decision, value: before as Value },
+          { ...decision, value: after as Value | null, isCurrent: true },
+        ],
+      };
+    },
   },
 );
 

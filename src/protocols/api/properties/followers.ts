@@ -57,7 +57,7 @@ const ballotMonotoneProperty = acceptorProperty(
       const evidenceItem = (number: unknown): ServerEvidence => {
         return { node, did: 'promised', ballot: number as Ballot | null, value: null };
       };
-      return { deeds: [evidenceItem(before), evidenceItem(ballot)] };
+      return { deeds: [evidenceItem(before), { ...evidenceItem(ballot), isCurrent: true }] };
     },
   },
 );

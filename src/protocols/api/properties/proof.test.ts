@@ -48,13 +48,13 @@ test('two chosen values are proved by both majorities and their overlap', () => 
     { did: 'voted', ballot: ballot('2.S3'), value: 'y' },
   ]);
   expect(describeDeeds(proof)).toBe('S2 considered x decided; S1 considered y decided');
-  expect(describeQuorumOverlap(proof.quorums)).toEqual(['S2 accepted both']);
+  expect(describeQuorumOverlap(proof.quorums)).toBe('The two majorities share S2');
 });
 
 test('disjoint majorities have no overlap', () => {
   const ballots = [voted('1.S1:x', 1), voted('2.S3:y', 3, 2)];
   const proof = proofIn({ ...TWICE, known: { ...TWICE.known, ballots } });
-  expect(describeQuorumOverlap(proof.quorums)).toEqual(['nobody accepted both']);
+  expect(describeQuorumOverlap(proof.quorums)).toBe('The two majorities share no server');
 });
 
 test('the messages that carried the votes are named, and the one that was received', () => {
@@ -71,7 +71,7 @@ test('a promise that was broken is proved by both ballots', () => {
     was: { records: { 0: { promised: '2.S2' } } },
     is: { records: { 0: { promised: '1.S3' } } },
   });
-  expect(describeDeeds(proof)).toBe('S1 promised 2.S2; S1 promised 1.S3');
+  expect(describeDeeds(proof)).toBe('S1 promised 2.S2; S1’s promise is now 1.S3');
   expect(proof).toMatchObject({ nodes: [1], quorums: [], calls: [] });
 });
 
@@ -79,5 +79,5 @@ test('a long value is truncated', () => {
   const value = 'v'.repeat(100);
   const is = { records: { 0: { learned: value } } };
   const description = describeDeeds(proofIn({ is, known: { proposed: [value] } }));
-  expect(description).toBe(`S1 considered ${'v'.repeat(40)}… decided`);
+  expect(description).toBe(`S1 considered ${'v'.repeat(12)}… (100 characters) decided`);
 });

@@ -1,9 +1,11 @@
+import type { RuleFacts } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot';
 import type { Value } from '../../shared/value';
 import type { Vote } from '../../shared/vote';
 import { type BallotVotes, getSlotFacts, type HistoryVariables } from '../historyVariables';
 import type { ClusterMessage } from '../world';
+import { compared } from './comparedValues';
 
 /**
  * Evidence for a violation, as plain data from which a view can highlight servers, messages and
@@ -40,6 +42,8 @@ export interface ServerEvidence {
   readonly did: 'voted' | 'promised' | 'asked' | 'learned' | 'began';
   readonly ballot: Ballot | null;
   readonly value: Value | null;
+  /** This is the server's state after the violating step, rather than something that it once did. */
+  readonly isCurrent?: true;
 }
 
 /** Matches messages on every field that is not null. */
@@ -95,6 +99,22 @@ export function getChosenQuorums(facts: HistoryVariables, slot: number): ProofQu
 
 export function intersectQuorums(a: ProofQuorum, b: ProofQuorum): readonly Address[] {
   return a.acceptors.filter((acceptor) => b.acceptors.includes(acceptor));
+}
+
+/** Names the ballot's owner, if that is not the server that uses it. */
+export function compareOwner(ballot: Ballot, server: Address): RuleFacts {
+  return compared(ballot.server === server ? {} : { ballotOwner: ballot.server });
+}
+
+/** Shows the `ballot` that `server` has just started, after the one that it used `before`, if any. */
+export function proveByStartedBallots(
+  _step: unknown,
+  _facts: unknown,
+  { server, ballot, before }: RuleFacts,
+): PartialProof {
+  const start = { node: server as Address, did: 'began', value: null } as const;
+  const latest: ServerEvidence = { ...start, ballot: ballot as Ballot, isCurrent: true };
+  return { deeds: before ? [{ ...start, ballot: before as Ballot }, latest] : [latest] };
 }
 
 export const proposalEvidence = ({ ballot, value }: Vote): ServerEvidence => {

@@ -43,7 +43,10 @@ export interface SafetyProperty extends PropertyInfo {
    * after the step.
    */
   concerns(step: ObservedStep, facts: HistoryVariables): boolean;
-  /** Returns null if the property holds, or else facts describing the violation. */
+  /**
+   * Returns null if the property holds, or else facts describing the violation. Those that the page
+   * is to show as evidence go through `compared`.
+   */
   check(step: ObservedStep, facts: HistoryVariables): RuleFacts | null;
   /**
    * For a rule whose harm no outcome describes: facts about that harm, or null. Once the rule is

@@ -71,7 +71,7 @@ const safeCommandProperty = proposalProperty(
     id: 'MP-safe-command',
     kind: 'rule',
     alsoKnownAs: ['C2', 'L2', 'SD-P2c'],
-    says: 'Once a value is chosen in a slot, a leader with a higher ballot proposes only that value there.',
+    says: 'Once a value is chosen in a slot, no other value is proposed there in a higher ballot.',
   },
   {
     concerns: anySlot,

@@ -1,3 +1,4 @@
+import { compared } from '../../api/properties/comparedValues';
 import type { ServerEvidence } from '../../api/properties/proof';
 import type { ClusterMessage } from '../../api/world';
 import { type Ballot, compareBallots } from '../../shared/ballot';
@@ -20,21 +21,22 @@ export const noInventionProperty = instanceProperty(
       for (const message of getSentReplies(view)) {
         const { kind, ballot } = message;
         if (message.kind === 'promise') {
-          if (!isSameVote(message.vote, vote)) return { kind, ballot, said: message.vote, vote };
+          if (!isSameVote(message.vote, vote))
+            return { kind, ballot, vote, ...compared({ reportedVote: message.vote }) };
         } else if (compareBallots(vote?.ballot ?? null, ballot) < 0) return { kind, ballot, vote };
       }
       return null;
     },
-    prove: (_step, _facts, { server, vote, ballot, said: replies }) => {
+    prove: (_step, _facts, { server, vote, kind, ballot }) => {
       const node = server as number;
       const held = (vote ?? null) as Vote | null;
       const evidence: ServerEvidence[] = [
-        { node, did: 'voted', ballot: held?.ballot ?? null, value: held?.value ?? null },
+        held
+          ? { node, did: 'voted', ...held }
+          : { node, did: 'voted', ballot: null, value: null, isCurrent: true },
       ];
-      if (ballot !== undefined)
+      if (kind === 'promise')
         evidence.push({ node, did: 'promised', ballot: ballot as Ballot, value: null });
-      const other = (replies ?? null) as Vote | null;
-      if (other) evidence.push({ node, did: 'voted', ...other });
       return { deeds: evidence };
     },
   },

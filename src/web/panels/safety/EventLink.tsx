@@ -9,9 +9,7 @@ interface EventLinkProps {
   readonly children: ReactNode;
 }
 
-/**
- * For example, "last at event 41, 230 ms". Highlights the event on hover and seeks to it on click.
- */
+/** For example, "last at event 41". Highlights the event on hover and seeks to it on click. */
 export function EventLink({ at, children }: EventLinkProps) {
   const { seek } = useSessionPart('playback');
   const hover = useSessionPart('hover');
@@ -23,13 +21,14 @@ export function EventLink({ at, children }: EventLinkProps) {
     <button
       type="button"
       className="link safety-event"
+      title={`t = ${formatMs(time)}`}
       onClick={() => seek(at)}
       onPointerEnter={() => hover(event)}
       onPointerLeave={() => hover(null)}
       onFocus={() => hover(event)}
       onBlur={() => hover(null)}
     >
-      {children} event {at}, {formatMs(time)}
+      {children} event {at}
     </button>
   );
 }
