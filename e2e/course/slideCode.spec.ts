@@ -71,6 +71,13 @@ test('the marked lines follow the clicker', async ({ page }) => {
   await expect(page.getByRole('list', { name: 'Slide 2 of' })).toBeVisible();
 });
 
+test('Terms defines the words of the open tab', async ({ page }) => {
+  const dialog = await openCode(page, 'course/09-stable-leader-clients');
+  await dialog.getByRole('tab', { name: 'Heartbeats' }).click();
+  await dialog.getByText('Terms', { exact: true }).press('Enter');
+  await expect(dialog.getByText('overdue if it is pending')).toBeInViewport();
+});
+
 test('no step is marked under a bug that the code does not show', async ({ page }) => {
   const dialog = await openCode(page, 'bugs/count-replies', 2);
   await expect(dialog).toContainText('This run departs from it');

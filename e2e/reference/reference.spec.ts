@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../support/axe';
+import { listen } from '../support/speech';
 import { expect, test } from '../support/test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1366, height: 768 } });
@@ -54,6 +55,11 @@ for (const algorithm of Object.keys(LABELS)) {
   test(`${algorithm} prints its code on one sheet, at 8 pt or more`, async ({ page }) => {
     test.skip(spawnSync('pdftotext', ['-v']).error !== undefined, 'Poppler is not installed');
     await open(page, algorithm);
+    const wordWidthInEm = await page.locator('.reference-rules').evaluate((rules) => {
+      const canvas = document.createElement('canvas').getContext('2d');
+      canvas.font = `1000px ${getComputedStyle(rules).fontFamily}`;
+      return canvas.measureText('atomically,').width / 1000;
+    });
     for (const format of ['A4', 'Letter']) {
       const input = await page.pdf({ format });
       const read = (...options: string[]) =>
@@ -62,11 +68,10 @@ for (const algorithm of Object.keys(LABELS)) {
       expect(code, format).toContain('Left out:');
       expect(glossary, format).toMatch(/^Glossary/);
       // The browser shrinks a page that is too wide, so the size comes from a word in the PDF.
-      const [, left, right] = /xMin="([\d.]+)" \S+ xMax="([\d.]+)" \S+>operation,</.exec(
+      const [, left, right] = /xMin="([\d.]+)" \S+ xMax="([\d.]+)" \S+>atomically,</.exec(
         read('-bbox'),
       );
-      const characterWidthInEm = 0.55;
-      const points = (Number(right) - Number(left)) / 'operation,'.length / characterWidthInEm;
+      const points = Math.round((10 * (Number(right) - Number(left))) / wordWidthInEm) / 10;
       expect(points, format).toBeGreaterThanOrEqual(8);
     }
   });
@@ -88,6 +93,27 @@ test('the Course leads to it, and a reload and Back keep the protocol', async ({
   await expect(heading(page, LABELS.pmmc)).toBeInViewport();
   await page.goBack();
   await expect(heading(page, LABELS.basic)).toBeInViewport();
+});
+
+test('a link that the download removes leaves the focus on the heading, which is spoken', async ({
+  page,
+}) => {
+  const speech = await listen(page);
+  await page.goto('./#view=home');
+  await page.getByRole('link', { name: TITLE }).first().press('Enter');
+  await expect(heading(page, TITLE)).toBeFocused();
+  await expect.poll(speech.text).toContain(`${TITLE}.`);
+  await expect(heading(page, TITLE)).toBeFocused();
+});
+
+test('a line says its nesting, and each part of a role has a name of its own', async ({ page }) => {
+  await open(page, 'multi');
+  const election = page.getByRole('list', { name: 'Pseudo-code of the leader: election' });
+  await expect(election.getByRole('listitem')).toContainText([
+    /^to take_over/,
+    'indent 3, propose(slot, v.value)',
+    'indent 2, else: propose(slot, no-op)',
+  ]);
 });
 
 for (const dialog of ['Code', 'Help'])

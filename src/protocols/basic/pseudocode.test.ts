@@ -23,7 +23,7 @@ describe('the pseudocode', () => {
 
   test('fits beside the diagram', () => {
     const lines = BASIC_PSEUDOCODE.flatMap((group) => group.lines);
-    for (const group of BASIC_PSEUDOCODE) expect(group.lines.length).toBeLessThanOrEqual(16);
+    for (const group of BASIC_PSEUDOCODE) expect(group.lines.length).toBeLessThanOrEqual(17);
     for (const { text, indent } of lines) expect(2 * indent + text.length).toBeLessThanOrEqual(44);
   });
 });

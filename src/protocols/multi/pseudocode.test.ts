@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getExecutedLines } from '../shared/pseudocode';
+import { getExecutedLines, UNREPORTED } from '../shared/pseudocode';
 import { MULTI_PSEUDOCODE } from './pseudocode';
 import { MULTI_RULE_DESCRIPTIONS } from './ruleDescriptions';
 
@@ -17,10 +17,10 @@ describe('the pseudocode of Multi-Paxos', () => {
     expect(group?.lines.some(({ rules }) => rules.includes(rule))).toBe(true);
   });
 
-  test('names no rule of another role, and has no line without a rule', () => {
+  test('names no rule of another role, and has a rule for each line unless it says so', () => {
     for (const { role, lines } of MULTI_PSEUDOCODE) {
       for (const { text, rules } of lines) {
-        expect(rules, text).not.toEqual([]);
+        if (rules !== UNREPORTED) expect(rules, text).not.toEqual([]);
         for (const rule of rules) expect(groupOf(rule), text).toBe(role);
       }
     }
@@ -36,29 +36,41 @@ describe('the lines that ran', () => {
   test('of a P2A that is not accepted: the comparison, and the other branch', () => {
     expect(textsRun('acceptor.refuseP2A')).toEqual([
       'on accept(ballot, slot, value):',
-      'if ballot = promised:',
-      'else: reply reject(ballot, slot, promised)',
+      'else if ballot = promised:',
+      'else: reply reject(ballot, promised)',
     ]);
   });
 
   test('of a takeover: the majority, the vote taken over, the gap', () => {
     expect(textsRun('leader.lead', 'leader.adopt', 'leader.fillGap')).toEqual([
-      'wait for promises from a majority',
-      'per undecided slot above applied:',
-      'adopt the highest-ballot vote',
-      'or a no-op, if any later slot has a vote',
-      'lead; put those in proposals; send accepts',
+      'on promise(b, votes), if state ≠ follower:',
+      'if b = ballot: promises[sender] = votes',
+      'if majority(promises) and state ≠ leader:',
+      'take_over()',
+      'to take_over():',
+      'state = leader',
+      'top = max(applied, highest(log, promises))',
+      'for each undecided slot from 1 to top:',
+      'if any promise has a vote for slot:',
+      'v = the highest-ballot vote for slot',
+      'propose(slot, v.value)',
+      'else: propose(slot, no-op)',
+      'to propose(slot, value):',
+      'proposals[slot] = value',
+      'send accept(ballot, slot, value) to all',
     ]);
   });
 
   test('of a decision over all roles', () => {
     expect(textsRun('leader.decide', 'learner.decide', 'learner.hole')).toEqual([
-      'on a reply to an accept, if I lead:',
-      'count it only if it accepts my ballot',
-      'with votes from a majority: decide',
-      'but keep the proposal, to compute n',
-      'on a decision above applied: log it',
-      'apply decided slots in order, up to a hole',
+      'on accepted(b, slot), if state = leader:',
+      'if b = ballot and slot is in proposals:',
+      'add sender to the set voters[slot]',
+      'if majority(voters[slot]):',
+      'learn(slot, proposals[slot])',
+      'to learn(slot, v), if slot is undecided:',
+      'log[slot] = v',
+      'while log[applied + 1] ≠ none:',
     ]);
   });
 });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { RuleFacts } from '#simulator/actor';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
 import { renderPhrase } from '../shared/phrase';
-import { getExecutedLines } from '../shared/pseudocode';
+import { getExecutedLines, UNREPORTED } from '../shared/pseudocode';
 import { PMMC_BUGS } from './bugs';
 import { PMMC_BUG_DESCRIPTIONS } from './bugs/descriptions';
 import { PMMC_PSEUDOCODE } from './pseudocode';
@@ -81,10 +81,10 @@ describe('the pseudocode of PMMC', () => {
     expect(group && getExecutedLines(group.lines, [rule]).size).toBeGreaterThan(0);
   });
 
-  test('names no rule of another role, has no line without a rule, and fits', () => {
+  test('names no rule of another role, has a rule for each line unless it says so, and fits', () => {
     for (const { role, lines } of PMMC_PSEUDOCODE) {
       for (const { text, rules, indent } of lines) {
-        expect(rules, text).not.toEqual([]);
+        if (rules !== UNREPORTED) expect(rules, text).not.toEqual([]);
         for (const rule of rules) expect(groupOf(rule), text).toBe(role);
         expect(2 * indent + text.length, text).toBeLessThanOrEqual(44);
       }

@@ -43,7 +43,7 @@ export interface LineContext {
   readonly server: Address;
   readonly after: Snapshot;
   readonly settings: ClusterSettings;
-  /** A bug may have changed what the line does with its operands, so no result is claimed. */
+  /** A bug has changed what the line does with its operands, so no result is claimed. */
   readonly hasOnlyOperands: boolean;
 }
 
@@ -121,9 +121,7 @@ const DESCRIPTIONS: Readonly<Record<LineValueKind, Describe>> = {
   'ballot = promised': compareWithPromise('=', (order) => order === 0),
   'higher ballot': describeHigherBallot,
   majority: describeMajority,
-  counted: ({ count, majority }) => ({
-    text: count === undefined ? 'not counted' : `has ${count}, needs ${majority}`,
-  }),
+  counted: ({ count }) => (count === undefined ? { text: 'not counted' } : null),
   'any vote': ({ highest }, { hasOnlyOperands }) =>
     hasOnlyOperands ? null : { text: '', holds: Boolean(highest) },
   'adopted vote': ({ highest, reported, value }) =>

@@ -36,7 +36,7 @@ function checkComparison({ text, holds }, { was, incoming, sent, line, next, isS
   const hasBallot = [incoming, ...sent].some((message) => name(message?.ballot) === ballot);
   const hasOperands = !isSingle || (hasBallot && promised === name(was.promised));
   if (!isExact) return hasOperands && holds === undefined;
-  const sign = line.text.split(' ')[2];
+  const sign = /ballot (.) promised/.exec(line.text)[1];
   const order = rank(ballot) - rank(promised);
   const truth = { '>': order > 0, '≥': order >= 0, '=': order === 0 }[sign];
   return (
@@ -121,11 +121,27 @@ const CHECKS = {
 /** The words of a line, and the message that must have been sent if it is marked. */
 const SENDING_LINES = [
   [/reply\(id|is open: reply|resend the reply/, 'reply'],
-  [/^if new/, 'accept'],
-  [/^resend (it until|it to those that have not promised|the prepare)/, 'prepare'],
-  [/^resend (accepts|it to those that have not accepted)/, 'accept'],
-  [/^send heartbeat|^periodically: tell all/, 'heartbeat'],
+  [/^start commander|^(re)?send accept\(/, 'accept'],
+  [/^(else: )?(re)?send prepare\(/, 'prepare'],
+  [/^send (heartbeat|progress)\(/, 'heartbeat'],
 ];
+
+/** The first line of a handler, and the kind of the message that must have arrived if it is marked. */
+const RECEIVING_LINES = [
+  [/^on decided\(b/, 'decision'],
+  [/^on progress\(b/, 'heartbeat-reply'],
+  [/^on reject\(b,/, 'p2b'],
+  [/^on my acceptor’s promise/, 'p1a'],
+];
+
+/** Marks that depend on what arrived, where one rule serves several handlers. */
+function checkHandlers(lines, { outcome, incoming }) {
+  const isMarked = (words) => lines.some(({ text, hasRun }) => hasRun && words.test(text));
+  for (const [words, kind] of RECEIVING_LINES)
+    if (isMarked(words)) expect(outcome.ended?.wire.message.kind, String(words)).toBe(kind);
+  if (incoming?.category === 'reject') expect(isMarked(/^on (promise|accepted)\(b,/)).toBe(false);
+  if (outcome.ended) expect(isMarked(/^on .* timer/)).toBe(false);
+}
 
 function checkValues({ session, state }, subject, votes, checked) {
   const { record } = session;
@@ -164,10 +180,12 @@ function checkValues({ session, state }, subject, votes, checked) {
             sent.map((one) => one.category),
             text,
           ).toContain(category);
+    if (!event.hasBug) checkHandlers(lines, event);
+    if (hidesBug) expect(lines.filter(({ value }) => value)).toEqual([]);
     const folded = foldLines(lines, 7, () => 1);
     expect(lines.every((line) => !line.hasRun || folded.includes(line))).toBe(true);
     for (const line of lines.filter(({ value }) => value)) {
-      const isExact = !hidesBug && !line.isChanged;
+      const isExact = !line.isChanged;
       const isRight = CHECKS[line.shows](line.value, {
         ...event,
         role,

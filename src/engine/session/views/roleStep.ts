@@ -7,6 +7,7 @@ import {
   getExecutedLines,
   getLineInEdition,
   getLinesWithBugs,
+  getTermsWithBugs,
   isLineInUse,
   showsAllBugs,
 } from '#protocols/shared/pseudocode';
@@ -19,9 +20,10 @@ import {
   getRuleRole,
   getScopeExplanations,
 } from '../../history/branchRecords';
-import { findLastRoleEvent, hasOnlyLearned, listEffects } from './actingRoles';
+import { findLastRoleEvent, hasOnlyLearned } from './actingRoles';
 import type { LineFacts, LineValue } from './lineValues';
 import { getLineValue } from './lineValues';
+import { listEffects } from './stepEffects';
 import type { Subject } from './subject';
 export interface StepLine extends PseudocodeLine {
   /** Its position in the role's code. */
@@ -39,7 +41,8 @@ export interface RoleStep {
   readonly isLocal: boolean;
   readonly lines: readonly StepLine[];
   readonly legend: string | undefined;
-  /** An enabled bug changes no line, so the code is not quite what the server runs. */
+  readonly terms: readonly string[];
+  /** An enabled bug changes no line, so the code is not quite what the server runs, and has no values. */
   readonly hidesBug: boolean;
 }
 
@@ -127,11 +130,13 @@ export function getRoleStep(
       server,
       after,
       settings,
-      hasOnlyOperands: hidesBug || line.isChanged === true,
+      hasOnlyOperands: line.isChanged === true,
     };
-    const value = line.shows
-      ? getLineValue(line.shows, shown?.because as LineFacts | undefined, context)
-      : null;
+    // Beside a correct line, a hidden bug's values would read as that line's result.
+    const value =
+      line.shows && !hidesBug
+        ? getLineValue(line.shows, shown?.because as LineFacts | undefined, context)
+        : null;
     return { ...line, index, hasRun: runs.length > 0, value };
   });
   return {
@@ -140,6 +145,7 @@ export function getRoleStep(
     isLocal: fired[0]?.because.from === server && outcome?.ended?.wire.from !== server,
     lines,
     legend: code.legend,
+    terms: getTermsWithBugs(code, bugs),
     hidesBug,
   };
 }

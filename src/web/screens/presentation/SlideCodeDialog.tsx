@@ -116,6 +116,7 @@ function PageContent({ page: { title, roles }, step, seq }: PageContentProps): R
   const scenario = useSession((state) => state.scenario);
   const text = useChartText();
   const legend = roles.find((role) => role.legend)?.legend;
+  const terms = roles.flatMap((role) => role.terms ?? []);
   const columns = useRef<HTMLDivElement>(null);
   const marked = `${title} ${step?.rules}`;
   // On a phone the roles are stacked, and may not all fit.
@@ -131,13 +132,26 @@ function PageContent({ page: { title, roles }, step, seq }: PageContentProps): R
             {roles.length > 1 && <h3>{getRoleTitle(group)}</h3>}
             <CodeListing
               role={group.role}
+              part={group.part}
               lines={markLines(group, step, seq, record, scenario)}
               changeLabel="idea"
             />
           </section>
         ))}
       </div>
-      {legend && <p className="slide-code-legend">{text(legend)}</p>}
+      <div className="slide-code-notes">
+        {legend && <p>{text(legend)}</p>}
+        {terms.length > 0 && (
+          <details
+            onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+          >
+            <summary>Terms</summary>
+            {terms.map((term) => (
+              <p key={term}>{text(term)}</p>
+            ))}
+          </details>
+        )}
+      </div>
     </>
   );
 }

@@ -100,15 +100,17 @@ test.each(['course/10-takeover', 'course/09-stable-leader-clients'])(
   async (id) => {
     const { session, state, step } = await open(id);
     session.lesson.goToSlide(getSlides(state().scenario).length - 1);
-    const pagesByStep = { leader: new Set(), follower: new Set() };
+    const pagesByStep = { candidate: new Set(), leader: new Set(), follower: new Set() };
     for (let at = state().eventIndex; at > 0; at--) {
       session.playback.seek(at);
       const { rules = [], page } = step([1, 2, 3, 4, 5]) ?? {};
       const hasRun = (pattern) => rules.some((rule) => pattern.test(rule));
-      if (hasRun(/^leader.(elect|lead|propose|decide|stepDown)$/)) pagesByStep.leader.add(page);
+      if (hasRun(/^leader.(elect|lead|stepDown)$/)) pagesByStep.candidate.add(page);
+      else if (hasRun(/^leader.(propose|decide)$/)) pagesByStep.leader.add(page);
       else if (hasRun(/^acceptor/) && !hasRun(/^service/)) pagesByStep.follower.add(page);
     }
     expect(pagesByStep).toEqual({
+      candidate: new Set(['Election']),
       leader: new Set(['Leader']),
       follower: new Set(['Acceptor and learner']),
     });

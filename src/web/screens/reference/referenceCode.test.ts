@@ -9,6 +9,7 @@ const LAB_SETTINGS = {
   sync: 'heartbeats',
   tellDone: 'own',
   announce: 'once',
+  monitor: 'preempted',
   improvements: [],
 };
 
@@ -44,6 +45,35 @@ describe.each(PROTOCOL_NAMES)('the reference for %s', (protocol) => {
     expect(roles.at(-1).role).toBe('client');
     for (const { text, indent } of shown)
       expect(2 * indent + text.length, text).toBeLessThanOrEqual(MAX_LINE_LENGTH);
+  });
+});
+
+describe.each(['multi', 'pmmc'])('in the reference for %s', (protocol) => {
+  const { roles } = getReferenceCode(protocol);
+  const texts = roles.flatMap(({ lines }) => lines.map(({ text }) => text));
+
+  /** Each name that follows one of these words, with the number of its arguments. */
+  function listSignatures(words: string): Set<string> {
+    const pattern = new RegExp(`(?:${words}) (\\w+)\\(([^)]*)\\)`, 'g');
+    const uses = texts.flatMap((text) => [...text.matchAll(pattern)]);
+    return new Set(uses.map(([, name, list]) => `${name}/${list ? list.split(',').length : 0}`));
+  }
+
+  test('a block is a handler or a function of at most twelve lines', () => {
+    for (const { lines } of roles) {
+      const starts = [...lines.keys()].filter((index) => lines[index].indent === 0);
+      for (const [nth, start] of starts.entries()) {
+        const block = lines.slice(start, starts[nth + 1]);
+        expect(block[0].text).toMatch(/^(on|to|before) .*:/);
+        expect(block.length, block[0].text).toBeLessThanOrEqual(12);
+      }
+    }
+  });
+
+  test('a message has the same arguments at both ends', () => {
+    const sent = listSignatures('send|reply');
+    expect(sent).toContain('accept/3');
+    expect(listSignatures('^on')).toEqual(sent);
   });
 });
 

@@ -1,3 +1,4 @@
+import { groups } from 'd3-array';
 import type { ProtocolName } from '#protocols/api/settings';
 import { getPseudocodeWithClient } from '#protocols/registry/pseudocode';
 import type { RolePseudocode } from '#protocols/shared/pseudocode';
@@ -13,7 +14,9 @@ export interface ReferenceCode {
 
 export function getReferenceCode(protocol: ProtocolName): ReferenceCode {
   const allRoles = getPseudocodeWithClient(protocol);
-  const roles = allRoles
+  // Roles that a slide shows together stand together here too.
+  const roles = groups(allRoles, ({ page }) => page)
+    .flatMap(([, onPage]) => onPage)
     .map((role) => ({ ...role, lines: role.lines.filter(({ extension }) => !extension) }))
     .filter(({ lines }) => lines.length > 0);
   const allLines = allRoles.flatMap(({ lines }) => lines);

@@ -1,0 +1,45 @@
+import type { ClusterOutcome } from '#protocols/api/world';
+import { type Ballot, compareBallots, isSameBallot } from '#protocols/shared/ballot';
+import { decodeOperation } from '#protocols/shared/kv/operation';
+import type { RuleBranch } from '#protocols/shared/pseudocode';
+import type { Explanation } from '#simulator/actor';
+
+/** The branches of the pseudo-code that a rule took, as far as its facts tell. */
+function listBranches({ rule, because }: Explanation): readonly RuleBranch[] {
+  const ballot = because.ballot as Ballot | null;
+  switch (rule) {
+    case 'replica.apply':
+    case 'service.apply':
+      return decodeOperation(String(because.operation)) ? ['command', 'applied'] : ['skipped'];
+    case 'replica.skipRepeated':
+    case 'service.skipRepeated':
+      return ['command', 'skipped'];
+    case 'leader.ignorePromise':
+      return isSameBallot(ballot, because.promised as Ballot | null) ? [] : ['rejection'];
+    case 'leader.ignoreVote':
+      return because.accepted ? [] : ['rejection'];
+    case 'leader.elect':
+      return because.why === 'silence' ? [] : ['no timeout'];
+    case 'leader.note':
+      return because.kept === because.value ? [] : ['slot taken'];
+    case 'leader.hearPong':
+      return compareBallots(ballot, because.preemptedBy as Ballot | null) < 0 ? ['stale pong'] : [];
+    default:
+      return [];
+  }
+}
+
+/**
+ * What happened in an event, as the `effect` of a line of pseudo-code names it: the rules that
+ * fired, their branches, and the kinds of the messages that arrived and that were sent.
+ */
+export function listEffects(outcome: ClusterOutcome | undefined): readonly string[] {
+  if (!outcome) return [];
+  const { explanations, ended, posted } = outcome;
+  return [
+    ...explanations.map(({ rule }) => rule),
+    ...explanations.flatMap(listBranches),
+    ...(ended ? [`received ${ended.wire.message.kind}`] : []),
+    ...posted.map(({ wire }) => wire.message.kind),
+  ];
+}
