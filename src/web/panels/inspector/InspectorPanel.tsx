@@ -15,6 +15,11 @@ import { SubjectBar } from './SubjectBar';
 import './inspectorPanel.css';
 import './roleStep.css';
 
+const CURRENT_STATE = '.machine-state[aria-current]';
+const LINES_THAT_RAN = '.code > [data-ran="true"]:not(:has(.code-fold))';
+/** In pixels. It clears the fade at the Inspector's lower edge. */
+const REVEAL_MARGIN = 6;
+
 /** One step of one role: the one that the caption is about, unless the user has selected another. */
 export function InspectorPanel(): ReactElement {
   const subject = useSubject();
@@ -38,14 +43,25 @@ export function InspectorPanel(): ReactElement {
   }, [server, seq, role, selection, subject.isPinned || describedEvent]);
 
   // A selected message's own answer comes before the chart.
-  const followsState = showsChart && !message;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each of these can move the current state
+  const answer = showsChart && !message ? CURRENT_STATE : LINES_THAT_RAN;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each of these can move the answer
   useEffect(() => {
-    if (followsState && scroller.current) revealCurrentState(scroller.current);
-  }, [followsState, server, seq, role, selection, describedEvent, subject.lastEvent, size.height]);
+    const inspector = scroller.current;
+    if (!inspector) return;
+    // A new observer reports once after the next layout, so measuring then forces none.
+    const observer = new ResizeObserver(() => reveal(inspector, answer));
+    observer.observe(inspector);
+    return () => observer.disconnect();
+  }, [answer, server, seq, role, selection, describedEvent, subject.lastEvent, size.height]);
 
   const roleStep = !showsSlot && role !== null && (
-    <RoleStepView subject={subject} role={role} showsChart={showsChart} size={size} />
+    <RoleStepView
+      subject={subject}
+      role={role}
+      showsChart={showsChart}
+      size={size}
+      isBelowMessage={message !== undefined}
+    />
   );
   return (
     <Panel name="Inspector">
@@ -78,11 +94,20 @@ export function InspectorPanel(): ReactElement {
   );
 }
 
-/** In a low window a chart is higher than the Inspector. Scrolls only that, and only downwards. */
-function revealCurrentState(inspector: HTMLElement): void {
-  const state = inspector.querySelector('.machine-state[aria-current]')?.getBoundingClientRect();
-  if (!state) return;
-  const margin = state.height / 2;
-  const hidden = state.bottom + margin - inspector.getBoundingClientRect().bottom;
-  if (hidden > 0) inspector.scrollTop += hidden;
+/**
+ * Scrolls the Inspector down until the last element that matches is in view, or the first is at the
+ * top. In a low window a chart or a long handler is higher than the Inspector.
+ */
+function reveal(inspector: HTMLElement, selector: string): void {
+  const marked = [...inspector.querySelectorAll(selector)];
+  const first = marked[0]?.getBoundingClientRect();
+  const last = marked.at(-1)?.getBoundingClientRect();
+  const tabs = inspector.querySelector<HTMLElement>('.role-buttons');
+  if (!first || !last || !tabs) return;
+  const box = inspector.getBoundingClientRect();
+  const tabsBottom = box.top + Number.parseFloat(getComputedStyle(tabs).top) + tabs.offsetHeight;
+  const hiddenBelow = last.bottom + REVEAL_MARGIN - box.bottom;
+  const roomAbove = first.top - REVEAL_MARGIN - tabsBottom;
+  const distance = Math.min(hiddenBelow, roomAbove);
+  if (distance > 0) inspector.scrollTop += distance;
 }

@@ -26,15 +26,25 @@ interface RoleStepViewProps {
   readonly showsChart: boolean;
   /** The Inspector's size. All lengths are in em. */
   readonly size: Size;
+  /** A selected message's title and fields stand above the step. */
+  readonly isBelowMessage: boolean;
 }
 
 /** The code folds to leave this much room for the variables, once the user has opened them. */
 const OPEN_VARIABLES_HEIGHT = 7;
+const MESSAGE_HEIGHT = 4;
+const WARNING_HEIGHT = 3;
 /** The Inspector's bar, the roles, the cause and the transition, and the source below the chart. */
 const HEIGHT_AROUND_CHART = 15;
 
 /** What arrived, the code or the transition that handled it, and the role's data. */
-export function RoleStepView({ subject, role, showsChart, size }: RoleStepViewProps): ReactNode {
+export function RoleStepView({
+  subject,
+  role,
+  showsChart,
+  size,
+  isBelowMessage,
+}: RoleStepViewProps): ReactNode {
   const record = useSessionPart('record');
   const snapshot = useSession((state) => state.snapshot);
   const cluster = useSession(({ scenario }) => scenario.cluster);
@@ -46,8 +56,10 @@ export function RoleStepView({ subject, role, showsChart, size }: RoleStepViewPr
   if (!step) return null;
   const dataHeight =
     getHeardHeight(snapshot, subject, role) + (areVariablesOpen ? OPEN_VARIABLES_HEIGHT : 0);
-  const { lines, lineGap, spareRoom } = fitCode(step.lines, size, dataHeight);
+  const notesHeight = (isBelowMessage ? MESSAGE_HEIGHT : 0) + (step.hidesBug ? WARNING_HEIGHT : 0);
+  const { lines, lineGap, spareRoom } = fitCode(step.lines, size, notesHeight, dataHeight);
   const canUnfold = !showsChart && lines.length < step.lines.length;
+  const notes = [...step.terms, step.legend ?? ''].join(' ').trim();
   const isIdleProposer = role === 'proposer' && hasOnlyLearned(snapshot, subject);
   return (
     <>
@@ -75,7 +87,7 @@ export function RoleStepView({ subject, role, showsChart, size }: RoleStepViewPr
           />
         </div>
       )}
-      {isUnfolded && step.legend && <p className="muted">{text(step.legend)}</p>}
+      {isUnfolded && notes && <p className="muted">{text(notes)}</p>}
       <RoleData
         key={role}
         subject={subject}

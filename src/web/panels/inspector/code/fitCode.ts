@@ -3,7 +3,7 @@ import type { LineValue } from '#engine/session/views/lineValues';
 import type { StepLine } from '#engine/session/views/roleStep';
 import { clamp, type Size } from '#lib/geometry';
 import { getTextWidth } from '../../../diagrams/textWidth';
-import { foldLines, type ShownLine } from './foldLines';
+import { foldHandlersThatRan, foldLines, type ShownLine } from './foldLines';
 
 /** All lengths are in em of the Inspector's text, and follow codeListing.css and roleStep.css. */
 const CHARACTER_WIDTH = 0.53;
@@ -12,6 +12,8 @@ const INDENT_CHARACTERS = 2;
 const MARGINS = { code: 2.2, data: 4 };
 /** The Inspector's bar, the roles, the cause and the line below the code, whose gaps grow with it. */
 const AROUND_CODE = { fixed: 5.5, share: 0.22 };
+/** What of that stands above the code. The lines that ran may push the rest out of view. */
+const ABOVE_CODE = { fixed: 4.2, share: 0.15 };
 const VALUE_WIDTHS = { gap: 0.6, chip: 3, verdict: 1.2 };
 /** The handler that ran is folded before the gap gets smaller than `least`, and the others before `usual`. */
 const LINE_GAPS = { least: 0.18, usual: 0.45, most: 0.72 };
@@ -23,10 +25,14 @@ interface FittedCode {
   readonly spareRoom: Size;
 }
 
-/** @param dataHeight the room to leave below the code */
+/**
+ * @param notesHeight the room that a message or a warning takes above the code
+ * @param dataHeight the room to leave below the code
+ */
 export function fitCode(
   lines: readonly StepLine[],
   inspector: Size,
+  notesHeight: number,
   dataHeight: number,
 ): FittedCode {
   function countRows({ text, indent, value, isFolded }: ShownLine): number {
@@ -35,9 +41,11 @@ export function fitCode(
     const width = text.length * CHARACTER_WIDTH + (value ? measureValue(value) : 0);
     return Math.max(1, Math.ceil(width / room));
   }
-  const room = inspector.height * (1 - AROUND_CODE.share) - AROUND_CODE.fixed - dataHeight;
+  const room =
+    inspector.height * (1 - AROUND_CODE.share) - AROUND_CODE.fixed - notesHeight - dataHeight;
+  const visibleHeight = inspector.height * (1 - ABOVE_CODE.share) - ABOVE_CODE.fixed - notesHeight;
   const shown = foldLines(
-    lines,
+    foldHandlersThatRan(lines, visibleHeight, (line) => countRows(line) * ROW_HEIGHT),
     room,
     (line) => countRows(line) * ROW_HEIGHT + LINE_GAPS.least,
     LINE_GAPS.usual - LINE_GAPS.least,

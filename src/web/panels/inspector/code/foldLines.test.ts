@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { getPseudocode } from '#protocols/registry/pseudocode';
-import { foldLines } from './foldLines';
+import { foldHandlersThatRan, foldLines } from './foldLines';
 
 const LINES = [0, 1, 1, 2, 1, 1, 0, 1].map((indent, index) => {
   const text = 'abcdefgh'[index];
@@ -58,4 +58,22 @@ test('a branch that did not run shows whole or not at all', () => {
   const show = (room) => foldLines(lines, room, () => 1).map(({ text }) => text);
   expect(show(4)).toEqual(['to act:', 'end']);
   expect(show(5)).toEqual(texts);
+});
+
+test.each([
+  [9, 'Aaa Bbbb Cc'],
+  [8, 'Aaa Bbbb C…'],
+  [7, 'A… Bbbb C…'],
+  [1, 'A… Bbbb C…'],
+])('with room for %d of nine lines that ran, the shorter handlers fold', (room, expected) => {
+  const lines = [...'AaaBbbbCc'].map((text, index) => ({
+    text,
+    index,
+    indent: /[a-z]/.test(text) ? 1 : 0,
+    hasRun: true,
+  }));
+  const shown = foldHandlersThatRan(lines, room, () => 1);
+  const texts = shown.map(({ text, isFolded }) => (isFolded ? `${text}…` : text));
+  expect(texts.join('')).toBe(expected.replaceAll(' ', ''));
+  expect(shown.every(({ hasRun }) => hasRun)).toBe(true);
 });

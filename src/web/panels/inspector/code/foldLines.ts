@@ -1,4 +1,4 @@
-import { sort, sum } from 'd3-array';
+import { groups, sort, sum } from 'd3-array';
 import type { StepLine } from '#engine/session/views/roleStep';
 import { isMinorLine } from '#protocols/shared/pseudocode';
 
@@ -41,7 +41,7 @@ export function foldLines(
   const kept = new Set<ShownLine>(needed.flatMap(withContext));
   const getDistance = ({ index }: StepLine): number =>
     Math.min(...needed.map((one) => Math.abs(one.index - index)));
-  const hasBody = ({ index }: StepLine): boolean => lines[index + 1]?.indent === 1;
+  const hasBody = (line: StepLine): boolean => lines[lines.indexOf(line) + 1]?.indent === 1;
   const inOpenHandlers = lines.filter((line) => withAncestors(line).some((one) => kept.has(one)));
   const otherHandlers = lines.filter(
     (line) => line.indent === 0 && !kept.has(line) && !isMinorLine(line),
@@ -66,4 +66,33 @@ export function foldLines(
     for (const one of added) kept.add(one);
   }
   return sort(kept, ({ index }) => index);
+}
+
+/**
+ * Folds handlers that ran to their first lines, until the lines that ran fit `room`. Those that ran
+ * the fewest lines go first, and of two such the later. One handler always stays open.
+ */
+export function foldHandlersThatRan(
+  lines: readonly StepLine[],
+  room: number,
+  getHeight: (line: ShownLine) => number,
+): readonly ShownLine[] {
+  const findHead = (line: StepLine): StepLine =>
+    lines.findLast(({ index, indent }) => index <= line.index && indent === 0) ?? line;
+  const linesThatRan = lines.filter(({ hasRun }) => hasRun);
+  const handlers = sort(
+    groups(linesThatRan, findHead),
+    ([, ran]) => ran.length,
+    ([head]) => -head.index,
+  );
+  let shown: readonly ShownLine[] = lines;
+  for (const [head, ran] of handlers.slice(0, -1)) {
+    const leastHeight = sum(foldLines(shown, 0, getHeight), getHeight);
+    if (leastHeight <= room) break;
+    if (ran.every((line) => line === head)) continue;
+    const others = shown.filter((line) => findHead(line) !== head);
+    const folded = { ...head, hasRun: true, value: null, isFolded: true };
+    shown = sort([...others, folded], ({ index }) => index);
+  }
+  return shown;
 }
