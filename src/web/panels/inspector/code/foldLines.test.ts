@@ -47,6 +47,19 @@ test.each(['basic', 'multi', 'pmmc'])(
   },
 );
 
+test('the body of a condition that ran and failed shows whole or not at all', () => {
+  const texts = ['to act:', 'if so:', 'this', 'and this', 'else: that'];
+  const lines = [0, 1, 2, 2, 1].map((indent, index) => ({
+    text: texts[index],
+    indent,
+    index,
+    hasRun: indent < 2,
+  }));
+  const show = (room) => foldLines(lines, room, () => 1).map(({ text }) => text);
+  expect(show(4)).toEqual(['to act:', 'if so:', 'else: that']);
+  expect(show(5)).toEqual(texts);
+});
+
 test('a branch that did not run shows whole or not at all', () => {
   const texts = ['to act:', 'if so:', 'this', 'else: that', 'end'];
   const lines = [0, 1, 2, 1, 1].map((indent, index) => ({

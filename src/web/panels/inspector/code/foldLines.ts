@@ -47,12 +47,14 @@ export function foldLines(
     (line) => line.indent === 0 && !kept.has(line) && !isMinorLine(line),
   );
 
-  function withBody(line: StepLine): readonly StepLine[] {
-    const isBranch = line.indent > 0 && !kept.has(line);
-    const isInside = (one: StepLine): boolean => withAncestors(one).includes(line);
-    return isBranch
-      ? lines.filter((one) => one === line || (!isMinorLine(one) && isInside(one)))
-      : [line];
+  const isInside = (line: StepLine, outer: StepLine): boolean =>
+    line !== outer && withAncestors(line).includes(outer);
+  const isUntaken = (branch: StepLine): boolean =>
+    branch.indent > 0 && !needed.some((one) => isInside(one, branch));
+  function withBranch(line: StepLine): readonly StepLine[] {
+    const branch = kept.has(line) ? undefined : withAncestors(line).find(isUntaken);
+    if (!branch) return [line];
+    return lines.filter((one) => one === line || (!isMinorLine(one) && isInside(one, branch)));
   }
 
   const candidates = [
@@ -60,7 +62,9 @@ export function foldLines(
     ...sort(otherHandlers, getDistance).map((line) => ({ ...line, isFolded: hasBody(line) })),
   ];
   for (const line of candidates) {
-    const added = [...new Set(withContext(line).flatMap(withBody))].filter((one) => !kept.has(one));
+    const added = [...new Set(withContext(line).flatMap(withBranch))].filter(
+      (one) => !kept.has(one),
+    );
     const gap = inOpenHandlers.includes(line) ? 0 : extraGap;
     if (sum([...kept, ...added], (one) => getHeight(one) + gap) > room) break;
     for (const one of added) kept.add(one);
