@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { getPseudocode } from '#protocols/registry/pseudocode';
-import { foldLines } from './foldLines';
+import { foldHandlersThatRan, foldLines } from './foldLines';
 
 const LINES = [0, 1, 1, 2, 1, 1, 0, 1].map((indent, index) => {
   const text = 'abcdefgh'[index];
@@ -47,6 +47,19 @@ test.each(['basic', 'multi', 'pmmc'])(
   },
 );
 
+test('the body of a condition that ran and failed shows whole or not at all', () => {
+  const texts = ['to act:', 'if so:', 'this', 'and this', 'else: that'];
+  const lines = [0, 1, 2, 2, 1].map((indent, index) => ({
+    text: texts[index],
+    indent,
+    index,
+    hasRun: indent < 2,
+  }));
+  const show = (room) => foldLines(lines, room, () => 1).map(({ text }) => text);
+  expect(show(4)).toEqual(['to act:', 'if so:', 'else: that']);
+  expect(show(5)).toEqual(texts);
+});
+
 test('a branch that did not run shows whole or not at all', () => {
   const texts = ['to act:', 'if so:', 'this', 'else: that', 'end'];
   const lines = [0, 1, 2, 1, 1].map((indent, index) => ({
@@ -58,4 +71,22 @@ test('a branch that did not run shows whole or not at all', () => {
   const show = (room) => foldLines(lines, room, () => 1).map(({ text }) => text);
   expect(show(4)).toEqual(['to act:', 'end']);
   expect(show(5)).toEqual(texts);
+});
+
+test.each([
+  [9, 'Aaa Bbbb Cc'],
+  [8, 'Aaa Bbbb C…'],
+  [7, 'A… Bbbb C…'],
+  [1, 'A… Bbbb C…'],
+])('with room for %d of nine lines that ran, the shorter handlers fold', (room, expected) => {
+  const lines = [...'AaaBbbbCc'].map((text, index) => ({
+    text,
+    index,
+    indent: /[a-z]/.test(text) ? 1 : 0,
+    hasRun: true,
+  }));
+  const shown = foldHandlersThatRan(lines, room, () => 1);
+  const texts = shown.map(({ text, isFolded }) => (isFolded ? `${text}…` : text));
+  expect(texts.join('')).toBe(expected.replaceAll(' ', ''));
+  expect(shown.every(({ hasRun }) => hasRun)).toBe(true);
 });
