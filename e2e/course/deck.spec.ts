@@ -141,7 +141,7 @@ test('a lesson’s slides are its presses of Next, light and with its notes', as
   await page.keyboard.press('Escape');
   expect(notes.length).toBeGreaterThan(10);
   expect(slides[1]).toContain('<a:srgbClr val="181B24"/>');
-  expect(slides[1]).toMatch(/descr="[^"]*S3, instance 0/);
+  expect(slides[1]).toMatch(/descr="[^"]*\. S3, instance 0/);
 
   // The exercise and the recap follow.
   const shown = page.locator('.app .slide-words').locator('.presentation-caption, h2');

@@ -37,7 +37,7 @@ async function readPicture(picture: Element, sheet: Element): Promise<SlidePictu
 
 /** The diagrams, their bands and columns, and the log's cells. Every message would be too much. */
 const DESCRIBED =
-  ':is(svg, [role="img"], [role="heading"], [role="grid"], [role="gridcell"], section)[aria-label]';
+  ':is(svg, section, [role="img"], [role="heading"], [role="grid"], [role="table"], [role$="cell"])[aria-label]';
 const MAX_DESCRIPTION_LENGTH = 1000;
 
 /** The names that a screen reader gets in the page, as far as they fit. */
