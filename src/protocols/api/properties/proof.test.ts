@@ -71,7 +71,7 @@ test('a promise that was broken is proved by both ballots', () => {
     was: { records: { 0: { promised: '2.S2' } } },
     is: { records: { 0: { promised: '1.S3' } } },
   });
-  expect(describeDeeds(proof)).toBe('S1 promised 2.S2; S1’s promise is now 1.S3');
+  expect(describeDeeds(proof)).toBe('S1 promised 2.S2; S1 now holds a promise for 1.S3');
   expect(proof).toMatchObject({ nodes: [1], quorums: [], calls: [] });
 });
 
