@@ -88,6 +88,7 @@ interface Opener {
   button(scope: Paxoscope): Locator;
   /** An item of the menu that the button opens. */
   readonly item?: string;
+  readonly itemRole?: 'button';
   readonly opens?: 'menu' | 'dialog';
 }
 
@@ -102,8 +103,9 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   Start: { button: named('Actions for S1'), item: 'Propose…' },
   Workload: {
     scenario: 'life-of-an-append&regions=cluster;keyvalue',
-    button: named('Request options'),
+    button: named('Requests and clients'),
     item: 'Send many requests…',
+    itemRole: 'button',
   },
   Compare: { button: named('More'), item: 'Compare protocols on this run…' },
   'a breakpoint, from a menu': { button: named('Run until'), item: 'Breakpoint…' },
@@ -124,7 +126,8 @@ test.describe('closing an overlay restores the focus', () => {
       await scope.openPaused(opener.scenario);
       const button = opener.button(scope);
       const choose = async () => {
-        if (opener.item) await page.getByRole('menuitem', { name: opener.item }).press('Enter');
+        if (opener.item)
+          await page.getByRole(opener.itemRole ?? 'menuitem', { name: opener.item }).press('Enter');
       };
 
       // Opened by keyboard: the button then handles its own keys.

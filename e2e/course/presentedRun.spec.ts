@@ -232,8 +232,7 @@ test('a request goes to the server that was chosen in the sandbox', async ({ pag
   const talk = new Lecturer(page);
   await page.goto('./#view=sandbox');
   await talk.button('C1 Requests and clients').click();
-  await talk.button('Request options').click();
-  await page.getByRole('menuitemradio', { name: 'S3 only' }).click();
+  await talk.button('C1 to S3').click();
   await talk.button('Present').click();
   await expect(talk.caption).toBeVisible();
   await talk.send('Put');

@@ -20,16 +20,29 @@ class KeyValue {
     return this.log.getByRole('gridcell', { name: `${name}, key/value store` });
   }
 
-  /** Requests then wait for Play or Step. */
-  async turnOffAutoplay(): Promise<void> {
-    await this.scope.choose('Request options', 'Play after sending');
+  get menu(): Locator {
+    return this.panel.getByRole('button', { name: /Requests and clients$/ });
   }
 
-  async call(clerk: string, op: string, key: string, value: string, first: string): Promise<void> {
-    await this.panel.getByLabel('Client', { exact: true }).selectOption(clerk);
+  /** Requests then wait for Play or Step. */
+  async turnOffAutoplay(): Promise<void> {
+    await this.menu.click();
+    await this.scope.page.getByRole('checkbox', { name: 'Play after sending' }).uncheck();
+    await this.menu.click();
+  }
+
+  /** @param route a server's name, which "only" may follow */
+  async chooseRoute(clerk: string, route: string): Promise<void> {
+    const [server, only] = route.split(' ');
+    await this.menu.click();
+    await this.scope.page.getByRole('checkbox', { name: /^Try other servers/ }).setChecked(!only);
+    await this.scope.button(`${clerk} to ${server}`).click();
+  }
+
+  async call(clerk: string, op: string, key: string, value: string, route: string): Promise<void> {
+    await this.chooseRoute(clerk, route);
     await this.panel.getByRole('textbox', { name: 'Key' }).fill(key);
     if (op !== 'get') await this.panel.getByRole('textbox', { name: 'Value' }).fill(value);
-    await this.scope.choose('Request options', new RegExp(`^${first}`));
     await this.panel.getByRole('button', { name: new RegExp(`^${op}$`, 'i') }).click();
   }
 }
@@ -41,12 +54,12 @@ test('put, append and get through different servers', async ({ page }) => {
   const service = new KeyValue(scope);
   await service.turnOffAutoplay();
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
-  await service.call('C1', 'put', 'm', 'one', 'S1, or');
+  await service.call('C1', 'put', 'm', 'one', 'S1');
   await scope.button('Play').click();
   await expect(service.panel.getByText('m=one ok')).toBeVisible();
-  await service.call('C2', 'append', 'm', 'two', 'S2, or');
+  await service.call('C2', 'append', 'm', 'two', 'S2');
   await expect(service.panel.getByText('m+=two ok')).toBeVisible();
-  await service.call('C1', 'get', 'm', '', 'S3, or');
+  await service.call('C1', 'get', 'm', '', 'S3');
   await expect(service.panel.getByText('get m → onetwo')).toBeVisible();
 });
 
@@ -58,7 +71,7 @@ test('a clerk retries after its reply is dropped, and the append happens once', 
   await scope.toEnd();
   const service = new KeyValue(scope);
   await service.turnOffAutoplay();
-  await service.call('C2', 'append', 'z', 'once', 'S1, or');
+  await service.call('C2', 'append', 'z', 'once', 'S1');
   const reply = scope.panel('Cluster').getByRole('button', { name: /^reply C2\.\d+, S1 to C2$/ });
   for (let i = 0; i < 120 && (await reply.count()) === 0; i++) await scope.step();
   await reply.click();
@@ -115,22 +128,16 @@ test('a short word fits the dock’s fields, with one client and with two', asyn
 
 test('the dock names the running request’s server after another is chosen', async ({ page }) => {
   const scope = new Paxoscope(page);
-  const clients = page.getByRole('button', { name: /Requests and clients$/ });
-  async function chooseServers(name: string): Promise<void> {
-    await clients.click();
-    await scope.button('Request options').click();
-    await page.getByRole('menuitemradio', { name }).click();
-    await clients.click();
-  }
+  const service = new KeyValue(scope);
   await page.goto('./#view=sandbox');
   await scope.lane('S3').click();
-  await chooseServers('S3 only');
+  await service.chooseRoute('C1', 'S3 only');
   await scope.button('Put').click();
-  await chooseServers('S2 only');
-  await expect(clients).toContainText('C1→S3');
+  await service.chooseRoute('C1', 'S2 only');
+  await expect(service.menu).toContainText('C1→S3');
   await scope.lane('S3', 'restart').click();
   await scope.button('Go to end').click();
-  await expect(clients).toContainText('C1→S2');
+  await expect(service.menu).toContainText('C1→S2');
 });
 
 test('folded controls keep the switch in reach while it is on', async ({ page }) => {

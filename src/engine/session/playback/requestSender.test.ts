@@ -279,7 +279,12 @@ test('a request first tries the server that last answered, unless the user has c
   const { session, calls, act, playRequests } = openBusySandbox();
   act({ type: 'crash', node: 1 });
   playRequests(1);
-  session.setRequestOptions({ first: 3, only: false, autoplay: true });
+  session.setRequestOptions({
+    sender: null,
+    firstServers: { 101: 3 },
+    only: false,
+    autoplay: true,
+  });
   playRequests(1);
   expect(calls().map(({ tries }) => tries[0].servers)).toEqual([[1], [2], [3]]);
 });

@@ -102,7 +102,9 @@ test('a request during a visit follows the latest one, also after a step', () =>
   const { session, state } = visitFirstOfThree();
   session.playback.previousPhase();
   submitClerkCall(session, {
-    ...state().requestOptions,
+    first: null,
+    only: false,
+    autoplay: true,
     clerk: 101,
     op: 'get',
     key: 'a',

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import {
-  getByAccessibleName,
   pressKey,
   renderWithSession,
   stepTimes,
@@ -13,9 +12,8 @@ const call = { call: { clerk: 'C1', op: 'put', key: 'a', value: 'x' } };
 type Shown = Awaited<ReturnType<typeof renderWithSession>>;
 
 async function openTargets({ page, act }: Shown): Promise<HTMLElement[]> {
-  await act(() => getByAccessibleName(page, 'Request options').focus());
-  await act(() => pressKey('Enter'));
-  return [...document.querySelectorAll<HTMLElement>('[role="menuitemradio"]')];
+  await act(() => page.querySelector<HTMLElement>('.request-route > button')?.click());
+  return [...document.querySelectorAll<HTMLElement>('.request-popover [aria-pressed]')];
 }
 
 test('with a leader, a clerk asks all servers at once', async () => {
@@ -31,6 +29,7 @@ test('with a leader, a clerk asks all servers at once', async () => {
     'S2 only',
     'S3 only',
   ]);
+  expect(document.body.textContent).not.toContain('Try other servers');
   await shown.act(() => pressKey('Escape'));
 });
 
@@ -38,10 +37,10 @@ test('in basic Paxos, a request goes first to the server that the options name',
   const shown = await renderWithSession(<KeyValuePanel />, { clerks: 1 }, []);
   const { page, act } = shown;
   const [first, second] = await openTargets(shown);
-  expect(first?.textContent).toBe('S1, or the next if it does not answer');
-  expect(first?.getAttribute('aria-checked')).toBe('true');
+  expect(first?.textContent).toBe('S1');
+  expect(first?.getAttribute('aria-pressed')).toBe('true');
   await act(() => second?.click());
-  expect(page.textContent).toContain('To S2, or the next if it does not answer');
+  expect(page.textContent).toContain('C1→S2');
   await act(() => page.querySelector<HTMLElement>('[data-op="put"]')?.click());
   expect(page.querySelector('.key-value-requests b')?.textContent).toBe('waiting at S2');
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { suggestRequestValue } from './clerkCalls';
+import { listRequestValues, submitClerkCall, suggestRequestValue } from './clerkCalls';
 
 test.each(['basic', 'multi', 'pmmc'])(
   'in %s, a queued Get does not make the suggested value repeat',
@@ -12,5 +12,26 @@ test.each(['basic', 'multi', 'pmmc'])(
     const writes = run.state().snapshot.facts.calls.filter(({ op }) => op !== 'get');
     expect(writes.map(({ value }) => value)).toEqual(['x', 'y']);
     expect([...suggested]).toEqual(['z']);
+  },
+);
+
+test.each([
+  [null, ['x', 'y', 'z']],
+  ['y', ['y', 'x', 'z']],
+])(
+  'clients that write at once have their own values, and one Undo (typed: %s)',
+  (typed, written) => {
+    const { session, state } = openRun({ clerks: 3 });
+    const values = listRequestValues(state(), typed);
+    const form = { op: 'put', key: 'a', first: null, only: false, autoplay: true };
+    submitClerkCall(
+      session,
+      ...[0, 1, 2].map((i) => ({ ...form, clerk: 101 + i, value: values[i] })),
+    );
+    expect(state().snapshot.facts.calls).toMatchObject(
+      written.map((value) => ({ value, calledAt: 0 })),
+    );
+    session.actions.undo();
+    expect(state()).toMatchObject({ length: 0, undoable: 0 });
   },
 );

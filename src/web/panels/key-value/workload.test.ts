@@ -5,7 +5,12 @@ import { startWorkload } from './workload';
 test.each([true, false])('a workload obeys the request options, autoplay %s', (autoplay) => {
   const { session, state } = openTestSandbox({ clerks: 2 });
   const clerks = state().snapshot.world.clerks.map(({ address }) => address);
-  session.setRequestOptions({ first: 3, only: true, autoplay });
+  session.setRequestOptions({
+    sender: null,
+    firstServers: { 101: 3, 102: 3 },
+    only: true,
+    autoplay,
+  });
   startWorkload(session, { clerks, calls: 3, perSecond: 100, keys: 3 });
   expect(state()).toMatchObject({ playing: autoplay, undoable: 1 });
   session.playback.finish();
