@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { keyedHash, randomIntBetween } from '#lib/random';
+import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { says } from '#testing/captions.testkit';
+import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { decodeScenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
 import { getActiveLeaders } from '../../snapshot/leaderView';
-import { createEmptyScenario, createSandboxScenario, openNewRun } from './newRun';
+import { chooseRoute, DEFAULT_REQUEST_OPTIONS } from '../state/requestOptions';
+import { createEmptyScenario, createSandboxScenario, openNewRun, startOver } from './newRun';
 
 test.each([
   [{ protocol: 'basic', peers: 1, clerks: 0, preemption: 'wait' }, { tellDone: 'all' }],
@@ -84,4 +88,59 @@ test('a new run’s network is even, also after a stored run with the former def
   });
   openNewRun(session, { peers: 5 });
   expect(state().snapshot.world.weather.delay).toEqual([10, 10]);
+});
+
+testSeeds('Start over leaves no fault, bug, network condition or chosen server', 60, (seed) => {
+  let draws = 0;
+  const pick = (all) => all[randomIntBetween(keyedHash(seed, draws++), 0, all.length - 1)];
+  const protocol = pick(PROTOCOL_NAMES);
+  const options = { protocol, peers: pick([3, 4, 5]), clerks: pick([1, 2, 3]) };
+  const { session, state, put } = openTestSandbox(options);
+  const fresh = state();
+  const servers = fresh.snapshot.world.nodes.map(({ address }) => address);
+  const clients = fresh.snapshot.world.clerks.map(({ address }) => address);
+  const autoplay = pick([true, false]);
+  session.setRequestOptions({ ...fresh.requestOptions, autoplay });
+  const act = (event) => session.actions.perform(event, '');
+  const changeNetwork = (change) =>
+    act({ type: 'weather', weather: { ...state().snapshot.world.weather, ...change } });
+  const moves = [
+    () => put(),
+    () => session.playback.step(),
+    () => act({ type: pick(['crash', 'pause']), node: pick(servers) }),
+    () => act({ type: 'deaf', nodes: [pick(servers)] }),
+    () => act({ type: 'cut', link: { from: 1, to: pick(servers.slice(1)) } }),
+    () => act({ type: 'partition', groups: [servers.slice(0, 1), servers.slice(1)] }),
+    () => act({ type: 'hold', wire: state().snapshot.world.wires[0]?.id ?? 0 }),
+    () => act({ type: 'rules', broken: [pick(pick(getProtocol(protocol).bugs).rules).id] }),
+    () => changeNetwork({ [pick(['loss', 'replyLoss', 'duplicate'])]: 0.3 }),
+    () => changeNetwork({ delay: [5, 40] }),
+    () => session.setRequestOptions({ ...state().requestOptions, only: true }),
+    () =>
+      session.setRequestOptions(
+        chooseRoute(state().requestOptions, state(), pick(clients), pick(servers)),
+      ),
+    // A new run inherits the network conditions, which are then part of its scenario.
+    () => openNewRun(session, { peers: options.peers }),
+  ];
+  for (let count = 0; count < 20; count++) pick(moves)();
+  session.playback.pause();
+  const used = state();
+  const undo = session.keepRun();
+
+  startOver(session);
+  expect(state().snapshot).toEqual(fresh.snapshot);
+  expect(state().scenario).toEqual(fresh.scenario);
+  expect(state().requestOptions).toEqual({ ...DEFAULT_REQUEST_OPTIONS, autoplay });
+
+  undo();
+  expect([state().snapshot, state().requestOptions]).toEqual([used.snapshot, used.requestOptions]);
+});
+
+test('Start over keeps the speed and the protocol’s settings', () => {
+  const settings = { protocol: 'multi', preemption: 'backoff', sync: 'logs' };
+  const { session, state } = openTestSandbox(settings);
+  session.playback.setSpeed(0.5);
+  startOver(session);
+  expect(state()).toMatchObject({ speed: 0.5, scenario: { cluster: settings } });
 });

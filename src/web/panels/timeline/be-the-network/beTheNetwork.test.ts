@@ -501,19 +501,24 @@ describe('the mode', () => {
     const scenario = createNetworkScenario(5);
     expect(isBeTheNetwork(decodeScenario(encodeScenario(scenario)).scenario)).toBe(true);
     expect(isBeTheNetwork({ ...scenario, playback: { speed: 1 } })).toBe(false);
-    expect(isBeTheNetwork({ ...scenario, cluster: { ...scenario.cluster, peers: 4 } })).toBe(false);
+    expect(isBeTheNetwork({ ...scenario, cluster: { ...scenario.cluster, peers: 6 } })).toBe(false);
   });
 
   it.each([
     [{}, true],
     [{ peers: 5 }, true],
-    [{ peers: 4 }, false],
+    [{ peers: 4 }, true],
+    [{ peers: 2 }, true],
+    [{ peers: 1 }, false],
+    [{ peers: 6 }, false],
+    [{ protocol: 'basic' }, false],
     [{ protocol: 'multi' }, false],
   ])('after a new run with %j is on: %s', (changes, isOn) => {
     const { session, state } = openNetwork();
     openNewRun(session, changes);
     expect(isBeTheNetwork(state().scenario)).toBe(isOn);
     expect(state().scenario.cluster).toMatchObject({ ...changes, clerks: isOn ? 0 : 1 });
+    expect(state().toast !== null).toBe('peers' in changes && !isOn);
   });
 });
 
