@@ -5,6 +5,7 @@ import { PROTOCOL_NAMES } from '../../src/protocols/registry/protocols';
 import { anyOf, says } from '../../src/testing/captions.testkit';
 import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
 import { findLayoutProblems } from '../support/layoutProblems';
+import { listControlsUnderNotice } from '../support/notice';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
@@ -79,25 +80,6 @@ async function put(scope: Paxoscope, key: string): Promise<void> {
   await expect(scope.narration).toContainText(says.answered({ value: new RegExp(`${key}=.`) }));
 }
 
-/** The controls of which the notice covers any part. */
-const listControlsUnderNotice = (page: Page): Promise<string[]> =>
-  page.locator('.toast').evaluate((toast) => {
-    const cover = toast.getBoundingClientRect();
-    function isCovered(control: Element): boolean {
-      const box = control.getBoundingClientRect();
-      const left = Math.max(box.left, cover.left);
-      const right = Math.min(box.right, cover.right);
-      const top = Math.max(box.top, cover.top);
-      const bottom = Math.min(box.bottom, cover.bottom);
-      if (right - left < 1 || bottom - top < 1) return false;
-      // A control that is scrolled out of view is not in the stack.
-      return document.elementsFromPoint((left + right) / 2, (top + bottom) / 2).includes(control);
-    }
-    return [...document.querySelectorAll('button, select, input, a[href], [role=button]')]
-      .filter((control) => !toast.contains(control) && isCovered(control))
-      .map((control) => control.ariaLabel ?? control.textContent);
-  });
-
 /** Plays a request by `next` and drops its reply. Neither that nor its notice may move the screen. */
 async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): Promise<void> {
   const { page } = scope;
@@ -122,10 +104,8 @@ async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): 
   await scope.onTimeline(/^reply/).press('Enter');
   await expect(scope.button('Undo this')).toBeInViewport({ ratio: 1 });
   expect(await getBoxes(steady)).toEqual(boxes);
-  // On a small phone, the notice still lies on the header's links.
-  const { width } = page.viewportSize();
-  if (width >= 380) expect(await listControlsUnderNotice(page)).toEqual([]);
-  const isLaptop = width >= 1280;
+  expect(await listControlsUnderNotice(page)).toEqual([]);
+  const isLaptop = page.viewportSize().width >= 1280;
   if (isLaptop)
     for (const link of await page.getByRole('banner').locator('a:not(.skip-link)').all())
       await link.click({ trial: true });
@@ -304,7 +284,7 @@ test('on a phone, the requests take one row, and their options are one press awa
   const key = await page.getByRole('textbox', { name: 'Key' }).boundingBox();
   expect((await scope.button('Get').boundingBox()).y).toBeLessThan(key.y + key.height);
   await scope.button('C1 Requests and clients').press('Enter');
-  for (const name of ['+ Client', 'Request options'])
+  for (const name of ['C1 to S3', '+ Client', 'Send many requests…'])
     await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
 });
 

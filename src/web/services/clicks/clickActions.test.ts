@@ -108,3 +108,66 @@ describe.each(PROTOCOL_NAMES)('in %s, a click', (protocol) => {
     expect(getRequest().fate).toBe('dropped');
   });
 });
+
+describe.each(PROTOCOL_NAMES)('in %s, the notice of a click', (protocol) => {
+  const listOffers = ({ toast }) => (toast?.offers ?? []).map(({ label }) => label);
+  const listActions = ({ session }) =>
+    session.record
+      .getCurrentRun()
+      .path.deviations.map(({ happening }) => happening)
+      .filter(({ type }) => type !== 'deliver');
+  const takeOffer = ({ state }, label) =>
+    state()
+      .toast.offers.find((offer) => offer.label === label)
+      .perform();
+
+  test.each([
+    ['Delay instead', 'hold', false],
+    ['Delay instead', 'hold', true],
+    ['Duplicate instead', 'duplicate', false],
+    ['Duplicate instead', 'duplicate', true],
+  ])('offers “%s”, which replaces a drop with %s (arrived: %s)', (label, type, hasArrived) => {
+    const run = startPut(protocol);
+    if (hasArrived) run.rest();
+    const before = run.state();
+    const click = hasArrived
+      ? SANDBOX_CLICKS.atPastMessage(run.record, run.getRequest())
+      : SANDBOX_CLICKS.atMessage(before.snapshot, run.id);
+    click.perform(run.session);
+    run.frames(5);
+    takeOffer(run, label);
+    expect(listActions(run)).toMatchObject([{ type: 'call' }, { type, wire: run.id }]);
+    run.session.actions.undo();
+    expect(run.state().snapshot).toEqual(before.snapshot);
+    expect(run.state().branches).toHaveLength(1);
+  });
+
+  test('offers to suspend a server, or to empty its disk', () => {
+    const run = openRun({ protocol });
+    const clickServer = (server) =>
+      SANDBOX_CLICKS.atServer(run.state().snapshot, server).perform(run.session);
+    clickServer(1);
+    // Keep sending is an action of its own, which has to be taken back too.
+    run.session.playback.setKeepSending(true);
+    run.frames(20);
+    takeOffer(run, 'Suspend instead');
+    clickServer(3);
+    clickServer(3);
+    takeOffer(run, 'With an empty disk instead');
+    expect(listActions(run)).toMatchObject([
+      { type: 'pause', node: 1 },
+      { type: 'crash', node: 3 },
+      { type: 'restart', node: 3, storage: 'lost' },
+    ]);
+  });
+
+  test('offers only what was possible, and nothing where there is a goal', () => {
+    const { session, state, act, id } = startPut(protocol);
+    act({ type: 'hold', wire: id });
+    SANDBOX_CLICKS.atMessage(state().snapshot, id).perform(session);
+    expect(listOffers(state())).toEqual(['Duplicate instead']);
+    session.store.setState({ scenario: { ...state().scenario, challenge: {} } });
+    SANDBOX_CLICKS.atServer(state().snapshot, 1).perform(session);
+    expect([state().toast.undo, listOffers(state())]).toEqual([true, []]);
+  });
+});

@@ -2,6 +2,9 @@ import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Preferences } from '#engine/session/state/preferences';
 import { type Command, getCommandKeys, isCharacterKey } from './command';
 
+/** The key that moves the focus to a notice's first button, on every screen. */
+export const NOTICE_KEY = 'F8';
+
 export type LabelledCommand = Pick<Command<never>, 'label' | 'keys'>;
 
 const KEY_LABELS: Readonly<Record<string, string>> = {

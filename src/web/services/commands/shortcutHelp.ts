@@ -2,7 +2,7 @@ import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Preferences } from '#engine/session/state/preferences';
 import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
 import type { Command } from './command';
-import { formatKey, getActiveKeys, type LabelledCommand } from './keyLabels';
+import { formatKey, getActiveKeys, type LabelledCommand, NOTICE_KEY } from './keyLabels';
 import { NETWORK_COMMANDS } from './networkCommands';
 import { PAGE_COMMANDS } from './pageCommands';
 import { PRESENTATION_COMMANDS } from './presentationCommands';
@@ -23,7 +23,8 @@ export interface ShortcutGroup {
  * during a lesson.
  */
 export function getAllShortcutGroups(preferences: Preferences): readonly ShortcutGroup[] {
-  const page = [...PAGE_COMMANDS.map(withHintAsLabel), ...NETWORK_COMMANDS];
+  const goToNotice = { label: 'Go to the notice’s buttons', keys: NOTICE_KEY };
+  const page = [...PAGE_COMMANDS.map(withHintAsLabel), ...NETWORK_COMMANDS, goToNotice];
   const rows = (commands: readonly LabelledCommand[], stepping: SteppingMode = 'events') =>
     rowsOf(commands, (command) => getActiveKeys(command, stepping, preferences));
   const events = rows(page);
