@@ -20,7 +20,7 @@ export interface Evidence {
 export interface Citation {
   readonly ids: readonly number[];
   /** The detail of the message that the sentence mentions, and that its label must therefore show. */
-  readonly fact?: 'ballot' | 'higherBallot' | 'done' | 'noVote' | undefined;
+  readonly fact?: 'ballot' | 'higherBallot' | 'done' | 'noVote' | 'copy' | undefined;
   /** The slot in which a promise that covers all slots has no vote. */
   readonly slot?: number | null;
 }

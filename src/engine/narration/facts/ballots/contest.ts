@@ -83,7 +83,10 @@ export const isCopy = ({ uncounted, from, to }: TracedMessage): boolean =>
   uncounted === true && from !== to;
 
 /** The message as its sender sent it, which is the message itself unless it is a copy. */
-function findOriginal({ trace }: RunSource, traced: TracedMessage): TracedMessage {
+export function findOriginal(
+  { trace }: Pick<RunSource, 'trace'>,
+  traced: TracedMessage,
+): TracedMessage {
   if (!isCopy(traced)) return traced;
   for (let id = traced.id - 1; id > 0; id--) {
     const earlier = trace.messages[id - 1] as TracedMessage;
