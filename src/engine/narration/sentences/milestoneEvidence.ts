@@ -1,5 +1,6 @@
 /* What the words of `milestoneWords.ts` rest on. */
 
+import { greatest } from 'd3-array';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
@@ -55,7 +56,9 @@ export function citeCopiedReply(
 ): Evidence {
   const lastId = step.outcome.ended?.wire.id ?? 0;
   const others = evidence.citations.filter(({ ids }) => !ids.includes(lastId));
-  const citations = [...citeCopies(copiedReply ?? []), ...others].slice(0, MAX_CITATIONS);
+  // The copy was sent after its original, although it may have arrived first.
+  const copy = greatest(copiedReply ?? [], ({ id }) => id);
+  const citations = [...citeMessage(copy, 'copy'), ...others].slice(0, MAX_CITATIONS);
   return { ...evidence, citations };
 }
 
