@@ -171,7 +171,7 @@ function movesReply(run, id, box = SANDBOX) {
 }
 
 function clickAtRandom(seed, clickCount) {
-  const peers = seed % 3 === 0 ? 5 : 3;
+  const peers = [5, 3, 3, 4, 3, 2][seed % 6];
   const run = openNetwork(peers);
   const { session, state } = run;
   const checker = new SentenceChecker();
