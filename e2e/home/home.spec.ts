@@ -126,6 +126,18 @@ test('the cluster rests while it is paused or out of view', async ({ page }) => 
   await expect.poll(() => changesWithin(5000)).toBe(false);
 });
 
+test('on a large monitor, Course shows the course from its heading, and none of the film', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 2560, height: 1440 });
+  const { live } = await openHome(page);
+  const link = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Course' });
+  await link.click();
+  await expect(page.getByRole('heading', { name: 'The course' })).toBeInViewport({ ratio: 1 });
+  await expect(live).not.toBeInViewport();
+  await expect(link).toHaveAttribute('aria-current', 'page');
+});
+
 test('under reduced motion it starts paused', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const { live } = await openHome(page);

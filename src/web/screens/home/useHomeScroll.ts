@@ -31,10 +31,7 @@ export function useHomeScroll(): HomeScroll {
 
   function onScroll(): void {
     if (!page.current || !course.current) return;
-    const { scrollTop, scrollHeight, clientHeight } = page.current;
-    // In a tall window the map never reaches the top.
-    const mapScrollTop = Math.min(course.current.offsetTop, scrollHeight - clientHeight);
-    const part = scrollTop > mapScrollTop / 2 ? 'course' : 'top';
+    const part = page.current.scrollTop > course.current.offsetTop / 2 ? 'course' : 'top';
     if (part !== layout.getState().home.part)
       layout.setState({ home: { part, isScrolledByUser: true } });
   }
