@@ -25,6 +25,15 @@ async function openSandbox(page: Page): Promise<Paxoscope> {
   return scope;
 }
 
+test('the main script does not wait for the script that sets the theme', async ({ page }) => {
+  const themeScript = holdRequest(page, '**/assets/showPicture-*.js');
+  const mainScript = page.waitForRequest('**/assets/index-*.js');
+  await page.goto('./', { waitUntil: 'commit' });
+  await mainScript;
+  await (await themeScript).continue();
+  await expect(page.getByRole('region', { name: 'Live cluster' })).toBeVisible();
+});
+
 test('the picture stays until Details has arrived, and the page says why', async ({ page }) => {
   await withoutPrefetch(page);
   const request = holdRequest(page, DETAILS_SCRIPT);
