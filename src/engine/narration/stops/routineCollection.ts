@@ -36,7 +36,8 @@ export function createCollectionFilter(trace: RunTrace, lags: LagFollower): Coll
     return listServers(before).some((server) => {
       const missed = lags.listLatestMissed(server);
       const applied = getLogProgress(step.after, server).applied ?? -1;
-      // An earlier stop would hold up the store that is still filling.
+      // Forgetting is news only once the server has applied every slot that it missed. Before that, a
+      // stop would interrupt its catch-up.
       const hasCaughtUp = missed.every((slot) => slot <= applied);
       return hasCaughtUp && missed.filter((slot) => from <= slot && slot < to).length > 1;
     });
