@@ -47,7 +47,8 @@ export function listBandSlots(state: SessionState, evidence: Evidence): BandSlot
   const others = bands.filter((band) => band !== open);
   const showsMessages =
     getAskedPicture(state) !== 'cluster' && getShownPicture(state, false) === 'messages';
-  // A recovery's slots matter in every picture, and only then does Keep sending have closed bands.
+  // A recovery's slots matter in every picture. The routine rounds that stay under Keep sending are in
+  // the newest slots, which the log shows anyway.
   const hasClosedBands = (showsMessages && !keepsSending) || isRecovering(state, bands);
   const allSeries = hasClosedBands ? findSeries(state, others, isCited) : [];
   const latest = selectLatest(state, story, open, allSeries);

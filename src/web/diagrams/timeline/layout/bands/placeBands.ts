@@ -41,6 +41,8 @@ export interface PlacedBand {
 export const TEXT_MARGIN = 0.2;
 export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
 const MIN_TITLE_INDENT = 0.45;
+/** The room above a closed band's result, so that a label there is not read as its first line. */
+const RESULT_CLEARANCE = 0.6;
 const CROSS_SIZE = 0.6;
 const MARKER_SHIFTS = [-0.3, 0.3, -0.6, 0.6, -0.9, 0.9];
 
@@ -123,6 +125,14 @@ export function placeBand(
       band.result.length > 0 ? center(result, resultY - (result.length - 1) * LINE_HEIGHT) : null,
   };
 }
+
+/** The boxes above the closed bands' results, which the labels of those bands keep clear of. */
+export const getResultClearances = (bands: readonly PlacedBand[]): readonly Box[] =>
+  bands.flatMap(({ isOpen, result }) =>
+    result && !isOpen
+      ? { ...result.box, y: result.box.y - RESULT_CLEARANCE, height: RESULT_CLEARANCE }
+      : [],
+  );
 
 /**
  * Places the labels of the closed bands, the rounds that are drawn narrow. Each label stays in its
