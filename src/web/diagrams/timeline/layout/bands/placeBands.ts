@@ -42,7 +42,7 @@ export const TEXT_MARGIN = 0.2;
 export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
 const MIN_TITLE_INDENT = 0.45;
 /** The room above a closed band's result, so that a label there is not read as its first line. */
-const RESULT_CLEARANCE = 0.6;
+const RESULT_CLEARANCE = 0.3;
 const CROSS_SIZE = 0.6;
 const MARKER_SHIFTS = [-0.3, 0.3, -0.6, 0.6, -0.9, 0.9];
 

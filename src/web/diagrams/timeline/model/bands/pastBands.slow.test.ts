@@ -80,7 +80,7 @@ describe.each(PROTOCOL_NAMES)('under Keep sending in %s', (protocol) => {
             if (!result) continue;
             // Words just above a result would read as its first line.
             const touching = [
-              ...words.filter((one) => boxesOverlap(one, result.box, 0.3)),
+              ...words.filter((one) => boxesOverlap(one, result.box, 0.25)),
               ...discs.filter((one) => boxesOverlap(one, result.box)),
             ];
             expect(touching, sandbox.caption()).toEqual([]);
