@@ -1,12 +1,14 @@
 // Brackets, quotes and separators in pasted text.
 
+import { toAsciiDigits } from '#lib/typedNumber';
+
 const OPENING = /[([{<⟨〈‹«]/g;
 const CLOSING = /[)\]}⟩〉›»]|(?<![-=])>|>(?=\s*(?:[,;)\]]|$))/gm;
-const FULL_WIDTH_PUNCTUATION = /[（），．：；＜＝＞［］｛｜｝０-９]/g;
+const FULL_WIDTH_PUNCTUATION = /[（）：；＜＝＞［］｛｜｝]/g;
 
 /** Removes what word processors, PDFs, Markdown and LaTeX add. Keeps every tab and empty line. */
 export const cleanText = (text: string): string =>
-  text
+  toAsciiDigits(text)
     .normalize('NFC')
     .replace(/\p{Cf}/gu, '')
     .replace(/\r\n?|[\v\f\p{Zl}\p{Zp}]/gu, '\n')

@@ -1,3 +1,4 @@
+import { toAsciiDigits } from '#lib/typedNumber';
 import { type Micros, msToMicros } from '#simulator/time';
 import type { RunGoal } from './runGoal';
 
@@ -5,7 +6,10 @@ import type { RunGoal } from './runGoal';
 export function parseJumpTarget(
   text: string,
 ): Extract<RunGoal, { event: number } | { time: Micros }> | null {
-  const match = /^(\d+(?:\.\d+)?)(ms)?$/.exec(text.toLowerCase().replaceAll(/[\s\u00a0]/g, ''));
+  const typed = toAsciiDigits(text)
+    .toLowerCase()
+    .replaceAll(/[\s\u00a0]/g, '');
+  const match = /^(\d+(?:\.\d+)?)(ms)?$/.exec(typed);
   const number = Number(match?.[1]);
   if (!match || number > MAX_NUMBER) return null;
   if (match[2]) return { time: msToMicros(number) };

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { parseTypedNumber } from '#lib/typedNumber';
 import { formatAddress } from '#simulator/address';
 import { usePageSession, useSession } from '../../hooks/useSession';
 import { startWorkload } from '../../panels/key-value/workload';
@@ -19,7 +20,7 @@ export function WorkloadForm() {
       error={error}
       setError={setError}
       submit={(data) => {
-        const number = (name: string) => Number(String(data.get(name)).replace(',', '.'));
+        const number = (name: string) => parseTypedNumber(String(data.get(name)));
         const chosen = number('clerk');
         const selectedClerks = clerks
           .map(({ address }) => address)

@@ -1,6 +1,7 @@
 import type { Snapshot } from '#engine/scenario/run';
 import type { Session } from '#engine/session/session';
 import { getHighestSlot } from '#engine/snapshot/logCells';
+import { toAsciiDigits } from '#lib/typedNumber';
 import type { MembershipConfiguration } from '#protocols/api/protocol';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getSlotStatus, isProposingInSlot } from '#protocols/registry/serverQueries';
@@ -14,8 +15,9 @@ const MAX_VALUE_LENGTH = 200;
 
 /** Returns null for invalid input. */
 export function parseInstanceNumber(text: string): number | null {
-  const seq = Number(text);
-  return /^\s*\d+\s*$/.test(text) && seq <= MAX_INSTANCE_NUMBER ? seq : null;
+  const digits = toAsciiDigits(text);
+  const seq = Number(digits);
+  return /^\s*\d+\s*$/.test(digits) && seq <= MAX_INSTANCE_NUMBER ? seq : null;
 }
 
 /** The newest instance while it is undecided, so that a second proposer races the first. */

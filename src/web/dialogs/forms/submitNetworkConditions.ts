@@ -1,4 +1,5 @@
 import type { Session } from '#engine/session/session';
+import { parseTypedNumber } from '#lib/typedNumber';
 
 const MAX_DELAY_MS = 60_000;
 
@@ -33,6 +34,6 @@ export function submitNetworkConditions(
 }
 
 function readNumber(text: string, max: number): number | null {
-  const value = Number(text.replace(',', '.'));
-  return text.trim() !== '' && value >= 0 && value <= max ? value : null;
+  const value = parseTypedNumber(text);
+  return value >= 0 && value <= max ? value : null;
 }

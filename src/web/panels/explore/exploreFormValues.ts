@@ -2,6 +2,7 @@ import { parseCondition } from '#engine/scenario/explore/parseCondition';
 import type { ProofClusterSize } from '#engine/scenario/explore/proofs';
 import type { SearchBounds } from '#engine/scenario/explore/types';
 import type { ClusterSettings, Condition } from '#engine/scenario/format/index';
+import { toAsciiDigits } from '#lib/typedNumber';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
@@ -179,7 +180,7 @@ export function formatGoalCondition({
   value,
   text,
 }: GoalFormValues): string {
-  const seq = Number(position);
+  const seq = Number(toAsciiDigits(position));
   const status = { peer: server, seq, is: 'decided', ...(value !== '' && { value }) };
   switch (kind) {
     case 'differ':
@@ -223,7 +224,7 @@ export function parseExploreForm(
   ]) {
     const text = choices.bounds[key].trim().replace(/[\s\u00a0\u202f]/g, '');
     if (text === '' && mayBeEmpty) continue;
-    const number = Number(text);
+    const number = Number(toAsciiDigits(text));
     if (text === '' || !Number.isInteger(number) || number < 0 || number > MAX_BOUND)
       return { field: key, reason: `${label}: a whole number, like 2.` };
     bounds[key] = number;

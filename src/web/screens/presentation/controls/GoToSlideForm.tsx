@@ -1,4 +1,5 @@
 import type { FormEvent, KeyboardEvent } from 'react';
+import { parseTypedNumber } from '#lib/typedNumber';
 import { useSessionPart } from '../../../hooks/useSession';
 import { useSlideProgress } from '../hooks/useSlideProgress';
 
@@ -16,7 +17,7 @@ export function GoToSlideForm({ typed, onClose }: GoToSlideFormProps) {
 
   function onSubmit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
-    const wanted = Number(new FormData(event.currentTarget).get('slide'));
+    const wanted = parseTypedNumber(String(new FormData(event.currentTarget).get('slide')));
     onClose();
     if (Number.isInteger(wanted) && wanted >= 1 && wanted <= slides) goToSlide(wanted - 1);
     else showToast(`The slides have the numbers 1 to ${slides}.`);
