@@ -101,6 +101,21 @@ test('an experiment’s crash survives drops before it', { tags: ['slow'] }, () 
   }
 });
 
+test.each(getExperiments('basic'))(
+  '$title waits at its first stop without Play after sending',
+  (experiment) => {
+    const { session, frames, state } = createTestSession(createSandboxScenario());
+    const scenario = createExperimentScenario(experiment, state().scenario.cluster);
+    const played = start(scenario);
+    session.setRequestOptions({ ...state().requestOptions, autoplay: false });
+    playExperiment(session, scenario);
+    frames(10 * FRAMES_PER_SECOND);
+    expect(played.state().playing).toBe(true);
+    expect(state()).toMatchObject({ playing: false, eventIndex: played.state().eventIndex });
+    expect(getCaption(state(), session.record)).toBe(played.playOn()[0]);
+  },
+);
+
 test.each(getExperiments('multi'))('$title keeps the setting to exchange logs', (experiment) => {
   const scenario = createExperimentScenario(experiment, {
     protocol: 'multi',
