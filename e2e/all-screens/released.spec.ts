@@ -89,9 +89,10 @@ for (const [index, { hash, width, height, event, regions }] of EMBEDS.entries())
     await page.goto(`./${hash}`);
     await expect(page.getByRole('slider', { name: 'Position' })).toHaveValue(String(event));
     if (!hash.includes('regions=')) return;
-    for (const name of regions)
+    const names = ['Caption', ...regions];
+    for (const name of names)
       await expect(page.getByRole('region', { name, exact: true })).toBeVisible();
-    await expect(page.getByRole('region')).toHaveCount(regions.length);
+    await expect(page.getByRole('region')).toHaveCount(names.length);
   });
 
 test.describe('from 34461c14', () => {

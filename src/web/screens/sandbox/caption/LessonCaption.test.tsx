@@ -51,6 +51,22 @@ describe('the caption', () => {
     ]);
   });
 
+  test('is the one region Caption, until the user acts', async () => {
+    const both = (
+      <>
+        <NarrationBar />
+        <LessonCaption />
+      </>
+    );
+    const { session, page, act } = await renderWithSession(both, {}, script);
+    const regions = () =>
+      [...page.querySelectorAll('section[aria-label="Caption"]')].map((one) => one.textContent);
+    await act(() => session.lesson.setSteppingMode('beats'));
+    expect(regions()).toEqual(['Here it begins.']);
+    await act(() => session.actions.perform({ type: 'crash', node: 2 }, ''));
+    expect(regions()).toEqual([expect.stringContaining('S2')]);
+  });
+
   test('is absent if the script has no slides', async () => {
     const { page } = await renderWithSession(<LessonCaption />, {}, [{ run: 10 }]);
     expect(page.innerHTML).toBe('');
