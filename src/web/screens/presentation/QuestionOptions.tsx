@@ -13,6 +13,9 @@ export function QuestionOptions({ question, chosen }: PosedQuestion): ReactNode 
   const isMarked = isReading && chosen !== null;
   return (
     <section className="presentation-question" aria-label={`Options: ${question.question}`}>
+      <h2 className="visually-hidden" data-announce={false}>
+        Choices
+      </h2>
       <ol className={isReading ? 'question-options choice-cards' : 'question-options'}>
         {question.options.map((option, i) => (
           <li key={LETTERS[i]}>
