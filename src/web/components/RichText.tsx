@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
 import { findBadgeForWord, type ValueBadge } from '#engine/narration/facts/valueBadges';
+import { findValueMentions } from '#engine/session/views/valueMentions';
 import { isolateNames, isRightToLeft } from '#lib/textDirection';
-import { ValueChip } from '../design-system/ValueChip';
+import { emphasize, Prose } from '../design-system/Prose';
+import { ValueMention } from '../design-system/ValueChip';
 import { useSession } from '../hooks/useSession';
-import { getLeadingPunctuation, ValueText } from './ValueText';
+import { getLeadingPunctuation, type RenderSpan, renderWithChips } from './ValueText';
 
 interface RichTextProps {
   readonly text: string;
@@ -11,8 +13,8 @@ interface RichTextProps {
   readonly isAboutRun?: boolean;
   /** The values that marked words can name, in the order of their colours; by default the run's. */
   readonly values?: readonly string[] | undefined;
-  /** Renders a span of prose that starts at `offset` in the text. Not used for right-to-left text. */
-  renderSpan?(span: string, offset: number): ReactNode;
+  /** Not used for right-to-left text. */
+  readonly renderSpan?: RenderSpan;
 }
 
 /**
@@ -32,41 +34,26 @@ export function RichText({ text, isAboutRun = true, values, renderSpan }: RichTe
     const next = parsed[i + 1];
     return badges[i] && next?.mark === '' ? getLeadingPunctuation(next.content) : '';
   };
-  const spans = parsed.map(({ mark, content: whole, offset }, i) => {
+  const parts = parsed.flatMap(({ mark, content: whole, offset }, i): ReactNode => {
     const badge = badges[i];
-    if (badge)
-      return (
-        <span key={offset} style={{ whiteSpace: 'nowrap' }}>
-          <ValueChip {...badge} />
-          {getPunctuationAfter(i)}
-        </span>
-      );
+    if (badge) return <ValueMention {...badge} punctuation={getPunctuationAfter(i)} />;
     const takenByChip = getPunctuationAfter(i - 1).length;
-    const word = whole.slice(takenByChip);
+    const words = whole.slice(takenByChip);
+    if (mark === '`') return <code className="mono">{isRtl ? isolateNames(words) : words}</code>;
     const start = offset + mark.length + takenByChip;
-    const renderProse = (span: string, at: number): ReactNode =>
-      isRtl ? isolateNames(span) : (renderSpan?.(span, start + at) ?? span);
-    const content = isAboutRun ? (
-      <ValueText text={word} renderSpan={renderProse} />
-    ) : (
-      renderProse(word, 0)
+    const mentions = isAboutRun ? findValueMentions(scenario, words) : [];
+    const content = renderWithChips(words, mentions, (span, at) =>
+      isRtl ? [isolateNames(span)] : (renderSpan?.(span, start + at) ?? [span]),
     );
-    if (mark === '**') return <strong key={offset}>{content}</strong>;
-    if (mark === '*') return <em key={offset}>{content}</em>;
-    if (mark === '`')
-      return (
-        <code key={offset} className="mono">
-          {isRtl ? isolateNames(word) : word}
-        </code>
-      );
-    return <span key={offset}>{content}</span>;
+    return mark === '' ? content : emphasize(mark === '**' ? 'strong' : 'em', content);
   });
+  const prose = <Prose parts={parts} />;
   return isRtl ? (
     <span dir="rtl" style={{ display: 'block' }}>
-      {spans}
+      {prose}
     </span>
   ) : (
-    spans
+    prose
   );
 }
 

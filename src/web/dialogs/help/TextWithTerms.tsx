@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { findTerms, type TermMatch } from '#engine/scenario/course/findTerms';
 import { RichText } from '../../components/RichText';
 import { getLeadingPunctuation } from '../../components/ValueText';
@@ -34,7 +34,7 @@ export function TextWithTerms({ text, isAboutRun = true, values }: TextWithTerms
     [text],
   );
 
-  function linkTerms(span: string, offset: number): ReactNode {
+  function linkTerms(span: string, offset: number): readonly ReactNode[] {
     const parts: ReactNode[] = [];
     let done = offset;
     for (const match of matches) {
@@ -42,24 +42,18 @@ export function TextWithTerms({ text, isAboutRun = true, values }: TextWithTerms
       const isOpen = open?.match === match;
       const punctuation = getLeadingPunctuation(span.slice(match.end - offset));
       parts.push(
-        <span key={`before ${match.start}`}>{text.slice(done, match.start)}</span>,
-        <span key={match.start} style={{ whiteSpace: 'nowrap' }}>
-          <button
-            type="button"
-            className="term"
-            aria-expanded={isOpen}
-            onClick={({ currentTarget }) =>
-              setOpen(isOpen ? null : { match, anchor: currentTarget.getBoundingClientRect() })
-            }
-          >
-            {text.slice(match.start, match.end)}
-          </button>
-          {punctuation}
-        </span>,
+        text.slice(done, match.start),
+        <Term
+          isOpen={isOpen}
+          punctuation={punctuation}
+          onPress={(anchor) => setOpen(isOpen ? null : { match, anchor })}
+        >
+          {text.slice(match.start, match.end)}
+        </Term>,
       );
       done = match.end + punctuation.length;
     }
-    return [...parts, <span key="rest">{span.slice(done - offset)}</span>];
+    return [...parts, span.slice(done - offset)];
   }
 
   return (
@@ -71,6 +65,38 @@ export function TextWithTerms({ text, isAboutRun = true, values }: TextWithTerms
         </DefinitionCard>
       )}
     </>
+  );
+}
+
+interface TermProps {
+  readonly isOpen: boolean;
+  readonly punctuation: string;
+  readonly children: string;
+  onPress(anchor: DOMRect): void;
+}
+
+/** The button that opens a term's definition. */
+function Term({ isOpen, punctuation, children, onPress }: TermProps): ReactNode {
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    if (!event.repeat) onPress(event.currentTarget.getBoundingClientRect());
+  }
+  return (
+    <span style={{ whiteSpace: 'nowrap' }}>
+      {/* biome-ignore lint/a11y/useSemanticElements: a button cannot be inline, so a translator would cut the sentence at it */}
+      <span
+        role="button"
+        tabIndex={0}
+        className="term"
+        aria-expanded={isOpen}
+        onClick={({ currentTarget }) => onPress(currentTarget.getBoundingClientRect())}
+        onKeyDown={onKeyDown}
+      >
+        {children}
+      </span>
+      {punctuation}
+    </span>
   );
 }
 
