@@ -33,6 +33,7 @@ export function QueuedRequests({ clients, drawing }: QueuedRequestsProps): React
       role="img"
       aria-label={`${formatAddress(lane)} has ${length} queued`}
       style={{ fontSize }}
+      translate="no"
     >
       {parts.map(({ kind, text, box }) => (
         <span

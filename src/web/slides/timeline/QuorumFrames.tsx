@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { boxesOverlap } from '#lib/geometry';
 import { type Address, formatAddress } from '#simulator/address';
 import { getArrowLook } from '../../diagrams/timeline/types/marks';
-import { createToPixels } from '../../diagrams/timeline/view/LabelText';
+import { createToPixels, UNTRANSLATED } from '../../diagrams/timeline/view/LabelText';
 import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline';
 import { nameQuorum } from './nameQuorum';
 import './quorumFrames.css';
@@ -99,7 +99,7 @@ export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps)
   }
 
   return (
-    <svg className="quorum-frames" role="presentation" fontSize={fontSize}>
+    <svg className="quorum-frames" role="presentation" fontSize={fontSize} {...UNTRANSLATED}>
       {quorums.map(renderFrame)}
     </svg>
   );

@@ -114,12 +114,11 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
       data-density={density}
       data-grouped={groups.length > 0 || undefined}
       data-crowded={servers > MAX_SPARSE_SERVERS || undefined}
-      translate="no"
       {...pointed.handlers}
     >
       <span ref={ruler} className="cluster-ruler" />
       {hasTitle && <ClusterTitle model={model} width={bounds.width * zoom} />}
-      <div className="cluster-scene" style={{ fontSize: `${zoom.toFixed(3)}em` }}>
+      <div className="cluster-scene" translate="no" style={{ fontSize: `${zoom.toFixed(3)}em` }}>
         {layout.groups.map((group) => (
           <div key={group.title} className="cluster-group" style={getBoxStyle(group)} />
         ))}

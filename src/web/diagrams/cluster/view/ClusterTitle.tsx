@@ -37,7 +37,7 @@ export function ClusterTitle({
       : label,
   );
   return (
-    <div className="cluster-title">
+    <div className="cluster-title" translate="no">
       <b>{slotLabel}</b>
       {lines.map((parts, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two values may have one label

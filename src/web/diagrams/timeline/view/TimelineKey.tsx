@@ -1,0 +1,37 @@
+import type { CSSProperties, ReactNode } from 'react';
+import type { TimelineLayout } from '../layout/layout';
+import { placeTimelineKey } from '../layout/timelineKey';
+
+interface TimelineKeyProps {
+  readonly layout: TimelineLayout;
+  /** The size of the timeline's SVG and of an em, in px. */
+  readonly box: { readonly width: number; readonly height: number };
+  readonly fontSize: number;
+  /** The widths of the plot and of the names left of it, in em. */
+  readonly width: number;
+  readonly nameWidth: number;
+}
+
+/** The legend under the timeline. It is HTML beside the SVG, so that a browser translates it. */
+export function TimelineKey(props: TimelineKeyProps): ReactNode {
+  const { layout, box, fontSize, width, nameWidth } = props;
+  const { text, x, y, isAtEnd, isLong } = placeTimelineKey(layout, nameWidth);
+  const place = {
+    '--em': `${fontSize}px`,
+    '--box-width': box.width / fontSize,
+    '--box-height': box.height / fontSize,
+    '--left': nameWidth + x,
+    '--middle': y,
+    '--width': width - x,
+  };
+  return (
+    <p
+      className="timeline-axis timeline-key"
+      style={place as CSSProperties}
+      data-at-end={isAtEnd || undefined}
+      data-long={isLong || undefined}
+    >
+      {text}
+    </p>
+  );
+}
