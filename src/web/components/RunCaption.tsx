@@ -2,6 +2,9 @@ import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { countRequests } from '#engine/history/traceQueries';
 import { getSlotFacts } from '#engine/safety/recordFacts';
+import { findValueMentions } from '#engine/session/views/valueMentions';
+import type { Value } from '#protocols/shared/value';
+import { TextWithValues } from '../design-system/TextWithValues';
 import { useSession } from '../hooks/useSession';
 import { ValueText } from './ValueText';
 
@@ -10,6 +13,20 @@ const RECENT_REQUESTS = 5;
 
 /** A sentence about the current run, in which the values that the user has sent are chips. */
 export function RunCaption({ text }: { readonly text: string }): ReactElement {
+  return <ValueText text={text} values={useRecentValues()} />;
+}
+
+/** A sentence about the current run without chips, whose values are kept from a browser's translator. */
+export function RunText({ text }: { readonly text: string }): ReactElement {
+  const scenario = useSession((state) => state.scenario);
+  const mentions = findValueMentions(scenario, text, useRecentValues());
+  return (
+    <TextWithValues text={text} values={mentions.map(({ start, end }) => text.slice(start, end))} />
+  );
+}
+
+/** The values of the latest requests, and those proposed in the current slot. */
+function useRecentValues(): readonly Value[] {
   const requests = useSession(
     useShallow(({ trace, eventIndex }) => {
       const count = countRequests(trace, eventIndex);
@@ -19,5 +36,5 @@ export function RunCaption({ text }: { readonly text: string }): ReactElement {
   const proposed = useSession(
     ({ snapshot, getCurrentSlot }) => getSlotFacts(snapshot.facts, getCurrentSlot()).proposed,
   );
-  return <ValueText text={text} values={[...requests.map(({ value }) => value), ...proposed]} />;
+  return [...requests.map(({ value }) => value), ...proposed];
 }

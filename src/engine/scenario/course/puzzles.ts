@@ -19,6 +19,8 @@ export interface Puzzle {
   readonly id: string;
   /** Its heading in the list. */
   readonly group: string;
+  /** The values that its title names, which a browser's translator must leave alone. */
+  readonly titleValues?: readonly string[];
   /** Where the course explains it. Both numbers count from 1. */
   readonly lesson: { readonly number: number; readonly slide: number };
   /** A solution at par or, if the puzzle has none, the attempt that shows why. */
@@ -66,6 +68,7 @@ export const PUZZLES: readonly Puzzle[] = [
   {
     id: 'puzzles/pear',
     group: ONE_VALUE,
+    titleValues: ['pear'],
     lesson: { number: 3, slide: 2 },
     faults: [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3'), drop('prepare', 'S3', 'S1')],
   },

@@ -1,6 +1,7 @@
 import { useRef } from 'react';
 import type { EventNarration } from '#engine/narration/sentences/narrator';
 import type { ClusterEvent } from '#protocols/api/world';
+import { RunText } from '../../components/RunCaption';
 import { useSession } from '../../hooks/useSession';
 import { EventIcon } from './EventIcon';
 import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame';
@@ -29,7 +30,9 @@ export function EventRow({ event, narration, onExtraHeight, ...frame }: EventRow
       <div className="event-line" title={headline}>
         <span className="event-time">{formatMsWithoutUnit(event.at)}</span>
         <EventIcon sign={sign} />
-        <span className="event-headline">{headline}</span>
+        <span className="event-headline">
+          <RunText text={headline} />
+        </span>
         {narration?.chosen && (
           <span className="event-star" title={narration.chosen}>
             ★

@@ -3,6 +3,7 @@ import type { ServerSlot } from '#engine/session/views/inspector';
 import { getReplicaViews } from '#engine/snapshot/keyValue';
 import type { DetailBlock, Fact, TableBlock, TextBlock } from '#protocols/shared/detailBlocks';
 import { type Address, formatAddress } from '#simulator/address';
+import { RunText } from '../../components/RunCaption';
 import { useSession } from '../../hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../hooks/useVocabulary';
 import { SlotLists } from './SlotLists';
@@ -42,10 +43,13 @@ function Paragraph({ kind, text, value }: TextBlock) {
   const format = usePhraseFormatter();
   return (
     <p className={PARAGRAPH_CLASSES[kind]}>
-      {format(text)}
+      <RunText text={format(text)} />
       {value !== undefined && (
         <>
-          : <b className="mono">{value}</b>
+          :{' '}
+          <b className="mono" translate="no">
+            {value}
+          </b>
         </>
       )}
     </p>
@@ -59,7 +63,9 @@ function Facts({ facts }: { facts: readonly Fact[] }) {
         // biome-ignore lint/suspicious/noArrayIndexKey: names can repeat, and rows have no state
         <div key={i}>
           <dt>{name}</dt>
-          <dd>{value}</dd>
+          <dd>
+            <RunText text={String(value)} />
+          </dd>
         </div>
       ))}
     </dl>

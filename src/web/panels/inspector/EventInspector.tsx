@@ -1,5 +1,6 @@
 import { getEventServer } from '#engine/session/views/eventServer';
 import { formatAddress } from '#simulator/address';
+import { RunText } from '../../components/RunCaption';
 import { formatMs } from '../../design-system/formatMs';
 import { usePageSession, useSession } from '../../hooks/useSession';
 import { useNarrationLookup, useProtocolTerms } from '../../hooks/useVocabulary';
@@ -33,9 +34,13 @@ export function EventInspector({ eventIndex }: { eventIndex: number }) {
         Event {eventIndex}
         <span className="status">{formatMs(event.at)}</span>
       </h3>
-      <p className="headline">{narration?.headline}</p>
+      <p className="headline">
+        <RunText text={narration?.headline ?? ''} />
+      </p>
       {narration?.chosen && narration.chosen !== narration.headline && (
-        <p className="chosen">★ {narration.chosen}</p>
+        <p className="chosen">
+          ★ <RunText text={narration.chosen} />
+        </p>
       )}
       {eventIndex !== cursor && (
         <div className="actions">

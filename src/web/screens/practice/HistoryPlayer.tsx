@@ -3,6 +3,7 @@ import { type ReactElement, useEffect, useState } from 'react';
 import type { Frame } from '#coursework/practice/machines';
 import { type Chapter, narrate } from '#coursework/practice/narration';
 import type { BallotFormat } from '#coursework/practice/table';
+import { TextWithValues } from '../../design-system/TextWithValues';
 import { usePhraseFormatter } from '../../hooks/useVocabulary';
 
 const CHAPTER_MS = 2000;
@@ -72,7 +73,7 @@ export function HistoryPlayer({ title, playback }: HistoryPlayerProps): ReactEle
               onClick={() => seek(index, false)}
             >
               <b>{chapter.title}</b>
-              <span>{format(chapter.text)}</span>
+              <TextWithValues text={format(chapter.text)} />
             </button>
           </li>
         ))}

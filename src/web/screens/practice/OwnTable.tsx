@@ -1,5 +1,7 @@
 import { type ReactElement, useMemo } from 'react';
 import { readTable } from '#coursework/practice/reading/readTable';
+import { getValues } from '#coursework/practice/table';
+import { ValueNamesContext } from '../../design-system/TextWithValues';
 import { ReadingNotes, TableForm } from './TableForm';
 import { TableProblem } from './TableProblem';
 
@@ -15,17 +17,19 @@ export function OwnTable({ text, onOpen, onEdit }: OwnTableProps): ReactElement 
   const reading = useMemo(() => readTable(text), [text]);
   if ('error' in reading) return <TableForm refusedText={text} onOpen={onOpen} />;
   return (
-    <TableProblem
-      table={reading.table}
-      formatBallot={reading.formatBallot}
-      footnote={
-        <div className="practice-footnote">
-          <ReadingNotes notes={reading.notes} />
-          <button type="button" className="button button-small" onClick={onEdit}>
-            Edit table
-          </button>
-        </div>
-      }
-    />
+    <ValueNamesContext value={getValues(reading.table)}>
+      <TableProblem
+        table={reading.table}
+        formatBallot={reading.formatBallot}
+        footnote={
+          <div className="practice-footnote">
+            <ReadingNotes notes={reading.notes} />
+            <button type="button" className="button button-small" onClick={onEdit}>
+              Edit table
+            </button>
+          </div>
+        }
+      />
+    </ValueNamesContext>
   );
 }

@@ -22,7 +22,7 @@ function Vote({ vote }: { readonly vote: TableVote | null }): ReactNode {
 /** The labs' names for a row of a card, after the lessons' word. */
 function Variables({ text }: { readonly text: string }): ReactElement {
   return (
-    <span className="role-variables">
+    <span className="role-variables" translate="no">
       (<Subscripts text={text} />)
     </span>
   );
@@ -36,7 +36,9 @@ export function AcceptorFigure({
   return (
     <div className="role-figure">
       <p className="role-message">
-        <span className="role-arrow">{formatRequest(request)}</span>
+        <span className="role-arrow" translate="no">
+          {formatRequest(request)}
+        </span>
       </p>
       <div className="role-card">
         <h2>Acceptor</h2>
@@ -66,7 +68,7 @@ export function ProposerFigure({ size, own, promises }: ProposerProblem): ReactE
           // biome-ignore lint/suspicious/noArrayIndexKey: a duplicated promise differs only in its place
           <li key={index}>
             <b className="practice-server">{formatAcceptor(from)}</b>{' '}
-            <span className="role-arrow">
+            <span className="role-arrow" translate="no">
               promise({ballot}, <Vote vote={vote} />)
             </span>
           </li>

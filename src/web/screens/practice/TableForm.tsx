@@ -120,8 +120,15 @@ function EntryTable({ entries }: { readonly entries: readonly ReadEntry[] }): Re
           // biome-ignore lint/suspicious/noArrayIndexKey: equal entries differ only in their place
           <tr key={index}>
             <th scope="row">{acceptor ?? index + 1}</th>
-            <td className="mono">{text}</td>
-            <td className={meaning ? undefined : 'practice-mistake'}>{meaning ?? 'not read'}</td>
+            <td className="mono" translate="no">
+              {text}
+            </td>
+            <td
+              className={meaning ? undefined : 'practice-mistake'}
+              translate={meaning ? 'no' : undefined}
+            >
+              {meaning ?? 'not read'}
+            </td>
           </tr>
         ))}
       </tbody>

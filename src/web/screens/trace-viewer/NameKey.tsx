@@ -73,7 +73,7 @@ export function NameKey({ names, steps, slot }: Props): ReactNode {
         )
       }
     >
-      <dl className="trace-key" tabIndex={0}>
+      <dl className="trace-key" translate="no" tabIndex={0}>
         {values.map(({ text, name }) => (
           <div key={text}>
             <dt>

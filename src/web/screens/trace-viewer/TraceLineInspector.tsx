@@ -44,7 +44,11 @@ export function TraceLineInspector({
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div tabIndex={0}>
-        {source && <pre className="mono">{source}</pre>}
+        {source && (
+          <pre className="mono" translate="no">
+            {source}
+          </pre>
+        )}
         {causes.map((step) => (
           <p key={step}>
             Follows from{' '}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { TextWithValues } from '../../../design-system/TextWithValues';
 import { ValueChip } from '../../../design-system/ValueChip';
 import type { Footer } from '../layout/layoutLog';
 
@@ -17,7 +18,7 @@ export function LogFooter({ notes, texts, reach, buttonRoom }: Footer): ReactNod
           data-note={kind}
           data-emphasized={isEmphasized || undefined}
         >
-          {value && <ValueChip {...value} />} {texts[i] ?? text}
+          {value && <ValueChip {...value} />} <TextWithValues text={texts[i] ?? text} />
         </p>
       ))}
     </div>

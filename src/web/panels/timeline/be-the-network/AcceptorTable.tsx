@@ -45,7 +45,7 @@ export function AcceptorTable({ rows }: AcceptorTableProps): ReactElement {
       style={style as CSSProperties | undefined}
     >
       {hasTitle && <b aria-hidden="true">Each acceptor now</b>}
-      <table>
+      <table translate="no">
         <thead>
           <tr>
             <th scope="col">

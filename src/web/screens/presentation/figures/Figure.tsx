@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
+import { VALUE_NAMES } from '#coursework/practice/series';
 import type { FigureName } from '#engine/scenario/course/types';
+import { ValueNamesContext } from '../../../design-system/TextWithValues';
 import type { FigureProps } from './figureProps';
 import { FIGURES } from './registry';
 import './figure.css';
@@ -8,7 +10,9 @@ export function Figure({ name, ...props }: FigureProps & { readonly name: Figure
   const Content = FIGURES[name];
   return (
     <div className="fixed-figure" data-figure={name}>
-      <Content {...props} />
+      <ValueNamesContext value={VALUE_NAMES}>
+        <Content {...props} />
+      </ValueNamesContext>
     </div>
   );
 }

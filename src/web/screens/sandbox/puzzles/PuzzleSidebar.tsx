@@ -2,6 +2,7 @@ import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
 import { PuzzleLink } from '../../../components/puzzles/PuzzleLink';
+import { TextWithValues } from '../../../design-system/TextWithValues';
 import { usePuzzleList } from '../../../hooks/usePuzzleList';
 import { useSessionPart } from '../../../hooks/useSession';
 import './puzzleSidebar.css';
@@ -30,7 +31,7 @@ export function PuzzleSidebar({ openId }: { readonly openId: string | null }): R
               <b aria-hidden="true" data-solved={puzzle.isSolved}>
                 {puzzle.isSolved ? <Check size="1em" strokeWidth={3} /> : puzzle.number}
               </b>
-              {puzzle.title}
+              <TextWithValues text={puzzle.title} values={puzzle.titleValues} />
             </PuzzleLink>
           </li>
         ))}

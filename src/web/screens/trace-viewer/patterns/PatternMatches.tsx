@@ -17,7 +17,7 @@ export const PatternMatches = memo(function PatternMatches({ lines, preview }: P
   const rows = preview?.lines ?? lines.map((text): LineSegment[] => [{ text, group: null }]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
-    <section className="pattern-preview mono" aria-label="First lines" tabIndex={0}>
+    <section className="pattern-preview mono" aria-label="First lines" translate="no" tabIndex={0}>
       <ol>
         {rows.map((segments, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a line is identified by its index

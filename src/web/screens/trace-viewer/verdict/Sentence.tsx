@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
 import type { Mention } from '#coursework/lab-checker/properties/sentenceParts';
 import { type PhraseOrString, toPhrase } from '#protocols/shared/phrase';
-import { ValueChip } from '../../../design-system/ValueChip';
+import { ValueMention } from '../../../design-system/ValueChip';
 import { usePhraseFormatter } from '../../../hooks/useVocabulary';
 import type { ShortNames } from '../model/shortNames';
 import { CitingText, type LineLinks } from './CitingText';
@@ -22,12 +22,7 @@ export function Sentence({ text, names, labelsBallots = false, links }: Props): 
     if (typeof part !== 'object') return part;
     if (part.ballot)
       return `${labelsBallots && !/ballot $/i.test(before) ? 'ballot ' : ''}${names.ballot(part.ballot)}`;
-    if (part.value !== undefined)
-      return (
-        <span className="value-mention">
-          <ValueChip {...names.value(part.value)} />
-        </span>
-      );
+    if (part.value !== undefined) return <ValueMention {...names.value(part.value)} />;
     return part.strings.map((words, i) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a template have no other identity
       <Fragment key={i}>

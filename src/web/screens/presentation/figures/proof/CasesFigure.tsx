@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { TextWithValues } from '../../../../design-system/TextWithValues';
 import { ValueChip } from '../../../../design-system/ValueChip';
 import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
 import { useSession } from '../../../../hooks/useSession';
@@ -19,7 +20,9 @@ export function CasesFigure(): ReactNode {
           <p className="proof-reason">
             {outcome} <ValueChip {...proposal} />
           </p>
-          <p>{reason}</p>
+          <p>
+            <TextWithValues text={reason} />
+          </p>
         </section>
       ))}
     </div>
