@@ -72,6 +72,21 @@ test('a card stays while the mouse moves onto it, and gives way to what the mous
   await expect(card(page)).toContainText(/^S2/);
 });
 
+test('a card gives way to a notice that it would cover, and then returns', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await page.goto('./#view=sandbox');
+  await page.getByRole('button', { name: 'Put' }).click();
+  await page.keyboard.press('End');
+  await accept(page).focus();
+  await expect(card(page)).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: 'Undo this' })).toBeVisible();
+  await expect(card(page)).toContainText('dropped');
+  await expect(card(page)).toHaveAttribute('hidden');
+  await page.getByRole('button', { name: 'Hide this notice' }).dispatchEvent('click');
+  await expect(card(page)).toBeVisible();
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 

@@ -10,7 +10,7 @@ import {
 } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import { clamp } from '#lib/geometry';
+import { boxesOverlap, clamp } from '#lib/geometry';
 import { POPUP } from './popups';
 import {
   NO_SUBJECTS,
@@ -19,6 +19,7 @@ import {
   reasonSubjects,
   selectSubject,
 } from './reasonSubjects';
+import { TextWithValues } from './TextWithValues';
 import { useHeldCard } from './useHeldCard';
 import { useWindowKeys } from './useWindowKeys';
 import './clickLabel.css';
@@ -73,6 +74,16 @@ function getPosition({ element, parts = [], diagram }: ReasonSubject): CSSProper
   const fitsBelow = innerHeight - bottom >= Math.min(ROOM_BELOW * fontSize, top);
   const y = fitsBelow ? { top: bottom + MARGIN } : { bottom: innerHeight - top + MARGIN };
   return { left: x, width, fontSize, ...y };
+}
+
+/** Hides the card while it would cover a notice, whose buttons must stay in view. */
+function giveWayToNotices(card: HTMLElement | null): void {
+  if (!card) return;
+  // A hidden card has no box to compare.
+  card.hidden = false;
+  card.hidden = [...document.querySelectorAll('.toast')].some((notice) =>
+    boxesOverlap(notice.getBoundingClientRect(), card.getBoundingClientRect()),
+  );
 }
 
 /** @returns a function that removes the listeners */
@@ -135,6 +146,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   const isDue = useHasLasted(subject !== null);
   const [, moveCard] = useReducer((count: number) => count + 1, 0);
   useEffect(followPointerAndFocus, []);
+  useLayoutEffect(() => giveWayToNotices(card.current));
 
   function onKeyDown(event: KeyboardEvent): void {
     // After a key has changed the picture, something else may be under a pointer that rests.
@@ -151,6 +163,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
 
   const onPageChange = useEffectEvent(() => {
     refreshSubjects();
+    giveWayToNotices(card.current);
     if (held && isOutdated(held.subject)) releaseCard();
   });
 
@@ -177,7 +190,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   return createPortal(
     <div className="reason-anchor" style={position.current} aria-hidden="true">
       <p ref={isDue ? card : null} className="reason-card" data-left={isLeft}>
-        {subject.reason}
+        <TextWithValues text={subject.reason} />
         {subject.action && (
           <span className="click-label" data-verb={subject.isByKeyboard ? 'Press Enter' : 'Click'}>
             {subject.action}
