@@ -78,6 +78,44 @@ test('a question is followed by its choices in order, and a choice by only its v
   await expect(new Paxoscope(page).button('Next')).toBeFocused();
 });
 
+test('a question’s choices are the next heading and the next controls after it', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`./#${lesson('01-first-customer', 5)}`);
+  const scope = new Paxoscope(page);
+  await scope.button('Next').click();
+  await expect(page.getByRole('heading', { level: 2 }).first()).toHaveText('Choices');
+  const controls = page.locator('.presentation').getByRole('button');
+  const terms = await scope.panel('Caption').getByRole('button').count();
+  await expect(controls.nth(terms)).toHaveAccessibleName(/^A Ann/);
+});
+
+test('a glossary term is a button for Enter and Space, which keep the slide', async ({ page }) => {
+  await page.goto(`./#${lesson('06-holes', 2)}`);
+  const term = new Paxoscope(page).panel('Caption').getByRole('button').first();
+  await term.focus();
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Tab');
+  for (const key of ['Enter', 'Space'])
+    for (const expanded of ['true', 'false']) {
+      await page.keyboard.press(key);
+      await expect(term).toHaveAttribute('aria-expanded', expanded);
+    }
+  await expect(page.getByRole('list', { name: /^Slide 2 of/ })).toBeVisible();
+});
+
+test('a log cell’s text has the state that its fill shows', async ({ page }) => {
+  await page.goto('./#view=sandbox');
+  const scope = new Paxoscope(page);
+  await scope.button('Block garbage collection').click();
+  await expect(scope.button('Pause')).toBeVisible();
+  await page.keyboard.press('End');
+  const cell = (slot: number) => page.getByRole('gridcell', { name: `S1, instance ${slot},` });
+  await expect(cell(3)).toHaveText('a=4, forgotten');
+  await expect(cell(4)).toHaveText('a=5, applied');
+});
+
 test('after an exercise, the focus goes to Next', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.goto(`./#${lesson('01-first-customer', 4)}`);

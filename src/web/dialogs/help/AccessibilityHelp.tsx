@@ -12,8 +12,10 @@ export function AccessibilityHelp(): ReactElement {
         </li>
         <li>
           <b>Screen reader.</b> Captions, questions and verdicts are spoken as they appear. Playing
-          does not wait for speech, so go phase by phase. A timeline reads in the order of time,
-          with a heading for each round or column. Only Orca with Chromium has been tried.
+          does not wait for speech, so switch off <i>Play after sending</i> and go phase by phase. A
+          question’s choices follow it, under the heading <i>Choices</i>. A timeline reads in the
+          order of time, with a heading for each round or column. Only Orca with Chromium has been
+          tried.
         </li>
         <li>
           <b>Zoom.</b> Enlarge the page with the browser’s zoom, since it ignores the default font
