@@ -164,7 +164,7 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await user.playUntil(user.request('a=x ok'));
   await user.playUntil(user.button('Play'));
   await expect(page.locator('.timeline-bracket')).toHaveText([/Phase 1/, /Phase 2/, 'Learn']);
-  await expect(user.panel('Log')).toContainText('Done: applied this far');
+  await expect(user.panel('Log')).toContainText('Done: applied up to here');
   await user.pointAtArrow(/^reply C1\.1/);
   await page.mouse.down();
   await page.mouse.up();
