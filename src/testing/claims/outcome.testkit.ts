@@ -11,6 +11,7 @@ import { encodeOperation } from '#protocols/shared/kv/index';
 import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { formatValue } from '#protocols/shared/ruleText';
 import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
+import { COPY_CLAIMS } from './copies.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 import { checkClaims } from './verdicts.testkit';
 
@@ -839,6 +840,7 @@ const hasLostPhaseMessage = (run) =>
 const isMajoritySize = (run, size) => Number(size) === Math.floor(run.world.nodes.length / 2) + 1;
 
 const FAULT_CLAIMS = {
+  ...COPY_CLAIMS,
   'NODE got VALUE chosen (with|without waiting for) the delayed (prepare|promise|accept|vote)'(
     run,
     name,

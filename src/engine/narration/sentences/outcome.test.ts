@@ -148,7 +148,7 @@ test('a stale Get says what it returned, and its request is drawn', { tags: ['sl
   run.call(0, 'get', '');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'Safety violated: C1’s Get returned 1, which is not linearizable. Rule broken: S2’s reply does not come from the log.',
+    'Safety violated: C1’s Get returned 1, which is not linearizable: it should have returned 2. Rule broken: S2’s reply does not come from the log.',
   );
   const { arrows, firstStep } = run.layout().model;
   const strong = arrows.filter(({ focus, sent }) => focus !== 'past' && sent.step >= firstStep);
