@@ -136,6 +136,7 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
         ref={containerRef}
         className="call-history-diagram"
         data-upright={isUpright}
+        translate="no"
         style={{ fontSize: FONT_SIZE }}
       >
         <svg className="call-history-names" {...getSvgProps(geometry.names)} aria-hidden="true">

@@ -117,6 +117,7 @@ function FoldMenu({ fold, names, style }: FoldMenuProps): ReactNode {
         <button
           type="button"
           className="waiting-fold"
+          translate="no"
           aria-label={`${title}, ${pluralize(ids.length, 'waiting message')}`}
           data-upright={isUpright}
           style={style}
