@@ -205,7 +205,7 @@ test('an image of a slide has its banner', async ({ page }) => {
   await scope.button('Share').click();
   const { path } = await take(page, 'Presentation as SVG');
   const { texts } = await inspect(page, await readFile(path, 'utf8'));
-  expect(texts.join(' ')).toMatch(/Safety violated\.\s+Two values: Ann and Bob\./);
+  expect(texts.join(' ')).toMatch(/Safety violated\.\s+Two values:\s+Ann\s+and\s+Bob\s*\./);
 });
 
 test('the image of an opened column has the screen’s caption and text widths', async ({

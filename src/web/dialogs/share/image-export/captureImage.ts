@@ -41,7 +41,7 @@ export async function capturePanel(
   // The image has no toast, so it keeps the text that has made room for one.
   panelElement.style.setProperty('--under-toast', 'visible');
   const body =
-    panel === 'Timeline' ? captureTimeline(panelElement) : captureLog(panelElement, part);
+    panel === 'Timeline' ? captureTimeline(panelElement, part) : captureLog(panelElement, part);
   panelElement.style.removeProperty('--ground');
   panelElement.style.removeProperty('--under-toast');
   if (!body) return null;
@@ -105,14 +105,18 @@ const createFragment = (
   nodes: all,
 });
 
-function captureTimeline(panel: Element): SvgFragment | null {
+function captureTimeline(
+  panel: Element,
+  part: (element: Element, area: DOMRect) => SvgFragment,
+): SvgFragment | null {
   const diagram = panel.querySelector('.timeline > svg');
   if (!diagram) return null;
   const area = diagram.getBoundingClientRect();
   const copy = copySvgElement(diagram, area);
   const width = Number(diagram.getAttribute('width'));
   const height = Number(diagram.getAttribute('height'));
-  return copy && createFragment({ width, height }, [copy]);
+  const key = panel.querySelector('.timeline-key');
+  return copy && createFragment({ width, height }, [copy, ...(key ? part(key, area).nodes : [])]);
 }
 
 /** Takes all rows of the visible columns. */
