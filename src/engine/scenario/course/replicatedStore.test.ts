@@ -106,7 +106,7 @@ test.each(REPLICATED_STORE.lessons.flatMap(({ scenarios }) => scenarios))(
     expect(questions).toHaveLength(PREDICTIONS[id]?.length ?? 0);
     for (const [i, { options, answer, step }] of questions.entries()) {
       const correct = options.filter((option) =>
-        holdsAtNextSlide(file, step, PREDICTIONS[id][i][option]),
+        holdsAtNextSlide(file, step, PREDICTIONS[id][i][option.replaceAll('`', '')]),
       );
       expect(correct).toEqual([options[answer]]);
     }
