@@ -62,8 +62,10 @@ test.each(cross(['basic', 'multi', 'pmmc'], [1, 4]))(
     run.call();
     run.goByPhase(8);
     run.act({ type: 'restart', node: first });
-    run.goByPhase();
-    const { story } = run.model('messages');
-    expect(getBandName(story.open)).toMatch(/^(instance|slot) \d again a=x: ★ chosen$/);
+    const openBands = [];
+    visitStops(run, () => openBands.push(getBandName(run.model('messages').story.open)));
+    // A catch-up that follows the reply has a band of its own.
+    const lastRound = openBands.findLast((name) => !/^S\d catches up/.test(name));
+    expect(lastRound).toMatch(/^(instance|slot) \d again a=x: ★ chosen$/);
   },
 );
