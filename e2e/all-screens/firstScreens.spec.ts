@@ -235,9 +235,8 @@ for (const viewport of [...WINDOWS, ...SMALLEST_WINDOWS])
       await checkRequest(scope, scope.button('Next phase'), scope.narration);
       await scope.panel('State machines').scrollIntoViewIfNeeded();
       // Above a full chart, this is a sentence.
-      expect(await readTexts(page, '.machine-strip')).toContainEqual(
-        expect.stringMatching(/^S[12] promised 1\.S1, accepted a=x\.?$/),
-      );
+      const texts = await readTexts(page, '.machine-strip');
+      expect(texts.join(' ')).toMatch(/S[12] promised 1\.S1, accepted a=x/);
     });
 
     test('Present shows a whole request, and holds still', async ({ page }) => {

@@ -87,6 +87,8 @@ test('a translated sandbox shows and says each caption once', async ({ page }) =
   const english = await stepThroughPut(async (text) =>
     expect(await listTranslatedPieces(caption)).toEqual([text]),
   );
+  // The announcer does not repeat its latest words, so they must not be the first caption.
+  await expect.poll(async () => (await speech.all()).at(-1)).toContain(english.at(-1));
   await simulateBrowserTranslation(page);
   await speech.forget();
   const translated = await stepThroughPut((text) => expect.poll(speech.text).toContain(text));

@@ -35,7 +35,7 @@ const WARM_UPS = {
 const readSteps = (id: string) =>
   JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8')).script;
 
-const withoutMarkup = (text: string) => text.replaceAll('**', '');
+const withoutMarkup = (text: string) => text.replaceAll(/\*\*|`/g, '');
 
 for (const [input, viewport, numbers] of [
   ['keyboard', { width: 1280, height: 720 }, [1, 8]],

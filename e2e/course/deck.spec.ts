@@ -144,7 +144,9 @@ test('a lesson’s slides are its presses of Next, light and with its notes', as
   expect(slides[1]).toMatch(/descr="[^"]*\. S3, instance 0/);
 
   // The exercise and the recap follow.
-  const shown = page.locator('.app .slide-words').locator('.presentation-caption, h2');
+  const shown = page
+    .locator('.app .slide-words')
+    .locator('.presentation-caption, .text-slide > h2');
   for (const title of titles.slice(0, -1)) {
     await expect.poll(() => shown.evaluate(readWords)).toBe(title);
     await page.keyboard.press('PageDown');

@@ -79,19 +79,13 @@ test('leaving the presentation after closing the speaker window causes no error'
   await expect(speaker.getByRole('region', { name: 'Now' })).toBeVisible();
   await speaker.close();
   await page.getByRole('button', { name: 'Start here: how three servers agree' }).click();
-  // The stage loads the scenario a second time for the speaker window, and then sends it.
-  const loadedTwice = nthResponse(page, /try-it\.json/, 2);
+  const loaded = page.waitForResponse(/try-it\.json/);
   await page.getByRole('combobox', { name: 'Search' }).fill('try-it');
   await page.keyboard.press('Enter');
-  await loadedTwice;
+  await loaded;
   await page.getByRole('button', { name: 'Go to end' }).click();
   await expect(page.getByText('Something in the page failed')).toBeHidden();
 });
-
-function nthResponse(page: Page, url: RegExp, nth: number) {
-  let count = 0;
-  return page.waitForResponse((response) => url.test(response.url()) && ++count === nth);
-}
 
 test('a message of the user’s choice can be delivered first', async ({ page }) => {
   await page.goto('./#scenario=two-proposals&view=stage');

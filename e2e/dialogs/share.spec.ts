@@ -163,7 +163,7 @@ test.describe('at 1280×720', () => {
     await scope.openPaused();
     // Hashes do not compress.
     const hash = (i) => createHash('sha256').update(String(i)).digest('base64');
-    const script = Array.from({ length: 40 }, (_, i) => ({ note: hash(i) }));
+    const script = Array.from({ length: 40 }, (_, i) => ({ say: hash(i) }));
     await page.locator('input[type="file"]').setInputFiles({
       name: 'long.json',
       mimeType: 'application/json',

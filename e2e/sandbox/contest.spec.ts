@@ -306,7 +306,8 @@ test('an exported timeline has the marks and their key', async ({ page }) => {
   await board.button('Exit').click();
   await board.button('Share').click();
   const download = page.waitForEvent('download');
-  await board.button(/Timeline.*SVG/i).click();
+  await page.getByRole('combobox', { name: 'What to draw' }).selectOption('Timeline');
+  await board.button('Timeline as SVG').click();
   const svg = readFileSync(await (await download).path(), 'utf8');
   for (const text of [/promised/, /adopts/, /★ chosen/, /accepted/, OUTCOME])
     expect(svg).toMatch(text);

@@ -280,7 +280,8 @@ test('an exported timeline has the columns', async ({ page }) => {
   await page.clock.resume();
   await sandbox.button('Share').click();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: /Timeline.*SVG/i }).click();
+  await page.getByRole('combobox', { name: 'What to draw' }).selectOption('Timeline');
+  await sandbox.button('Timeline as SVG').click();
   const svg = readFileSync(await (await download).path(), 'utf8');
   for (const text of [/>a=x</, /▸ proposer/, />Min</]) expect(svg).toMatch(text);
 });
