@@ -8,6 +8,7 @@ export const ValueNamesContext = createContext<readonly string[]>([]);
 const WORD = String.raw`[\p{L}\p{N}_]`;
 /** An operation such as k+=a, or a call such as accept(5, Bob). */
 const CODE = [String.raw`${WORD}+\+?=${WORD}+`, String.raw`${WORD}+\([^()]*\)`];
+const WHOLE_CODE = new RegExp(`^(?:${CODE.join('|')})$`, 'u');
 
 const escapePattern = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
@@ -23,7 +24,9 @@ interface TextWithValuesProps {
  */
 export function TextWithValues({ text, values }: TextWithValuesProps): ReactNode {
   const ofScreen = useContext(ValueNamesContext);
-  const longestFirst = (values ?? ofScreen).filter(Boolean).toSorted((a, b) => b.length - a.length);
+  // Each new pattern has to be compiled, which is slow, so it names only the values that need it.
+  const words = (values ?? ofScreen).filter((value) => value !== '' && !WHOLE_CODE.test(value));
+  const longestFirst = words.toSorted((a, b) => b.length - a.length);
   const names = [...CODE, ...longestFirst.map(escapePattern)].join('|');
   const pieces = text.split(new RegExp(`(?<!${WORD})(${names})(?!${WORD})`, 'u'));
   return <Prose parts={pieces.map((piece, i) => (i % 2 === 0 ? piece : renderName(piece)))} />;
