@@ -82,6 +82,8 @@ test('a rule of the algorithm opens the run that breaks without it, and Back ret
   await page.keyboard.press('PageUp');
   await expect(heading(page, 'The whole algorithm')).toBeVisible();
   await expect(page.getByText('save n_p, n_a, v_a')).toBeInViewport({ ratio: 1 });
+  // A rule's code has a line of its own.
+  await expect(page.getByText('save n_p, n_a, v_a')).toHaveCSS('display', 'block');
   await page.getByRole('link', { name: 'When you accept, raise your promise' }).click();
   await expect(page).toHaveURL(/scenario=bugs\/accept-keeps-np/);
   await expect(page.locator('.presentation-caption')).toBeVisible();

@@ -55,7 +55,7 @@ function TextBlocks({ text, target }: TextProps): ReactNode {
     ) : (
       <List key={i} start={start}>
         {[...items.entries()].map(([j, item]) => (
-          <li key={j}>
+          <li key={j} data-ends-with-code={item.endsWith('`') || undefined}>
             <LinkedText text={item} target={target} />
           </li>
         ))}
