@@ -271,7 +271,8 @@ async function stepPhases(page, count) {
  * @param {string} name
  */
 function press(page, name) {
-  return page.getByRole('button', { name, exact: true }).click();
+  // The name of a waiting reply ends with the words on its box.
+  return page.getByRole('button', { name, exact: !name.startsWith('Deliver ') }).click();
 }
 
 /**

@@ -26,6 +26,7 @@ const figures = readdirSync(join(ROOT, 'docs')).filter((name) => FIGURES.test(na
 const chapters = readdirSync(join(ROOT, 'docs')).filter((name) => name.endsWith('.md'));
 const pages = [
   'README.md',
+  'CHANGELOG.md',
   'ARCHITECTURE.md',
   'CONTRIBUTING.md',
   'benchmarks/README.md',

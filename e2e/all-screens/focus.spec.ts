@@ -100,7 +100,7 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   Share: { button: named('Share') },
   'Go to event': { button: named(/go to event$/) },
   Partition: { button: named('Network'), item: 'Partition…' },
-  Start: { button: named('Actions for S1'), item: 'Propose…' },
+  Start: { button: named('Actions for S1 in the table'), item: 'Propose…' },
   Workload: {
     scenario: 'life-of-an-append&regions=cluster;keyvalue',
     button: named('Requests and clients'),
@@ -108,13 +108,8 @@ const OPENERS: Readonly<Record<string, Opener>> = {
     itemRole: 'button',
   },
   Compare: { button: named('More'), item: 'Compare protocols on this run…' },
-  'a breakpoint, from a menu': { button: named('Run until'), item: 'Breakpoint…' },
   'the menu of conditions': { button: named('Run until'), opens: 'menu' },
   'View settings': { button: named('More'), item: 'View settings…' },
-  'the messages by kind': {
-    scenario: 'opening&view=bench&details=events',
-    button: (scope) => scope.page.locator('.counter-button'),
-  },
 };
 
 test.describe('closing an overlay restores the focus', () => {
@@ -211,7 +206,7 @@ test('a panel is maximized and restored by its title, by key and by pointer', as
   const scope = new Paxoscope(page);
   await scope.openPaused('opening&regions=cluster;log');
   const name = scope.panel('Log').getByRole('button', { name: 'Log', exact: true });
-  const others = scope.panel('Cluster');
+  const others = scope.cluster;
   await name.focus();
   await page.keyboard.press('Enter');
   await expect(others).toHaveCount(0);

@@ -140,7 +140,7 @@ test.describe('after a click, keys do not act on the invisibly focused element',
     await scope.openPaused('two-proposals');
     await scope.step(2);
     await scope.message('prepare 1.S1, S1 to S3, instance 0').click();
-    const left = scope.panel('Cluster').getByRole('button', { name: /^prepare/ });
+    const left = scope.cluster.getByRole('button', { name: /^Drop prepare/ });
     await expect(left).toHaveCount(3);
     for (const key of ['Space', 'd', 'Enter', 'Delete', 'r', 'Space', 'd']) {
       await page.keyboard.press(key);

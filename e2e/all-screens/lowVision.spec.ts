@@ -65,7 +65,7 @@ test.describe('at 400% zoom', () => {
   test('an exercise is solved', async ({ page }) => {
     const scope = new Paxoscope(page);
     await page.goto('./#view=stage&scenario=course/01-first-customer&slide=4');
-    await expectRoomFor(scope.panel('Cluster'));
+    await expectRoomFor(scope.cluster);
     const deliver = scope.panel('Exercise').getByRole('button', { name: /^Deliver/ });
     for (let move = 0; move < 2; move++) await deliver.first().click();
     await expect(scope.panel('Verdict')).toContainText('Solved');

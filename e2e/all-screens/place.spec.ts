@@ -99,14 +99,13 @@ test('each screen and lesson has its own title, and takes the focus', async ({ p
   }
 });
 
-test('an arrow is described by its label, in the cluster and the timeline', async ({ page }) => {
+test('a message is named by its label, in the Inspector and the timeline', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('multi/stable-leader');
-  const arrows = (panel: string) => scope.panel(panel).locator('[aria-label^="p1a "]');
-  for (let steps = 0; steps < 20 && (await arrows('Cluster').count()) === 0; steps++)
-    await scope.step();
-  await expect(arrows('Cluster').first()).toHaveAccessibleDescription(/^Drop prepare 1\.S\d/);
-  await expect(arrows('Timeline').first()).toHaveAccessibleDescription(/^prepare 1\.S\d/);
+  const drop = scope.cluster.getByRole('button', { name: /^Drop prepare 1\.S\d/ });
+  for (let steps = 0; steps < 20 && (await drop.count()) === 0; steps++) await scope.step();
+  await expect(drop.first()).toBeVisible();
+  await expect(scope.onTimeline(/^prepare 1\.S\d/).first()).toBeAttached();
 });
 
 test('Help starts with every picture, and lists papers and talks', async ({ page }) => {

@@ -121,13 +121,13 @@ test.describe('from 34461c14', () => {
       if (hash === '') await storeOnce(page, network.localStorage);
       await page.goto(`./${hash}`);
       await expect(app.position).toHaveValue(String(network.event));
-      for (const name of network.waiting) await expect(app.button(name)).toBeVisible();
+      for (const name of network.waiting) await expect(app.offer(name)).toBeVisible();
       for (const [server, ...cells] of network.acceptors) {
         const row = app.panel('Acceptors').getByRole('row', { name: new RegExp(`^${server}`) });
         for (const [index, name] of cells.entries())
           await expect(row.getByRole('cell').nth(index)).toHaveAccessibleName(name);
       }
-      await app.button(network.nextClick).click();
+      await app.offer(network.nextClick).click();
       await expect(app.position).toHaveValue(String(network.eventAfterClick));
     });
 

@@ -7,7 +7,7 @@ import { simulateBrowserTranslation } from '../support/translate';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const PANELS = [
-  'Cluster',
+  'Variables and messages',
   'Timeline',
   'Log',
   'State machines',
@@ -77,6 +77,7 @@ for (const [name, { size, theme = 'light', scenario, translated, read }] of Obje
       await expect(scope.panel(panel)).toBeVisible();
       expect(await findLayoutProblems(page), panel).toEqual([]);
     }
+    if (await scope.button('Controls').isVisible()) await scope.button('Controls').click();
     await scope.button('More').click();
     const menu = page.getByRole('menu');
     await expect(menu).toBeVisible();

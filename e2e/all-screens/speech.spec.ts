@@ -202,13 +202,27 @@ test('the timeline is read in the order of time, under its headings', async ({ p
   `);
 });
 
-test('a leader’s message keeps its name, and its description has the label’s word', async ({
+test('a retry and the marks of Ballots have their visible words in their names', async ({
   page,
 }) => {
+  const scope = new Paxoscope(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#view=sandbox');
+  await scope.button('Put').click();
+  await scope.toEnd();
+  await scope.onTimeline(/^reply /).press('Enter');
+  await scope.toEnd();
+  await expect(scope.onTimeline(/^retry C1\.1, C1 to S\d/).first()).toBeAttached();
+  await scope.pictureChoice('Ballots').click();
+  await expect(scope.onTimeline(/^prepare 1\.S1, S1 to S2.*\(promised/)).toBeAttached();
+  await expect(scope.onTimeline(/^accept 1\.S1, S1 to S2.*\(accepted/)).toBeAttached();
+});
+
+test('a leader’s message is named by its label’s word', async ({ page }) => {
   await page.goto(`./#${lesson('10-takeover', 6)}`);
-  const accept = new Paxoscope(page).onTimeline('p2a 1.S1, S1 to S2, slot 1: X');
-  await expect(accept).toHaveAccessibleName('p2a 1.S1, S1 to S2, slot 1: X');
-  await expect(accept).toHaveAccessibleDescription(/^accept 1\.S1\. in flight/);
+  const accept = new Paxoscope(page).onTimeline('accept 1.S1, S1 to S2, slot 1: X');
+  await expect(accept).toHaveAccessibleName('accept 1.S1, S1 to S2, slot 1: X');
+  await expect(accept).toHaveAccessibleDescription(/^accept\. in flight/);
 });
 
 test('a highlighted arrow says so in the editor', async ({ page }) => {

@@ -48,12 +48,12 @@ test('a caption gives way to the events that follow it', async ({ page }) => {
 test('a link entered in the same tab sets the view and the full-size panel', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.open();
-  await expect(scope.panel('Cluster')).toBeVisible();
+  await expect(scope.cluster).toBeVisible();
   await page.goto('./#view=stage&scenario=multi/kill-the-leader');
   await expect(slide(page, 1, 3)).toBeVisible();
   await page.goto('./#view=bench&full=timeline&scenario=multi/late-rejections');
   await expect(scope.panel('Timeline')).toBeVisible();
-  await expect(scope.panel('Cluster')).toBeHidden();
+  await expect(scope.cluster).toBeHidden();
 });
 
 test('a reload keeps the sandbox’s run after Back from a lesson', async ({ page }) => {

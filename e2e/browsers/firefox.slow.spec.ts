@@ -56,7 +56,7 @@ async function createLink(page: Page): Promise<string> {
 /** The actions, the position and the digest of the snapshot. */
 async function readLinkBody(link: string): Promise<unknown> {
   const text = new URLSearchParams(new URL(link).hash.slice(1)).get('run') ?? '';
-  return JSON.parse((await unpackLinkJson(text)).json);
+  return JSON.parse(unpackLinkJson(text).json);
 }
 
 test('a lesson has the same slides and the same hash in Firefox', async ({ page, firefoxPage }) => {

@@ -52,29 +52,35 @@ test('slide pictures fit their boxes, also after resizing and on paper', async (
 /** Like WebKit, allows copying only while a click is being handled. */
 function requireClick(): void {
   const { clipboard } = navigator;
-  for (const name of ['write', 'writeText'] as const) {
-    const write = clipboard[name].bind(clipboard) as (data: unknown) => Promise<void>;
-    clipboard[name] = (data: unknown) =>
-      window.event?.type === 'click'
-        ? write(data)
-        : Promise.reject(new DOMException('', 'NotAllowedError'));
-  }
-  document.execCommand = () => false;
+  const write = clipboard.writeText.bind(clipboard);
+  clipboard.writeText = (text) =>
+    window.event?.type === 'click'
+      ? write(text)
+      : Promise.reject(new DOMException('', 'NotAllowedError'));
 }
 
 /** Pages without HTTPS have no Clipboard API. */
 function removeWriting(): void {
-  Object.assign(navigator.clipboard, { write: undefined, writeText: undefined });
+  Object.assign(navigator.clipboard, { writeText: undefined });
 }
 
-for (const [name, open, when, restrict] of [
-  ['lesson', openEditor, 'only a click may copy', requireClick],
-  ['playlist', openArrange, 'only a click may copy', requireClick],
-  ['lesson', openEditor, 'there is no Clipboard API', removeWriting],
-] as const)
-  test(`the link to a ${name} is copied when ${when}`, async ({ page, context }) => {
+for (const [name, open] of [
+  ['lesson', openEditor],
+  ['playlist', openArrange],
+] as const) {
+  test(`the link to a ${name} is selected where the page cannot copy`, async ({ page }) => {
+    await page.addInitScript(removeWriting);
+    await open(page);
+    await button(page, 'Copy link').click();
+    const field = page.getByRole('textbox', { name: `Link to the ${name}` });
+    await expect(field).toBeFocused();
+    await expect(field).toBeInViewport();
+    await expect(field).toHaveValue(/#view=stage&(order|run)=/);
+  });
+
+  test(`the link to a ${name} is copied when only a click may copy`, async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.addInitScript(restrict);
+    await page.addInitScript(requireClick);
     await open(page);
     await button(page, 'Copy link').click();
     // The announcer is inert behind a modal dialog, which has a status of its own.
@@ -84,6 +90,7 @@ for (const [name, open, when, restrict] of [
     expect(link).toMatch(/#view=stage&(order|run)=/);
     await expect(page.getByRole('textbox', { name: `Link to the ${name}` })).toHaveValue(link);
   });
+}
 
 test('the editor asks the browser to keep drafts, and warns that it may not', async ({ page }) => {
   await page.addInitScript(() => {

@@ -107,6 +107,26 @@ test('the key and the log’s note are translated, and the labels are not', asyn
   expect(log.filter((text) => text.includes('hole'))).toEqual([expect.stringMatching(/waiting/)]);
 });
 
+test('the log’s title and Min’s sum are translated, apart from their names', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto('./#view=sandbox');
+  const scope = new Paxoscope(page);
+  for (let count = 0; count < 3; count++) {
+    await scope.button('Put').click();
+    await scope.toEnd();
+  }
+  await expect(page.locator('.log-sum')).toContainText('S1 knows Done');
+  const translatable = await page.locator('.log-header').evaluate((header) => {
+    const walker = document.createTreeWalker(header, NodeFilter.SHOW_TEXT);
+    let text = '';
+    while (walker.nextNode())
+      if (walker.currentNode.parentElement.translate) text += walker.currentNode.textContent;
+    return text;
+  });
+  expect(translatable).toMatch(/Log by instance.*knows.*lowest/);
+  expect(translatable).not.toMatch(/S\d|Done|Min/);
+});
+
 test('a puzzle’s values are never translated', async ({ page }) => {
   await page.goto('./#view=sandbox&scenario=puzzles/pear');
   const scope = new Paxoscope(page);

@@ -17,7 +17,7 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   }, async ({ page }) => {
     const loaded = codeLoadedBy(page);
     await page.goto(`./#paused&view=${view}`);
-    const name = view === 'home' || view === 'sandbox' ? 'Timeline' : 'Cluster';
+    const name = { stage: 'Cluster', bench: 'Inspector' }[view] ?? 'Timeline';
     await expect(page.getByRole('region', { name, exact: true })).toBeVisible();
     await page.waitForLoadState('networkidle');
     // The first picture shares its stylesheets with the page.

@@ -61,7 +61,7 @@ test('naming the fields of %v clears a false violation, and the names stay with 
 
   await page.goto(`/#lines=${encodeURIComponent('promise other')}&view=bench`);
   await page.reload();
-  await expect(scope.panel('Cluster')).toBeVisible();
+  await expect(scope.cluster).toBeVisible();
   await page.locator(files).setInputFiles(log);
   await expect(scope.panel('Lines')).toContainText('promise 7, instance 4');
 });

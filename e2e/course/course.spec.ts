@@ -50,9 +50,11 @@ test('a first visit starts lesson 1, whose recap leads to lesson 2 and counts as
   const first = course(page).getByRole('link', { name: /^1\. / });
   // The jump to the recap neither finished the lesson nor moved the place.
   await expect(first).toContainText('At slide 4');
-  await scope.button('Reset progress').click();
-  await scope.button('Press again to erase your progress').click();
+  await scope.button('Reset progress').dblclick();
   await expect(first).not.toContainText('At slide');
+  await page.reload();
+  await scope.button('Undo reset').click();
+  await expect(first).toContainText('At slide 4');
 });
 
 test('a scenario opens within its lesson, which a reload and a new tab resume', async ({

@@ -435,10 +435,13 @@ test.describe('at 720x450', () => {
     await expect(hint).toBeInViewport();
     await expect(page.getByRole('region', { name: 'Log' })).toBeInViewport({ ratio: 0.99 });
     await expect(page.getByRole('button', { name: 'Make a hole' })).toHaveCount(0);
-    for (const options of ['view=bench', 'view=sandbox&regions=cluster;log']) {
+    for (const [options, panel] of [
+      ['view=bench', 'Inspector'],
+      ['view=sandbox&regions=cluster;log', 'Cluster'],
+    ]) {
       await page.goto('about:blank');
       await page.goto(`./#embed&${options}`);
-      await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
+      await expect(page.getByRole('region', { name: panel, exact: true })).toBeVisible();
       await expect(hint).toHaveCount(0);
     }
   });

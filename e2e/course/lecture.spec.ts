@@ -484,6 +484,34 @@ test('the speaker window waits while the sandbox leads back to the slide', async
   await expect(slide).toBeVisible();
 });
 
+test('a playlist’s title is erased and undone like any text, and a copied link goes with an edit', async ({
+  page,
+}) => {
+  await openLesson(page);
+  await page.keyboard.press('t');
+  const button = (name: string) =>
+    page.getByRole('dialog').getByRole('button', { name, exact: true });
+  await button('Arrange').click();
+  const title = page.getByRole('textbox', { name: 'Playlist title' });
+  const link = page.getByRole('textbox', { name: 'Link to the playlist' });
+  await title.fill('Oops');
+  await button('Remove slide 1').click();
+  await button('Copy link').click();
+  await expect(link).toHaveValue(/order=/);
+  await title.press('End');
+  for (const _ of 'Oops') await title.press('Backspace');
+  await expect(title).toHaveValue('');
+  await expect(page.getByRole('dialog', { name: 'Untitled playlist' })).toBeVisible();
+  await expect(link).toHaveValue('');
+  await title.pressSequentially('Week 5');
+  await expect(title).toHaveValue('Week 5');
+  await button('Undo').click();
+  await expect(title).toHaveValue('Oops');
+  await expect(page.getByRole('checkbox', { name: /^Select slide/ })).toHaveCount(7);
+  await button('Redo').click();
+  await expect(title).toHaveValue('Week 5');
+});
+
 test('an edited playlist is listed as a draft, and Continue resumes it', async ({ page }) => {
   await page.goto('./#view=stage&scenario=course/06-holes&slide=7');
   await expect(page.getByRole('list', { name: 'Slide 7 of' })).toBeVisible();
@@ -496,6 +524,9 @@ test('an edited playlist is listed as a draft, and Continue resumes it', async (
   await page.reload();
   const resume = page.getByRole('button', { name: 'Continue', exact: true });
   await expect(resume).toHaveAccessibleDescription('Playlist, slide 7: Week 5');
+  await page.getByRole('button', { name: 'Reset progress' }).click();
+  await expect(resume).toBeHidden();
+  await page.getByRole('button', { name: 'Undo reset' }).click();
   await resume.click();
   await expect(page.getByRole('list', { name: 'Slide 7 of' })).toBeVisible();
   await page.getByRole('button', { name: 'Search' }).click();

@@ -34,7 +34,7 @@ test('a lesson shows the same slides forwards, backwards, after a jump and after
 
   expect(await press('2 Enter', 2)).toBe(screens[1]);
   await page
-    .getByRole('button', { name: /^p1a 1\.S3, S3 to S2/ })
+    .getByRole('button', { name: /^prepare 1\.S3, S3 to S2/ })
     .first()
     .click();
   // A resting pointer would open the label under it.

@@ -18,7 +18,9 @@ test('toggling a bug appears on screen, in the events and on the timeline, and c
   await expect(lab.badge).toContainText(TITLE);
   const sentence = `Bug enabled: “${TITLE}”.`;
   await expect(scope.narration).toHaveText(sentence);
+  await scope.tab('Events').click();
   await expect(scope.panel('Events')).toContainText(sentence);
+  await lab.open('Bugs');
   const marked = scope.panel('Timeline').locator('title', { hasText: sentence });
   await expect(marked).toHaveCount(1);
   expect(await lab.violations()).toEqual([]);

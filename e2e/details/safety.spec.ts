@@ -44,7 +44,7 @@ test('“Safe so far” opens the properties, and the keys go through the histor
 }) => {
   const scope = new Safety(page);
   await scope.openPaused('life-of-an-append');
-  await scope.safety.getByRole('button', { name: 'Safe so far' }).click();
+  await page.getByRole('button', { name: 'Safe so far' }).click();
   await expect(scope.safety.locator('.safety-verdict')).toHaveText(
     /^\d+ properties are monitored$/,
   );

@@ -112,6 +112,7 @@ test('on a phone, a panel out of view catches up when exported, scrolled to or l
   await page.setViewportSize({ width: 390, height: 600 });
   await page.addInitScript(installFrameClock);
   await scope.openPaused('opening&regions=cluster,inspector,log,timeline');
+  await scope.button('Controls').click();
   const timeline = scope.panel('Timeline');
   await expect(timeline).not.toBeInViewport();
   const getArrows = () =>

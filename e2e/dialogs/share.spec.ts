@@ -22,7 +22,7 @@ async function interfere(page: Page): Promise<Paxoscope> {
 /** The accessible names of all servers, messages and cells, which describe their full state. */
 async function named({ page }: Paxoscope): Promise<string[]> {
   const labelledElements = page.locator(
-    '[data-region="Cluster"] [aria-label], [data-region="Log"] [aria-label]',
+    '.cluster-table [aria-label], [data-region="Log"] [aria-label]',
   );
   const labels = await labelledElements.evaluateAll((all) =>
     all.map((one) => one.getAttribute('aria-label')),
@@ -71,7 +71,7 @@ test('a damaged link is rejected with a reason, and the page still works', async
   await page.goto('about:blank');
   await page.goto(link.replace(/(run=[^&]*)[^&]{12}/, '$1AAAAAAAAAAAA'));
   await expect(page.getByText('This link cannot be opened')).toBeVisible();
-  await expect(scope.panel('Cluster')).toBeVisible();
+  await expect(scope.cluster).toBeVisible();
 });
 
 test('manual actions are saved as a scenario file that replays them', async ({ page }) => {

@@ -52,6 +52,52 @@ test('a draft outlasts a reload and another lesson, and is deleted on confirmati
   await expect(drafts(other)).toHaveCount(0);
 });
 
+test('Undo takes back typing and deleting, also after a reload, and unfinished text stays', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+  await page.goto('./#view=write&scenario=introduction');
+  await caption(page).fill('');
+  await caption(page).pressSequentially('Mine');
+  await scope.button('Add question').click();
+  await field('Why option 2 is wrong').fill('No majority.');
+  await scope.button('Done').click();
+  await scope.button('Edit question').click();
+  await scope.button('Delete question').click();
+  await page.reload();
+  await scope.button('Undo').click();
+  await scope.button('Edit question').click();
+  await expect(field('Why option 2 is wrong')).toHaveValue('No majority.');
+  await scope.button('Done').click();
+
+  await scope.button('Copy link').click();
+  await expect(field('Link to the lesson')).toBeVisible();
+  await scope.button('Undo').click();
+  await expect(field('Link to the lesson')).toHaveCount(0);
+  await expect(scope.button('Edit question')).toHaveCount(0);
+  await scope.button('Undo').click();
+  await expect(caption(page)).toHaveValue('');
+});
+
+test('Recent runs opens the run of a closed tab', async ({ page, context }) => {
+  await page.goto('./#view=sandbox');
+  await new Paxoscope(page).button('Crash server S2').click();
+  await page.close();
+  const later = await context.newPage();
+  const scope = new Paxoscope(later);
+  await later.goto('./#view=sandbox');
+  await scope.button('Crash server S3').click();
+  await scope.button('More').click();
+  await later.getByRole('menuitem', { name: 'Recent runs…' }).click();
+  const runs = later.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
+  await expect(runs).toHaveText([/crash S3Open now/, /3 servers: crash S2/]);
+  expect((await axe(later).include('dialog').analyze()).violations).toEqual([]);
+  await runs.last().getByRole('button').click();
+  await expect(scope.button('Restart server S2')).toBeVisible();
+  await expect(scope.button('Crash server S3')).toBeVisible();
+});
+
 for (const isFull of [false, true])
   test(`Share promises a saved session only if it is (storage full: ${isFull})`, async ({
     page,

@@ -159,7 +159,7 @@ test('a slide is moved, deleted and restored', async ({ page }) => {
   await expect(writing.slides).toHaveText([`1${SECOND}`, `2${FIRST}`]);
   await writing.button('Delete slide').click();
   await expect(writing.slides).toHaveText([`1${FIRST}`]);
-  await writing.button('Restore slide').click();
+  await writing.button('Undo').click();
   await expect(writing.slides).toHaveText([`1${SECOND}`, `2${FIRST}`]);
   const { violations } = await axe(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html)}`)).toEqual([]);

@@ -109,6 +109,9 @@ test('a reused ballot gets two values, and the list ends by naming the misses', 
   await expect(links('Missed')).toHaveCount(1);
   await button(page, 'Start over').click();
   await expect(page.getByText('Problem 1 of 16')).toBeVisible();
+  await button(page, 'Safe').click();
+  await button(page, 'Start over').click();
+  await expect(answer(page)).not.toContainText('Not quite');
   await button(page, 'Your results').click();
   await expect(links('Not answered')).toHaveCount(16);
   await button(page, 'Next problem').click();

@@ -57,7 +57,7 @@ test('a conflict draws each place for the hidden vote', async ({ page }) => {
   await expectAccessible(page, ['dark']);
 });
 
-test('only an answer that was backed up scores, unless the student moves on', async ({ page }) => {
+test('only an answer that was backed up scores', async ({ page }) => {
   await open(page, 'problem=table-4821-7');
   await click(page, 'No', 'Show me');
   await expect(score(page)).toHaveText('0 of 1 right');
@@ -71,7 +71,7 @@ test('only an answer that was backed up scores, unless the student moves on', as
   for (const [vote, expected] of [
     ['ballot 4, Ann', '0 of 1 right'],
     ['ballot 6, Bob', '1 of 1 right'],
-    ['Next problem', '1 of 1 right'],
+    ['Next problem', '0 of 1 right'],
   ] as const) {
     await open(page, 'problem=table-4821-7');
     await click(page, 'No');
@@ -79,6 +79,27 @@ test('only an answer that was backed up scores, unless the student moves on', as
     await expect(score(page)).toHaveText(expected);
     await click(page, 'Start over');
   }
+});
+
+test('a first answer outlasts a reload, and Start over can be undone', async ({ page }) => {
+  const vote = page.getByRole('button', { name: 'ballot 6, Bob' });
+  for (const [first, expected] of [
+    [YES, '0 of 1 right'],
+    ['No', '1 of 1 right'],
+  ] as const) {
+    await open(page, 'problem=table-4821-7');
+    await click(page, first);
+    await page.reload();
+    await expect(score(page)).toHaveText('0 of 1 right');
+    await click(page, 'No');
+    await vote.click();
+    await expect(score(page)).toHaveText(expected);
+    await click(page, 'Start over');
+  }
+  await page.reload();
+  await click(page, 'Undo starting over');
+  await expect(score(page)).toHaveText('1 of 1 right');
+  await expect(page).toHaveURL(/table-4821-7$/);
 });
 
 test('the heading asks the open question', async ({ page }) => {

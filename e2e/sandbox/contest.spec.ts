@@ -238,11 +238,11 @@ test('a new leader fills one slot and adopts the next, and Ballots shows either'
   await board.pictureChoice('Ballots').click();
   await board.change(() => board.button('Put').click());
   await board.nextUntil(/proposes a=x/);
-  await board.drop('p2a .*S2', 'S1', 'S3');
+  await board.drop('accept .*S2', 'S1', 'S3');
   await page.getByRole('combobox', { name: 'Client' }).selectOption({ label: 'C2' });
   await board.change(() => board.button('Append').click());
   await board.nextUntil(/proposes a\+=y/);
-  await board.drop('p2a .*S2', 'S3');
+  await board.drop('accept .*S2', 'S3');
   await board.nextUntil(says.nowChosen());
   await board.crash('S2');
   await board.nextUntil(/adopts a\+=y in slot 2 and fills slot 1 with a no-op/);
@@ -250,11 +250,11 @@ test('a new leader fills one slot and adopts the next, and Ballots shows either'
   await board.pictureChoice('Slots').click();
   await board.onTimeline(/^Slot 2: a\+=y/).press('Enter');
   await board.pictureChoice('Ballots').click();
-  await board.expectColumns('accept 1.S2, new a+=y, ★ chosen', 'accept 1.S3, adopts a+=y, ★ again');
+  await board.expectColumns('accept 1.S2, new a+=y, ★ chosen', 'accept 2.S1, adopts a+=y, ★ again');
   await board.pictureChoice('Slots').click();
   await board.onTimeline(/^Slot 1: no-op/).press('Enter');
   await board.pictureChoice('Ballots').click();
-  await board.expectColumns('accept 1.S2, new a=x, 1 of 3', 'accept 1.S3, no-op, ★ chosen');
+  await board.expectColumns('accept 1.S2, new a=x, 1 of 3', 'accept 2.S1, no-op, ★ chosen');
 });
 
 test('an old leader’s late accept is rejected', async ({ page }) => {
@@ -262,13 +262,13 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
   await board.begin('multi', 3);
   await board.change(() => board.button('Put').click());
   await board.nextUntil(/proposes a=x/);
-  await board.onArrow('p2a .*S2 to S1', /^Hold/);
-  await board.drop('p2a .*S2', 'S3');
+  await board.onArrow('accept .*S2 to S1', /^Hold/);
+  await board.drop('accept .*S2', 'S3');
   await board.crash('S2');
   await board.nextUntil(/elected/);
-  await board.onArrow('p2a .*S2 to S1', /^Release/);
+  await board.onArrow('accept .*S2 to S1', /^Release/);
   await page.keyboard.press('End');
-  await board.expectColumns('accept 1.S2, late a=x, 1.S3 is higher');
+  await board.expectColumns('accept 1.S2, late a=x, 2.S1 is higher');
 });
 
 for (const [width, height, pictureWidth] of [

@@ -187,13 +187,23 @@ test('a proposal in a decided instance says why nothing happens, and leaves no f
   await user.playUntil(page.locator('.toast', { hasText: /already knows/ }));
 });
 
-for (const options of ['protocol=basic', 'protocol=multi', 'picture=cluster'])
+for (const options of ['protocol=basic', 'protocol=multi'])
   test(`a new sandbox with ${options} has the experiments in a small window`, async ({ page }) => {
     await page.setViewportSize({ width: 800, height: 600 });
     await page.goto(`./#view=sandbox&${options}`);
     for (const name of ['Race two proposers', 'Make a hole', 'Block garbage collection'])
       await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
   });
+
+test('the cluster’s picture has the experiments in their menu in a small window', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 800, height: 600 });
+  await page.goto('./#view=sandbox&picture=cluster');
+  await page.getByRole('button', { name: 'Experiments' }).click();
+  for (const name of ['Race two proposers', 'Make a hole', 'Block garbage collection'])
+    await expect(page.getByRole('menuitem', { name })).toBeInViewport({ ratio: 0.99 });
+});
 
 for (const [experiment, ending, value] of [
   ['Race two proposers', 'b=y won', 'b=y'],
@@ -207,14 +217,16 @@ for (const [experiment, ending, value] of [
     await user.playUntil(caption(user, ending));
     await user.playUntil(user.button('Play'));
     await page.clock.runFor(1000);
-    await expect(user.onTimeline(`p2a 0.S3, S3 to S2, slot 1, received: ${value}`)).toBeVisible();
+    await expect(
+      user.onTimeline(`accept 0.S3, S3 to S2, slot 1, received: ${value}`),
+    ).toBeVisible();
   });
 
 test('the timer that will start an election fills while nothing travels', async ({ page }) => {
   const user = await openSandbox(page, 'mouse', '&protocol=multi');
   await start(user, 'Crash the leader');
-  await user.playUntil(user.panel('Timeline').getByText('timer running'));
-  const filling = page.locator('.timeline-timer-progress');
+  await user.playUntil(user.panel('Timeline').getByText('election timeout').first());
+  const filling = page.locator('.timeline-timer-filling');
   const before = await filling.getAttribute('d');
   await page.clock.runFor(200);
   expect(await filling.getAttribute('d')).not.toBe(before);

@@ -72,7 +72,7 @@ test('a clerk retries after its reply is dropped, and the append happens once', 
   const service = new KeyValue(scope);
   await service.turnOffAutoplay();
   await service.call('C2', 'append', 'z', 'once', 'S1');
-  const reply = scope.panel('Cluster').getByRole('button', { name: /^reply C2\.\d+, S1 to C2$/ });
+  const reply = scope.cluster.getByRole('button', { name: /^reply C2\.\d+, S1 to C2$/ });
   for (let i = 0; i < 120 && (await reply.count()) === 0; i++) await scope.step();
   await reply.click();
   await expect(reply).toHaveCount(0);
@@ -130,12 +130,14 @@ test('the dock names the running request’s server after another is chosen', as
   const scope = new Paxoscope(page);
   const service = new KeyValue(scope);
   await page.goto('./#view=sandbox');
-  await scope.lane('S3').click();
+  // S3 is up but has no majority, so no other server could help the request.
+  await scope.lane('S1').click();
+  await scope.lane('S2').click();
   await service.chooseRoute('C1', 'S3 only');
   await scope.button('Put').click();
   await service.chooseRoute('C1', 'S2 only');
   await expect(service.menu).toContainText('C1→S3');
-  await scope.lane('S3', 'restart').click();
+  await scope.lane('S2', 'restart').click();
   await scope.button('Go to end').click();
   await expect(service.menu).toContainText('C1→S2');
 });

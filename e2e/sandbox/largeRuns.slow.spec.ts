@@ -83,5 +83,5 @@ test('nine servers and 30 clients can be scrolled, sought and stepped', async ({
 
   await seekAndStep(scope, Math.floor(length / 4));
   await scope.pictureChoice('Cluster').check();
-  await expect(scope.panel('Cluster').getByRole('button', { name: /^S\d, up/ })).toHaveCount(9);
+  await expect(scope.cluster.getByRole('button', { name: /^S\d, up/ })).toHaveCount(9);
 });

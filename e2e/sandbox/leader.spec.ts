@@ -28,9 +28,9 @@ const settled = (scope: Paxoscope, server: string, slot: number): Locator =>
 async function leaveAHole(page: Page): Promise<Paxoscope> {
   const scope = new Paxoscope(page);
   await scope.openPaused('multi/kill-the-leader');
-  await stepUntilSeen(scope, scope.message('p2a 1.S1, S1 to S2, slot 2'));
-  await drop(scope, 'p2a 1.S1, S1 to S2, slot 2');
-  await drop(scope, 'p2a 1.S1, S1 to S3, slot 2');
+  await stepUntilSeen(scope, scope.message('accept 1.S1, S1 to S2, slot 2'));
+  await drop(scope, 'accept 1.S1, S1 to S2, slot 2');
+  await drop(scope, 'accept 1.S1, S1 to S3, slot 2');
   await stepUntilSeen(scope, scope.cell('S2, slot 3, accepted 1.S1'));
   await scope.server('S1, up').click();
   await expect(scope.server('S1, crashed')).toBeVisible();

@@ -24,7 +24,9 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       // These are the slot in use, and two empty ones in which to propose.
       await expect(page.locator('.log-column').nth(2)).toBeInViewport();
       await expect(page.locator('[data-field-heading]')).toHaveText(
-        protocol === 'basic' ? ['Done', 'Min', 'Store'] : ['Applied', 'First kept', 'Store'],
+        protocol === 'basic'
+          ? ['Done', 'Min', 'Store']
+          : ['Applied', protocol === 'pmmc' ? 'Votes from' : 'First kept', 'Store'],
       );
       for (let server = 1; server <= servers; server++)
         await expect(scope.cell(`S${server}, key/value store`)).toBeInViewport({ ratio: 0.99 });

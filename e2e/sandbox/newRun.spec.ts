@@ -17,7 +17,7 @@ test('a new run starts with the chosen number of servers and survives a reload',
   await expect(scope.button('Play')).toBeVisible();
   await expect(scope.narration).toContainText('Choose Propose… at a server.');
 
-  await scope.choose('Actions for S5', /^Propose…/);
+  await scope.choose('Actions for S5 in the table', /^Propose…/);
   const start = page.getByRole('dialog');
   await start.getByRole('textbox', { name: 'Value' }).fill('pear');
   await start.getByRole('button', { name: 'Propose' }).click();

@@ -78,12 +78,12 @@ const SOLUTIONS = {
   'Keep Min at 0': [
     (page: Page) => click(page, /^promise \S+, S3 to S1, /, 'crash S3 here', 0, -80),
   ],
-  'Have two leaders': [drop('p1a', 'S2', 'S1'), drop('p2a', 'S2', 'S1')],
+  'Have two leaders': [drop('prepare', 'S2', 'S1'), drop('accept', 'S2', 'S1')],
   'Finish the old slot': [drop('heartbeat', 'S1', 'S2'), drop('heartbeat', 'S1', 'S3')],
   'Lose a command': [
-    drop('p2a', 'S1', 'S2', { slot: 'slot 1' }),
-    drop('p2a', 'S1', 'S3', { slot: 'slot 1' }),
-    (page: Page) => click(page, /^p2a \S+, S1 to S2, slot 2/, 'crash S1 here', 0, 30),
+    drop('accept', 'S1', 'S2', { slot: 'slot 1' }),
+    drop('accept', 'S1', 'S3', { slot: 'slot 1' }),
+    (page: Page) => click(page, /^accept \S+, S1 to S2, slot 2/, 'crash S1 here', 0, 30),
   ],
   'Use a forgotten vote': [
     drop('accept', 'S1', 'S3'),
@@ -251,7 +251,7 @@ test.describe('with a finger', () => {
 test('pointing and the context menu offer only the puzzle’s moves', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('./#view=sandbox&scenario=puzzles/two-leaders');
-  const prepare = /^p1a 1\.S2, S2 to S1/;
+  const prepare = /^prepare 1\.S2, S2 to S1/;
   await expect(async () => {
     const { x, y } = await findPoint(page, prepare, 0.5);
     await page.mouse.move(x, y);

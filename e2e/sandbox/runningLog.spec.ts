@@ -130,7 +130,8 @@ test.describe('at rest', () => {
         [1460, 650, 6],
         [1920, 1080, protocol === 'pmmc' ? 3 : 6],
         [1024, 768, protocol === 'pmmc' ? 2 : 3],
-        [390, 664, 2],
+        // A second cell would leave the bar less than a third.
+        [390, 664, protocol === 'pmmc' ? 1 : 2],
       ]) {
         await page.setViewportSize({ width, height });
         await expect(async () => {
@@ -190,7 +191,7 @@ test.describe('at rest', () => {
     await expectLegible(scope);
   });
 
-  test('a long log folds its middle, and a click on the fold scrolls there', async ({ page }) => {
+  test('a long log has a bar, which says its entries and scrolls to them', async ({ page }) => {
     const scope = new Paxoscope(page);
     await page.goto('./#view=sandbox');
     await scope.lane('S3').click();
@@ -200,12 +201,17 @@ test.describe('at rest', () => {
     );
     await scope.widenLog();
     const values = page.locator('.log-cell[data-server="1"] .log-value');
-    await expect(values).toHaveText(['a=1', 'a=6', 'a=7', 'a=8', 'a=9']);
+    const bar = scope.cell(/^S1, instances 0 to 3: 4 kept$/);
+    await expect(values).toHaveText(['a=5', 'a=6', 'a=7', 'a=8', 'a=9']);
+    await expect(scope.cell(/^S3, instances 0 to 3/)).toHaveText(/^9\smissed$/);
     await expectLegible(scope);
-    await scope.button('Show 4 more instances').click();
-    await expect(values).toHaveText(['a=2', 'a=3', 'a=4', 'a=5', 'a=6', 'a=7']);
+    const position = { x: 12, y: 10 };
+    await bar.hover({ position });
+    await expect(page.locator('.reason-card')).toContainText('S1 knows that instance 0 holds a=1');
+    await bar.click({ position });
+    await expect(values.first()).toHaveText('a=1');
     await scope.button('Newest').click();
-    await expect(scope.button('Show 4 more instances')).toBeVisible();
+    await expect(bar).toBeVisible();
   });
 });
 

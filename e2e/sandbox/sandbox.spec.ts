@@ -113,12 +113,12 @@ for (const [width, height, protocol] of [
     await scope.button('Details').click();
     await expect(scope.panel('Inspector')).toBeInViewport();
     expect(await getFixedBoxes(scope)).toEqual(before);
-    const cluster = await scope.panel('Cluster').boundingBox();
+    const cluster = await scope.cluster.boundingBox();
     await expect(page.getByRole('button', { name: /^More$/ })).toHaveCount(1);
     await scope.button('More').click();
     await expect(page.getByRole('menuitem', { name: 'New run…' })).toBeVisible();
     expect(await getFixedBoxes(scope)).toEqual(before);
-    expect(await scope.panel('Cluster').boundingBox()).toEqual(cluster);
+    expect(await scope.cluster.boundingBox()).toEqual(cluster);
   });
 
 test('a stuck Put says why without moving anything, and the remedy finishes it', async ({
@@ -166,7 +166,7 @@ test('the picture fills the window, down to the state machines', async ({ page }
   ] as const) {
     await page.setViewportSize({ width, height });
     for (const name of PLAIN_PANELS) await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
-    await expect(scope.panel('Cluster')).toHaveCount(0);
+    await expect(scope.cluster).toHaveCount(0);
     await expect(scope.pictureChoice('Cluster')).toHaveCount(1);
     for (const name of ['Network', 'More', 'Experiments'])
       await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
@@ -230,15 +230,7 @@ test('the released options for panels still apply', async ({ page }) => {
       .locator('[data-region]')
       .evaluateAll((all) => all.map((one) => one.getAttribute('data-region')));
   await scope.openPaused();
-  for (const name of [
-    'Timeline',
-    'Log',
-    'Cluster',
-    'State machines',
-    'Inspector',
-    'Events',
-    'Safety',
-  ])
+  for (const name of ['Timeline', 'Log', 'State machines', 'Inspector'])
     await expect(scope.panel(name)).toBeInViewport();
   await page.goto('./#paused&scenario=opening&regions=cluster;timeline,log');
   await expect.poll(shown).toEqual(['Cluster', 'Timeline', 'Log']);

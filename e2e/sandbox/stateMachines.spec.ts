@@ -246,9 +246,10 @@ test('the discs follow a race, and a click on one pins its server', async ({ pag
 
   await expect(strip.locator('[data-sliding="true"]')).toHaveCount(3);
 
-  // S2 only learned the decision, so it is not among the proposers.
-  expect(seen.at(-1)[0]).toBe('decided decided');
-  await strip.getByRole('img', { name: 'S2: decided' }).click();
+  // S2 only learned the decision, so its disc among the proposers is pale.
+  expect(seen.at(-1)[0]).toBe('decided decided decided');
+  await expect(strip.getByRole('img', { name: 'S2: decided, did not propose' })).toBeVisible();
+  await strip.getByRole('img', { name: 'S2: decided', exact: true }).click();
   await scope.button('Go to start').click();
   await expect(strip.locator('[data-sliding="true"]')).toHaveCount(0);
   await expect(strip.locator('[data-subject="true"]')).toHaveText(['S2', 'S2', 'S2']);

@@ -99,6 +99,7 @@ const MESSAGE_NAME_PATTERNS: Readonly<Record<string, string>> = {
   p2a: 'accept',
   p2b: '(accepted|reject|P2B)',
   decision: 'decided',
+  request: '(request|retry)',
   'heartbeat-reply': 'heartbeat reply',
   'pre-vote-reply': 'pre-vote (denied|granted)',
   lease: 'lease request',

@@ -34,14 +34,9 @@ export async function findLayoutProblems(page: Page | Frame): Promise<string[]> 
       const { width, height } = panel.getBoundingClientRect();
       // Beside a slide's lanes, the log is only as wide as the columns that the slide asks for.
       const fitsColumns = panel.matches('.slide-diagrams .timeline-with-log [data-region="Log"]');
-      // The latest event is meant to be one row, and so are the servers' buttons under a tab.
-      const isOneRow = panel.matches(
-        '.latest-event *, .details-panel:not([data-tab="inspector"]) > [data-region="Cluster"]',
-      );
-      const minHeight = isOneRow ? 24 : 120;
       // Beside a contest for the first slot, a log has only that slot, the next one and the store.
       const minWidth = panel.matches('.timeline-and-log [data-region="Log"]') ? 160 : 220;
-      if ((width < minWidth && !fitsColumns) || height < minHeight)
+      if ((width < minWidth && !fitsColumns) || height < 120)
         fail('small', panel, `${width}x${height}`);
     }
 

@@ -75,9 +75,9 @@ function describeFrame(pieces: readonly TextPiece[]): LogFrame {
         line.top < bottom - TOLERANCE &&
         line.bottom > top + TOLERANCE,
     );
-  const crossedCells = [...log.querySelectorAll('.log-cell')]
+  const crossedCells = [...log.querySelectorAll('.log-cell, .log-backlog > span')]
     .filter((cell) => isCrossed(cell.getBoundingClientRect()))
-    .map((cell) => `the Min line runs through “${cell.ariaLabel}”`);
+    .map((cell) => `the Min line runs through “${cell.ariaLabel ?? cell.parentElement.ariaLabel}”`);
   // The line passes behind the long labels of a server that holds Min back.
   const crossedTexts = texts
     .filter(({ element, box }) => !element.closest('[data-holds-up]') && isCrossed(box))

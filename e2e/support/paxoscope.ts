@@ -19,7 +19,7 @@ export class Paxoscope {
   /** Opens a scenario paused at its start. */
   async openPaused(scenario = 'opening'): Promise<void> {
     await this.page.goto(`./#paused&scenario=${scenario}`);
-    await expect(this.panel('Cluster')).toBeVisible();
+    await expect(this.cluster).toBeVisible();
     await this.page.evaluate(() => document.fonts.ready);
     await expect(this.button('Play')).toBeVisible();
   }
@@ -30,6 +30,11 @@ export class Paxoscope {
 
   button(name: string): Locator {
     return this.page.getByRole('button', { name, exact: true });
+  }
+
+  /** A button of Be the network, by the beginning of its name. */
+  offer(name: string): Locator {
+    return this.page.getByRole('button', { name: new RegExp(`^${name}( \\(|$)`) });
   }
 
   tab(name: string): Locator {
@@ -91,8 +96,16 @@ export class Paxoscope {
     return this.page.locator('.narration');
   }
 
+  /** The cluster's picture if it is drawn, and otherwise the Inspector's table. */
+  get cluster(): Locator {
+    return this.panel('Cluster').or(this.panel('Variables and messages')).first();
+  }
+
+  /** The button that crashes or restarts a server, by a name such as "S1, up" or "S1, crashed". */
   server(name: string): Locator {
-    return this.panel('Cluster').getByRole('button', { name });
+    const [server, status] = name.split(', ');
+    const inTable = `${server} in the table: ${status === 'up' ? 'crash' : 'restart'} it`;
+    return this.cluster.getByRole('button', { name: new RegExp(`^(${name}|${inTable})`) });
   }
 
   /** A server's name in the timeline, which offers to crash it or to restart it. */
@@ -107,7 +120,7 @@ export class Paxoscope {
 
   /** A message in flight in the cluster's list or picture. A click drops it. */
   message(name: string): Locator {
-    return this.panel('Cluster').getByRole('button', { name, exact: true });
+    return this.cluster.getByRole('button', { name: new RegExp(`^(Drop )?${name}$`) });
   }
 
   /** Unfolds what Check your lab read, checked and assumed. */

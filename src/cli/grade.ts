@@ -1,4 +1,4 @@
-import { gradeSubmission, mayHoldAttempt } from '#engine/scenario/exercise/grade';
+import { gradeSubmission } from '#engine/scenario/exercise/grade';
 import { readCommandLine, reportUsageError } from './command';
 import { escapeControls } from './escapeControls';
 import { isSameFile, wouldOverwriteInput, writeLines } from './gradeOutput';
@@ -42,7 +42,7 @@ async function main(args: readonly string[], options: Options): Promise<void> {
   const files = rest.filter((file) => !(out && isSameFile(file, out)));
   if (files.length === 0) return reportUsageError(COMMAND, 'no submission given');
 
-  const exercise = await readExercise(exerciseFile);
+  const exercise = readExercise(exerciseFile);
   // An error in the exercise must not replace earlier results.
   const target = typeof exercise === 'string' ? undefined : out;
   const format = chooseFormat({ ...options, out: target });
@@ -60,10 +60,8 @@ async function main(args: readonly string[], options: Options): Promise<void> {
     const isSkipped = (path: string): boolean =>
       [exerciseFile, out].some((other) => other && isSameFile(path, other));
     const submissions = findSubmissions(files, isSkipped, (note) => notes.add(note));
-    for await (const { source, parts, isExtraReceipt } of submissions) {
-      if (isExtraReceipt && !(await mayHoldAttempt(exercise, parts))) continue;
-      report({ ...source, ...(await gradeSubmission(exercise, parts)) });
-    }
+    for await (const { source, parts } of submissions)
+      report({ ...source, ...gradeSubmission(exercise, parts) });
     notes.add(formatTotal(results.map(({ verdict }) => verdict)));
   }
   // A table's columns depend on all its rows.

@@ -20,7 +20,7 @@ const IS_PUZZLE =
  * Returns the exercise, or an error message.
  * @param argument a scenario file, a homework link, or a text file with that link
  */
-export async function readExercise(argument: string): Promise<Exercise | string> {
+export function readExercise(argument: string): Exercise | string {
   if (isLink(argument)) return readHomeworkLink(argument);
   const scenario = readScenarioFile(argument);
   if (typeof scenario !== 'string') return toExercise(scenario);
@@ -37,12 +37,12 @@ function toExercise(scenario: Scenario): Exercise | string {
   return flaw ? formatParseError(flaw) : exercise;
 }
 
-async function readHomeworkLink(text: string): Promise<Exercise | string> {
+function readHomeworkLink(text: string): Exercise | string {
   const { intact, damaged } = findRunLinks(text, 2);
   if (intact.length > 1) return `found several links: ${EXPECTED}`;
   const link = intact[0] ?? damaged;
   if (link === undefined) return `this link contains no exercise: ${EXPECTED}`;
-  const decoded = await decodeRunLink(link, v.unknown());
+  const decoded = decodeRunLink(link, v.unknown());
   if (!decoded.ok) return formatParseError(decoded);
   const { source, path } = decoded.link;
   if ('id' in source) return `this link only names "${source.id}": ${EXPECTED}`;

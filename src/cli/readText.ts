@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { detectFileKind, FILE_HEAD_LENGTH } from '#coursework/lab-checker/input/fileKind';
 import { MAX_FILE_BYTES } from '#engine/scenario/format/limits';
-import { type DecodedText, decodeText, detectEncoding } from '#lib/decodeText';
+import { createDecoder, type DecodedText, decodeText } from '#lib/decodeText';
 import { suggestCommand } from './suggestCommand';
 
 /**
@@ -15,7 +15,7 @@ export function readText(file: string, expected?: 'scenario' | 'history'): Decod
   } catch (error) {
     return { ok: false, reason: `cannot be read: ${(error as Error).message}` };
   }
-  const head = new TextDecoder(detectEncoding(bytes)).decode(bytes.subarray(0, FILE_HEAD_LENGTH));
+  const head = createDecoder(bytes).decode(bytes.subarray(0, FILE_HEAD_LENGTH));
   const kind = expected && detectFileKind(head);
   if (kind && kind !== expected) return { ok: false, reason: suggestCommand(kind) };
   if (bytes.length > MAX_FILE_BYTES) return { ok: false, reason: 'expected at most 5 MiB' };

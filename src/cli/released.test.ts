@@ -21,6 +21,7 @@ const fromBece63d1 = (name: string): string => `fixtures/releases/bece63d1/comma
 const from34461c14 = (name: string): string => `fixtures/releases/34461c14/commands/${name}`;
 const fromBe003277 = (name: string): string => `fixtures/releases/be003277/commands/${name}`;
 const from5e47252b = (name: string): string => `fixtures/releases/5e47252b/commands/${name}`;
+const from6a6f8582 = (name: string): string => `fixtures/releases/6a6f8582/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -82,6 +83,12 @@ test('grade --csv keeps its byte-order mark, columns and escapes', async () => {
   const { status, lines } = await runCli('grade', ...files, '--csv');
   expectCsv(lines.join('\n'), read(earlier('class.expected.csv')));
   expect(status).toBe(2);
+});
+
+test('grade --csv keeps the columns id, name and email', async () => {
+  const files = ['exercise.json', 'class-list-18.csv'].map(from6a6f8582);
+  const { lines } = await runCli('grade', ...files, '--csv');
+  expectCsv(lines.join('\n'), read(from6a6f8582('class-list-18.expected.csv')));
 });
 
 const gradeExport = (path: string, out: string) =>
@@ -151,6 +158,18 @@ test.each([
     [from5e47252b(`${name}.jsonl`)],
     0,
   ]),
+  ...['recording-18', 'network-recording-18', 'lesson-18'].map((name) => [
+    'scenario',
+    from6a6f8582(name),
+    [from6a6f8582(`${name}.json`)],
+    0,
+  ]),
+  [
+    'grade',
+    from6a6f8582('class-list-18'),
+    ['exercise.json', 'class-list-18.csv'].map(from6a6f8582),
+    2,
+  ],
   ['scenario', fromBece63d1('monitor-14'), [fromBece63d1('monitor-14.json')], 0],
   ['scenario', fromBece63d1('own-puzzle-14'), [fromBece63d1('own-puzzle-14.json')], 0],
   [

@@ -14,10 +14,19 @@ test.each<[string, number[], Uint8Array]>([
   ['UTF-8 with a mark', [0xef, 0xbb, 0xbf], utf8],
   ['UTF-16 as Windows saves it', [0xff, 0xfe], utf16(true)],
   ['UTF-16, the other way round', [0xfe, 0xff], utf16(false)],
-  ['UTF-16 without a mark', [], utf16(true)],
-  ['the other without a mark', [], utf16(false)],
 ])('%s', (_name, mark, bytes) => {
   expect(decodeText(new Uint8Array([...mark, ...bytes]))).toEqual({ ok: true, text: TEXT });
+});
+
+test.each([true, false])('UTF-16 without a mark is refused (little-endian: %s)', (order) => {
+  expect(decodeText(utf16(order))).toEqual({
+    ok: false,
+    reason: expect.stringContaining('without a byte-order mark'),
+  });
+});
+
+test('a replacement character that the file really has is kept', () => {
+  expect(decodeText(new TextEncoder().encode('a\uFFFD'))).toEqual({ ok: true, text: 'a\uFFFD' });
 });
 
 test('CR-only line endings are normalized', () => {

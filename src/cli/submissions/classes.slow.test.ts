@@ -145,7 +145,6 @@ describe('a class list', () => {
     ['recording.csv', `Name,Answer\nBo,\nZoë,${quote(RECORDING)}`],
     ['html.csv', `Name,Answer\nBo,\nZoë,${quote(`<a href="${LINK}">here</a>`)}`],
     ['two columns.csv', `Name,Task,Answer\nBo,,\nZoë,${HOMEWORK_LINK},${LINK}`],
-    ['windows-1252.csv', Buffer.from(`Name,Link\nBo,\nZoë,${LINK}`, 'latin1')],
     ['unicode.txt', Buffer.from(`\ufeffNom\tLien\r\nBo\t\r\nZoë\t${LINK}\r\n`, 'utf16le')],
     ['no extension', `Name,Link\nBo,\nZoë,${LINK}`],
     ['zipped.zip', zip({ 'answers.csv': `Name,Link\nBo,\nZoë,${LINK}` })],
@@ -153,6 +152,24 @@ describe('a class list', () => {
     expect(await grade({ [name]: content }, name)).toMatchObject([
       { student: 'Bo', ...NO_LINK },
       { student: 'Zoë', ...SOLVED },
+    ]);
+  });
+
+  test.each([
+    ['Windows-1252', Buffer.from(`Name,Link\nBo,\nZoë,${LINK}`, 'latin1'), /line 3.*CSV UTF-8/],
+    [
+      'Windows-1251',
+      Buffer.from(`Name,Link\n\xc8\xe2\xe0\xed,${LINK}`, 'latin1'),
+      /line 2.*CSV UTF-8/,
+    ],
+    ['UTF-16 without a mark', Buffer.from(`Name,Link\nZoë,${LINK}`, 'utf16le'), /byte-order mark/],
+  ])('in %s is refused, so that no name is garbled', async (_, content, message) => {
+    expect(await grade({ 'a.csv': content }, 'a.csv')).toEqual([
+      {
+        file: expect.stringContaining('a.csv'),
+        verdict: 'invalid',
+        message: expect.stringMatching(message),
+      },
     ]);
   });
 

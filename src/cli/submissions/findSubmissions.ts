@@ -19,8 +19,6 @@ export interface SubmissionSource extends Identity {
 export interface Submission {
   readonly source: SubmissionSource;
   readonly parts: readonly SubmissionPart[];
-  /** See `StudentFiles.isExtraReceipt`. */
-  readonly isExtraReceipt?: boolean;
 }
 
 /** Receives an assumption that the instructor should check. */
@@ -86,13 +84,12 @@ async function* readClass(
 }
 
 async function* readGroup(
-  { file, entries, identity, isExtraReceipt = false }: StudentFiles,
+  { file, entries, identity }: StudentFiles,
   student: string | undefined,
   note: Note,
 ): AsyncGenerator<Submission> {
   const source = { file, ...(student && { student }), ...identity };
-  for await (const submission of readStudents(source, await openAll(entries), note))
-    yield { ...submission, isExtraReceipt };
+  yield* readStudents(source, await openAll(entries), note);
 }
 
 async function openAll(entries: readonly Entry[]): Promise<Content> {
@@ -111,7 +108,7 @@ async function* readStudents(
   isClass = false,
 ): AsyncGenerator<Submission> {
   const { file } = source;
-  const table = content.kind === 'text' ? readClassTable(file, content.text) : null;
+  const table = content.kind === 'text' ? readTable(file, content, isClass) : null;
   if (table === null) yield { source, parts: await collectParts(content) };
   else if (typeof table === 'string') yield { source, parts: [{ file, reason: table }] };
   else {
@@ -125,6 +122,17 @@ async function* readStudents(
       };
     }
   }
+}
+
+/** Refuses a table in a code page if its rows name the students, since their names would be garbled. */
+function readTable(
+  file: string,
+  { text, encodingError }: Extract<Content, { kind: 'text' }>,
+  isClass: boolean,
+): ReturnType<typeof readClassTable> {
+  const table = readClassTable(file, text);
+  if (!encodingError || table === null || typeof table === 'string') return table;
+  return isClass || table.rows.length > 1 ? `${encodingError} (in Excel, as "CSV UTF-8")` : null;
 }
 
 /** Gathers the texts in one student's files, at any depth. */

@@ -16,6 +16,43 @@ test.each([
   expect((await grade({ [file]: LINK }, '.')).map(getIdentity)).toEqual([identity]);
 });
 
+test.each([
+  [
+    'the only student of Canvas',
+    ['leeann_101_9001_a.txt', 'leeann_101_9002_b.md'],
+    [['101', 'leeann']],
+  ],
+  [
+    'a late copy from Canvas',
+    ['leeann_101_9001_a.txt', 'leeann_LATE_101_9005_a.txt', 'bo_102_9003_a.txt'],
+    [
+      ['102', 'bo'],
+      ['101', 'leeann'],
+    ],
+  ],
+  [
+    'numbered groups of Canvas',
+    ['team_1_101_9001_a.txt', 'team_1_101_9002_b.txt', 'team_2_102_link.html'],
+    [
+      ['101', 'team_1'],
+      ['102', 'team_2'],
+    ],
+  ],
+  [
+    'the default group of Moodle',
+    [
+      'Default group_assignsubmission_file/a.txt',
+      'Default group_assignsubmission_onlinetext/a.html',
+    ],
+    [[undefined, 'Default group']],
+  ],
+])('%s: one row each', async (_, names, rows) => {
+  const lines = await grade(Object.fromEntries(names.map((name) => [name, LINK])), '.');
+  expect(lines.map(({ id, name, verdict }) => [id, name, verdict])).toEqual(
+    rows.map((row) => [...row, 'solved']),
+  );
+});
+
 test('the CSV appends id, name and email to the released columns', async () => {
   const folder = writeFolder({
     'submission_metadata.yml': 'one:\n  :submitters:\n  - { :name: "=Al", :email: a@x.org }\n',
@@ -63,18 +100,24 @@ describe('a receipt of Blackboard', () => {
   test.each([
     ['an attempt', LINK, 'solved'],
     ['a damaged attempt', LINK.slice(0, -40), 'invalid'],
-  ])('with %s is graded', async (_, text, verdict) => {
-    const lines = await grade({ [getName('a_lee')]: getReceipt(text), ...FILE }, '.');
-    expect(lines).toHaveLength(2);
-    expect(lines.find(({ student }) => student === getName('a_lee')).verdict).toBe(verdict);
+  ])('with %s is graded, in one row with the files', async (_, text, verdict) => {
+    const notes = { [getName('a_lee', '_a.txt')]: 'Hello', [getName('a_lee', '_b.txt')]: 'Bye' };
+    const lines = await grade({ [getName('a_lee')]: getReceipt(text), ...notes }, '.');
+    expect(lines).toMatchObject([{ id: 'a_lee', verdict }]);
+  });
+
+  test.each([
+    [HOMEWORK_LINK, LINK, 'solved'],
+    [LINK, HOMEWORK_LINK, 'not solved'],
+  ])('counts only in the latest attempt (%#)', async (first, second, verdict) => {
+    const later = getName('a_lee').replace('-10-04-', '-11-01-');
+    const files = { [getName('a_lee', '_link.txt')]: first, [later]: getReceipt(second) };
+    expect(await grade(files, '.')).toMatchObject([{ id: 'a_lee', name: 'Ann Lee', verdict }]);
   });
 
   test('is reported if its student has handed in no file', async () => {
     const files = { [getName('bo')]: 'Name: Bo (bo)', [getName('bo').replace('-11.', '-12.')]: '' };
     const lines = await grade({ ...files, ...FILE }, '.');
-    expect(lines.filter(({ id }) => id === 'bo')).toMatchObject([
-      { verdict: 'invalid' },
-      { verdict: 'invalid' },
-    ]);
+    expect(lines.filter(({ id }) => id === 'bo')).toMatchObject([{ verdict: 'invalid' }]);
   });
 });

@@ -1,6 +1,6 @@
 import PostalMime from 'postal-mime';
 import { findRunLinks } from '#engine/scenario/exercise/findRunLinks';
-import { decodeText, detectEncoding } from '#lib/decodeText';
+import { createDecoder, decodeText, isUnmarkedUtf16, UNMARKED_UTF16 } from '#lib/decodeText';
 import { checkSize, type Entry, type FileEntry, RefusedFile } from './entries';
 import { describeOfficeZip, describeUnreadFormat } from './unreadFormats';
 import { isZip, listZip } from './zip';
@@ -13,7 +13,12 @@ export type Content =
       readonly bodies: readonly string[];
       readonly entries: readonly Entry[];
     }
-  | { readonly kind: 'text'; readonly text: string }
+  | {
+      readonly kind: 'text';
+      readonly text: string;
+      /** Set if letters beyond ASCII were lost. That cannot harm a link, but garbles a name. */
+      readonly encodingError: string | null;
+    }
   | { readonly kind: 'unread'; readonly reason: string };
 
 const MAX_MAIL_DEPTH = 3;
@@ -44,7 +49,10 @@ async function openFile(file: FileEntry): Promise<Content> {
     return office ? unread(office) : toFolder(entries, 'zip file');
   }
   checkSize(bytes.length);
-  const text = decodeLeniently(bytes);
+  const decoded = decodeText(bytes);
+  const text = decoded.ok ? decoded.text : createDecoder(bytes).decode(bytes);
+  const encodingError = decoded.ok ? null : decoded.reason;
+  if (!otherFormat && isUnmarkedUtf16(text)) return unread(UNMARKED_UTF16);
   if (otherFormat || text.includes('\0')) {
     // Some of these formats keep a link as it is, and a text may have the wrong extension.
     const hasRun = /^\s*\{\s*"/.test(text) || findRunLinks(text, 1).intact.length > 0;
@@ -52,21 +60,14 @@ async function openFile(file: FileEntry): Promise<Content> {
   }
   if ((text.match(/^From \S+ +\w{3} \w{3} +\d/gm)?.length ?? 0) > 1)
     return unread('this is a mailbox, which is not read: save each mail as an .eml file');
-  return isMail(text.trimStart())
-    ? openMail(file, text.trimStart(), bytes)
-    : { kind: 'text', text };
+  if (isMail(text.trimStart())) return openMail(file, text.trimStart(), bytes);
+  // A recording with a garbled value would replay as another run.
+  if (encodingError && /^\s*\{\s*"/.test(text)) return unread(encodingError);
+  return { kind: 'text', text, encodingError };
 }
 
 const withoutUtf8Mark = (bytes: Buffer): Buffer =>
   bytes.subarray(bytes.toString('hex', 0, 3) === 'efbbbf' ? 3 : 0);
-
-/** A wrong guess cannot harm a link, which is ASCII and has a checksum. */
-function decodeLeniently(bytes: Buffer): string {
-  const decoded = decodeText(bytes);
-  if (decoded.ok) return decoded.text;
-  const encoding = detectEncoding(bytes);
-  return new TextDecoder(encoding === 'utf-8' ? 'windows-1252' : encoding).decode(bytes);
-}
 
 function isMail(text: string): boolean {
   const [header = ''] = text.split(/\r?\n\r?\n/, 1);

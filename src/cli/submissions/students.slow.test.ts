@@ -139,6 +139,8 @@ test('an anonymous export of Canvas is joined too', async () => {
 
 test.each([
   [['hw_2_101_ann.txt', 'hw_2_102_bo.txt']],
+  [['hw_2_101_ann.txt', 'hw_2_102_bo.md']],
+  [['cs_505_9001_ann.txt', 'cs_505_9002_bo.txt']],
   [['hw_1_101_ann.txt', 'hw_1_102_bo.txt', 'hw_2_103_cy.txt']],
   [['hw_2_101_ann.txt', 'hw_2_102_bo.txt', 'lab_2_103_cy.txt']],
   [['attempt_2026_10_01.txt', 'attempt_2026_10_02.txt', 'b_1_1_c.txt', 'd', 'e', 'f']],

@@ -1,6 +1,8 @@
+import { extname } from 'node:path';
+import { group } from 'd3-array';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { findBlackboardFiles } from './blackboard';
+import { findBlackboardAttempts, isFromBlackboard } from './blackboard';
 import { type Entry, RefusedFile } from './entries';
 import { createIdentity, type Identity } from './identity';
 import { openEntry } from './openEntry';
@@ -12,38 +14,46 @@ export interface StudentFiles {
   /** Undefined unless the export of a course platform names the student. */
   readonly student?: string;
   readonly identity?: Identity;
-  /** A platform's receipt beside the student's files, which counts only if it holds an attempt. */
-  readonly isExtraReceipt?: boolean;
   readonly entries: readonly Entry[];
 }
 
 interface Owner {
-  /** What the names of all the student's entries begin with. */
+  /** What the entry's name begins with. */
   readonly prefix: string;
   readonly student: string;
   readonly identity: Identity;
 }
 
-/** Moodle exports a student's online text and files separately. */
-const MOODLE_NAME = /^((.+)_(\d+))_assignsubmission_/;
-/** `NAME_[LATE_]USERID_`, then a file's id and name, or the page with a link or text. */
+/** Moodle exports a student's online text and files separately. Its default group has no number. */
+const MOODLE_NAME = /^((.+?)(?:_(\d+))?)_assignsubmission_/;
+/**
+ * `NAME_[LATE_]USERID_`, then a file's id and name, or the page with a link or text. A group's name
+ * may end in a short number, as `team_1` does.
+ */
 const CANVAS_NAME =
-  /^((?:([^\p{Lu}\s.]+?)_(?:LATE_|late_)?(\d+)|(?:LATE_)?(anon_[A-Za-z\d]{5}))_)(?:\d+_.|((?:link|text)\.html$))/u;
+  /^((?:([^\p{Lu}\s.]+?(?:_\d{1,2})?)_(?:LATE_|late_)?(\d+)|(?:LATE_)?(anon_[A-Za-z\d]{5}))_)(?:\d+_.|((?:link|text)\.html$))/u;
 const GRADESCOPE_METADATA = 'submission_metadata.yml';
 
 export const isFromMoodle = ({ name }: Entry): boolean => MOODLE_NAME.test(name);
 
-/** Splits a class into students: one per entry, unless it is an export of Moodle, Canvas or Gradescope. */
+/** Splits a class into students: one per entry, unless it is an export of a course platform. */
 export async function groupByStudent(entries: readonly Entry[]): Promise<StudentFiles[]> {
   const metadata = entries.find(({ name }) => name === GRADESCOPE_METADATA);
   if (metadata) return groupGradescope(metadata, entries);
-  const isCanvas = isCanvasExport(entries);
-  const blackboard = await findBlackboardFiles(entries);
-  const groups = groupByOwner(
-    entries,
-    (it) => getMoodleOwner(it) ?? (isCanvas ? getCanvasOwner(it) : null),
-  );
-  return groups.map((group) => ({ ...blackboard.get(group.entries[0] as Entry), ...group }));
+  const others = entries.filter((entry) => !isFromBlackboard(entry));
+  const isCanvas = isCanvasExport(others);
+  const getOwner = (it: Entry) => getMoodleOwner(it) ?? (isCanvas ? getCanvasOwner(it) : null);
+  return [...(await groupBlackboard(entries)), ...groupByOwner(others, getOwner)];
+}
+
+/** A student is named after the first file, or after the receipt if there is none. */
+async function groupBlackboard(all: readonly Entry[]): Promise<StudentFiles[]> {
+  return (await findBlackboardAttempts(all)).map(({ identity, prefix, files, receipts }) => {
+    const entries = [...files, ...receipts];
+    const first = entries[0] as Entry;
+    const file = files.length > 1 ? getSiblingPath(first, `${prefix}*`) : first.path;
+    return { file, student: first.name, identity, entries };
+  });
 }
 
 /** Among arguments that are not a whole class, only a student's folders from Moodle belong together. */
@@ -57,18 +67,21 @@ function groupByOwner(
   entries: readonly Entry[],
   getOwner: (entry: Entry) => Owner | null,
 ): StudentFiles[] {
-  const groups = new Map<unknown, StudentFiles>();
-  for (const entry of entries) {
+  const groups = group(entries, (entry) => {
     const owner = getOwner(entry);
-    const pattern = owner && getSiblingPath(entry, `${owner.prefix}*`);
-    const earlier = groups.get(pattern)?.entries ?? [];
-    groups.set(pattern ?? entry, {
-      file: pattern && earlier.length > 0 ? pattern : entry.path,
-      ...(owner && { student: owner.student, identity: owner.identity }),
-      entries: [...earlier, entry],
-    });
-  }
-  return [...groups.values()];
+    return owner ? getSiblingPath(entry, owner.student) : entry;
+  });
+  return [...groups.values()].map((own) => {
+    const first = own[0] as Entry;
+    const owner = getOwner(first);
+    if (!owner) return { file: first.path, entries: own };
+    const { prefix, student, identity } = owner;
+    // Two downloads of Canvas may differ in the mark for a late submission.
+    const isAlike = own.every(({ name }) => name.startsWith(prefix));
+    const pattern = isAlike ? `${prefix}*` : `*${student.replace(/_(?=[^_]*$)/, '*_')}_*`;
+    const file = own.length > 1 ? getSiblingPath(first, pattern) : first.path;
+    return { file, student, identity, entries: own };
+  });
 }
 
 function getMoodleOwner(entry: Entry): Owner | null {
@@ -84,19 +97,27 @@ function getCanvasOwner(entry: Entry): Owner | null {
 
 /**
  * `hw_2_101_ann.txt` and `hw_2_102_bo.txt` fit Canvas's pattern too, but are two students. In a real
- * export, most entries fit, the names vary and no two of them share a user id.
+ * export, most entries fit, no two names share a user id, and the names vary. One name alone needs
+ * another sign: a page, a late mark, or a long id and no two files of one type.
  */
 function isCanvasExport(entries: readonly Entry[]): boolean {
   const matches = entries.flatMap(({ name }) => {
-    const [, prefix, user, id, anonymous, page] = CANVAS_NAME.exec(name) ?? [];
-    return prefix ? { prefix, user: user ?? anonymous, id: id ?? anonymous, page } : [];
+    const [, prefix, user, id = '', anonymous, page] = CANVAS_NAME.exec(name) ?? [];
+    if (!prefix) return [];
+    const isMarked = page !== undefined || prefix.includes('LATE_');
+    return { user: anonymous ?? user, id: anonymous ?? id, type: extname(name), isMarked };
   });
-  const count = (key: 'prefix' | 'user' | 'id'): number =>
-    new Set(matches.map((match) => match[key])).size;
+  const count = (getKey: (match: (typeof matches)[number]) => unknown): number =>
+    new Set(matches.map(getKey)).size;
+  const idCount = count(({ id }) => id);
+  const isOneStudent =
+    idCount === 1 &&
+    matches.every(({ id }) => id.length > 2) &&
+    count(({ type }) => type) === matches.length;
   return (
     matches.length > entries.length / 2 &&
-    count('id') === count('prefix') &&
-    (count('user') > 1 || matches.some(({ page }) => page))
+    idCount === count(({ user, id }) => `${user} ${id}`) &&
+    (count(({ user }) => user) > 1 || isOneStudent || matches.some(({ isMarked }) => isMarked))
   );
 }
 
@@ -168,6 +189,7 @@ function identifySubmitters(submissions: v.InferOutput<typeof metadataSchema>): 
 async function readSubmitters(metadata: Entry): Promise<Submitters | string> {
   const content = await openEntry(metadata);
   if (content.kind !== 'text') return content.kind === 'unread' ? content.reason : 'expected YAML';
+  if (content.encodingError) return content.encodingError;
   try {
     const yaml = parse(content.text, { schema: 'failsafe', logLevel: 'error', uniqueKeys: false });
     const submissions = v.safeParse(metadataSchema, yaml);

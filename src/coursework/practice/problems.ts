@@ -28,6 +28,8 @@ export const SEED_LIMIT = 1_000_000;
 /** The generator that a new series of "What happens next?" uses. Its predecessor is `next`. */
 const NEXT_GENERATOR = 'next2';
 
+const GENERATED_ID = /^(next2?|table([345])?)-(\d{1,6})-([1-9]\d?)$/;
+
 export const END_OF_CHANGES = 'change-end';
 
 export const getChangeId = (change: Change | undefined): string =>
@@ -37,6 +39,25 @@ export const getFirstProblemId = (kind: ProblemKind, seed: number, size?: number
   kind === 'change'
     ? getChangeId(CHANGES[0])
     : `${kind === 'next' ? NEXT_GENERATOR : kind}${size ?? ''}-${seed}-1`;
+
+/** The parts of a generated problem's id. Null for any other text. */
+function parseId(
+  id: string,
+): { name: string; size: number; seed: number; position: number } | null {
+  const [, name, fixedSize, seed, number] = GENERATED_ID.exec(id) ?? [];
+  const position = Number(number);
+  if (!name || position > SERIES_LENGTH) return null;
+  const size = Number(fixedSize ?? (position <= 8 ? 3 : position <= 12 ? 4 : 5));
+  return { name, size, seed: Number(seed), position };
+}
+
+/** Equal for all ids of one problem, such as `table-4821-1` and `table3-4821-1`. */
+export function getProblemKey(id: string): string {
+  const parts = parseId(id);
+  if (!parts) return id;
+  const { name, size, seed, position } = parts;
+  return `${name === 'table' ? name + size : name}-${seed}-${position}`;
+}
 
 /** Null if no problem has this id. */
 export function findProblem(id: string): Problem | null {
@@ -48,17 +69,16 @@ export function findProblem(id: string): Problem | null {
     const nextId = getChangeId(CHANGES[index + 1]);
     return { id, nextId, position: index + 1, kind: 'change', change };
   }
-  const match = /^(next2?|table([345])?)-(\d{1,6})-([1-9]\d?)$/.exec(id);
-  const [seed, position] = [Number(match?.[3]), Number(match?.[4])];
-  if (!match || position > SERIES_LENGTH) return null;
-  const size = Number(match[2] ?? (position <= 8 ? 3 : position <= 12 ? 4 : 5));
+  const parts = parseId(id);
+  if (!parts) return null;
+  const { name, size, seed, position } = parts;
   // The next series starts with its hard problems.
   const nextId =
     position < SERIES_LENGTH
-      ? `${match[1]}-${seed}-${position + 1}`
-      : `${match[1] === 'next' ? NEXT_GENERATOR : match[1]}-${(seed + 1) % SEED_LIMIT}-${FIRST_HARD_POSITION}`;
+      ? `${name}-${seed}-${position + 1}`
+      : `${name === 'next' ? NEXT_GENERATOR : name}-${(seed + 1) % SEED_LIMIT}-${FIRST_HARD_POSITION}`;
   if (id.startsWith('table'))
     return { id, nextId, position, kind: 'table', table: generateTable(size, seed, position) };
-  const generate = match[1] === NEXT_GENERATOR ? generateNextProblem : generateReleasedNextProblem;
+  const generate = name === NEXT_GENERATOR ? generateNextProblem : generateReleasedNextProblem;
   return { id, nextId, position, kind: 'next', situation: generate(seed, position) };
 }

@@ -73,7 +73,7 @@ async function checkBands({ branch: { length, trace }, sourceAt, open }, seed) {
     const about = `seed ${seed}, event ${at}: ${listBandNames(layout).join(' | ')}`;
     // A routine reply is drawn, alone, while the caption of a single step is about it.
     const problems = findBandProblems(source, layout).filter(
-      (one) => !/^(ack|pong)\b.* lacks its request$/.test(one),
+      (one) => !/^(ack|pong|heartbeat reply)\b.* lacks its request$/.test(one),
     );
     expect(problems, about).toEqual([]);
   }

@@ -108,9 +108,7 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
     const { path } = run.session.record.getCurrentRun();
     const sender = await openTestPage('view=sandbox');
     await sender.session.openRunPath(run.state().scenario, null, path, path.length, null);
-    const { state } = await openTestPage(
-      `view=sandbox&run=${(await sender.session.sharing.share()).text}`,
-    );
+    const { state } = await openTestPage(`view=sandbox&run=${sender.session.sharing.share().text}`);
     expect(state().trace.actions).toHaveLength(2);
     expect([digestSnapshot(state().snapshot), state().problem]).toEqual([run.digest(), null]);
   });

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
+import { renderPhrase } from '#protocols/shared/phrase';
 import { playUntil, scenario } from '#testing/engine/scenario/cluster.testkit';
+import { summarizeViolation } from '../narration/sentences/violationSummaries';
 import { createRun } from './run';
 import { runToVerdict } from './verdict';
 
@@ -31,6 +33,36 @@ test.each([
   ];
   const { verdict, message } = runToVerdict(scenario(script, { ...CLUSTER, delivery: 'manual' }));
   expect(verdict, message).toBe('pass');
+});
+
+describe('a holder that was suspended while its grant expired', () => {
+  const lapse = [
+    ...asks('S1'),
+    granted('S1'),
+    { pause: 'S1' },
+    { fire: { peer: 'S3', timer: 'grant' } },
+  ];
+  const takeOver = [...asks('S2'), granted('S2')];
+  const [resume, safe] = [{ resume: 'S1' }, { expect: { safe: true } }];
+
+  test.each([
+    [
+      'resumes',
+      [...takeOver, safe, resume],
+      'S1 and S2 both hold the lease, because S1 was suspended',
+    ],
+    [
+      'has resumed, and another gets the lease',
+      [resume, safe, ...takeOver],
+      'S1 and S2 both hold the lease',
+    ],
+  ])('breaks the rule when it %s', (_, steps, summary) => {
+    const run = createRun(scenario([...lapse, ...steps], { ...CLUSTER, delivery: 'manual' }));
+    const { violations, cue } = playUntil(run, run.initial, 0);
+    expect(cue.failure).toBeNull();
+    expect(violations).toMatchObject([{ property: 'PM-one-lease', proof: { nodes: [1, 2] } }]);
+    expect(renderPhrase(summarizeViolation(violations[0]))).toBe(summary);
+  });
 });
 
 test('the next holder does not miss what other acceptors have accepted', () => {

@@ -3,7 +3,7 @@
 import type { ClusterEvent } from '#protocols/api/world';
 import type { Scenario } from './format';
 import { createRun } from './run';
-import { isBeTheNetwork } from './runKinds';
+import { isAuthored, isBeTheNetwork } from './runKinds';
 import { replayRunPath } from './sharing/replay';
 
 /** The most events that a file may replay as clicks. They are replayed at once, so a longer one stays a script. */
@@ -16,10 +16,8 @@ export interface ResumedRun {
 }
 
 /** Whether a script could be the clicks of *Be the network*. One with slides is a lesson instead. */
-function holdsClicks(scenario: Scenario): boolean {
-  const hasSlides = scenario.script.some(({ verb }) => verb === 'say' || verb === 'ask');
-  return !hasSlides && isBeTheNetwork({ ...scenario, script: [] });
-}
+const holdsClicks = (scenario: Scenario): boolean =>
+  !isAuthored(scenario) && isBeTheNetwork({ ...scenario, script: [] });
 
 /** Adds to a recording the key that opens it in *Be the network*, if it can be continued there. */
 export function markAsContinuable(recording: Scenario): Scenario {

@@ -1,4 +1,4 @@
-import type { ClerkCall } from '#protocols/api/clerkCalls';
+import { type ClerkCall, precedes } from '#protocols/api/clerkCalls';
 import type { Snapshot } from '../scenario/run';
 
 /** The latest call, and each other client's last call if that was still open when it began. */
@@ -7,5 +7,5 @@ export function listLatestCalls({ world, facts: { calls } }: Snapshot): readonly
   if (!latest) return [];
   return world.clerks
     .flatMap(({ address }) => calls.findLast(({ clerk }) => clerk === address) ?? [])
-    .filter((call) => call === latest || (call.returnedAt ?? Infinity) > latest.calledAt);
+    .filter((call) => !precedes(call, latest));
 }

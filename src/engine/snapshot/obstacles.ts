@@ -23,6 +23,8 @@ export interface Obstacle {
   readonly remedy: Remedy | null;
   /** A setting cannot change within a run, so this one is offered for a new run. */
   readonly otherPolicy?: 'backoff';
+  /** A second remedy, if the waiting client calls only some servers and the others would answer. */
+  readonly redirect?: Remedy;
 }
 
 /** A crash or network fault that keeps the cluster, a proposer or a client from making progress; null if there is none. */

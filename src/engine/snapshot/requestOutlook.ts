@@ -80,10 +80,8 @@ export function lookAhead(
   request: WaitingRequest,
   events: Remedy['events'] = [],
 ): RequestOutlook {
-  const { now, weather, timers } = from.world;
-  const timeouts = Object.values(run.scenario.cluster.timers ?? {}).map(
-    (ms) => LOOK_AHEAD_TIMEOUTS * ms,
-  );
+  const { now, weather, timers, timerMs } = from.world;
+  const timeouts = Object.values(timerMs).map((ms) => LOOK_AHEAD_TIMEOUTS * ms);
   // A timer that has backed off, such as a replica's poll, can be many seconds away.
   const longestWait = Math.max(0, ...timers.map(({ at }) => at - now));
   const span =

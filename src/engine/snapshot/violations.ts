@@ -1,7 +1,9 @@
 import type { Violation } from '#protocols/api/properties/property';
 import { type PhraseOrString, toPhrase } from '#protocols/shared/phrase';
 import { findPropertyById } from '../safety/properties/lookup';
+import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
+import { isExperiment } from '../scenario/runKinds';
 
 /** If a broken rule went on to do harm of its own, returns that. */
 export function findViolation(snapshot: Snapshot, property: string): Violation | null {
@@ -12,4 +14,11 @@ export function findViolation(snapshot: Snapshot, property: string): Violation |
 export function getPropertyStatement(property: string): PhraseOrString {
   const known = findPropertyById(property);
   return known ? toPhrase(known.says) : property;
+}
+
+/** Whether an experiment's caption has asked to be the only notice of the violation. */
+export function hidesViolation(scenario: Scenario, { cue }: Snapshot): boolean {
+  const caption = scenario.script[cue.saying ?? -1];
+  const hidden = caption?.verb === 'say' ? (caption.arg.hide ?? []) : [];
+  return isExperiment(scenario) && hidden.includes('violation');
 }

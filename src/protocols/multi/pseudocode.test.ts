@@ -66,7 +66,7 @@ describe('the lines that ran', () => {
       'on accepted(b, slot), if state = leader:',
       'if b = ballot and slot is in proposals:',
       'add sender to the set voters[slot]',
-      'if majority(voters[slot]):',
+      'if undecided and majority(voters[slot]):',
       'learn(slot, proposals[slot])',
       'to learn(slot, v), if slot is undecided:',
       'log[slot] = v',

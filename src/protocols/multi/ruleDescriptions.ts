@@ -194,7 +194,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'leader.miss': (because, me) =>
     explainDeed(
       because,
-      phrase`${me} has not heard from ${silentLeader(because.leader, me)} since the last check`,
+      phrase`${me} has not heard from ${silentLeader(because.leader, me)} since ${because.isRestarted ? 'it restarted its check timer' : 'the last check'}`,
       `. After one more silent check, ${me} starts an election`,
     ),
   'leader.elect': elect,

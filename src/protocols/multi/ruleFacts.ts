@@ -21,7 +21,7 @@ export type MultiRuleFacts = {
   'acceptor.vote': Received & SlotValue & { before: Vote | null; stored: Value };
   'acceptor.refuseP2A': Received & SlotValue & { promised: Ballot | null };
   'acceptor.ignoreCleared': Received & { slot: number; cleared: number };
-  'leader.miss': { misses: number; leader: Address | null };
+  'leader.miss': { misses: number; leader: Address | null; isRestarted?: boolean };
   'leader.elect': { ballot: Ballot; seen: Ballot | null; why: ElectionReason | undefined };
   'leader.askAgain': OwnBallot & { silent: readonly Address[] };
   'leader.follow': Received & { before: Ballot | null };
@@ -32,7 +32,7 @@ export type MultiRuleFacts = {
   'leader.answerFirst': { from: Address; isLed: boolean; leader: Address | null };
   'leader.countUnled': Tally & { from: Address; isLed: boolean; counts: boolean };
   'leader.countPromise': Received & Tally;
-  'leader.ignorePromise': Ignored & { isCounted: boolean };
+  'leader.ignorePromise': Ignored & { isCounted: boolean; isFollower: boolean };
   'leader.lead': Received & Tally & { open: number; next: number };
   'leader.adopt': OwnBallot & SlotValue & { reported: Ballot };
   'leader.fillGap': OwnBallot & SlotValue;
@@ -41,11 +41,15 @@ export type MultiRuleFacts = {
   'leader.dropRequest': { value: Value; seen: Ballot | null };
   'leader.countVote': Received & Tally & P2BFacts;
   'leader.decide': Received & Tally & P2BFacts & { value: Value };
-  'leader.ignoreVote': Ignored & P2BFacts & { cleared: number };
+  'leader.ignoreVote': Ignored & P2BFacts & { cleared: number; isLeader: boolean };
   'leader.sendP1A': OwnBallot & { to: Address; promised: Ballot | null };
   'leader.beat': OwnBallot & { decidedUpTo: number; cleared: number };
   'leader.resend': OwnBallot & { slots: readonly number[] };
-  'leader.noteExecuted': { from: Address; executed: number; bound: number; cleared: number };
+  /** `known` is the most that the sender had reported before. */
+  'leader.noteExecuted': { from: Address } & Record<
+    'executed' | 'known' | 'bound' | 'cleared',
+    number
+  >;
   'leader.teach': SlotRange & { to: Address };
   'learner.attach': { size: number };
   'learner.merge': { from: Address; first: number; count: number };

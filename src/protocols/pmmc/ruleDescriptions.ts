@@ -261,7 +261,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'lease.refuse': ({ from, holder }, me) =>
     phrase`${me} denies ${formatPossessive(from, me)} replica the lease, having granted it to ${formatPossessive(holder, me)} replica.`,
   'lease.expire': ({ holder }, me) =>
-    phrase`${me} may grant the lease again: ${formatPossessive(holder, me)} lease has expired by ${me}’s clock.`,
+    phrase`${me} may grant the lease again: its grant to ${formatPossessive(holder, me)} replica has expired by ${me}’s clock.`,
 };
 
 // ---- helpers ----

@@ -29,11 +29,12 @@ export type PmmcRuleFacts = {
   'replica.readLocally': { operation: Value; result: string | null };
   'replica.report': { slotOut: number };
   'replica.teach': SlotRange & { to: Address; highest?: number };
-  'leader.sendScouts': { ballot: Ballot; preemptedBy: Ballot | null };
+  /** `isRivalSilent` if the ping timer is the cause. */
+  'leader.sendScouts': { ballot: Ballot; preemptedBy: Ballot | null; isRivalSilent: boolean };
   'leader.active': { ballot: Ballot; since: number; cleared: number };
   'leader.ignoreAdopted': { ballot: Ballot };
   'leader.respect': SlotValue & { reported: Ballot; own: Value | null };
-  'leader.note': SlotValue & { from: Address; kept: Value };
+  'leader.note': SlotValue & { from: Address; kept: Value; isNew: boolean };
   'leader.answerDecided': SlotValue & { from: Address };
   'leader.passOverCleared': ClearedSlot;
   'leader.preempted': Record<'ballot' | 'higher' | 'next', Ballot> & {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { BUG_DESCRIPTIONS } from './bugDescriptions';
 
 const SUMMARIES = Object.entries(BUG_DESCRIPTIONS).flatMap(([protocol, bugs]) =>
-  Object.entries(bugs).map(([id, { summary }]) => ({ protocol, id, summary })),
+  Object.entries(bugs).map(([id, summary]) => ({ protocol, id, summary })),
 );
 
 test('every bug’s summary says why the correct rule is needed', () => {

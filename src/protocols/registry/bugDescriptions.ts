@@ -8,7 +8,7 @@ import type { BugDescriptions } from '../shared/bug';
 
 /**
  * Covers the bugs of each protocol and of its key/value service. They are kept apart from the
- * inspectors, so that only the tabs Safety and Bugs download them.
+ * inspectors, so that only the tabs of Details download them.
  */
 export const BUG_DESCRIPTIONS: Readonly<Record<ProtocolName, BugDescriptions>> = {
   basic: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },

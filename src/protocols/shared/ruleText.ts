@@ -128,10 +128,15 @@ export function formatPossessive(from: Address | null, me: string): string {
 }
 
 /** "S1", "S1 and S3", "S1, S2 and S3". */
-export function formatList(items: readonly string[], conjunction = 'and'): string {
-  const last = items.at(-1) ?? 'nobody';
-  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`;
+export function formatList(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
+  return items.length === 0 ? 'nobody' : LIST_FORMATS[conjunction].format(items);
 }
+
+/** British English puts no comma before the conjunction. */
+const LIST_FORMATS = {
+  and: new Intl.ListFormat('en-GB'),
+  or: new Intl.ListFormat('en-GB', { type: 'disjunction' }),
+};
 
 export function formatValue(value: Value | null): string {
   return value === null ? 'nothing' : formatOperation(value);

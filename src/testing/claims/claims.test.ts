@@ -148,6 +148,7 @@ test('every sentence is true, and every phrase was used', { tags: ['slow'] }, ()
   playRandomRuns(checker, 50, PMMC_ACTIONS, EDITION_3_CLUSTERS);
   playRandomRuns(checker, 15, ACTIONS, [{ protocol: 'multi', edition: 3, preemption: 'pre-vote' }]);
   playRandomRuns(checker, 30, ACTIONS, [{ protocol: 'multi', edition: 3, sync: 'logs' }]);
+  playRandomRuns(checker, 20, ACTIONS, [{ protocol: 'multi', timers: { election: 200 } }]);
   expect(checker.falsehoods).toEqual([]);
   expect(checker.unsaid).toEqual([]);
   expect(checker.sentences).toBeGreaterThan(90_000);

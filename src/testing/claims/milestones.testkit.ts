@@ -380,6 +380,11 @@ const CLAUSES = [
     (run, server, value) => hasRun(run, server, '.apply', value),
   ],
   [
+    pattern(`S(\\d) replies to C(\\d) under its lease, without a slot for ${VALUE}`),
+    (run, server, client, value) =>
+      hasReplied(run, server, client) && hasRun(run, server, '.readLocally', value),
+  ],
+  [
     pattern(`S(\\d) replies to C(\\d) without applying ${VALUE} again`),
     (run, server, client, value) =>
       hasReplied(run, server, client) && hasRun(run, server, '.duplicate', value),

@@ -127,8 +127,15 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ['{me} has not heard from any leader', () => true],
     ],
     [
+      [' since the last check', ({ serverBefore }) => !serverBefore.leader.context.pace.election],
       [
-        ' since the last check. After one more silent check, {me} starts an election.',
+        ' since it restarted its check timer',
+        ({ serverBefore }) => serverBefore.leader.context.pace.election !== undefined,
+      ],
+    ],
+    [
+      [
+        '. After one more silent check, {me} starts an election.',
         ({ server, serverBefore, isSilent }) =>
           !serverBefore.leader.context.heard && server.leader.value === 'following' && isSilent,
       ],

@@ -13,6 +13,7 @@ import { formatValue } from '#protocols/shared/ruleText';
 import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
 import { COPY_CLAIMS } from './copies.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
+import { TIMER_CLAIMS } from './timers.testkit';
 import { checkClaims } from './verdicts.testkit';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
@@ -35,7 +36,7 @@ export function observeRun({ session: { record }, state }) {
     .map((one) => ({ ...one, ...describeMessage(one.message) }));
   const slots = range(90).map((slot) => ({ slot, ...getSlotFacts(snapshot.facts, slot) }));
   const actions = steps.filter(
-    ({ event }) => !['deliver', 'fire', 'call', 'wait', 'weather'].includes(event.type),
+    ({ event }) => !['deliver', 'fire', 'call', 'wait', 'weather', 'timeouts'].includes(event.type),
   );
   return {
     ...snapshot,
@@ -634,6 +635,8 @@ const RECOVERY_CLAIMS = {
         one !== toAddress(name) &&
         inOrder([run.actions[0].index], noted(run, 'lead', `S${one}`), noted(run, 'lead', name)),
     ),
+  'NODES (?:is|are) trying to get elected, but too few promises have arrived': (run, names) =>
+    forAll(names, (one) => /electing|scouting/.test(run.world.nodes[one - 1].state.leader.value)),
   'NODES( cannot hear each other, so they)? keep taking the lead in turn': (run, names, areApart) =>
     forAll(names, (one) => countFutureElections(run, one) > 2) &&
     (!areApart ||
@@ -879,7 +882,7 @@ const FAULT_CLAIMS = {
       sent(run, name, 'prepare', isInBallot(ballot)),
       decided(run, value),
     ),
-  'a single lost “?(.+?)(?:” message)? does no harm, because the next one repeats it'(run, name) {
+  'the lost “?(.+?)(?:” message)? does no harm as long as the next one arrives'(run, name) {
     const lost = run.messages[run.last.event.wire - 1];
     const isHeartbeat = lost.name === name && /heartbeat/.test(lost.category);
     return isHeartbeat && lost.fate === 'dropped' && getLeaders(run.world).length < 2;
@@ -977,7 +980,7 @@ const toPattern = (wording) =>
   new RegExp(`^${wording.replace(PLACEHOLDER, (name) => PLACEHOLDERS[name])}$`, 'i');
 
 const CLAIMS = [
-  ...[SLOT_CLAIMS, LATE_MESSAGE_CLAIMS, RECOVERY_CLAIMS, ANSWER_CLAIMS, FAULT_CLAIMS]
+  ...[SLOT_CLAIMS, LATE_MESSAGE_CLAIMS, RECOVERY_CLAIMS, ANSWER_CLAIMS, FAULT_CLAIMS, TIMER_CLAIMS]
     .flatMap(Object.entries)
     .map(([wording, check]) => [toPattern(wording), check]),
   ...CONTEST_CLAIMS,

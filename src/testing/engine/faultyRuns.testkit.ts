@@ -69,9 +69,9 @@ export function openBareRun(options) {
 }
 
 /** One or two faults at any moment of a request, some more requests, the repairs and a last request. */
-export function playFaultyRun(protocol, seed) {
+export function playFaultyRun(protocol, seed, hasFreeChecks = false) {
   const pick = createPicker(protocol, seed);
-  const run = openBareRun({ protocol, peers: pick(4) === 0 ? 5 : 3 });
+  const run = openBareRun({ protocol, peers: pick(4) === 0 ? 5 : 3, hasFreeChecks });
   const unharmed = [...run.servers];
   const repairs = [];
   run.put(pick(3));

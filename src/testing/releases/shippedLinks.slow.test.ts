@@ -27,7 +27,7 @@ for (const id of lessons) {
     });
 
     const { eventIndex } = state();
-    const shared = await session.sharing.share();
+    const shared = session.sharing.share();
     expect(shared).toMatchObject({ ok: true });
     await session.scenarios.follow(createPlace({ run: shared.text }));
     expect(state()).toMatchObject({ scenarioId: id, eventIndex, problem: null });

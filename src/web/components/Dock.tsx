@@ -1,4 +1,5 @@
 import type { ReactElement, ReactNode } from 'react';
+import { useSession } from '../hooks/useSession';
 import { PositionSlider } from './PositionSlider';
 import './dock.css';
 
@@ -24,17 +25,19 @@ interface DockProps {
 /** The playback bar. In Present and in a compact sandbox, it also holds the requests. */
 export function Dock(props: DockProps): ReactElement {
   const { requests, keepSending, transport, toStart, toEnd, steps, slides, extras } = props;
+  const isHeld = useSession((state) => state.isHeldByPointer);
   return (
     <div className="dock unscaled" data-layout={props.layout}>
       {requests}
       {keepSending}
       <div className="dock-transport">{transport}</div>
       {steps && <div className="dock-steps">{steps}</div>}
-      <div className="dock-position">
+      <div className="dock-position" data-waiting={isHeld || undefined}>
         {slides}
         {toStart}
         <PositionSlider />
         {toEnd}
+        {isHeld && <p className="dock-waiting">Waiting while you point at the timeline</p>}
       </div>
       <div className="dock-extras">{extras}</div>
     </div>

@@ -14,6 +14,7 @@ export function useWindowKeys(
   { type = 'keydown', capture = false, ignoreIn }: WindowKeyOptions = {},
 ): void {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
+    if (isComposing(event)) return;
     if (!ignoreIn || !isInside(event.target, ignoreIn)) handler(event);
   });
   useLayoutEffect(() => {
@@ -22,6 +23,13 @@ export function useWindowKeys(
     return () => window.removeEventListener(type, listener, { capture });
   }, [type, capture]);
 }
+
+/** The key code of a key that an input method has handled. */
+const INPUT_METHOD_KEY_CODE = 229;
+
+/** Whether the key belongs to an input method. Safari ends the composition before it reports the Enter that did so. */
+export const isComposing = (event: KeyboardEvent): boolean =>
+  event.isComposing || event.keyCode === INPUT_METHOD_KEY_CODE;
 
 export const isInside = (target: EventTarget | null, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null;

@@ -7,15 +7,17 @@ const BALLOT_NAME = /^(?:.* )?((\d+)\.(S\d))\b/;
 interface DrawnSigns {
   /** The picture's texts without its values. The first ballot among them serves as the example. */
   readonly words: readonly string[];
+  /** The reader's word for "chosen". */
+  readonly chosenTerm: string | undefined;
   readonly hasLoss: boolean;
   readonly hasTally: boolean;
 }
 
-export function explainSigns({ words, hasLoss, hasTally }: DrawnSigns): string[] {
+export function explainSigns({ words, chosenTerm, hasLoss, hasTally }: DrawnSigns): string[] {
   const [, ballot, round, server] = words.map((text) => BALLOT_NAME.exec(text)).find(Boolean) ?? [];
   const signs: string[] = [];
   if (ballot) signs.push(`${ballot}: ballot ${round} of ${server}`);
-  if (words.some((text) => text.includes('★'))) signs.push('★ chosen');
+  if (chosenTerm && words.some((text) => text.includes('★'))) signs.push(`★ ${chosenTerm}`);
   if (hasLoss) signs.push('✕ lost');
   if (hasTally) signs.push('● said yes');
   return signs;

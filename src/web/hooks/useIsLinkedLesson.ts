@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import type { Scenario } from '#engine/scenario/format/index';
-import { linkedRunId } from '../services/course/linkedLesson';
-import { getRunId } from '../services/saving/runIds';
+import { digestScenario } from '#engine/scenario/sharing/digests';
+import { linkedDigest } from '../services/course/linkedLesson';
 
 /** Whether this tab opened the lesson from a link, as a student does. */
 export const useIsLinkedLesson = (scenario: Scenario): boolean =>
-  useStore(linkedRunId, (id) => id === getRunId(scenario));
+  useStore(linkedDigest, (digest) => digest !== null && digest === digestScenario(scenario));

@@ -13,12 +13,12 @@ import type { DraftEnvironment, Drafts } from './drafts/drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
 import type { PuzzleGame } from './puzzles/puzzleGame';
 import type { SafetyPanelStore } from './safetyPanelStore';
+import type { RunDetails, StoredRun } from './saving/runStorage';
 import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
 import type { CheckProgress, ImportedContent } from './trace/traceState';
 import type { TraceChecker } from './trace/workerChecker';
 import type { BrowserHistory } from './url/navigation';
-import type { SavedRunDetails } from './url/place';
 import type { UrlOptions } from './url/urlHash';
 
 export interface PageOptions extends SessionOptions {
@@ -35,8 +35,6 @@ export interface PageOptions extends SessionOptions {
   readonly history: BrowserHistory;
   /** Runs searches without blocking the page. */
   readonly explorer: Explorer;
-  /** Runs random walks beside a search, if there is a second core. */
-  readonly walker?: Explorer | undefined;
   readonly checker: TraceChecker;
   /** Saves which panels the user has hidden. */
   readonly layoutStorage?: LayoutStorage;
@@ -55,13 +53,12 @@ export interface SavedSessionStorage {
    * asks for something else.
    */
   load(urlHasContent: boolean): string | null;
-  save(text: string | null, details?: SavedRunDetails): void;
-  /** What was saved with this session or sandbox run. */
-  loadDetails?(text: string): SavedRunDetails;
-  /** The last run in the sandbox, which outlives the lessons that are opened after it. */
-  loadSandbox?(): string | null;
-  saveSandbox?(text: string | null, details?: SavedRunDetails): void;
-  /** How long the latest session and sandbox run will last. Null before the first save. */
+  save(text: string, details: RunDetails): void;
+  /** What was saved with this session. */
+  loadDetails?(text: string): RunDetails;
+  /** Gives a record to each run that an earlier release stored. */
+  moveReleasedRuns?(environment: DraftEnvironment): void;
+  /** How long the latest session will last. Null before the first save. */
   getLifetime?(): SessionLifetime | null;
   /** The saved sessions that were written before drafts had their own storage. */
   fromEarlierRelease?(): readonly string[];
@@ -93,13 +90,12 @@ export interface PageSession extends DiagramSession {
   readonly sharing: SharingActions;
   readonly frames: SessionOptions['frames'];
   readonly explorer: Explorer;
-  readonly walker: Explorer | undefined;
   /**
    * The user's captions for the run. They are included in files and links, and survive a reload.
    */
   readonly draft: StoreApi<LessonDraft | null>;
   /** The lessons and playlists that the user wrote. */
-  readonly drafts: Pick<Drafts, 'store' | 'remove' | 'savePlaylist'> & {
+  readonly drafts: Pick<Drafts, 'store' | 'remove' | 'savePlaylist' | 'carryEdits'> & {
     open(id: string): Promise<void>;
   };
   readonly puzzleGame: PuzzleGame;
@@ -154,14 +150,16 @@ export interface ScenarioActions {
 /** Sharing and saving the run as a link. */
 export interface SharingActions {
   /** Encodes the current branch and cursor for {@link createRunHash}. */
-  share(): Promise<EncodedLink>;
+  share(): EncodedLink;
   /** Whether the user has asked to share their speaker notes and solutions. Opening another run ends that. */
   readonly includesPrivateParts: StoreApi<boolean>;
   /** Saves immediately instead of when idle. */
-  saveNow(): Promise<void>;
+  saveNow(): void;
   /** How long the session will last, going by the latest save. Null before the first. */
   getLifetime(): SessionLifetime | null;
-  /** Discards the saved session and opens the default scenario. */
+  /** The runs with an action, most recently changed first, and which of them is open. */
+  listRuns(): readonly (StoredRun & { readonly isOpen: boolean })[];
+  /** Opens a new run or the default scenario. */
   reset(): Promise<void>;
 }
 

@@ -1,20 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
-import { fakeHistory } from '#testing/web/services/browser.testkit';
+import { fakeDrafts, fakeHistory } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { FIRST_LESSON_ID } from './url/initialView';
 import { parseUrlOptions } from './url/urlHash';
 
 function createStorage() {
-  const saved = { session: null, sandbox: null, writes: 0 };
+  const saved = { session: null, writes: 0 };
   const lastSession = {
     load: (isAsked) => (isAsked ? null : saved.session),
     save: (text) => Object.assign(saved, { session: text, writes: saved.writes + 1 }),
-    loadSandbox: () => saved.sandbox,
-    saveSandbox: (text) => Object.assign(saved, { sandbox: text }),
     onIdle: () => {},
   };
-  return { saved, lastSession };
+  return { saved, lastSession, drafts: fakeDrafts() };
 }
 
 async function tabAt(hash, more = {}) {
@@ -88,12 +86,12 @@ test('Back from Home keeps the branches', async () => {
 });
 
 test('the run outlives a lesson and a new visit', async () => {
-  const { lastSession } = createStorage();
-  const { session, prepared } = await prepareRun({ lastSession });
-  await session.sharing.saveNow();
+  const { lastSession, drafts } = createStorage();
+  const { session, prepared } = await prepareRun({ lastSession, drafts });
+  session.sharing.saveNow();
   await session.scenarios.openInView(FIRST_LESSON_ID, 'stage');
-  await session.sharing.saveNow();
-  const next = await tabAt('', { lastSession });
+  session.sharing.saveNow();
+  const next = await tabAt('', { lastSession, drafts });
   expect([next.view(), next.state().hasReplacedRun]).toEqual(['stage', false]);
   await next.session.screens.showSandbox();
   expect(next.state().snapshot.world).toEqual(prepared.world);
@@ -108,7 +106,7 @@ test('a first visit opens Home and saves nothing', async () => {
 test('from Home, the Sandbox tab continues the saved run', async () => {
   const { saved, lastSession } = createStorage();
   const { session, prepared } = await prepareRun({ lastSession });
-  await session.sharing.saveNow();
+  session.sharing.saveNow();
   const text = saved.session;
   const next = await tabAt('#view=home', { lastSession });
   expect([next.view(), saved.session]).toEqual(['home', text]);
@@ -131,12 +129,12 @@ describe('Home’s run', () => {
   });
 
   test('does not replace the run of an earlier visit', async () => {
-    const { lastSession } = createStorage();
-    const { session, prepared } = await prepareRun({ lastSession });
-    await session.sharing.saveNow();
+    const { lastSession, drafts } = createStorage();
+    const { session, prepared } = await prepareRun({ lastSession, drafts });
+    session.sharing.saveNow();
     await session.scenarios.openInView(FIRST_LESSON_ID, 'stage');
-    await session.sharing.saveNow();
-    const next = await tabAt('#view=home', { lastSession });
+    session.sharing.saveNow();
+    const next = await tabAt('#view=home', { lastSession, drafts });
     await continueHomeRun(next.session);
     expect([next.view(), next.state().snapshot.world]).toEqual(['sandbox', prepared.world]);
   });
@@ -168,7 +166,7 @@ describe('a reload finds the run saved at the current address', () => {
     const tab = await open();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
     async function expectRestored() {
-      const { text } = await tab.session.sharing.share();
+      const { text } = tab.session.sharing.share();
       await expect.poll(() => saved).toMatchObject({ text, address: history.hash() });
       expect((await open()).state().snapshot.world).toEqual(tab.state().snapshot.world);
     }
@@ -181,7 +179,7 @@ describe('a reload finds the run saved at the current address', () => {
     await session.scenarios.openInView(FIRST_LESSON_ID, 'stage');
     history.go(-1);
     await expect.poll(() => state().scenarioId).toBeNull();
-    await session.sharing.saveNow();
+    session.sharing.saveNow();
     await session.screens.showSandbox();
     await expectRestored();
   });
@@ -189,7 +187,7 @@ describe('a reload finds the run saved at the current address', () => {
   test('after Back from Home, where it was saved', async () => {
     const { session, history, expectRestored } = await prepareSavedRun();
     session.screens.showHome('top');
-    await session.sharing.saveNow();
+    session.sharing.saveNow();
     history.go(-1);
     await expectRestored();
   });
@@ -204,7 +202,7 @@ describe('a reload finds the run saved at the current address', () => {
     const { session, state, saved, expectRestored } = await prepareSavedRun();
     session.playback.stepBack();
     session.actions.perform({ type: 'crash', node: 3 }, '');
-    await session.sharing.saveNow();
+    session.sharing.saveNow();
     saved.rest = () => {};
     session.branches.show(state().branches[0].id);
     saved.rest();

@@ -4,7 +4,8 @@ import type { RunPath } from '#engine/scenario/sharing/replay';
 import { isJsonEqual } from '#lib/json';
 import type { WayBack } from './course/wayBack';
 import { type HomePart, openEditor, type PageView } from './layout';
-import { canUndoReplace, isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
+import type { StoredRun } from './saving/runStorage';
+import { isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
 import type { Navigation } from './url/navigation';
 import type { PageStores, Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
@@ -27,17 +28,16 @@ export interface ScreenActions {
   showEditor(): Promise<void>;
   /** Returns to the user's run. If they have none, continues this one, such as Home's. */
   continueInSandbox(scenario: Scenario, path: RunPath): Promise<void>;
-  /** Brings back the run that the open one replaced. */
-  undoReplace(): void;
+  /** Opens one of the recent runs. */
+  showRun(id: string): Promise<void>;
 }
 
 interface ScreenOptions extends Pick<ScreenActions, 'goTo' | 'wayBack'> {
   readonly page: PageStores;
   readonly runs: SandboxRuns;
   readonly visit: Navigation['visit'];
-  /** Opens a place in the current history entry. */
-  open(place: Place): Promise<unknown>;
-  /** Opens the sandbox run of an earlier visit, or else a new one. */
+  readonly listRuns: () => readonly StoredRun[];
+  /** Opens a new run in the sandbox. */
   openSandbox(): Promise<void>;
 }
 
@@ -46,7 +46,7 @@ export function createScreenActions({
   runs,
   visit,
   goTo,
-  open,
+  listRuns,
   wayBack,
   openSandbox,
 }: ScreenOptions): ScreenActions {
@@ -59,16 +59,25 @@ export function createScreenActions({
 
   async function showSandbox(): Promise<void> {
     const { view } = layout.getState();
+    const before = session.record.getCurrentRun().run;
     const isInSandbox = isSandboxView(view) && view !== 'write';
     if (isInSandbox && imported.getState()) imported.setState(null, true);
     else if (runs.isOpen()) {
       if (!isInSandbox) await goTo({ kind: 'screen', view: sandboxView });
-    } else if (session.store.getState().hasReplacedRun)
-      await visit(() => {
-        runs.restore();
-        return open({ kind: 'screen', view: isInSandbox ? view : sandboxView });
-      });
-    else await openSandbox();
+    } else {
+      // A new visit goes on with the latest run of an earlier one.
+      if (runs.getReplaced().length === 0) runs.setReplaced(listLatestRuns());
+      if (await runs.restore(isInSandbox ? view : sandboxView, visit)) return;
+      const { problem } = session.store.getState();
+      if (session.record.getCurrentRun().run !== before || layout.getState().view !== view) return;
+      await openSandbox();
+      if (problem) session.notices.report(problem);
+    }
+  }
+
+  function listLatestRuns(): readonly string[] {
+    const [latest] = listRuns();
+    return latest ? [...latest.replaces, latest.id] : [];
   }
 
   return {
@@ -95,13 +104,13 @@ export function createScreenActions({
       const own = session.store.getState();
       if (own.length > 0 || own.hasReplacedRun || !isJsonEqual(own.scenario, scenario)) return;
       const opened = session.openRunPath(scenario, null, path, path.length, null);
-      runs.forget();
+      runs.setReplaced([]);
       await opened;
     },
-    undoReplace(): void {
-      if (!canUndoReplace(session.store.getState())) return;
-      visit(runs.restore);
-      session.notices.showToast('Your previous run is back.');
+    async showRun(id: string): Promise<void> {
+      const isShown = await runs.showStored(id, layout.getState().view, visit);
+      if (!isShown && !listRuns().some((run) => run.id === id))
+        session.notices.showToast('That run is no longer in this browser.');
     },
   };
 }

@@ -1,9 +1,19 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { fillStorage } from '#testing/web/startup/tab.testkit';
 import { browserHistory, browserSessionStorage } from './browserSessionStorage';
 
 const visitBy = (type: string) =>
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
+
+const createDetails = (slide) => ({
+  id: `run ${slide}`,
+  revision: 'r',
+  replaces: ['earlier'],
+  position: { slide, caption: 'outcome', resume: `visit-${slide}` },
+  drawing: `round=${slide}`,
+  history: `history ${slide}`,
+});
 
 describe('the session of a tab', () => {
   beforeEach(() => {
@@ -35,24 +45,6 @@ describe('the session of a tab', () => {
     expect(browserSessionStorage.load(false)).toBe('of another tab');
   });
 
-  test.each([
-    { picture: 'instances', round: null },
-    { picture: null, round: { slot: 1, lastStep: 47 } },
-    { picture: null, round: null },
-  ] as const)('keeps its picture for a new tab: %j', (drawing) => {
-    const memory = { id: 'run', earlierRuns: null };
-    browserSessionStorage.save('mine', { position: null, memory, drawing });
-    sessionStorage.clear();
-    expect(browserSessionStorage.loadDetails?.('mine').drawing).toEqual(drawing);
-  });
-
-  test('can be discarded', () => {
-    browserSessionStorage.save('mine');
-    browserSessionStorage.save(null);
-    visitBy('reload');
-    expect(browserSessionStorage.load(false)).toBeNull();
-  });
-
   test('is saved when idle, and periodically if never idle', () => {
     vi.useFakeTimers();
     const keep = vi.fn();
@@ -66,27 +58,16 @@ describe('the session of a tab', () => {
     vi.useRealTimers();
   });
 
-  test('stays whole, with its undo history, if the next one does not fit', () => {
-    const items = new Map<string, string>();
-    const measure = () => [...items.values()].join('').length;
-    let quota = Number.POSITIVE_INFINITY;
-    vi.stubGlobal('localStorage', {
-      getItem: (key) => items.get(key) ?? null,
-      removeItem: (key) => items.delete(key),
-      setItem(key, value) {
-        if (measure() - (items.get(key)?.length ?? 0) + value.length > quota)
-          throw new Error('full');
-        items.set(key, value);
-      },
-    });
-    const details = { position: null, memory: { id: 'run', earlierRuns: 'history' } };
-    browserSessionStorage.save('mine', details);
-    quota = measure();
-    browserSessionStorage.save('longer'.repeat(20), details);
+  test.each([
+    ['its text', 'longer'.repeat(20), createDetails(1)],
+    ['its details', 'next', createDetails(1000)],
+  ])('stays whole, with its undo history, if the next one or %s do not fit', (_, text, details) => {
+    browserSessionStorage.save('mine', createDetails(1));
+    fillStorage();
+    browserSessionStorage.save(text, details);
     sessionStorage.clear();
     expect(browserSessionStorage.load(false)).toBe('mine');
-    expect(browserSessionStorage.loadDetails('mine').memory).toEqual(details.memory);
-    vi.unstubAllGlobals();
+    expect(browserSessionStorage.loadDetails('mine')).toEqual(createDetails(1));
   });
 
   test('is simply not saved if storage is blocked', () => {
@@ -98,13 +79,8 @@ describe('the session of a tab', () => {
 });
 
 describe('each of two tabs', () => {
-  const { load, save, loadSandbox, saveSandbox, loadDetails, getLifetime } = browserSessionStorage;
-  const createDetails = (slide, picture) => ({
-    position: { slide, caption: 'outcome', resume: `visit-${slide}` },
-    drawing: { picture, round: null },
-    memory: { id: `run ${slide}`, earlierRuns: `history ${slide}` },
-  });
-  const DETAILS = { first: createDetails(1, 'ballots'), second: createDetails(2, 'cluster') };
+  const { load, save, loadDetails } = browserSessionStorage;
+  const DETAILS = { first: createDetails(1), second: createDetails(2) };
   const TABS = ['first', 'second'];
   let storages: Record<string, Storage>;
 
@@ -127,27 +103,15 @@ describe('each of two tabs', () => {
   });
   afterEach(() => vi.unstubAllGlobals());
 
-  test('restores its own session and sandbox, and a third tab the latest', () => {
-    inEachTab((tab) => {
-      save(`${tab} lesson`);
-      saveSandbox(`${tab} sandbox`);
-    });
-    inEachTab((tab) =>
-      expect([load(true), loadSandbox()]).toEqual([`${tab} lesson`, `${tab} sandbox`]),
-    );
+  test('restores its own session, and a third tab the latest', () => {
+    inEachTab((tab) => save(`${tab} lesson`));
+    inEachTab((tab) => expect(load(true)).toBe(`${tab} lesson`));
     enter('third');
-    expect([load(true), load(false), loadSandbox()]).toEqual([
-      null,
-      'second lesson',
-      'second sandbox',
-    ]);
+    expect([load(true), load(false)]).toEqual([null, 'second lesson']);
   });
 
-  test.each([
-    ['session', save],
-    ['sandbox', saveSandbox],
-  ])('keeps its own place, picture and Undo history in the same %s', (_, keep) => {
-    inEachTab((tab) => keep('same run', DETAILS[tab]));
+  test('keeps its own place, picture and Undo history in the same session', () => {
+    inEachTab((tab) => save('same run', DETAILS[tab]));
     inEachTab((tab) => expect(loadDetails('same run')).toEqual(DETAILS[tab]));
     enter('third');
     expect(loadDetails('same run')).toEqual(DETAILS.second);
@@ -156,18 +120,7 @@ describe('each of two tabs', () => {
   test('takes no details from the other’s run', () => {
     inEachTab((tab) => save(`${tab} run`, tab === 'second' ? DETAILS.second : undefined));
     enter('first');
-    expect(loadDetails('first run')).toMatchObject({
-      position: null,
-      drawing: { picture: null },
-      memory: { earlierRuns: null },
-    });
-  });
-
-  test('keeps its session when the other discards its own', () => {
-    inEachTab((tab) => save(tab === 'first' ? 'kept' : null));
-    expect([load(false), getLifetime()]).toEqual([null, 'page']);
-    enter('first');
-    expect(load(true)).toBe('kept');
+    expect(loadDetails('first run')).toMatchObject({ position: null, history: undefined });
   });
 
   test('restores its session at an address that was rewritten, but not at the other’s', () => {

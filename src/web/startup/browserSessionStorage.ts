@@ -1,9 +1,4 @@
-import {
-  type Drawing,
-  formatRound,
-  parsePictureName,
-  parseRound,
-} from '#engine/narration/facts/focus/pictures';
+import * as v from 'valibot';
 import { parseSavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import { isJsonEqual } from '#lib/json';
 import { randomId } from '../services/browser';
@@ -12,30 +7,23 @@ import type {
   SavedSessionStorage,
   SessionLifetime,
 } from '../services/pageSession';
-import { UNKNOWN_RUN_ID } from '../services/saving/runIds';
+import { moveReleasedRuns, readReleasedDetails } from '../services/saving/releasedRuns';
+import { type RunDetails, sessionDetailsSchema } from '../services/saving/runStorage';
 import { deviceStorage, type SafeStorage, tabStorage } from '../services/storage';
 import type { BrowserHistory, HistoryEntry } from '../services/url/navigation';
 import { getOwnUrl } from '../services/url/pageUrl';
-import type { RunPosition, SavedRunDetails } from '../services/url/place';
 
 /**
  * Local storage holds the latest session of any tab, and session storage this tab's. Sessions saved
  * by earlier releases still open.
  */
 const SESSION = 'session';
-const SANDBOX = 'session.sandbox';
+/** The end of the session's text, and then its details as JSON. */
+const DETAILS = 'session.details';
 /** The URL at which this tab showed its session. */
 const TAB_HASH_KEY = 'session.address';
 /** The end of the session text, if a release with drafts wrote or migrated it. A link ends in its checksum. */
 const MIGRATED = 'session.migrated';
-/** Appended to a run's key. The value is the end of the run's text, its slide and its caption. */
-const POSITION = '.position';
-/** Likewise, with the undo history after the end of the text. */
-const EARLIER_RUNS = '.earlier';
-/** Likewise, with the run's id. */
-const RUN_ID = '.id';
-/** Likewise, with its picture and the opened round. */
-const DRAWING = '.picture';
 const STORAGES = [deviceStorage, tabStorage];
 const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
 
@@ -58,7 +46,7 @@ function callWhenQuiet(): void {
   callback();
 }
 
-/** The storages that lack the latest session or sandbox run. Null before the first save. */
+/** The storages that lack the latest session. Null before the first save. */
 let lacking: Set<SafeStorage> | null = null;
 
 function getLifetime(): SessionLifetime | null {
@@ -80,24 +68,14 @@ export function loadSession(isAsked: boolean): string | null {
 export const browserSessionStorage: SavedSessionStorage = {
   load: loadSession,
   save(text, details) {
-    lacking = new Set(text === null ? STORAGES : []);
-    for (const storage of STORAGES)
-      if (writeRun(storage, SESSION, text, details)) storage.write(MIGRATED, endOf(text));
+    const json = JSON.stringify(details);
+    lacking = new Set(STORAGES.filter((storage) => !writeSession(storage, text, json)));
     tabStorage.write(TAB_HASH_KEY, location.hash);
   },
-  loadSandbox: () => tabStorage.read(SANDBOX) ?? deviceStorage.read(SANDBOX),
-  saveSandbox(text, details) {
-    for (const storage of STORAGES) writeRun(storage, SANDBOX, text, details);
-  },
   getLifetime,
-  loadDetails: (text) => ({
-    position: parsePosition(readDetail(text, POSITION)),
-    drawing: parseDrawing(readDetail(text, DRAWING)),
-    memory: {
-      id: readDetail(text, RUN_ID) ?? UNKNOWN_RUN_ID,
-      earlierRuns: readDetail(text, EARLIER_RUNS),
-    },
-  }),
+  loadDetails: (text) =>
+    readDetails(tabStorage, text) ?? readDetails(deviceStorage, text) ?? readReleasedDetails(text),
+  moveReleasedRuns: ({ runStorage, now }) => moveReleasedRuns(runStorage, now),
   fromEarlierRelease: () =>
     STORAGES.flatMap((storage) => {
       const text = storage.read(SESSION);
@@ -120,57 +98,23 @@ export const browserSessionStorage: SavedSessionStorage = {
   },
 };
 
-function writeRun(
-  storage: SafeStorage,
-  key: string,
-  text: string | null,
-  details?: SavedRunDetails,
-): boolean {
-  const writeDetail = (suffix: string, value?: string | null): boolean =>
-    storage.write(key + suffix, value ? `${endOf(text)} ${value}` : null);
-  // If the storage is nearly full, the run itself matters most, so the undo history makes room for it.
-  const savedHistory = storage.read(key + EARLIER_RUNS);
-  writeDetail(EARLIER_RUNS, null);
-  if (!storage.write(key, text)) {
-    // The earlier run is still stored, and must keep its history.
-    storage.write(key + EARLIER_RUNS, savedHistory);
-    lacking?.add(storage);
-    return false;
-  }
-  const { position, memory, drawing } = details ?? {};
-  writeDetail(POSITION, position && formatPosition(position));
-  writeDetail(DRAWING, drawing && formatDrawing(drawing));
-  writeDetail(RUN_ID, memory?.id);
-  writeDetail(EARLIER_RUNS, memory?.earlierRuns);
-  return true;
+/** Writes the session whole, or leaves the earlier one. */
+function writeSession(storage: SafeStorage, text: string, details: string): boolean {
+  const earlier = storage.read(SESSION);
+  if (!storage.write(SESSION, text)) return false;
+  const isWhole = storage.write(DETAILS, `${endOf(text)} ${details}`);
+  if (isWhole) storage.write(MIGRATED, endOf(text));
+  else storage.write(SESSION, earlier);
+  return isWhole;
 }
 
-/** A detail counts only if it was stored with this very text. This tab's comes first. */
-function readDetail(text: string, suffix: string): string | null {
-  const prefix = `${endOf(text)} `;
-  const stored = STORAGES.toReversed().flatMap((storage) =>
-    [SESSION, SANDBOX].map((key) => storage.read(key + suffix)),
-  );
-  return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
-}
-
-const formatDrawing = ({ picture, round }: Drawing): string =>
-  `${picture ?? ''} ${round ? formatRound(round) : ''}`.trimEnd();
-
-function parseDrawing(text: string | null): Drawing {
-  const [picture = '', round = ''] = text?.split(' ') ?? [];
-  return { picture: parsePictureName(picture), round: parseRound(round) };
-}
-
-const formatPosition = ({ slide, caption, resume = '' }: RunPosition): string =>
-  `${slide} ${caption} ${resume}`.trimEnd();
-
-function parsePosition(text: string | null): RunPosition | null {
-  const [slide, caption, ...rest] = text?.split(' ') ?? [];
-  const resume = rest.join(' ');
-  if (!Number.isInteger(Number(slide))) return null;
-  const isKnown = caption === 'newRun' || caption === 'outcome' || caption === 'milestone';
-  return { slide: Number(slide), caption: isKnown ? caption : 'event', ...(resume && { resume }) };
+/** Details count only if they were stored with this very text. */
+function readDetails(storage: SafeStorage, text: string): RunDetails | null {
+  const [stored, prefix] = [storage.read(DETAILS), `${endOf(text)} `];
+  if (!stored?.startsWith(prefix)) return null;
+  const json = v.pipe(v.string(), v.parseJson(), sessionDetailsSchema);
+  const { success, output } = v.safeParse(json, stored.slice(prefix.length));
+  return success ? output : null;
 }
 
 export const browserHistory: BrowserHistory = {

@@ -2,7 +2,7 @@ import type { PageView } from '../services/layout';
 import type { PageOptions } from '../services/pageSession';
 import { getInitialView, isBareUrl } from '../services/url/initialView';
 import { getEntryPlace } from '../services/url/navigation';
-import { createPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
+import { createStoredRunPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
 import { asksForRun } from '../services/url/urlOptions';
 
 export interface FirstPlace {
@@ -24,18 +24,21 @@ export function findFirstPlace(options: PageOptions): FirstPlace {
     const place = (entry?.deck && getEntryPlace(link, entry)) || { ...link, kind: 'link' };
     return { place, view, restored: null };
   }
-  const { drawing, ...details } = lastSession.loadDetails?.(run) ?? {};
-  const place = createPlace({
+  const memory = lastSession.loadDetails?.(run);
+  const { position, picture, round } = createStoredRunPlace(run, memory, view);
+  const place: StoredPlace = {
     ...link,
-    ...(isBareUrl(link) && drawing),
+    ...(isBareUrl(link) && { picture, round }),
+    kind: 'stored',
     view,
     slide: null,
     step: null,
     run,
     deck: playlistStorage?.load() ?? null,
-    ...details,
+    position,
+    memory,
     // Someone who left off in the course returns to it, also in a new tab.
     presentsDeck: !link.view && !lastView,
-  });
+  };
   return { place, view, restored: place };
 }

@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TOUR_ID } from '#engine/scenario/course/tour';
+import { writeDeviations } from '#engine/scenario/sharing/link/linkBody';
 import { openNewRun } from '#engine/session/sandbox/newRun';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';
 import { getCaption } from '#engine/session/views/caption';
@@ -201,7 +202,7 @@ describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
       const sender = await openTestPage(`view=sandbox&protocol=${protocol}`);
       put(sender, 'x');
       do {
-        const { text } = await sender.session.sharing.share();
+        const { text } = sender.session.sharing.share();
         expect(captionOf(await openTestPage(`view=${view}&run=${text}`))).toBe(captionOf(sender));
       } while (sender.session.playback.nextPhase());
     },
@@ -262,7 +263,7 @@ describe('a replay that takes many frames', () => {
     session.playback.cancel();
     finish();
     session.layout.setState({ view: 'sandbox' });
-    await session.sharing.saveNow();
+    session.sharing.saveNow();
     expect(state().length).toBeLessThan(event);
     expect(saved).toEqual([]);
   });
@@ -287,7 +288,7 @@ async function openUsedSandbox(hash = '#view=sandbox') {
 describe('during the replay of a saved run', () => {
   test('Undo is off', async () => {
     const tab = await reloadSlowly(await openUsedSandbox());
-    expect(getPageCommand('undo').isEnabled(tab.state())).toBe(false);
+    expect(getPageCommand('undo').isEnabled(tab.state(), tab.session)).toBe(false);
   });
 
   test('the tour opens from Home at its first slide, and the run is kept', {
@@ -348,9 +349,19 @@ describe('after a reload, Back', () => {
     },
   );
 
-  test('says that a replaced run is gone, and does not show the saved one as that run', async () => {
+  test('finds a run that was replaced', async () => {
+    let tab = await openUsedSandbox();
+    const shown = tab.shown();
+    openNewRun(tab.session, { peers: 5 });
+    tab = await reload(tab);
+    await tab.navigate(() => tab.history.go(-1));
+    expect([tab.shown(), tab.state().undoable]).toEqual([shown, 1]);
+  });
+
+  test('says that a run without a record is gone, and does not show the saved one as that run', async () => {
     let tab = await openUsedSandbox();
     openNewRun(tab.session, { peers: 5 });
+    localStorage.clear();
     tab = await reload(tab);
     await tab.navigate(() => tab.history.go(-1));
     expect(tab.state().toast.text).toContain('did not survive');
@@ -370,15 +381,20 @@ describe('an undo history with gaps, as earlier releases saved it', () => {
   ])('is undone action by action if %s', { tags: ['slow'] }, async (_, steps) => {
     let tab = await openTab('#view=sandbox');
     const wanted = [];
+    const withGaps = [];
     for (const [i, step] of steps.entries()) {
       if (step !== 'put' || wanted.length > 0) wanted.unshift(getActions(tab));
+      const { length: events, eventIndex: cursor } = tab.state();
+      const deviations = writeDeviations(getActions(tab));
+      if (step !== 'put') withGaps.push({ deviations, events, cursor });
       if (step === 'put') put(tab, `v${i}`);
       else dropLast(tab, step);
       tab.session.playback.finish();
     }
     await tab.rest();
-    const [end, json] = sessionStorage.getItem('paxoscope.session.earlier').split(' ');
-    const withGaps = JSON.parse(json).beforeEachAction.filter((_, i) => steps[i] !== 'put');
+    const end = sessionStorage.getItem('paxoscope.session').slice(-16);
+    localStorage.clear();
+    sessionStorage.removeItem('paxoscope.session.details');
     tab = await reopenTab({
       hash: tab.history.hash(),
       historyState: tab.history.entry(),
@@ -407,7 +423,7 @@ test.each(['localStorage', 'sessionStorage'])(
     const counts = [];
     for (const value of [null, 'x', 'y']) {
       if (value) put(tab, value);
-      await tab.session.sharing.saveNow();
+      tab.session.sharing.saveNow();
       counts.push(notices.size);
     }
     refusal.mockRestore();
@@ -431,7 +447,7 @@ test.each([
     for (const refusal of refusals) refusal.mockRestore();
   });
   put(tab, 'x');
-  await tab.session.sharing.saveNow();
+  tab.session.sharing.saveNow();
   expect(tab.session.sharing.getLifetime()).toBe(wanted.lifetime);
   expect(tab.state().toast?.text ?? '').toMatch(wanted.notice);
   expect(getActions(await reload(tab))).toHaveLength(wanted.lifetime === 'page' ? 0 : 1);

@@ -9,6 +9,7 @@ import { openNewRun } from '#engine/session/sandbox/newRun';
 import { getCaption } from '#engine/session/views/caption';
 import { sampleCases, scaleCount } from '#testing/lib/scale.testkit';
 import { openTab, previewReload, reload, reopenTab } from '#testing/web/startup/tab.testkit';
+import { readLesson } from '#testing/web/startup/uses.testkit';
 import { loadDraftSlides, updatePlaylist } from '../services/course/playlistEditing';
 import { findPlaylistToContinue } from '../services/course/playlistProgress';
 import { findWayToSlide } from '../services/course/wayBack';
@@ -57,7 +58,7 @@ test('Undo survives a reload after a lesson was edited in another run', async ()
 
 describe('a shared link', () => {
   async function expectShared(tab, maxLength?) {
-    const { hash } = await encodePlaceLink(tab.session, maxLength);
+    const { hash } = encodePlaceLink(tab.session, maxLength);
     const reader = await openTab(hash);
     expect(reader.state().problem, hash).toBeNull();
     return { hash, reader, deck: reader.session.order.getState() };
@@ -276,7 +277,7 @@ describe('a reload', () => {
     sessionStorage.setItem('paxoscope.order', deck);
     const again = await reload(tab);
     expect(again.shown()).toEqual(tab.shown());
-    expect(again.state().lesson.text).toMatch(/Mine$/);
+    expect(readLesson(again).slides[0].text).toMatch(/Mine$/);
   });
 
   test('keeps the caption of a new run', async () => {
@@ -325,7 +326,7 @@ describe.each([
     { tags: start === '#view=home' ? [] : ['slow'] },
     async (hash) => {
       const tab = await openTab(start);
-      if (showsRun(tab.shown().view)) await tab.session.sharing.saveNow();
+      if (showsRun(tab.shown().view)) tab.session.sharing.saveNow();
       const stored = Object.entries(localStorage);
       await tab.navigate(() => tab.history.enter(hash));
       const typed = describePage(tab);

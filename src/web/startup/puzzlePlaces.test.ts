@@ -27,7 +27,7 @@ async function solveAfterOwnRun() {
 
 test('Back and a shared link return to a puzzle with its faults', { tags: ['slow'] }, async () => {
   const tab = await solveAfterOwnRun();
-  const { hash } = await encodePlaceLink(tab.session);
+  const { hash } = encodePlaceLink(tab.session);
   await tab.session.screens.showSandbox();
   expect([getPuzzle(tab), isS2Down(tab)]).toEqual([null, true]);
   await tab.navigate(() => tab.history.go(-1));
@@ -90,7 +90,7 @@ test.each(['home', 'check', 'sandbox'])(
       .trace.messages.find(({ message, to }) => message.kind === 'decided' && to === 3);
     tab.session.actions.perform({ type: 'drop', wire: id }, '', endEventIndex - 1);
     const solved = { id: null, faultCount: 1, isSolved: true };
-    const { hash } = await encodePlaceLink(tab.session);
+    const { hash } = encodePlaceLink(tab.session);
     const [embed] = await getEmbedChoices(tab.session);
     expect(getPuzzle(await reload(tab))).toMatchObject(solved);
     expect(getPuzzle(await openTab(hash))).toMatchObject(solved);

@@ -49,16 +49,13 @@ test.each(Object.entries(WAYS_OUT))(
 test('a replaced run is not saved over the user’s next one', async () => {
   const tab = await openWithUnsavedEvents();
   openNewRun(tab.session, { peers: 5 });
-  await tab.rest();
-  expect(localStorage.getItem('paxoscope.session.sandbox')).toBe(
-    localStorage.getItem('paxoscope.session'),
-  );
+  expect((await reloadIntoSandbox(tab)).down).toHaveLength(5);
 });
 
-test('a new session does not save the run that it discards', async () => {
+test('a new session leaves the run in Recent runs, with its latest events', async () => {
   const tab = await openWithUnsavedEvents();
-  tab.session.layout.setState({ view: 'bench' });
-  const discarded = tab.state().eventIndex;
+  const { length } = tab.state();
   await tab.session.sharing.reset();
-  expect((await reloadIntoSandbox(tab)).eventIndex).not.toBe(discarded);
+  expect((await reloadIntoSandbox(tab)).eventIndex).toBe(0);
+  expect(tab.session.sharing.listRuns()).toMatchObject([{ events: length }]);
 });

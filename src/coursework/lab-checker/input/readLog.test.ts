@@ -31,10 +31,14 @@ test.each([
   ['CRLF', TEXT.replaceAll('\n', '\r\n')],
   ['CR', TEXT.replaceAll('\n', '\r')],
   ['UTF-16 with CRLF', utf16(`\uFEFF${TEXT.replaceAll('\n', '\r\n')}`)],
-  ['big-endian UTF-16 without a mark', utf16(TEXT).swap16()],
+  ['big-endian UTF-16', utf16(`\uFEFF${TEXT}`).swap16()],
   ['colours', TEXT.replaceAll('"kind"', '\x1b[1;34m"kind"\x1b[0m')],
 ])('%s gives the same text', async (_name, content) => {
   expect(await read(content, { chunkSize: 7 })).toMatchObject({ text: TEXT, undecodableLines: [] });
+});
+
+test('UTF-16 without a mark is refused', async () => {
+  await expect(read(utf16(TEXT))).rejects.toThrow('without a byte-order mark');
 });
 
 test('a bad byte costs one line', async () => {

@@ -1,5 +1,5 @@
 import { sum } from 'd3-array';
-import { detectEncoding, stripColours } from '#lib/decodeText';
+import { createDecoder, isUnmarkedUtf16, stripColours, UNMARKED_UTF16 } from '#lib/decodeText';
 import type { TextFile } from '../lines/logEntries';
 import { parseLogEntries } from '../lines/logEntries';
 import { describesPaxosEvent, hasEventKey, hasMessageShape } from '../lines/messageShapes';
@@ -62,7 +62,7 @@ export async function readLogs(
     for await (const bytes of readChunks(source)) {
       totals.bytes += bytes.length;
       if (totals.bytes > MAX_TRACE_BYTES) throw new InvalidInputError(TOO_MANY_BYTES);
-      decoder ??= new TextDecoder(detectEncoding(bytes));
+      decoder ??= createDecoder(bytes);
       collector.add(decoder.decode(bytes, { stream: true }));
       onBytesRead(totals.bytes);
     }
@@ -171,6 +171,7 @@ interface TextFormat {
 }
 
 function detectFormat(head: string, name: string): TextFormat {
+  if (isUnmarkedUtf16(head)) throw new InvalidInputError(UNMARKED_UTF16, name);
   const lineBreak = !head.includes('\n') && /\r./.test(head) ? '\r' : '\n';
   const kind = detectFileKind(stripColours(head).replaceAll(lineBreak, '\n'));
   if (kind === 'tlc-text') throw new InvalidInputError(TLC_ADVICE, name);

@@ -70,7 +70,12 @@ export type ClassifiedLine = { readonly line: number; readonly gap?: MessageGap 
     }
   | ({ readonly type: 'invalid'; readonly isDebugOutput?: boolean } & UnparsedLine)
   /** Other text, or a message whose name maps to no kind. */
-  | { readonly type: 'unknown'; readonly name?: string; readonly isMessage?: boolean }
+  | {
+      readonly type: 'unknown';
+      readonly name?: string;
+      readonly isMessage?: boolean;
+      readonly isAboutPaxos?: boolean;
+    }
 );
 
 /** Collects the objects of {@link readJsonItems}, and the lines on which one is malformed. */
@@ -218,11 +223,11 @@ function* readLines(text: string): Generator<ClassifiedLine> {
 /** Text about Paxos counts as not understood, because it may be the real log if there is much of it. */
 function readText(
   content: string,
-): { type: 'unknown'; isMessage: boolean } | { type: 'irrelevant' } {
+): { type: 'unknown'; isMessage: boolean; isAboutPaxos: true } | { type: 'irrelevant' } {
   // Two writers at once can tear an object, so that a line holds only its end.
   const isMessage = hasEventKey(content) && content.includes('}');
   return isMessage || hasMessageShape(content) || describesPaxosEvent(content)
-    ? { type: 'unknown', isMessage }
+    ? { type: 'unknown', isMessage, isAboutPaxos: true }
     : { type: 'irrelevant' };
 }
 

@@ -1,7 +1,13 @@
+import { findLineKind } from '../lineKinds';
+
 // Tells debug output from Paxos messages, among the lines that were not understood.
 
 /** A key of the JSON format, in any quotes. */
 export const hasEventKey = (text: string): boolean => /["'“](kind|ballot|peer)["'”]/i.test(text);
+
+/** An event of the JSON format, or its line with the kind. */
+export const hasEventKind = (text: string): boolean =>
+  Boolean(findLineKind(/"kind"\s*:\s*"([^"]+)"/i.exec(text)?.[1]));
 
 export const mentionsDslabsMessage = (text: string): boolean =>
   /Message(Send|Receive)?\(/.test(text);

@@ -8,7 +8,12 @@ import type { ClassifiedLine } from './logEntries';
 import { hasPaxosFields, type MessageContent, readMessage } from './messageFields';
 import { guessKindFromName, isIrrelevantMessage, normalizeTypeName } from './messageNames';
 import { describeReading, type MessageReading } from './messageReading';
-import { describesPaxosEvent, hasMessageShape, mentionsDslabsMessage } from './messageShapes';
+import {
+  describesPaxosEvent,
+  hasEventKind,
+  hasMessageShape,
+  mentionsDslabsMessage,
+} from './messageShapes';
 import { isPrintedNull, parseLoggedValue } from './printedEntries';
 import {
   findUnprintedClass,
@@ -109,8 +114,9 @@ function readUnmatched(
   if (output) return output;
   if (isUnterminated)
     return { type: 'invalid', reason: 'the line is incomplete', isTruncated: true } as const;
-  const isMessage = hasMessageShape(content) || (isProse && describesPaxosEvent(content));
-  return { type: 'unknown', isMessage } as const;
+  const isAboutPaxos = describesPaxosEvent(content);
+  const isMessage = hasMessageShape(content) || hasEventKind(content) || (isProse && isAboutPaxos);
+  return { type: 'unknown', isMessage, isAboutPaxos } as const;
 }
 
 type Groups = Readonly<Record<string, string | undefined>>;

@@ -7,6 +7,8 @@ import type { UnparsedLine } from './logEntries';
 export interface UnreadLine extends UnparsedLine {
   /** It looks like a Paxos message, so it could hide a violation. Debug output cannot. */
   readonly isMessage: boolean;
+  /** It reads like an event, but may be a debug print. See `classifyPrints`. */
+  readonly isAboutPaxos?: boolean | undefined;
   /** Its kind or message name, if that is what was not understood. */
   readonly name?: string | undefined;
   /** What its kind means, if that much could be read. */

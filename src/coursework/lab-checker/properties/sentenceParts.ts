@@ -1,5 +1,5 @@
 import { type Phrase, phrase } from '#protocols/shared/phrase';
-import { formatShortValue } from '#protocols/shared/ruleText';
+import { formatList, formatShortValue } from '#protocols/shared/ruleText';
 import type { Address } from '#simulator/address';
 import { usesOneBallotForAllSlots } from '../lineKinds';
 import {
@@ -59,8 +59,7 @@ export function mentionVote({ ballot, value }: Pick<SeenVote, 'ballot' | 'value'
 }
 
 export function formatPeerNames(trace: ImportedTrace, addresses: readonly Address[]): string {
-  const all = addresses.map((address) => getPeerName(trace, address));
-  return all.length < 2 ? all.join() : `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;
+  return formatList(addresses.map((address) => getPeerName(trace, address)));
 }
 
 /** For example, "it has promised 2.S3". */

@@ -3,15 +3,18 @@ import type { RunPart } from './groupRuns';
 import type { ParsedFile } from './parseFile';
 
 /**
- * A trace that is declared complete has every event. A file beside it that has none is the test
+ * Decides what a file without events is. Beside a trace that is declared complete, it is the test
  * runner's output, and what the solution prints there is irrelevant, even if it is about Paxos.
+ * Beside any other trace, it may be a peer's log in another format.
  */
-export function omitDebugPrints(files: readonly ParsedFile[]): readonly ParsedFile[] {
+export function classifyPrints(files: readonly ParsedFile[]): readonly ParsedFile[] {
   const clusters = files.flatMap(({ parts }) => parts.flatMap(({ cluster }) => cluster ?? []));
   const hasEvents = files.some(({ parts }) => parts.some((part) => part.statements.length > 0));
-  const isComplete = hasEvents && clusters.length > 0 && clusters.every((it) => it.isComplete);
-  if (!isComplete) return files;
-  return files.map((file) => (file.parts.every(hasOnlyPrints) ? withoutPrints(file) : file));
+  // DSLabs logs every message itself, but declares nothing.
+  if (!hasEvents || files.some(({ parts }) => parts.some((part) => part.isDslabs))) return files;
+  const isComplete = clusters.length > 0 && clusters.every((it) => it.isComplete);
+  const classify = isComplete ? withoutPrints : withPrintsAsMessages;
+  return files.map((file) => (file.parts.every(hasOnlyPrints) ? classify(file) : file));
 }
 
 /** A damaged event is no print, since it could hide a violation. */
@@ -20,6 +23,10 @@ function hasOnlyPrints({ statements, clientEvents, cluster, unread }: RunPart): 
   const mayHideEvents =
     unread.messages > 0 || (unread.first !== null && hasKnownCause(unread.first));
   return !hasEvents && !mayHideEvents;
+}
+
+function withPrintsAsMessages(file: ParsedFile): ParsedFile {
+  return { ...file, parts: file.parts.map((part) => ({ ...part, unread: part.unreadAsLog })) };
 }
 
 function withoutPrints(file: ParsedFile): ParsedFile {

@@ -10,6 +10,8 @@ export interface RunPart extends Omit<RawRun, 'unread'> {
   readonly hasSlotsInP1b: boolean;
   readonly isDslabs: boolean;
   readonly unread: UnreadSummary;
+  /** The same if the file is a log, so that every line about Paxos counts as a message. */
+  readonly unreadAsLog: UnreadSummary;
   /** It is the file's last run, and the end of the file is missing. */
   readonly isTruncated: boolean;
 }

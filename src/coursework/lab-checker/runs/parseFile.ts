@@ -58,7 +58,7 @@ export function parseFile(
   const undecodableMessages = new Set(file.undecodableMessages);
   const unread: UnreadLine[] = (file.undecodableLines ?? []).map((line) => ({
     line: line + offset,
-    reason: 'it contains bytes that are not valid text',
+    reason: 'it has bytes that are not UTF-8: write the file as UTF-8',
     isInvalid: true,
     isMessage: undecodableMessages.has(line),
   }));
@@ -121,8 +121,9 @@ export function parseFile(
         break;
       }
       case 'unknown': {
-        const { name, isMessage = false } = item;
-        skipped.push({ line, reason: 'no pattern matches it', isInvalid: false, isMessage, name });
+        const { name, isMessage = false, isAboutPaxos } = item;
+        const reason = 'no pattern matches it';
+        skipped.push({ line, reason, isInvalid: false, isMessage, isAboutPaxos, name });
         break;
       }
       case 'irrelevant':
@@ -186,6 +187,9 @@ export function parseFile(
     fileName: file.name,
     testFailure: findFailureMessage(run),
     unread: summarizeUnreadLines(run.unread),
+    unreadAsLog: summarizeUnreadLines(
+      run.unread.map((it) => (it.isAboutPaxos ? { ...it, isMessage: true } : it)),
+    ),
     isTruncated: isTruncated && i === runs.length - 1,
   }));
   const unknownNames = unknown.flatMap(({ name }) => name || []);

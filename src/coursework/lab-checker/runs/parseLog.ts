@@ -23,7 +23,7 @@ import {
   findBallotOrders,
 } from './ballotOrders';
 import { completeMessages } from './completeMessages';
-import { omitDebugPrints } from './debugPrints';
+import { classifyPrints } from './debugPrints';
 import type { DeclaredAcceptors } from './declaredCluster';
 import { groupRuns, type RunGroup, type RunPart } from './groupRuns';
 import { dropEmptyReports, dropInitialVotes } from './initialVotes';
@@ -37,6 +37,7 @@ import { markSelfReceipts } from './selfReplies';
 import { type LogStatement, NEGATIVE_BALLOT } from './statement';
 import { screenUnreadContent } from './unreadContent';
 import { screenMappings } from './unsoundMappings';
+import { separateValueTypes, type TypeDifference } from './valueTypes';
 
 /** One run, from a single file or merged from several. */
 export interface ImportedRun {
@@ -54,6 +55,7 @@ export interface RunReading {
   readonly isJsonDeclared: boolean;
   /** The first line that must show a value but does not, and the key that seems to hold it. */
   readonly missingValue: { readonly line: number; readonly key: string | null } | null;
+  readonly typeDifference: TypeDifference | null;
   /** What the test runner said, if its output is among the files. */
   readonly testResult: TestResult | null;
   /** The last message of a failed test, or the line about its timeout or crash. */
@@ -142,7 +144,7 @@ export function parseLogFiles(
       completeness === 'some',
     );
   });
-  const parsed = omitDebugPrints(parsedFiles);
+  const parsed = classifyPrints(parsedFiles);
   const groups = groupRuns(parsed.map(({ parts }) => parts));
   for (const group of groups) {
     const peers = countPeers(getStatements(group));
@@ -178,7 +180,10 @@ export function parseLogFiles(
     const { title, parts, problems, isMerged, isUnmatched } = run;
     const shows = parts.some(({ cluster }) => cluster?.isComplete) ? 'all' : completeness;
     const ordered = applyBallotOrder(run.statements, order);
-    const statements = dropEmptyReports(dropInitialVotes(ordered, shows), shows);
+    const untyped = dropEmptyReports(dropInitialVotes(ordered, shows), shows);
+    // A pattern captures texts, which have no types.
+    const typed = completeness === 'some' ? null : separateValueTypes(untyped);
+    const statements = typed?.statements ?? untyped;
     const allParts = [...parts, ...run.eventless];
     const unread = mergeUnreadSummaries([
       ...allParts.map((part) => part.unread),
@@ -217,6 +222,7 @@ export function parseLogFiles(
       unread,
       isJsonDeclared: parts.some(({ cluster }) => cluster !== null),
       missingValue: findMissingValue(statements),
+      typeDifference: typed?.difference ?? null,
       // If a test was repeated with different results, it is unknown which one is this run's.
       testResult: results.size === 1 ? ([...results][0] as TestResult) : null,
       testFailure: hasOneFailure ? ([...failures][0] as string) : null,

@@ -16,6 +16,8 @@ export interface RawVote {
   readonly position: number | null;
   readonly ballot: RawBallot;
   readonly value: string | null;
+  /** See `LogStatement.isString`. */
+  readonly isString: boolean;
   readonly isDecided: boolean;
 }
 
@@ -46,6 +48,8 @@ export interface LogStatement {
   readonly hasNegativeBallot: boolean;
   readonly promised: RawBallot | null;
   readonly value: string | null;
+  /** The value was logged as a string, which its text does not show. See `separateValueTypes`. */
+  readonly isString: boolean;
   /** A key such as "v" that seems to hold the value of a line without one. */
   readonly misnamedValueKey: string | undefined;
   readonly ok: boolean | null;
@@ -108,6 +112,7 @@ export function parseLogStatement({ fields, line, before }: LogEntry): LogStatem
     hasNegativeBallot,
     promised: parseRawBallot(fields.get('promised'), '/promised'),
     value,
+    isString: typeof given === 'string',
     misnamedValueKey: lacksValue ? [...fields.keys()].find(isValueKey) : undefined,
     ok: booleanIn(fields, 'ok'),
     votes,
@@ -303,7 +308,8 @@ function voteOf(
   if (ballot === null && !isDecided) return NO_VOTES;
   const value = fields.get('value') === null ? NULL_VALUE : valueText(fields.get('value'));
   const slot = position ?? parseSlot(fields, 'multi');
-  return [{ position: slot, ballot, value, isDecided }];
+  const isString = typeof fields.get('value') === 'string';
+  return [{ position: slot, ballot, value, isString, isDecided }];
 }
 
 const VOTE_KEYS: ReadonlySet<string> = new Set(['seq', 'slot', 'value', 'decided']);

@@ -1,3 +1,4 @@
+import { validityProperty } from '#engine/safety/properties/singleDecree';
 import { compareBallots, isSameBallot, maxBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
 import { usesOneBallotForAllSlots } from '../lineKinds';
@@ -5,6 +6,7 @@ import type { ImportedViolation } from '../properties/property';
 import { citeLines, formatPeerNames, formatSlotSuffix } from '../properties/sentenceParts';
 import { differInLowercaseFields } from '../runs/emptyValues';
 import { NULL_VALUE } from '../runs/statement';
+import type { TypeDifference } from '../runs/valueTypes';
 import {
   formatImportedBallot,
   getPeerName,
@@ -13,8 +15,9 @@ import {
   isLoggedBySender,
   isRoundZeroBallot,
 } from '../trace';
-import { getViolationSlot } from './finding';
+import { getViolationSlot, listMentionedValues } from './finding';
 import { findSuspectHandler } from './suspectHandlers';
+import { describeTypeDifference } from './typeDifference';
 import type { CheckedRun } from './verdictText';
 
 /** A mistake that the lines around a violation point to. */
@@ -26,7 +29,9 @@ export interface LikelyCause {
     | 'vote-ballot'
     | 'lost-state'
     | 'promise-not-raised'
-    | 'missing-vote';
+    | 'missing-vote'
+    | 'value-type'
+    | 'sequence-number';
   /** The mistake and its cure, in a few sentences. */
   readonly text: string;
 }
@@ -38,15 +43,17 @@ export const isAboutAcceptor = ({ property }: ImportedViolation): boolean =>
   PROMISE_PROPERTIES.includes(property) || property === 'SD-no-invention';
 
 export function findLikelyCause(
-  { trace, logsForgetting }: CheckedRun,
+  { trace, reading, logsForgetting }: CheckedRun,
   violation: ImportedViolation,
   formatBallot = formatImportedBallot,
 ): LikelyCause | null {
+  if (violation.property === validityProperty.id) return WRONG_SEQUENCE_NUMBER;
   const step = trace.steps[violation.step];
   if (step?.line !== violation.line) return null;
   const earlier = trace.steps.slice(0, violation.step);
   const context = { trace, logsForgetting, violation, step, earlier };
   const shown =
+    findChangedType(context, reading?.typeDifference) ??
     describeLoweredVote(context) ??
     findMissingVoteBallot(context) ??
     findLoggedForgetting(context) ??
@@ -77,6 +84,24 @@ interface Context {
   /** The offending step, and those before it. */
   readonly step: ImportedStep;
   readonly earlier: readonly ImportedStep[];
+}
+
+const WRONG_SEQUENCE_NUMBER: LikelyCause = {
+  code: 'sequence-number',
+  text: 'A sequence number is wrong, usually by one. Check that Start, its messages and your log calls all use the same number.',
+};
+
+function findChangedType(
+  { trace, violation }: Context,
+  difference: TypeDifference | null = null,
+): LikelyCause | null {
+  if (!difference || difference.mayBeStringified) return null;
+  const forms = [difference.text, JSON.stringify(difference.text)];
+  if (!listMentionedValues([violation]).some((value) => forms.includes(value))) return null;
+  return {
+    code: 'value-type',
+    text: `${describeTypeDifference(trace, difference)} Check where a value is encoded, stored or logged.`,
+  };
 }
 
 const REFUSE_FORGOTTEN = 'Refuse requests for instances below Min().';

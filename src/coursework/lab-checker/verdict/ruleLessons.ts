@@ -19,6 +19,7 @@ const LESSON_IDS: Readonly<Record<string, string>> = {
   'SD-future': HIGHEST_BALLOT,
   'SD-learned-chosen': CONSENSUS,
   'SD-agreement': CONSENSUS,
+  'SD-validity': CONSENSUS,
   [linearizableProperty.id]: 'course/07-at-most-once',
 };
 

@@ -50,7 +50,44 @@ test('a stray value is traced to the instance where it was started', () => {
   );
 });
 
-test('validity follows the starts of generated runs, and changes nothing else', () => {
+test('values that land one instance late are a violation, with its cause', () => {
+  const lines = [start(0, 'fig'), ...round(1, 'fig'), start(1, 'kiwi'), ...round(2, 'kiwi')];
+  expect(check(declare(), lines)).toMatchObject({
+    verdict: 'violation',
+    summary:
+      'SD-validity is violated on line 9: fig is decided in instance 1, but nobody started it there. It was started in instance 0 (line 2).',
+    likelyCause: { code: 'sequence-number' },
+    violations: [{ property: 'SD-validity', slot: 1, conflicts: [{ line: 2 }] }],
+    validity: { status: 'violation', unstarted: { line: 9, slot: 1, value: 'fig' } },
+  });
+  expect(check(declare(false), lines).verdict).toBe('ok');
+});
+
+const LEADER_KINDS = { promise: 'p1b', accepted: 'p2b' };
+const withLeader = (lines) =>
+  lines.map((it) => ({ ...it, kind: LEADER_KINDS[it.kind] ?? it.kind }));
+
+test.each([
+  ['has lost an earlier instance', [start(0, 'a'), start(0, 'b'), ...round(0, 'b')], 'a'],
+  ['has lost one that nobody has learned', [start(0, 'a'), ...round(0, 'b').slice(0, 6)], 'a'],
+  ['may be that of a start without a value', [start(0), start(2, 'a'), ...round(0, 'b')], 'a'],
+  ['wins several instances', [start(2, 'a'), ...round(3, 'a')], 'a'],
+  ['is empty', [start(2, '-'), start(2, {})], {}],
+])('a value in another instance gives only a warning if it %s', (_, lines, value) => {
+  expect(check(declare(), lines, round(1, value))).toMatchObject({
+    verdict: 'ok',
+    validity: { status: 'warning' },
+  });
+});
+
+test('a leader may put a value in any slot', () => {
+  const lines = withLeader([start(2, 'a'), ...round(1, 'a')]);
+  const withoutSlots = lines.map((it) => (it.kind === 'p1b' ? { ...it, seq: undefined } : it));
+  for (const run of [lines, withoutSlots])
+    expect(check(declare(), run)).toMatchObject({ verdict: 'ok', validity: { status: 'warning' } });
+});
+
+test('validity follows the starts of generated runs, and changes nothing else unless violated', () => {
   const values = fc.constantFrom('a', 'b', { op: 'put' });
   const starts = fc.array(fc.tuple(fc.constantFrom(0, 1, undefined), values), { maxLength: 5 });
   const decisions = fc.array(fc.option(values), { minLength: 1, maxLength: 2 });
@@ -63,7 +100,14 @@ test('validity follows the starts of generated runs, and changes nothing else', 
       const isValid =
         decided.some((value) => value !== null) &&
         decided.every((value, seq) => value === null || wasStarted(value, seq));
-      const ifInvalid = isComplete ? 'warning' : 'unchecked';
+      const isMisplaced = (value, seq) => {
+        const origins = started.filter(([, it]) => it === value).map(([at]) => at);
+        const winsOnce = decided.filter((it) => it === value).length === 1;
+        // Every earlier instance has a decision, so a value that was started there has lost.
+        return winsOnce && origins.length > 0 && origins.every((at) => at > seq);
+      };
+      const ifComplete = decided.some(isMisplaced) ? 'violation' : 'warning';
+      const ifInvalid = isComplete ? ifComplete : 'unchecked';
       const ifStarted = isValid ? 'ok' : ifInvalid;
       const result = check(
         lines,
@@ -71,11 +115,15 @@ test('validity follows the starts of generated runs, and changes nothing else', 
       );
       expect(result.validity.status).toBe(started.length === 0 ? 'unchecked' : ifStarted);
       const { verdict, notes, checked, unchecked } = check(lines);
-      expect(result).toMatchObject({ verdict, notes, checked, unchecked });
+      expect(result).toMatchObject(
+        result.validity.status === 'violation'
+          ? { verdict: 'violation', notes, checked: [...checked, 'SD-validity'], unchecked }
+          : { verdict, notes, checked, unchecked },
+      );
       seen.add(result.validity.status);
     }),
   );
-  expect(seen.size).toBe(3);
+  expect(seen.size).toBe(4);
 });
 
 test('a null among other decided values is named as exempt', () => {

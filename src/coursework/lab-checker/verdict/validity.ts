@@ -1,7 +1,17 @@
-import { group, least } from 'd3-array';
+import { group, least, min } from 'd3-array';
+import { validityProperty } from '#engine/safety/properties/singleDecree';
+import { phrase } from '#protocols/shared/phrase';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { usesOneBallotForAllSlots } from '../lineKinds';
-import { citeLines, formatImportedValue, formatSlotSuffix } from '../properties/sentenceParts';
+import type { ImportedViolation } from '../properties/property';
+import {
+  citeLines,
+  formatImportedValue,
+  formatSlotSuffix,
+  mentionSlot,
+  mentionValue,
+} from '../properties/sentenceParts';
+import { isEmptyValue } from '../runs/emptyValues';
 import type { ImportedRun } from '../runs/parseLog';
 import { NULL_VALUE } from '../runs/statement';
 import {
@@ -12,15 +22,16 @@ import {
   type LineLocation,
   locateLine,
 } from '../trace';
+import type { CheckedRun } from './verdictText';
 
 /**
- * What a run shows about validity: whether each decided value has a `start` line. It never changes
- * the verdict, because a correct library may decide no-ops that its application did not start.
+ * What a run shows about validity: whether each decided value has a `start` line. Most values
+ * without one give only a warning, because a correct library may decide no-ops, or retry a value.
  */
 export interface Validity {
-  readonly status: 'ok' | 'warning' | 'unchecked';
+  readonly status: 'ok' | 'warning' | 'violation' | 'unchecked';
   readonly message: string;
-  /** The first decision of a value that nobody started. Null unless the status is `warning`. */
+  /** The first decision of a value that nobody started. Null if the status is `ok` or `unchecked`. */
   readonly unstarted: UnstartedDecision | null;
 }
 
@@ -31,7 +42,24 @@ interface UnstartedDecision extends LineLocation {
 
 type Decision = ImportedStep & { readonly position: number; readonly value: string };
 
-export function checkValidity(run: ImportedRun, files: readonly ImportedFile[]): Validity {
+/** Checks validity, and adds a violation of it to the run's others. */
+export function withValidity(
+  run: CheckedRun,
+  files: readonly ImportedFile[],
+): CheckedRun & { readonly validity: Validity } {
+  const { violation, ...validity } = checkValidity(run, files);
+  if (!violation) return { ...run, validity };
+  const { property, says } = violation;
+  const verdict = { property, says, judged: 1, untold: 0, violation, doubt: null };
+  const verdicts = [...run.checkResult.verdicts, verdict];
+  const violations = [...run.checkResult.violations, violation].sort((a, b) => a.step - b.step);
+  return { ...run, validity, checkResult: { ...run.checkResult, verdicts, violations } };
+}
+
+function checkValidity(
+  run: CheckedRun,
+  files: readonly ImportedFile[],
+): Validity & { readonly violation?: ImportedViolation } {
   const { trace } = run;
   const obstacle = findObstacle(run);
   if (obstacle) return reportUnchecked(obstacle);
@@ -64,10 +92,75 @@ export function checkValidity(run: ImportedRun, files: readonly ImportedFile[]):
     const line = formatLineReference(trace, findValuelessStart(firstOwn)?.line ?? 0);
     return reportUnchecked(`the "start" on ${line} shows no value`);
   }
+  const locate = ({ line, position: slot, value }: Decision): UnstartedDecision => {
+    return { ...locateLine(files, line), slot, value };
+  };
+  const misplaced = unreadDecision ? null : findMisplaced(run, certain);
+  if (misplaced)
+    return {
+      status: 'violation',
+      message: `Validity is violated: a value is decided in the wrong instance ${citeLines(trace, misplaced.decision.line)}.`,
+      unstarted: locate(misplaced.decision),
+      violation: toViolation(trace, misplaced),
+    };
   return {
     status: 'warning',
     message: isAllLost ? describeAllLost(trace, first) : describeUnstarted(trace, first, certain),
-    unstarted: { ...locateLine(files, first.line), slot: first.position, value: first.value },
+    unstarted: locate(first),
+  };
+}
+
+interface MisplacedValue {
+  readonly decision: Decision;
+  readonly start: ImportedStep;
+}
+
+/**
+ * The first of these decisions whose value was started for another instance, and can be neither a
+ * no-op nor a retry after losing there. A leader assigns slots itself, so it misplaces nothing.
+ */
+function findMisplaced(
+  { trace, checkResult }: CheckedRun,
+  unstarted: readonly Decision[],
+): MisplacedValue | null {
+  if (usesOneBallotForAllSlots(trace.protocol) || trace.hasSlotsInP1b) return null;
+  const wins = [...trace.steps.filter(isAnyDecision), ...checkResult.chosen];
+  const wonSlots = new Set(wins.map(({ position }) => position));
+  const winsByValue = group(
+    wins,
+    ({ value }) => value,
+    ({ position }) => position,
+  );
+  const lateLines = new Set(trace.lateLines);
+  const starts = group(
+    trace.steps.filter(({ act }) => act === 'start'),
+    ({ value }) => value,
+  );
+  const findFirstLoss = (value: string | null): number =>
+    min(starts.get(value) ?? [], ({ position }) => (wonSlots.has(position) ? position : null)) ??
+    Infinity;
+  // A start that shows no value may be that of any.
+  const unknownLoss = findFirstLoss(null);
+  for (const decision of unstarted) {
+    const { value, position } = decision;
+    const mayBeNoOp = isEmptyValue(value) || winsByValue.get(value)?.size !== 1;
+    if (mayBeNoOp || Math.min(unknownLoss, findFirstLoss(value)) < position) continue;
+    const start = starts.get(value)?.find(({ line }) => !lateLines.has(line));
+    if (start) return { decision, start };
+  }
+  return null;
+}
+
+function toViolation(trace: ImportedTrace, { decision, start }: MisplacedValue): ImportedViolation {
+  const { line, position: slot, value } = decision;
+  return {
+    property: validityProperty.id,
+    says: validityProperty.says,
+    line,
+    step: trace.steps.indexOf(decision),
+    slot,
+    sentence: phrase`${mentionValue(value)} is decided${mentionSlot(trace, slot)}, but nobody started it there. It was started${formatPlace(trace, start)}.`,
+    because: [start.line],
   };
 }
 
@@ -97,10 +190,10 @@ const isNull = ({ value }: ImportedStep): boolean => value === NULL_VALUE;
 
 const isValuedStart = ({ act, value }: ImportedStep): boolean => act === 'start' && value !== null;
 
+const isAnyDecision = ({ act }: ImportedStep): boolean => act === 'decide' || act === 'decided';
+
 const isDecision = (step: ImportedStep): step is Decision =>
-  (step.act === 'decide' || step.act === 'decided') &&
-  step.position !== null &&
-  step.value !== null;
+  isAnyDecision(step) && step.position !== null && step.value !== null;
 
 /** A message that announces a decision may name its ballot instead of its value. */
 const isValuelessDecision = ({ act, value, ballot }: ImportedStep): boolean =>

@@ -8,7 +8,7 @@ import { checkInBestOrder } from './chooseBallotOrder';
 import { findExcuse, getFinding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { describeSampleReading } from './sampleReading';
-import { checkValidity, type Validity } from './validity';
+import { type Validity, withValidity } from './validity';
 import {
   type CheckedRun,
   type InconclusiveReason,
@@ -67,7 +67,7 @@ export interface RunVerdict {
   readonly unchecked: readonly string[];
   /** "Checked 8 of 10 properties on 98 events." */
   readonly checkSummary: string;
-  /** It is in neither `checked` nor `unchecked`, and has no effect on `verdict`. */
+  /** Unless it is violated, it is in neither `checked` nor `unchecked`, and has no effect on `verdict`. */
   readonly validity: Validity;
   readonly assumptions: readonly string[];
   /** One line as it was read, if the run rests on the user's names for messages or fields. */
@@ -97,7 +97,7 @@ export interface CheckedLog extends Omit<ImportedLog, 'listOtherOrders'> {
 }
 
 export function checkLog(log: ImportedLog, gaps: readonly InputGap[] = []): CheckedLog {
-  const runs = checkInBestOrder(log);
+  const runs = checkInBestOrder(log).map((run) => withValidity(run, log.files));
   const verdicts = runs.map((run, index) => getRunVerdict(run, index + 1, log, gaps));
   const { lines, read, unread, unknownMessages } = log.lineStats;
   const has = (verdict: Verdict) => verdicts.some((run) => run.verdict === verdict);
@@ -116,12 +116,12 @@ export function checkLog(log: ImportedLog, gaps: readonly InputGap[] = []): Chec
 }
 
 function getRunVerdict(
-  run: CheckedRun,
+  run: CheckedRun & { readonly validity: Validity },
   number: number,
   log: ImportedLog,
   gaps: readonly InputGap[],
 ): RunVerdict {
-  const { title, trace, checkResult } = run;
+  const { title, trace, checkResult, validity } = run;
   const report = (violation: ImportedViolation, _: number, all: readonly ImportedViolation[]) =>
     reportViolation(violation, findExcuse(violation, all), log.files);
   const violations = checkResult.violations.map(report);
@@ -135,7 +135,7 @@ function getRunVerdict(
   const leading = finding?.isCertain ? finding.violation : undefined;
   const isSummarized = finding && (leading || reasons[0]?.code === 'possible-violation');
   const findings = leading ? checkResult.violations : checkResult.possibleViolations;
-  const validity = checkValidity(run, log.files);
+  const likelyCause = finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null;
   return {
     run: number,
     title,
@@ -144,7 +144,7 @@ function getRunVerdict(
     leadingFinding: isSummarized ? report(finding.violation, 0, findings) : null,
     testResult: run.reading?.testResult ?? null,
     testFailure: run.reading?.testFailure ?? null,
-    likelyCause: finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null,
+    likelyCause,
     violations,
     possibleViolations: checkResult.possibleViolations.map(report),
     events: trace.steps.length,
@@ -155,7 +155,7 @@ function getRunVerdict(
     assumptions: listAssumptions(run),
     sampleReading: describeSampleReading(run),
     isFromZero: trace.isFromZero ?? false,
-    notes: listNotes(run, reasons),
+    notes: listNotes(run, reasons, likelyCause),
     reasons,
   };
 }

@@ -19,6 +19,7 @@ import {
   isPhase2Step,
 } from '../trace';
 import { getLeadingDoubt } from './finding';
+import type { LikelyCause } from './likelyCause';
 import {
   adviseOnField,
   OBSTACLE_ADVICE,
@@ -26,6 +27,7 @@ import {
   SHARED_CLASS_ADVICE,
 } from './mappingAdvice';
 import { adviseOnTimeout } from './timeoutAdvice';
+import { describeTypeDifference } from './typeDifference';
 import type { Validity } from './validity';
 
 // The sentences of a verdict, shared by the page and the command line.
@@ -48,6 +50,7 @@ export interface InconclusiveReason {
     | 'stale'
     | 'not-understood'
     | 'missing-value'
+    | 'value-type'
     | 'no-votes'
     | 'undeclared-acceptor'
     | 'possible-violation'
@@ -112,12 +115,19 @@ export function listAssumptions({ trace, reading, checkResult }: CheckedRun): st
   ].filter((it) => typeof it === 'string');
 }
 
-export function listNotes(run: CheckedRun, reasons: readonly InconclusiveReason[]): string[] {
+export function listNotes(
+  run: CheckedRun,
+  reasons: readonly InconclusiveReason[],
+  cause: LikelyCause | null,
+): string[] {
   const { trace, reading, checkResult } = run;
   const { clients } = trace;
+  const difference = reading?.typeDifference;
+  const isDifferenceTold = [cause, ...reasons].some((it) => it?.code === 'value-type');
   const isUnreadExplained = reasons.length > 0 && Boolean(reading?.unread.messages);
   return [
     ...checkResult.notes,
+    difference && !isDifferenceTold && describeTypeDifference(trace, difference),
     !reasons.some(({ code }) => code === 'undeclared-acceptor') &&
       describeUndeclaredVote(trace, checkResult)?.problem,
     reading?.unread.first &&
@@ -217,6 +227,11 @@ export function listInconclusiveReasons(
     ).map(describeGap),
     isUnread && describeUnreadLines(trace, unread, events === 0, reading?.isDslabs ?? false),
     reading?.missingValue && !hasUnreadPart && describeMissingValue(trace, reading.missingValue),
+    reading?.typeDifference?.mayBeStringified && {
+      code: 'value-type' as const,
+      problem: describeTypeDifference(trace, reading.typeDifference),
+      advice: `Log the value itself in every call. Check whether the call behind ${formatLineReference(trace, reading.typeDifference.stringLine)} turns it into a string.`,
+    },
     !isUnread && lacksVotes(trace) && NO_VOTES,
     undeclared,
     reading?.isUnmatched && UNMATCHED_FILES,

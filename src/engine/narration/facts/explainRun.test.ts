@@ -191,10 +191,10 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
 
 describe('a new run', () => {
   test.each([
-    [{ type: 'crash', node: 2 }, /^S3 [^.]*leader\.$/],
+    [{ type: 'crash', node: 2 }, /^S1 [^.]*leader\. S1 and S3 timed out almost together/],
     [
       { type: 'partition', groups: [[2], [1, 3]] },
-      /^S3 [^.]*leader\. S2 .*leads, but cannot reach a majority\.$/,
+      /^S1 [^.]*leader\. S2 .*leads, but cannot reach a majority\.$/,
     ],
   ])('plays the election after %j', (event, caption) => {
     const run = openRun({ protocol: 'multi' });

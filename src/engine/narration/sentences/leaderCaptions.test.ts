@@ -40,13 +40,13 @@ test('of two leaders that propose at once, the one that can win is named, and so
   run.goByPhase();
   run.call(0, 'get', '');
   expect(listCheckedCaptions(run, 1)).toEqual([
-    'S3 proposes “get a” in slot 2 without another phase 1.',
+    'S1 proposes “get a” in slot 2 without another phase 1.',
   ]);
   expect(check(run, 'S2 proposes “get a” in slot 2.')).toEqual([
     '“S2 proposes “get a” in slot 2” hides that S2 cannot reach a majority.',
   ]);
   expect(listCheckedCaptions(run, 1)).toEqual([
-    'S3’s majority accepted, so “get a” is now chosen.',
+    'S1’s majority accepted, so “get a” is now chosen.',
   ]);
   expect(check(run, 'A majority accepted, so “get a” is now chosen.')).toHaveLength(1);
 });

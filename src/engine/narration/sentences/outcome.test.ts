@@ -72,7 +72,7 @@ test('a takeover names the old leader that has not heard of it', () => {
   const run = openRun({ protocol: 'multi' });
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
   expect(close(run)).toBe(
-    'S3 took over as leader. S2 still believes that it leads, but cannot reach a majority.',
+    'S1 took over as leader. S2 still believes that it leads, but cannot reach a majority.',
   );
 });
 
@@ -278,7 +278,7 @@ test('a duplicate that displaced a no-op is said to be applied once', { tags: ['
     return run.caption();
   });
   expect(captions).toEqual([
-    'S3 had to adopt a+=x from S1’s promise.',
+    'S3 had to adopt a+=x from S1’s promise. The retry timeout (40 to 80\u00a0ms) can be shorter than a round trip (20 to 120\u00a0ms).',
     'C1 retried, and S1 answered from its duplicate table, so a+=y was applied only once.',
     expect.stringContaining('a+=z is in instances 2 to 4, but was applied only once.'),
   ]);
@@ -467,7 +467,7 @@ test('a dropped heartbeat has its own reason', () => {
   const run = openRun({ protocol: 'multi' });
   run.call();
   run.act({ type: 'drop', wire: waitForMessages(run, 'heartbeat')[0].id });
-  expect(close(run)).toBe('A single lost heartbeat does no harm, because the next one repeats it.');
+  expect(close(run)).toBe('The lost heartbeat does no harm as long as the next one arrives.');
 });
 
 test('a lost majority outranks whatever came before it', () => {

@@ -37,8 +37,6 @@ export interface ActorSystem<N, M, G = null> extends SystemState<N, M, G> {
   /** The property violated in this state, or null. */
   check?(nodes: readonly N[], ghost: G): string | null;
   goal?(nodes: readonly N[], ghost: G): boolean;
-  /** Whether to skip this state's successors. */
-  prune?(nodes: readonly N[], ghost: G): boolean;
   /**
    * The "sometimes" facts that hold in this state. Their absence reveals a search that passed only
    * because nothing happened.

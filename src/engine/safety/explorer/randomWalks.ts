@@ -68,13 +68,12 @@ export function createRandomWalks<A>(
     checkState();
   }
 
-  /** Checks the state in `row` and ends the walk on a hit or a pruned state. */
+  /** Checks the state in `row` and ends the walk on a hit. */
   function checkState(): void {
     const id = space.check(row);
     if (id === 0) return;
-    const { broken, isGoal, isPruned } = space.verdict(id);
+    const { broken, isGoal } = space.verdict(id);
     if (broken !== null || isGoal) hit = { root, codes, property: broken };
-    if (isPruned) isWalking = false;
   }
 
   function step(): void {

@@ -16,7 +16,6 @@ export function replayLeniently<A>(
   space.root(path.root, row);
   if (isTargetReached(space, row, property)) return done;
   for (const code of path.codes) {
-    if (space.verdict(space.check(row)).isPruned) return null;
     const steps = space.list(row);
     const step = findStep(steps, code);
     if (step < 0) continue;

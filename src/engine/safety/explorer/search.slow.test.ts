@@ -198,16 +198,6 @@ describe('a goal', () => {
     // A put, a prepare and its answer, an accept and its answer.
     expect(result.path).toHaveLength(5);
   });
-
-  test('is not searched for beyond pruned states', () => {
-    const result = runSystemSearch({
-      ...e1(),
-      goal: (nodes) => nodes.every((node) => node.type === 'server' || node.awaiting === null),
-      prune: decided,
-    });
-    expect(result).toMatchObject({ verdict: 'exhausted', path: null });
-    expect(result.states).toBeLessThan(16_668);
-  });
 });
 
 describe('random walks', () => {

@@ -99,14 +99,12 @@ export interface StepList {
 export interface StateVerdict {
   readonly broken: string | null;
   readonly isGoal: boolean;
-  readonly isPruned: boolean;
   readonly facts: readonly string[];
 }
 
 export const EMPTY_VERDICT: StateVerdict = {
   broken: null,
   isGoal: false,
-  isPruned: false,
   facts: [],
 };
 

@@ -101,9 +101,8 @@ export function createSweep<A>(
     const id = space.check(next);
     if (id !== 0) {
       verdicts[id] = (verdicts[id] ?? 0) + 1;
-      const { broken, isGoal, isPruned } = space.verdict(id);
+      const { broken, isGoal } = space.verdict(id);
       if (broken !== null || isGoal) hit = { ...trail.pathTo(state), property: broken };
-      if (isPruned) return;
     }
     frontier.put(next, state, level);
     waiting++;

@@ -22,7 +22,7 @@ export function buildProof(
   part: PartialProof,
 ): ViolationProof {
   const { position: slot = slotIn(because), quorums = [], deeds = [], calls = [] } = part;
-  const node = step.outcome.node ?? 0;
+  const node = step.outcome.node ?? (because.server as Address);
   const server = getServerState(step.after, node);
   const carried = server
     ? quorums.flatMap((quorum) => getQuorumMessages(quorum, getProtocolOf(server), slot))

@@ -33,7 +33,7 @@ const toUrl = ({ text }) => `https://example.edu/paxos/#view=stage&run=${text}`;
 /** A link as a student could forge it, without the page's checks. */
 const forge = async ({ run }, path, changes = {}) =>
   toUrl(
-    await encodeSharedRun(
+    encodeSharedRun(
       {
         scenario: run.scenario,
         origin: null,
@@ -60,14 +60,14 @@ describe.each([
 
   test('the link and the file of a solved attempt are solved', async () => {
     const solved = { verdict: 'solved', actions: par, par };
-    const link = toUrl(await encodeHomeworkLink(scenario, path));
-    expect(await gradeSubmission(exercise, link)).toEqual(solved);
-    expect(await gradeSubmission(exercise, recordAttempt(scenario, path).text)).toEqual(solved);
+    const link = toUrl(encodeHomeworkLink(scenario, path));
+    expect(gradeSubmission(exercise, link)).toEqual(solved);
+    expect(gradeSubmission(exercise, recordAttempt(scenario, path).text)).toEqual(solved);
   });
 
   test('the homework link itself is not solved', async () => {
-    const link = await encodeHomeworkLink(scenario, truncatePath(path, exercise.setup.length));
-    expect(await gradeSubmission(exercise, toUrl(link))).toEqual(
+    const link = encodeHomeworkLink(scenario, truncatePath(path, exercise.setup.length));
+    expect(gradeSubmission(exercise, toUrl(link))).toEqual(
       notSolved('the homework link, not an attempt'),
     );
   });
@@ -76,8 +76,8 @@ describe.each([
 test('homework contains no solution, decoys or notes', async () => {
   const script = [{ note: 'secret' }, { say: { text: 'Go.', notes: 'secret' } }];
   const scenario = toScenario({ ...MANUAL_EXERCISE, script });
-  const { text } = await encodeHomeworkLink(scenario, { deviations: [], length: 0 });
-  const { source } = (await decodeRunLink(text, v.null())).link;
+  const { text } = encodeHomeworkLink(scenario, { deviations: [], length: 0 });
+  const { source } = decodeRunLink(text, v.null()).link;
   expect(Object.keys(source.scenario.challenge)).toEqual([
     'goal',
     'allow',
@@ -142,8 +142,8 @@ describe('a submitted file', () => {
   test('is invalid if it is not a scenario', async () => {
     expect(await grade([{ kill: 'S9' }])).toEqual(invalid('/script/3/kill'));
     const cutOff = `Ada\n${fileWith(MANUAL_EXERCISE, solution).slice(0, -9)}`;
-    expect(await gradeSubmission(manual, cutOff)).toEqual(invalid('(line 2, '));
-    expect(await gradeSubmission(manual, 'I solved it.')).toEqual(invalid('expected a recording'));
+    expect(gradeSubmission(manual, cutOff)).toEqual(invalid('(line 2, '));
+    expect(gradeSubmission(manual, 'I solved it.')).toEqual(invalid('expected a recording'));
   });
 });
 
@@ -161,7 +161,7 @@ describe('a submitted link', () => {
     (link) => `[${link}](${link})`,
     (link) => encodeURIComponent(link),
   ])('is found in a text (%#)', async (wrap) => {
-    const { verdict } = await gradeSubmission(manual, wrap(await forge(manual, path)));
+    const { verdict } = gradeSubmission(manual, wrap(await forge(manual, path)));
     expect(verdict).toBe('solved');
   });
 
@@ -177,22 +177,22 @@ describe('a submitted link', () => {
 
   test('cannot hold messages back by skipping time', async () => {
     const link = await forge(auto, withAction(auto, { type: 'wait' }, 1_000_000));
-    expect(await gradeSubmission(auto, link)).toEqual(notSolved('time cannot skip'));
+    expect(gradeSubmission(auto, link)).toEqual(notSolved('time cannot skip'));
   });
 
   test('cannot deliver out of turn unless that is allowed', async () => {
     const link = await forge(auto, withAction(auto, { type: 'deliver', wire: 1 }));
-    expect(await gradeSubmission(auto, link)).toEqual(notSolved('"deliver" is not allowed'));
+    expect(gradeSubmission(auto, link)).toEqual(notSolved('"deliver" is not allowed'));
   });
 
   test('is invalid if it is damaged, impossible, too long or one of several', async () => {
     const link = await forge(manual, path);
     const impossible = await forge(manual, withAction(manual, { type: 'deliver', wire: 99 }));
     const long = await forge(auto, { deviations: [], length: 1_000_000 });
-    expect(await gradeSubmission(manual, link.slice(0, -9))).toEqual(invalid('cut off'));
-    expect(await gradeSubmission(manual, impossible)).toEqual(invalid('event 2 cannot'));
-    expect(await gradeSubmission(auto, long)).toEqual(invalid('at most 50000 events'));
-    expect(await gradeSubmission(manual, `${link} ${long}`)).toEqual(invalid('found several'));
+    expect(gradeSubmission(manual, link.slice(0, -9))).toEqual(invalid('cut off'));
+    expect(gradeSubmission(manual, impossible)).toEqual(invalid('event 2 cannot'));
+    expect(gradeSubmission(auto, long)).toEqual(invalid('at most 50000 events'));
+    expect(gradeSubmission(manual, `${link} ${long}`)).toEqual(invalid('found several'));
   });
 });
 
@@ -208,7 +208,7 @@ test('a link that names the exercise is still graded after its captions are rewo
   const reworded = exerciseOf({ ...MANUAL_EXERCISE, script });
   const rewound = await forge(manual, path, { origin, cursor: 0, snapshot: manual.run.initial });
   for (const one of [link, rewound]) {
-    expect((await gradeSubmission(reworded, one)).verdict).toBe('solved');
-    expect((await gradeSubmission(auto, one)).verdict).toBe('not solved');
+    expect(gradeSubmission(reworded, one).verdict).toBe('solved');
+    expect(gradeSubmission(auto, one).verdict).toBe('not solved');
   }
 });

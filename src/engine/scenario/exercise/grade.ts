@@ -29,34 +29,22 @@ const SEVERAL: GradedRun = {
  * Gives one verdict for all that a student handed in. Anything beside the attempt is ignored, such
  * as other files or the quoted homework.
  */
-export async function gradeSubmission(
+export function gradeSubmission(
   exercise: Exercise,
   submission: string | readonly SubmissionPart[],
-): Promise<Grade> {
+): Grade {
   const parts = typeof submission === 'string' ? [{ file: '', text: submission }] : submission;
-  const findings = await gradeParts(exercise, parts);
+  const findings = gradeParts(exercise, parts);
   const attempts = findings.filter(({ isAttempt }) => isAttempt);
   return attempts.length > 0
     ? mergeAttempts(attempts)
     : explainMissingAttempt(findings, listFiles(parts).length > 1);
 }
 
-/** Whether a submission has an attempt, or something unreadable that could be one. */
-export async function mayHoldAttempt(
-  exercise: Exercise,
-  parts: readonly SubmissionPart[],
-): Promise<boolean> {
-  const findings = await gradeParts(exercise, parts);
-  return findings.some(({ isAttempt, grade }) => isAttempt || grade.verdict === 'invalid');
-}
-
-async function gradeParts(
-  exercise: Exercise,
-  parts: readonly SubmissionPart[],
-): Promise<Finding[]> {
+function gradeParts(exercise: Exercise, parts: readonly SubmissionPart[]): Finding[] {
   const findings: Finding[] = [];
   for (const part of parts) {
-    const found = 'text' in part ? await gradeText(exercise, part.text) : refuse(part.reason);
+    const found = 'text' in part ? gradeText(exercise, part.text) : refuse(part.reason);
     if (found) findings.push({ ...found, file: part.file });
   }
   return findings;
@@ -91,14 +79,14 @@ function explainMissingAttempt(findings: readonly Finding[], namesFiles: boolean
 }
 
 /** Null if the text has no trace of a run. */
-async function gradeText(exercise: Exercise, text: string): Promise<GradedRun | null> {
+function gradeText(exercise: Exercise, text: string): GradedRun | null {
   const { scenario } = exercise.run;
   const { recordings, rest } = findRecordings(text, MAX_RUNS + 1);
   const { intact, damaged } = findRunLinks(rest, MAX_RUNS + 1);
   if (recordings.length + intact.length > MAX_RUNS) return SEVERAL;
   const fromLinks: GradedRun[] = [];
   for (const link of intact) {
-    const read = await readLink(link, scenario);
+    const read = readLink(link, scenario);
     fromLinks.push(
       'verdict' in read
         ? { grade: read, isAttempt: read.verdict === 'invalid' }
@@ -117,7 +105,7 @@ async function gradeText(exercise: Exercise, text: string): Promise<GradedRun | 
     return SEVERAL;
   const attempt = link ?? recording;
   if (attempt) return attempt;
-  const broken = damaged === undefined ? null : await readLink(damaged, scenario);
+  const broken = damaged === undefined ? null : readLink(damaged, scenario);
   if (broken && 'verdict' in broken) return { grade: broken, isAttempt: false };
   const others = [...fromRecordings, ...fromLinks];
   return others.find(({ grade }) => grade.verdict === 'invalid') ?? others[0] ?? null;

@@ -46,7 +46,7 @@ export const truncatePath = ({ deviations }: RunPath, length: number): RunPath =
 });
 
 /** Contains the scenario itself, because a bundled scenario's id would bring the solution along. */
-export function encodeHomeworkLink(original: Scenario, path: RunPath): Promise<EncodedLink> {
+export function encodeHomeworkLink(original: Scenario, path: RunPath): EncodedLink {
   const scenario = toHomework(original);
   const { snapshot } = runGeneratorToEnd(
     replayRunPath(createRun(scenario, { lenient: true }), path),

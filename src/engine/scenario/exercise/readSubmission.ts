@@ -45,11 +45,8 @@ export function readRecording(text: string): SubmittedRun | RefusedSubmission {
  * @param text the value of `run=`
  * @param original the instructor's scenario, for a link that only names its scenario
  */
-export async function readLink(
-  text: string,
-  original: Scenario,
-): Promise<SubmittedRun | RefusedSubmission> {
-  const decoded = await decodeRunLink(text, v.unknown());
+export function readLink(text: string, original: Scenario): SubmittedRun | RefusedSubmission {
+  const decoded = decodeRunLink(text, v.unknown());
   if (!decoded.ok) return invalid(formatParseError(decoded));
   const { source, path, cursor } = decoded.link;
   const resolved = resolveLinkScenario(decoded.link, original);

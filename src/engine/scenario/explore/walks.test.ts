@@ -16,10 +16,3 @@ test('a run counts as the shortest only when all shorter ones were tried', {
     phase: 'walks',
   });
 });
-
-test('the walks of a second worker find what a search of few states does not', () => {
-  const few = { ...request, bounds: { states: 5 }, shortest: false };
-  const none = { count: 0, length: 0, seconds: 0 };
-  expect(runExploration(few, none).verdict).toBe('bounded');
-  expect(runExploration({ ...few, onlyWalks: true }, none).verdict).toBe('violation');
-});

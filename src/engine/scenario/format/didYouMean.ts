@@ -1,4 +1,4 @@
-import { editDistance } from '#lib/editDistance';
+import editDistance from 'leven';
 import { describeJsonValue } from './parseError';
 
 const VERB_SYNONYMS: Readonly<Record<string, string>> = {

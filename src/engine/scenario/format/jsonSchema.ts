@@ -5,7 +5,7 @@ import { condition, kind, match } from './conditionSchema';
 import { createScenarioFileSchema } from './fileSchema';
 import { inlineScenarioSchema, playlistFileSchema } from './playlist';
 import * as atoms from './primitiveSchemas';
-import { createRepeatSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
+import { createRepeatSchema, firstSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
 
 /** Lets editors autocomplete and validate scenario files. */
 export function buildScenarioJsonSchema(): JsonSchema {
@@ -62,6 +62,7 @@ const atomDefinitions = {
   ms,
   fineMs,
   at,
+  first: firstSchema,
   value,
   numberTest,
   name,
@@ -78,8 +79,10 @@ const repeatedStep = v.unknown();
 
 const step = v.pipe(
   v.union([
-    ...SCRIPT_VERBS.map((verb) => stepWith(verb, stepArgSchemas[verb])),
-    stepWith('repeat', createRepeatSchema(v.lazy(() => repeatedStep))),
+    ...SCRIPT_VERBS.map((verb) =>
+      stepWith({ [verb]: stepArgSchemas[verb], first: atoms.optional(firstSchema) }),
+    ),
+    stepWith({ repeat: createRepeatSchema(v.lazy(() => repeatedStep)) }),
   ]),
   v.title('Step'),
   v.description(
@@ -87,8 +90,8 @@ const step = v.pipe(
   ),
 );
 
-function stepWith(verb: string, arg: v.GenericSchema): v.GenericSchema {
-  return v.strictObject({ [verb]: arg, at: atoms.optional(at) });
+function stepWith(entries: v.ObjectEntries): v.GenericSchema {
+  return v.strictObject({ ...entries, at: atoms.optional(at) });
 }
 
 type Definitions = Record<string, JsonSchema>;

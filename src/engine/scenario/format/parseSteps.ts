@@ -6,7 +6,7 @@ import { appendPointer, describeJsonValue, ParseError, parseWithSchema } from '.
 import { fineMs, isObject } from './primitiveSchemas';
 import { validateStepConsistency } from './stepConsistency';
 import { stepFromJson } from './stepFromJson';
-import { SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
+import { firstSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
 import { createTimeOrderCheck } from './timeOrderCheck';
 import type { ClusterSettings, ScriptVerb, Step } from './types';
 import type { UnrolledStep } from './unroll';
@@ -54,7 +54,10 @@ function parseStep(
   validateNodeNames(arg, verb, place, cluster);
   const step = stepFromJson(verb, at, arg as never, texts);
   validateStepConsistency(step, place);
-  return step;
+  if (fields.first === undefined) return step;
+  if (at === undefined) throw new ParseError(pointer, 'missing "at": "first" needs a time');
+  const first = parseWithSchema(firstSchema, fields.first, appendPointer(pointer, 'first'));
+  return { ...step, first };
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -66,7 +69,7 @@ function fieldsOf(raw: unknown, pointer: string): Fields {
 }
 
 function verbOf(fields: Fields, pointer: string): ScriptVerb {
-  const keys = Object.keys(fields).filter((key) => key !== 'at');
+  const keys = Object.keys(fields).filter((key) => key !== 'at' && key !== 'first');
   const unknown = keys.find((key) => !isVerb(key));
   if (unknown !== undefined) {
     throw new ParseError(

@@ -44,7 +44,8 @@ export type DecodePlaylistResult =
   | { readonly ok: true; readonly order: Playlist }
   | { readonly ok: false; readonly pointer: string; readonly reason: string };
 
-const SCENARIO = 'expected the id of a scenario that comes with the page, or a whole scenario';
+const SCENARIO =
+  'expected the id of a scenario that comes with the page, a whole scenario, or a number in "scenarios"';
 
 /** Validated later by the scenario decoder. */
 export const inlineScenarioSchema = v.record(v.string(), v.unknown());
@@ -62,8 +63,17 @@ const markdown = v.pipe(
 
 const scenarioEntrySchema = object({
   scenario: v.pipe(
-    v.union([text(1, 200, 'the id of a scenario'), inlineScenarioSchema], SCENARIO),
-    v.description('The id of a scenario that comes with the page, or a whole scenario.'),
+    v.union(
+      [
+        text(1, 200, 'the id of a scenario'),
+        inlineScenarioSchema,
+        wholeNumber(1, MAX_PLAYLIST_SLIDES, 'a number in "scenarios", from 1'),
+      ],
+      SCENARIO,
+    ),
+    v.description(
+      'The id of a scenario that comes with the page, a whole scenario, or its number in "scenarios", from 1.',
+    ),
   ),
   beat: optional(
     v.pipe(
@@ -120,6 +130,12 @@ const createFileSchema = <S extends v.GenericSchema>(entry: S) =>
       v.maxLength(MAX_PLAYLIST_SLIDES, `expected at most ${MAX_PLAYLIST_SLIDES} slides`),
       v.description('The slides, in order.'),
     ),
+    scenarios: optional(
+      v.pipe(
+        v.array(inlineScenarioSchema, 'expected a list of scenarios'),
+        v.description('Whole scenarios, which the slides name by number.'),
+      ),
+    ),
   });
 
 export const playlistFileSchema = createFileSchema(
@@ -155,11 +171,7 @@ function parsePlaylist(raw: unknown): Playlist {
       '/format',
       `expected "${PLAYLIST_FORMAT}", found ${describeJsonValue(raw.format)}`,
     );
-  const { title, beats: entries } = parseWithSchema(
-    createFileSchema(v.lazy(getEntrySchema)),
-    raw,
-    '',
-  );
+  const file = parseWithSchema(createFileSchema(v.lazy(getEntrySchema)), raw, '');
   const known = new Map<string, Scenario>();
   let steps = 0;
 
@@ -177,17 +189,25 @@ function parsePlaylist(raw: unknown): Playlist {
     return found;
   }
 
+  const listed = (file.scenarios ?? []).map((one, i) => scenarioAt(one, `/scenarios/${i}`));
+
+  function resolve(
+    written: v.InferOutput<typeof scenarioEntrySchema>['scenario'],
+    pointer: string,
+  ): string | Scenario {
+    if (typeof written === 'string') return written;
+    const found = typeof written === 'number' ? listed[written - 1] : scenarioAt(written, pointer);
+    if (!found) throw new ParseError(pointer, `"scenarios" has no number ${written}`);
+    return found;
+  }
+
   return {
-    title,
-    beats: entries.map((entry, i) => {
-      if (!('scenario' in entry)) return entry;
-      const { scenario } = entry;
-      const pointer = `/beats/${i}/scenario`;
-      return {
-        ...entry,
-        scenario: typeof scenario === 'string' ? scenario : scenarioAt(scenario, pointer),
-      };
-    }),
+    title: file.title,
+    beats: file.beats.map((entry, i) =>
+      'scenario' in entry
+        ? { ...entry, scenario: resolve(entry.scenario, `/beats/${i}/scenario`) }
+        : entry,
+    ),
   };
 }
 
@@ -200,15 +220,22 @@ function readAt(raw: unknown, pointer: string): Scenario {
   }
 }
 
-/** Writes one entry per line. */
+/** Writes one entry per line, and each inline scenario once, however many slides it has. */
 export function encodePlaylist({ title, beats: entries }: Playlist): string {
-  const lines = entries.map((entry) =>
-    JSON.stringify(
-      'scenario' in entry && typeof entry.scenario !== 'string'
-        ? { ...entry, scenario: scenarioToJson(entry.scenario) }
-        : entry,
-    ),
-  );
-  const head = `{\n  "format": "${PLAYLIST_FORMAT}",\n  "title": ${JSON.stringify(title)},`;
-  return `${head}\n  "beats": [\n    ${lines.join(',\n    ')}\n  ]\n}\n`;
+  const scenarios: Scenario[] = [];
+  const beats = entries.map((entry) => {
+    if (!('scenario' in entry) || typeof entry.scenario === 'string') return entry;
+    if (!scenarios.includes(entry.scenario)) scenarios.push(entry.scenario);
+    return { ...entry, scenario: scenarios.indexOf(entry.scenario) + 1 };
+  });
+  const lines = [
+    `"format": "${PLAYLIST_FORMAT}"`,
+    `"title": ${JSON.stringify(title)}`,
+    `"beats": ${formatList(beats)}`,
+  ];
+  if (scenarios.length > 0) lines.push(`"scenarios": ${formatList(scenarios.map(scenarioToJson))}`);
+  return `{\n  ${lines.join(',\n  ')}\n}\n`;
 }
+
+const formatList = (items: readonly unknown[]): string =>
+  `[\n    ${items.map((item) => JSON.stringify(item)).join(',\n    ')}\n  ]`;

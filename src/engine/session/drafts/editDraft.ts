@@ -6,10 +6,12 @@ import type {
 } from '../../history/captionedBranch';
 import {
   comparePositions,
+  type DraftStop,
   type Edit,
   getDraftForBranch,
   getDraftQuestions,
   getDraftSlides,
+  isDraftQuestion,
   isSameSlidePosition,
   type LessonDraft,
 } from './lessonDraft';
@@ -45,6 +47,15 @@ export function setDraftQuestion(
   const current = getDraftForBranch(draft, branch);
   return { ...current, questions: withEdit(current.questions, branch, question) };
 }
+
+export const setDraftStop = (
+  draft: LessonDraft | null,
+  branch: CaptionedBranch,
+  stop: DraftStop,
+): LessonDraft =>
+  isDraftQuestion(stop)
+    ? setDraftQuestion(draft, branch, stop)
+    : setDraftSlide(draft, branch, stop);
 
 export const removeDraftQuestion = (
   draft: LessonDraft | null,

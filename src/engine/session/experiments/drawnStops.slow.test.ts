@@ -41,7 +41,7 @@ const describePicture = ({ columns, bars }) =>
 
 /** The stale reads are drawn whole, where these cited arrows are drawn but find no room for a label. */
 const CROWDED_LABELS =
-  / (accept(ed)? 1\.S1, S\d to S\d, instance 1|lease , S1 to S2), .* is labelled “”$/;
+  / (accept(ed)? 1\.S1, S\d to S\d, instance 1|lease request, S1 to S2), .* is labelled “”$/;
 
 /** Steps through an experiment, and checks that each new caption comes with a new picture that has its evidence. */
 function checkStops(scenario) {
@@ -122,7 +122,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     visitStops(run, () => {
       const { tracks } = layOutSandboxLog(run.session, BOX);
       const named = /(\d) to (\d)/.exec(run.caption())?.slice(1).map(Number) ?? [];
-      expect(tracks.filter(({ isFold }) => isFold)).toEqual([]);
+      expect(tracks.filter(({ parts }) => parts)).toEqual([]);
       expect(tracks.map(({ column }) => column.slot)).toEqual(expect.arrayContaining(named));
     });
   });

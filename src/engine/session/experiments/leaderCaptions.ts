@@ -10,12 +10,15 @@ export const RETRIES_IN_SLOT_2 = 'A client has to retry **a=x**, which goes to s
 /** Lets a server time out after its leader's crash, and stops at its prepare. */
 export function startElection(script: ScriptBuilder, candidate: PeerName, old: PeerName): void {
   const oldBallot = script.getPromisedBallot(candidate);
-  timeOutFirst(script, candidate);
+  const { election, electionMax } = script.cluster.timers;
+  if (!election) timeOutFirst(script, candidate);
+  const endsFirst = (whose: string): string =>
+    election ? `, and ${whose} timeout of ${election} to ${electionMax} ms ends first` : '';
   script.waitFor({ not: { promised: { peer: candidate, ballot: oldBallot } } });
   script.say(
     hasPings(script)
-      ? `${old} no longer answers pings. So ${candidate} starts a scout, which runs phase 1 once for all slots.`
-      : `${candidate} hears no more heartbeats. To lead, it must first run phase 1, once for all slots.`,
+      ? `${old} no longer answers pings${endsFirst(`${candidate}’s`)}. So ${candidate} starts a scout, which runs phase 1 once for all slots.`
+      : `${candidate} hears no more heartbeats${endsFirst('its')}. To lead, it must first run phase 1, once for all slots.`,
   );
   const voters = script.servers.filter((server) => server !== candidate && server !== old);
   script.point(...voters.map((to) => sent({ kind: 'p1a', from: candidate, to })));

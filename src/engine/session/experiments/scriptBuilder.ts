@@ -18,6 +18,7 @@ import type {
 import type { MessageKindName } from '../../scenario/format/messageKinds';
 import type { ScriptVerb, StepArgs } from '../../scenario/format/types';
 import { createRun, type Snapshot } from '../../scenario/run';
+import { CHECK_TIMER } from '../../snapshot/timeouts';
 
 /** How long a script waits for a condition, in virtual milliseconds. */
 const WAIT_LIMIT_MS = 2000;
@@ -52,6 +53,8 @@ export interface ScriptBuilder {
   waitForLeader(voters?: readonly PeerName[]): PeerName;
   /** The ballot that a running server with a leader has promised after the steps so far. */
   getPromisedBallot(server: PeerName): string;
+  /** Keeps the steps that `write` adds only if it returns true. */
+  attempt(write: () => boolean): boolean;
   /** The state after the steps so far. */
   simulate(): Snapshot;
 }
@@ -82,6 +85,12 @@ export function createScriptBuilder(cluster: ClusterSettings): ScriptBuilder {
     add,
     waitFor,
     simulate,
+    attempt(write) {
+      const { length } = script;
+      const isKept = write();
+      if (!isKept) script.length = length;
+      return isKept;
+    },
     say: (text, ...all) => add('say', { text, ...(all.length > 0 && { expect: { all } }) }),
     point(...point) {
       const caption = script.pop();
@@ -169,8 +178,6 @@ export function deliverReplies(
 export const hasPings = ({ cluster }: ScriptBuilder): boolean =>
   getProtocol(cluster.protocol).messageKinds.includes('ping');
 
-/** With it a follower checks for heartbeats, and a waiting leader of PMMC pings. */
-export const CHECK_TIMER = 'heartbeatCheck';
 /** One check finds the leader's last sign of life, and the next is the first miss. */
 const EARLY_CHECKS = 2;
 

@@ -249,7 +249,7 @@ describe('a playlist is preserved', () => {
     };
     const { session } = await openLecture(LECTURE, { playlistStorage: orderStorage });
     session.lessonPlayer.goToSlide(2);
-    const run = await session.sharing.share();
+    const run = session.sharing.share();
     const text = run.ok ? run.text : '';
     const lastSession = { load: () => text, save: () => {}, onIdle: () => {} };
     const again = await openLecture('', { playlistStorage: orderStorage, lastSession });
@@ -259,7 +259,7 @@ describe('a playlist is preserved', () => {
   });
 
   test('in a link, which opens the presentation', async () => {
-    const encoded = await encodePlaylistLink(LECTURE);
+    const encoded = encodePlaylistLink(LECTURE);
     const link = parseUrlOptions(`#order=${encoded.ok ? encoded.text : ''}`);
     const { at, session } = await openLecture('', { link });
     expect([at(), session.layout.getState().view]).toEqual([[0, 'introduction', 1], 'stage']);
@@ -274,6 +274,16 @@ test.each([
   ],
   ['no slides', order([]), /^\/beats: expected at least one slide/],
   ['an unknown scenario', order([{ scenario: 'nix', beat: 1 }]), /^\/beats\/0\/scenario: .*"nix"/],
+  [
+    'a number that names no scenario',
+    order([{ scenario: 2 }], { scenarios: [SILENT] }),
+    /^\/beats\/0\/scenario: "scenarios" has no number 2/,
+  ],
+  [
+    'a bad scenario in the list',
+    order([{ scenario: 1 }], { scenarios: [{ format: 'paxoscope/1' }] }),
+    /^\/scenarios\/0: missing/,
+  ],
   ['an unknown lesson', order([{ lesson: 'nix' }]), /^\/beats\/0\/lesson: .*"nix"/],
   ['a heading without text', order([{ heading: 'A' }]), /^\/beats\/0: missing "text"/],
   ['a misspelt key', order([{ title: 'A', txt: 'B' }]), /^\/beats\/0\/txt: .*"text"/],

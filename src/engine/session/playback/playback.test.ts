@@ -40,7 +40,7 @@ test('opening another run cancels the work in progress', () => {
 });
 
 test.each([
-  ['longer than what is kept', 1_000_000, 1_000_000, false, /not kept/],
+  ['longer than what is kept', 1_000_000, 1_000_000, false, /cannot be saved/],
   ['too much for the memory', 150_000, 150_000, true, /memory/],
   ['perhaps too much, where nobody knows', 500_000, 500_000, undefined, /memory/],
   ['nothing of that', 500_000, 500_000, false, null],

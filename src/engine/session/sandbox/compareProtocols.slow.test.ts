@@ -6,7 +6,7 @@ import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { type Branch, createBranch } from '../../history/branch';
-import { messagesPerCommand } from '../../narration/facts/counters';
+import { getCountersAt, messagesPerCommand } from '../../narration/facts/counters';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import {
@@ -14,7 +14,7 @@ import {
   type ComparedVariant,
   type ComparisonInput,
   type ComparisonResult,
-  getRunStatistics,
+  getClientWaitStats,
   MAX_EVENTS,
   startOriginalRun,
   startVariantRun,
@@ -56,7 +56,8 @@ describe('the same protocol variant gives the same run', () => {
     expect(same).toHaveLength(1);
     expect(runVariantToEnd(toComparisonInput(branch), same[0] as ComparedVariant)).toEqual({
       variant: same[0],
-      ...getRunStatistics(trace, snapshot, eventIndex, snapshot.world.now),
+      counters: getCountersAt(trace, snapshot.facts, eventIndex),
+      ...getClientWaitStats(snapshot, snapshot.world.now),
       electionMessages: null,
       skippedActions: 0,
       until: snapshot.world.now,

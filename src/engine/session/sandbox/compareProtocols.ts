@@ -1,19 +1,20 @@
 import { sum } from 'd3-array';
-import type { ComparedVariantInfo, RoleActivity } from '#protocols/api/protocolInspector';
+import { isJsonEqual } from '#lib/json';
+import type { ComparedVariantInfo } from '#protocols/api/protocolInspector';
 import type { ProtocolName } from '#protocols/api/settings';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getInspector } from '#protocols/registry/inspectors';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import type { Value } from '#protocols/shared/value';
+import type { TimerMs } from '#protocols/shared/timeouts';
 import { ImpossibleEvent } from '#simulator/events';
 import { type Micros, msToMicros } from '#simulator/time';
-import type { RunTrace } from '../../history/runTrace';
 import { hasBusyClient } from '../../history/visibleChanges';
 import { getCountersAt, type RunCounters } from '../../narration/facts/counters';
+import { listSettings } from '../../narration/sentences/timeoutWords';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createRun, type Run, type Snapshot } from '../../scenario/run';
+import { getTimeouts } from '../../snapshot/timeouts';
 import { simulateFirstElection } from '../playback/firstElection';
-import { getChosenLog, getFirstElectionTime, getRoleActivity } from '../views/roleActivity';
 import { withProtocol } from './switchProtocol';
 import { translateEventToProtocol } from './translateEvent';
 import { createReplay, type Replay, type ReplayPosition } from './uncheckedReplay';
@@ -40,6 +41,15 @@ export function usesVariant(
   return isOnlyOne || preemption === variant.preemption;
 }
 
+/** A sentence for each protocol with the timeouts that its variants have at the cursor, where the run has `timers`. */
+export const listComparedTimeouts = (scenario: Scenario, timers: TimerMs): readonly string[] =>
+  PROTOCOL_NAMES.map((protocol) => {
+    const { cluster } = withProtocol(scenario, { ...scenario.cluster, protocol });
+    const settings = listSettings(getTimeouts(protocol, { ...cluster.timers, ...timers }));
+    const hasChanged = !isJsonEqual(timers, scenario.cluster.timers);
+    return `Timeouts in ${getProtocol(protocol).label}${hasChanged ? ', after your changes' : ''}: ${settings.join('; ')}.`;
+  });
+
 /** The current run up to the cursor. */
 export interface ComparisonInput {
   readonly scenario: Scenario;
@@ -59,11 +69,6 @@ export interface ComparisonResult {
   readonly calls: number;
   /** Over completed calls; null if there are none. */
   readonly meanWait: Micros | null;
-  /** The chosen value of each slot, starting at the first; null where there is none. */
-  readonly log: readonly (Value | null)[];
-  readonly roleActivity: RoleActivity;
-  /** When a server first ran for leader; null if none did. */
-  readonly firstElection: Micros | null;
   /** Includes outstanding calls. */
   readonly longestWait: Micros;
   /** The number of actions that do not apply to this variant. */
@@ -91,21 +96,6 @@ export function getClientWaitStats(
 }
 
 const mean = (waits: readonly Micros[]): Micros => Math.round(sum(waits) / waits.length);
-
-export function getRunStatistics(
-  trace: RunTrace,
-  snapshot: Snapshot,
-  eventIndex: number,
-  until: Micros,
-) {
-  return {
-    counters: getCountersAt(trace, snapshot.facts, eventIndex),
-    ...getClientWaitStats(snapshot, until),
-    log: getChosenLog(snapshot),
-    roleActivity: getRoleActivity(trace, snapshot, eventIndex),
-    firstElection: getFirstElectionTime(trace, eventIndex),
-  };
-}
 
 /** An incremental replay under one variant. */
 export interface VariantRun {
@@ -232,7 +222,10 @@ function measure(
   electsFirst: boolean,
 ): Omit<ComparisonResult, 'variant' | 'skippedActions' | 'until'> {
   const trace = replay.getTrace();
-  const statistics = getRunStatistics(trace, snapshot, eventIndex, at);
+  const statistics = {
+    counters: getCountersAt(trace, snapshot.facts, eventIndex),
+    ...getClientWaitStats(snapshot, at),
+  };
   if (!electsFirst) return { ...statistics, electionMessages: null };
   const firstAction = Math.min(
     trace.requests[0]?.eventIndex ?? Infinity,

@@ -1,15 +1,19 @@
 import type { ClusterWorld } from '#protocols/api/world';
 import { isLeading } from '#protocols/registry/serverQueries';
 import { type Address, formatAddress } from '#simulator/address';
-import { isLinkCut } from '#simulator/links';
+import { getPartitionCuts, isLinkCut } from '#simulator/links';
+import type { CutLink } from '#simulator/world';
 import { getPartitionGroups } from '../../snapshot/partitionGroups';
 import type { Session } from '../session';
+
+/** The sides that the form has. Further ones are shown as its last. */
+export const SIDE_NAMES = ['A', 'B', 'C'] as const;
 
 /** The side number of each server, in order; all 0 if there is no partition. */
 function getPartitionSides(world: ClusterWorld): readonly number[] {
   const groups = getPartitionGroups(world);
-  return world.nodes.map(
-    ({ address }) => groups?.findIndex((group) => group.includes(address)) ?? 0,
+  return world.nodes.map(({ address }) =>
+    Math.min(groups?.findIndex((group) => group.includes(address)) ?? 0, SIDE_NAMES.length - 1),
   );
 }
 
@@ -36,7 +40,8 @@ export function findClientSide(
 }
 
 /**
- * Returns an error message if all servers are on one side, otherwise null.
+ * Replaces the partition that the form has shown, and keeps every other cut. Returns an error
+ * message if all servers are on one side, otherwise null.
  * @param clientSides a client without a side reaches every server
  */
 export function submitPartition(
@@ -51,17 +56,42 @@ export function submitPartition(
     .map((side) => [...addressesOn(sides, side), ...getClients(side)]);
   if (new Set(sides).size === 1)
     return 'Move at least one server to another side. To reconnect them, heal the network.';
-  partitionNetwork(session, groups);
+  const { world } = session.store.getState().snapshot;
+  const shown = getPartitionSides(world);
+  const getShownSide = (node: Address): number | null =>
+    shown[node - 1] ?? findClientSide(world, shown, node);
+  const others = world.cuts.filter(({ from, to }) => {
+    const [one, other] = [from, to].map(getShownSide);
+    return one === other || one === null || other === null;
+  });
+  const label = groups.map((group) => group.map(formatAddress).join(' ')).join(' | ');
+  partitionNetwork(session, groups, others, `Partition: ${label}.`);
   return null;
 }
 
-export function partitionNetwork(
+/** Puts the server on a side of its own, and keeps every cut. */
+export function isolateServer(session: Session, server: Address): void {
+  const { world } = session.store.getState().snapshot;
+  const sides = getPartitionGroups(world) ?? [world.nodes.map(({ address }) => address)];
+  const others = sides.map((side) => side.filter((address) => address !== server));
+  const groups = [...others.filter((side) => side.length > 0), [server]];
+  const description = `Cut ${formatAddress(server)} off from all others.`;
+  partitionNetwork(session, groups, world.cuts, description);
+}
+
+/** A `partition` event replaces all cuts, so those that are to stay are made again in the same action. */
+function partitionNetwork(
   session: Session,
   groups: readonly (readonly Address[])[],
-): boolean {
-  const label = groups.map((group) => group.map(formatAddress).join(' ')).join(' | ');
-  const description = groups.length > 1 ? `Partition: ${label}.` : 'Reconnected all servers.';
-  return session.actions.perform({ type: 'partition', groups }, description);
+  kept: readonly CutLink[],
+  description: string,
+): void {
+  const cuts = getPartitionCuts(session.store.getState().snapshot.world, groups);
+  const again = kept.filter(({ from, to }) => !isLinkCut(cuts, from, to));
+  session.actions.performAll(
+    [{ type: 'partition', groups }, ...again.map((link) => ({ type: 'cut', link }) as const)],
+    description,
+  );
 }
 
 function addressesOn(sides: readonly number[], side: number): Address[] {

@@ -21,13 +21,15 @@ export function translateEventToProtocol(
   const { request } = action;
   // Clients of a leader-based protocol find the leader by asking every server. The servers that
   // a client knew under another protocol need not include it.
-  const adapt = (call: QueuedCall): QueuedCall =>
+  const adapt = <C extends Pick<QueuedCall, 'servers'>>(call: C): C =>
     from !== to && getProtocol(to).hasLeader ? { ...call, servers } : call;
   switch (request.type) {
     case 'call':
       return { ...action, request: { ...request, call: adapt(request.call) } };
     case 'workload':
       return { ...action, request: { ...request, calls: request.calls.map(adapt) } };
+    case 'redirect':
+      return { ...action, request: adapt(request) };
     default:
       return null;
   }

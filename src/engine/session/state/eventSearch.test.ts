@@ -70,16 +70,17 @@ describe('finding events', () => {
   const branch = playToEnd(LED);
 
   test.each([
-    ['by the kind of their message', 'kind:p2a', [6, 7]],
-    ['by what it is drawn as', 'kind:accept', [6, 7]],
+    ['by the kind of a message sent, received or lost', 'kind:p2a', [5, 6, 7]],
+    ['by what it is drawn as', 'kind:accept', [5, 6, 7]],
     ['by what was done to it', 'kind:drop', [7]],
     ['by several of these', 'kind:p2a kind:deliver', [6]],
     ['by a timer', 'kind:heartbeatCheck', [1, 2]],
     ['by what became of a server', 'kind:crash', [9]],
     ['by a notable of the timeline', 'kind:lead', [4]],
-    ['by either end of a message', 'peer:S3', [7, 9]],
-    ['by the slot', 'slot:1', [6, 7, 8]],
-    ['by the ballot', 'kind:p1b ballot:1.S1', [4]],
+    ['by either end of a message', 'peer:S3', [2, 5, 7, 9]],
+    ['by the slot', 'slot:1', [5, 6, 7, 8]],
+    ['by the ballot', 'kind:p1b ballot:1.S1', [3, 4]],
+    ['by the ballot that a proposal was sent with', 'kind:propose ballot:1.S1', [5]],
     ['by words of the narration', 'leads WITH', [4, 5]],
     ['by all of it together', 'kind:p2a peer:S2 slot:1 ballot:1.s1 pear chosen', [6]],
     ['and not where one part fails', 'kind:p2a peer:S2 slot:2', []],
@@ -93,9 +94,9 @@ describe('an incremental search', () => {
     const branch = playToEnd(LED);
     const finder = createEventSearcher(asked('kind:p2a'));
     expect(finder.goOn(branch, 6)).toBe(false);
-    expect(finder.matches()).toEqual({ eventIndexes: [6], searched: 6 });
+    expect(finder.matches()).toEqual({ eventIndexes: [5, 6], searched: 6 });
     expect(finder.goOn(branch, 6)).toBe(true);
-    expect(finder.matches()).toEqual({ eventIndexes: [6, 7], searched: 9 });
+    expect(finder.matches()).toEqual({ eventIndexes: [5, 6, 7], searched: 9 });
   });
 
   test('examines each event once as the branch grows, and restarts after a fork', () => {

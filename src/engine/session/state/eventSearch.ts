@@ -11,6 +11,7 @@ import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, parseAddress } from '#simulator/address';
 import type { BranchRecords } from '../../history/branchRecords';
 import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace';
+import { listMessagesSentAt } from '../../narration/facts/traceSelections';
 import type { EventSummary } from '../../narration/sentences/eventSummary';
 import { getEventSummary } from '../../narration/sentences/eventSummary';
 import { narrateSummary } from '../../narration/sentences/narrator';
@@ -106,8 +107,9 @@ export function matchesEventQuery(
   vocabulary: VocabularyName = 'papers',
 ): boolean {
   const { event, trace, eventIndex } = candidate;
-  const traced = 'wire' in event ? trace.messages[event.wire - 1] : undefined;
-  const subject = { event, traced, notables: notablesAt(trace.notables, eventIndex) };
+  const handled = 'wire' in event ? trace.messages.slice(event.wire - 1, event.wire) : [];
+  const messages = [...handled, ...listMessagesSentAt(trace, eventIndex)];
+  const subject = { event, messages, notables: notablesAt(trace.notables, eventIndex) };
   return (
     query.kinds.every((wanted) => kindsOf(subject).includes(wanted)) &&
     query.peers.every((wanted) => peersOf(subject).includes(wanted)) &&
@@ -119,7 +121,8 @@ export function matchesEventQuery(
 
 interface Subject {
   readonly event: ClusterEvent;
-  readonly traced: TracedMessage | undefined;
+  /** The message that the event received or acted on, and those that it sent. */
+  readonly messages: readonly TracedMessage[];
   readonly notables: readonly NotableEvent[];
 }
 
@@ -137,38 +140,41 @@ function notablesAt(
 /**
  * A message matches its name in either vocabulary and its category, so `accept` also finds a P2A.
  */
-function kindsOf({ event, traced, notables }: Subject): readonly string[] {
+function kindsOf({ event, messages, notables }: Subject): readonly string[] {
   const kinds: string[] = [event.type, ...notables.map((notable) => notable.kind)];
-  if (traced) {
-    const { kind } = traced.message;
-    kinds.push(kind, translateVocabulary(kind, 'dslabs'), getMessageCategory(traced.message));
+  for (const { message } of messages) {
+    const { kind } = message;
+    kinds.push(kind, translateVocabulary(kind, 'dslabs'), getMessageCategory(message));
   }
   if (event.type === 'fire') kinds.push(...event.timer.split(' ').slice(0, 1));
   if (event.type === 'call') kinds.push(event.request.type);
   return kinds.map((one) => one.toLowerCase());
 }
 
-function peersOf({ event, traced }: Subject): readonly Address[] {
-  if (traced) return [traced.from, traced.to];
+const peersOf = ({ event, messages }: Subject): readonly Address[] => [
+  ...listNamedPeers(event),
+  ...messages.flatMap(({ from, to }) => [from, to]),
+];
+
+function listNamedPeers(event: ClusterEvent): readonly Address[] {
   if ('node' in event) return [event.node];
   if ('nodes' in event) return event.nodes;
   if ('link' in event) return [event.link.from, event.link.to];
   return 'groups' in event ? event.groups.flat() : [];
 }
 
-function isAboutSlot({ event, traced, notables }: Subject, wanted: number): boolean {
-  if (traced && isMessageAboutSlot(traced.message, wanted)) return true;
+function isAboutSlot({ event, messages, notables }: Subject, wanted: number): boolean {
+  if (messages.some(({ message }) => isMessageAboutSlot(message, wanted))) return true;
   const call = event.type === 'call' ? event.request : null;
   if ((call?.type === 'start' || call?.type === 'done') && call.seq === wanted) return true;
   return notables.some(({ seq }) => seq === wanted);
 }
 
 /** For a reply, includes the ballot that the acceptor has promised. */
-function ballotsOf({ traced, notables }: Subject): readonly string[] {
-  const message = traced?.message;
+function ballotsOf({ messages, notables }: Subject): readonly string[] {
   const ballots = [
-    message && getMessageBallot(message),
-    message && 'promised' in message ? message.promised : null,
+    ...messages.map(({ message }) => getMessageBallot(message)),
+    ...messages.map(({ message }) => ('promised' in message ? message.promised : null)),
     ...notables.map((notable) => notable.ballot),
   ];
   return ballots.flatMap((one) => (one ? [formatBallot(one).toLowerCase()] : []));

@@ -25,10 +25,10 @@ test('a click on a column makes its instance the current one, and leaves the run
   expect(run.state().eventIndex).toBe(run.state().length);
   expect(run.state().getCurrentSlot()).toBe(1);
   expect(run.caption()).toBe('a=y was chosen in instance 1, in ballot 1.S1.');
-  expect(getDrawing(run.state())).toEqual({ picture: 'instances', round });
+  expect(getDrawing(run.state())).toEqual({ picture: 'instances', round, axis: null });
   run.session.choosePicture('ballots');
   expect([getDrawing(run.state()), run.state().getCurrentSlot()]).toEqual([
-    { picture: 'ballots', round: { ...round, isRedrawn: true } },
+    { picture: 'ballots', round: { ...round, isRedrawn: true }, axis: null },
     1,
   ]);
 });
@@ -124,6 +124,6 @@ test.each([
 ])('a link to the round %j, which the run does not have, opens none', (round) => {
   const { run } = openSecondRound();
   run.session.choosePicture('instances');
-  run.session.showDrawing({ picture: null, round });
+  run.session.showDrawing({ picture: null, round, axis: null });
   expect(run.state().lookBack.round).toBeNull();
 });

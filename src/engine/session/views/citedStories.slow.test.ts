@@ -41,7 +41,8 @@ const restart = (node) => ({ type: 'restart', node });
 const readLabels = (run, screen) => listLabels(layOutCaptioned(run, screen)).join(' | ');
 
 test('an old leader is seen to be rejected, and what deposes it names the higher ballot', () => {
-  const run = openRun({ protocol: 'multi' });
+  // With these checks, the old leader resends its accept just as the network heals.
+  const run = openRun({ protocol: 'multi', hasFreeChecks: true });
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
   put(run, 'x');
   run.act({ type: 'heal' });

@@ -155,11 +155,15 @@ function findScope(source: ExplainedRun, records: CurrentBranchReader): OutcomeS
   return getOutcomeScope({ ...source, actions }, run, start.eventIndex);
 }
 
-/** A run without a fault ends on the sentence of its answer, its decision or its election. */
+/** A run without a fault ends on the sentence of its answer, its decision or, if no attempt has followed, its election. */
 function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader): Statement | null {
   const [request] = scope.requests;
   const hasEnded = request !== undefined && Number.isFinite(request.endedAt);
-  const election = scope.notables.findLast(({ kind }) => kind === 'lead');
+  const attempt = scope.trace.attempts.findLast(({ startedAt }) => startedAt <= scope.eventIndex);
+  const since = Math.max(scope.since, attempt?.startedAt ?? 0);
+  const election = scope.notables.findLast(
+    ({ kind, eventIndex }) => kind === 'lead' && eventIndex >= since,
+  );
   const result = records.narrationAt(
     hasEnded ? request.endedAt : (election?.eventIndex ?? 0),
   )?.headline;

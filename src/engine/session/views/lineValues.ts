@@ -45,6 +45,8 @@ export interface LineContext {
   readonly settings: ClusterSettings;
   /** A bug has changed what the line does with its operands, so no result is claimed. */
   readonly hasOnlyOperands: boolean;
+  /** The majority had done its work before this reply, so the rest of the line's condition fails. */
+  readonly isLate: boolean;
 }
 
 type Describe = (facts: LineFacts, context: LineContext) => LineValue | null;
@@ -86,10 +88,11 @@ function describeHigherBallot(
 
 function describeMajority(
   { count, majority }: LineFacts,
-  { hasOnlyOperands }: LineContext,
+  { hasOnlyOperands, isLate }: LineContext,
 ): LineValue | null {
   if (count === undefined || majority === undefined) return null;
   if (hasOnlyOperands) return { text: `has ${count}, needs ${majority}` };
+  if (isLate) return { text: `${count} ≥ ${majority}, but late`, holds: false };
   return { text: `${count} ≥ ${majority}`, holds: count >= majority };
 }
 

@@ -44,12 +44,13 @@ function checkComparison({ text, holds }, { was, incoming, sent, line, next, isS
   );
 }
 
-function checkCount({ text, holds }, { was, is, hasBug, isExact, line }) {
+function checkCount({ text, holds }, { was, is, hasBug, isExact, line, next }) {
   if (text === 'not counted')
     return JSON.stringify(was.commanders) === JSON.stringify(is.commanders) || undefined;
   const [count, needed] = getNumbers(text);
   if (!isExact && holds !== undefined) return false;
   if (hasBug) return undefined;
+  if (text.endsWith('but late')) return count >= needed && holds === false && !next.hasRun;
   if (needed !== 2 || (holds !== undefined && holds !== count >= 2)) return false;
   // With three servers, the count is one while it waits, and it was one before it succeeded.
   const tally = count < 2 ? is.activity : was.activity;

@@ -23,7 +23,7 @@ import {
 import { findLastRoleEvent, hasOnlyLearned } from './actingRoles';
 import type { LineFacts, LineValue } from './lineValues';
 import { getLineValue } from './lineValues';
-import { listEffects } from './stepEffects';
+import { listBranches, listEffects } from './stepEffects';
 import type { Subject } from './subject';
 export interface StepLine extends PseudocodeLine {
   /** Its position in the role's code. */
@@ -115,11 +115,13 @@ export function getRoleStep(
     fired.filter(({ rule }) => getExecutedLines([line], [rule], effects).has(line));
   const bugs = after.world.broken ?? [];
   const hidesBug = !showsAllBugs(allCode, bugs);
-  const rulesInUse = code.lines.flatMap((line) => (isLineInUse(line, settings) ? line.rules : []));
+  const isInUse = (line: PseudocodeLine): boolean =>
+    isLineInUse(line, { ...settings, timers: after.world.timerMs });
+  const rulesInUse = code.lines.flatMap((line) => (isInUse(line) ? line.rules : []));
   const isOnlyLineOfRun = (line: PseudocodeLine): boolean =>
     listRuns(line).some(({ rule }) => !rulesInUse.includes(rule));
   const used = code.lines
-    .filter((line) => isLineInUse(line, settings) || isOnlyLineOfRun(line))
+    .filter((line) => isInUse(line) || isOnlyLineOfRun(line))
     .map((line) => getLineInEdition(line, settings.edition));
 
   const lines = getLinesWithBugs(used, bugs).map((line, index): StepLine => {
@@ -131,6 +133,7 @@ export function getRoleStep(
       after,
       settings,
       hasOnlyOperands: line.isChanged === true,
+      isLate: shown !== undefined && listBranches(shown).includes('late'),
     };
     // Beside a correct line, a hidden bug's values would read as that line's result.
     const value =

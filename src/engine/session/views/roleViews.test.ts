@@ -204,7 +204,7 @@ describe.each([
     expect(rules).toContain(protocol === 'basic' ? 'replica.apply' : 'service.apply');
     for (const rule of rules) {
       const lines = pseudocode.find(({ role }) => role === getRuleRole(rule))?.lines ?? [];
-      expect(getExecutedLines(lines, [rule]).size, rule).toBeGreaterThan(0);
+      expect(getExecutedLines(lines, [rule], ['command']).size, rule).toBeGreaterThan(0);
       expect(hasRole(getRuleRole(rule), branch.run.scenario.cluster), rule).toBe(true);
     }
   });

@@ -5,7 +5,7 @@ import type { RuleBranch } from '#protocols/shared/pseudocode';
 import type { Explanation } from '#simulator/actor';
 
 /** The branches of the pseudo-code that a rule took, as far as its facts tell. */
-function listBranches({ rule, because }: Explanation): readonly RuleBranch[] {
+export function listBranches({ rule, because }: Explanation): readonly RuleBranch[] {
   const ballot = because.ballot as Ballot | null;
   switch (rule) {
     case 'replica.apply':
@@ -15,13 +15,27 @@ function listBranches({ rule, because }: Explanation): readonly RuleBranch[] {
     case 'service.skipRepeated':
       return ['command', 'skipped'];
     case 'leader.ignorePromise':
-      return isSameBallot(ballot, because.promised as Ballot | null) ? [] : ['rejection'];
+      return isSameBallot(ballot, because.promised as Ballot | null) && !because.isFollower
+        ? []
+        : ['unhandled'];
     case 'leader.ignoreVote':
-      return because.accepted ? [] : ['rejection'];
+      return because.accepted && because.isLeader ? [] : ['unhandled'];
+    case 'leader.countPromise':
+    case 'leader.countVote':
+      return Number(because.count) >= Number(because.majority) ? ['late'] : [];
     case 'leader.elect':
+      if (because.why === 'preempted') return ['no timeout', 'preempted'];
       return because.why === 'silence' ? [] : ['no timeout'];
+    case 'leader.sendScouts':
+      return because.isRivalSilent ? ['missed'] : ['no timeout'];
+    case 'leader.ping':
+      return because.misses ? ['missed'] : [];
+    case 'leader.noteExecuted':
+      return Number(because.executed) > Number(because.known) ? ['progressed'] : [];
+    case 'learner.decide':
+      return because.byVote ? ['by vote'] : [];
     case 'leader.note':
-      return because.kept === because.value ? [] : ['slot taken'];
+      return because.isNew ? [] : ['slot taken'];
     case 'leader.hearPong':
       return compareBallots(ballot, because.preemptedBy as Ballot | null) < 0 ? ['stale pong'] : [];
     default:

@@ -450,16 +450,15 @@ describe('the catalogue', () => {
     expect(new Set(titles).size).toBe(titles.length);
   });
 
-  test('describes each bug, the correct rule and how to trigger it', () => {
+  test('describes each bug and the correct rule', () => {
     expect(Object.keys(BASIC_BUG_DESCRIPTIONS).sort()).toEqual(
       BASIC_BUGS.map(({ id }) => id).sort(),
     );
     for (const { id, title } of BASIC_BUGS) {
-      const { summary = '', hint = '' } = BASIC_BUG_DESCRIPTIONS[id] ?? {};
+      const summary = BASIC_BUG_DESCRIPTIONS[id];
       expect(title).toMatch(/^[A-Z][^.]+$/);
       expect(summary).toMatch(/^[A-Z].*(\b[Cc]orrect|In Paxos)/);
       expect(summary).toMatch(/\.$/);
-      expect(hint).toMatch(/^[A-Z].*\.$/);
     }
   });
 

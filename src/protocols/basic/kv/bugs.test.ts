@@ -164,15 +164,14 @@ describe('the catalogue', () => {
     expect(new Set(all.map(({ title }) => title)).size).toBe(all.length);
   });
 
-  test('describes each bug, the correct rule and how to trigger it', () => {
+  test('describes each bug and the correct rule', () => {
     expect(Object.keys(BASIC_KV_BUG_DESCRIPTIONS).sort()).toEqual(
       BASIC_KV_BUGS.map(({ id }) => id).sort(),
     );
     for (const { id, title } of BASIC_KV_BUGS) {
-      const { summary = '', hint = '' } = BASIC_KV_BUG_DESCRIPTIONS[id] ?? {};
+      const summary = BASIC_KV_BUG_DESCRIPTIONS[id];
       expect(title).toMatch(/^[A-Z][^.]+$/);
       expect(summary).toMatch(/^[A-Z].*\b[Cc]orrect.*\.$/);
-      expect(hint).toMatch(/^[A-Z].*\.$/);
     }
   });
 

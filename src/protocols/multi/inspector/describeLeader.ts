@@ -5,6 +5,7 @@ import { type DetailBlock, namedValuesBlock, type TableCell } from '../../shared
 import { getKnownExecutedSlots } from '../../shared/leaderPresenter';
 import type { Leadership, LeaderView, SlotReport, SlotView } from '../../shared/leaderViewModels';
 import { formatCountdown } from '../../shared/ruleText';
+import { restartsWait } from '../../shared/timeouts';
 import { formatShortEntry } from '../../shared/valueLabels';
 import type { Vocabulary } from '../../shared/vocabulary';
 import { getSlotReports } from '../presenter/leader';
@@ -23,12 +24,12 @@ export function describeLeader(
   view: LeaderView,
   slot: SlotView,
 ): readonly DetailBlock[] {
-  const { address, world } = server;
+  const { world } = server;
   const { leadership } = view;
   const timer = leadership ? getNextTimer(leadership) : { name: 'check', at: null };
   return [
     namedValuesBlock(
-      ['leader', leadership ? describeBelievedLeader(leadership, address) : '–'],
+      ['leader', leadership ? describeBelievedLeader(leadership, server) : '–'],
       ['seen', formatBallot(leadership?.seen ?? null)],
       [timer.name, timer.at === null ? '–' : formatCountdown(timer.at - world.now)],
       leadership && leadership.nextSlot !== null
@@ -41,10 +42,14 @@ export function describeLeader(
 }
 
 /** Also says whether the server has heard from that leader since its last check. */
-function describeBelievedLeader({ believedLeader, heard }: Leadership, self: Address): string {
+function describeBelievedLeader(leadership: Leadership, { address, world }: Server): string {
+  const { believedLeader, heard, misses } = leadership;
   if (believedLeader === null) return 'nobody';
-  if (believedLeader === self) return 'itself';
-  return `${formatAddress(believedLeader)}, ${heard ? 'heard' : 'silent'}`;
+  if (believedLeader === address) return 'itself';
+  const name = formatAddress(believedLeader);
+  // A sign of the leader restarts such a wait, so there is nothing to say until a check fires.
+  if (restartsWait(world.timerMs) && misses === 0) return name;
+  return `${name}, ${heard ? 'heard' : 'silent'}`;
 }
 
 function getNextTimer({ leaderStatus, heartbeatAt, checkAt, backoffAt }: Leadership) {

@@ -5,8 +5,18 @@ import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpe
 import { countNeededReplicas } from '../garbageCollection';
 import type { PmmcTypes } from './types';
 
+/** A replica keeps its decisions, so the line is only about the acceptor's votes. */
+const FIRST_VOTE = {
+  label: 'Votes from',
+  clause: 'it keeps its votes from slot',
+  title: 'Votes from: this acceptor has dropped its votes in every earlier slot',
+};
+
 export const logPresenter: LogPresenter<PmmcTypes> = {
-  getMarkers: getLeaderLogMarkers,
+  getMarkers: (labels) =>
+    getLeaderLogMarkers(labels).map((marker) =>
+      marker.of === 'firstKept' ? { ...marker, ...FIRST_VOTE } : marker,
+    ),
   describeGarbageCollection({ state }, { improvements, roles }) {
     if (!state) return NO_PROGRESS_HEARD;
     const { replicas, progress, acceptor, leader } = state;

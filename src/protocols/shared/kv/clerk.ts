@@ -28,6 +28,7 @@ const CLERK = {
       on: {
         CALL: { actions: 'queue the call' },
         TIMEOUT: { actions: 'ask the next server' },
+        REDIRECT: { actions: 'ask other servers' },
         REPLY: [
           {
             guard: 'the client thinks first',
@@ -56,6 +57,7 @@ export const clerkRole = setupRole({
     'ask the first server': rules.beginCall,
     'queue the call': rules.enqueueCall,
     'ask the next server': rules.retryCall,
+    'ask other servers': rules.redirectCalls,
     'return the answer': rules.finishCall,
     'return the answer and call again': rules.finishAndCallNext,
     'return the answer and think': rules.finishAndPause,

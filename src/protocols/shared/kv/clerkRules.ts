@@ -1,5 +1,6 @@
 import type { IntMap } from '#lib/intMap';
-import { deleteKeysBelow, emptyIntMap, getAt, setAt } from '#lib/intMap';
+import { deleteKeysBelow, emptyIntMap, forEachEntry, getAt, setAt } from '#lib/intMap';
+import { isJsonEqual } from '#lib/json';
 import { type Effect, send } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import type { Outbox } from '#simulator/stepper';
@@ -51,7 +52,12 @@ export interface ClerkTimeoutEvent {
   readonly type: 'TIMEOUT';
 }
 
-export type ClerkEvent = ClerkCallEvent | ClerkReplyEvent | ClerkTimeoutEvent;
+interface ClerkRedirectEvent {
+  readonly type: 'REDIRECT';
+  readonly servers: readonly Address[];
+}
+
+export type ClerkEvent = ClerkCallEvent | ClerkReplyEvent | ClerkTimeoutEvent | ClerkRedirectEvent;
 
 type Update = Partial<ClerkContext> & Outbox<KvMessage>;
 
@@ -113,8 +119,21 @@ export function enqueueCall(clerk: ClerkContext, { call }: ClerkCallEvent): Upda
 }
 
 /** The server may be down, slow or partitioned, and may already have applied the operation. */
-export function retryCall(clerk: ClerkContext): Update {
-  const next = { ...clerk, attempt: clerk.attempt + 1 };
+export const retryCall = (clerk: ClerkContext): Update => retryAt(clerk, clerk.servers);
+
+/** Retries at other servers, beginning with the first. Queued calls that were for the same servers follow. */
+export function redirectCalls(clerk: ClerkContext, { servers }: ClerkRedirectEvent): Update {
+  let { queue } = clerk;
+  forEachEntry(clerk.queue, (call, id) => {
+    if (isJsonEqual(call.servers, clerk.servers)) queue = setAt(queue, id, { ...call, servers });
+  });
+  // An attempt's number picks its server, so the list is rotated.
+  const turn = clerk.asksAll ? 0 : -((clerk.attempt + 1) % servers.length);
+  return { queue, ...retryAt(clerk, [...servers.slice(turn), ...servers.slice(0, turn)]) };
+}
+
+function retryAt(clerk: ClerkContext, servers: readonly Address[]): Update {
+  const next = { ...clerk, servers, attempt: clerk.attempt + 1 };
   const facts = {
     operation: encodeOutstandingCall(clerk),
     silent: getTargetServers(clerk),
@@ -122,6 +141,7 @@ export function retryCall(clerk: ClerkContext): Update {
     attempt: next.attempt,
   };
   return {
+    servers,
     attempt: next.attempt,
     outbox: [explainRule('clerk.retry', facts), ...sendRequests(next)],
   };

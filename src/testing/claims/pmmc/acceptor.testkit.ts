@@ -237,9 +237,9 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     ],
   ],
   'lease.expire': [
-    [['{me} may grant the lease again: ', (seen) => holder(seen) === null]],
+    [['{me} may grant the lease again: its grant to ', (seen) => holder(seen) === null]],
     senderPhrases(
-      'lease has expired by {me}’s clock.',
+      'replica has expired by {me}’s clock.',
       (seen, who) => getServerBefore(seen).landlord?.context.holder === who,
     ),
   ],

@@ -10,10 +10,21 @@ import { createTestSession } from './session.testkit';
 const FRAME_MS = 50;
 const MAX_FRAMES = 3000;
 
+interface TestOptions extends Partial<NewRunOptions> {
+  /** The followers' checks run by themselves, as in lessons and stored runs. */
+  readonly hasFreeChecks?: boolean;
+}
+
 /** A new run as the sandbox plays it with Details closed, under a driven clock. */
-export function openTestSandbox(options: Partial<NewRunOptions>) {
+export function openTestSandbox({ hasFreeChecks, ...options }: TestOptions) {
   const { session, state, frames } = createTestSession(createSandboxScenario());
   openNewRun(session, options);
+  if (hasFreeChecks) {
+    const { scenario } = state();
+    const { timers } = createSandboxScenario().cluster;
+    session.open({ ...scenario, cluster: { ...scenario.cluster, timers } }, null);
+    session.playback.electFirstLeader();
+  }
   session.playback.setPolicy({ ...DEFAULT_POLICY, pacesStops: true });
   const caption = (): string => getCaption(state(), session.record);
 

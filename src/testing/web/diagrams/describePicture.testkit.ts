@@ -9,6 +9,8 @@ import { formatAddress } from '#simulator/address';
 import { toPlainText } from '../../../web/diagrams/cluster/types';
 import { fitCell } from '../../../web/diagrams/log/layout/fitCell';
 import { formatDone } from '../../../web/diagrams/log/layout/fitMinSum';
+import { placeRanges } from '../../../web/diagrams/log/layout/placeBacklog';
+import { isBacklog } from '../../../web/diagrams/log/layout/selectColumns';
 import { placeStubLabel } from '../../../web/diagrams/timeline/layout/placeStubLabel';
 import { getPointOnRoute, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens';
 import { formatTimelineKey } from '../../../web/diagrams/timeline/layout/timelineKey';
@@ -103,8 +105,11 @@ function describeColumn({ column, x1, texts, marks, dots }) {
 
 export function describeLog(picture) {
   const { model, tracks, scale, labels, footer } = picture;
-  const describeTrack = ({ first, last, isFold, column }) =>
-    isFold ? `+${last - first + 1}` : `${column.chosen?.values.length ? '★' : ''}${column.slot}`;
+  function describeTrack(track) {
+    const { chosen, slot } = track.column;
+    const listRanges = () => placeRanges(picture, track).map(({ text }) => text);
+    return isBacklog(track) ? listRanges().join(' ') : `${chosen?.values.length ? '★' : ''}${slot}`;
+  }
   const earlier = scale.start > 0 ? [`${scale.start} earlier`] : [];
   return [
     ...describeSum(picture),
@@ -122,7 +127,7 @@ function describeSum({ model: { minSum }, sumForm }) {
   return [`sum: ${sumForm.lead} ${terms.join(', ')} / ${result}`];
 }
 
-function describeRow({ model, cells, labels, layout }, index) {
+function describeRow({ model, cells, backlogs, labels, layout }, index) {
   const { name, values } = model.rows[index];
   const fields = layout.fields.map(({ id, heading }) => {
     const entries = values[model.fields.findIndex((field) => field.id === id)]?.entries ?? [];
@@ -130,19 +135,24 @@ function describeRow({ model, cells, labels, layout }, index) {
     const texts = filled.map(({ key, text }) => (key === undefined ? text : `${key}=${text}`));
     return `${heading}: ${texts.join(' ') || 'empty'}`;
   });
+  const columns = cells[index].map((placed, i) =>
+    placed ? describeCell(placed) : describeBacklog(backlogs[index][i]),
+  );
   return [
-    `${name}: ${cells[index].map(describeCell).join(' | ')}`,
+    `${name}: ${columns.join(' | ')}`,
     ...indent([...labels.rows[index].map(({ text }) => `label: ${text}`), ...fields]),
   ];
 }
 
 /** What is forgotten stands in brackets, since the page hatches it. */
 function describeCell(placed) {
-  if (!placed) return '···';
   const parts = fitCell(placed.cell, placed).flat();
   const text = parts.map((part) => part.text).join(' ') || '_';
   return placed.cell.kind === 'forgotten' ? `(${text})` : text;
 }
+
+const describeBacklog = ({ boxes }) =>
+  boxes.map(({ kind, text }) => `[${text.replace('\n', ' ') || kind}]`).join('');
 
 export function describeCluster({ model, scene }) {
   const describeServer = ({ name, status, rows }) =>

@@ -1,5 +1,7 @@
-import { createDraftStorage } from '../../../web/services/drafts/draftStorage';
+import { DRAFTS } from '../../../web/services/drafts/draftStorage';
 import type { DraftEnvironment } from '../../../web/services/drafts/drafts';
+import { createRecordStorage } from '../../../web/services/recordStorage';
+import { RUNS } from '../../../web/services/saving/runStorage';
 import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
 
 let counter = 0;
@@ -28,12 +30,11 @@ export function fakeStorage() {
 export function fakeDrafts(local: Storage = fakeStorage(), tab: Storage = fakeStorage()) {
   let waiting: (() => void) | null = null;
   let onLeave = () => false;
+  const places = { local: () => local, tab: () => tab, newId: () => `d${++counter}` };
   const environment: DraftEnvironment = {
-    storage: createDraftStorage(
-      () => local,
-      () => tab,
-    ),
-    newId: () => `d${++counter}`,
+    storage: createRecordStorage(DRAFTS, places),
+    runStorage: createRecordStorage(RUNS, places),
+    newId: places.newId,
     now: () => ++counter,
     debounce(callback) {
       waiting = callback;

@@ -2,6 +2,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { browserLayoutStorage } from '../../../web/services/browser';
 import type { PageOptions } from '../../../web/services/pageSession';
+import type { RecordStorage } from '../../../web/services/recordStorage';
 import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
 import { parseUrlOptions } from '../../../web/services/url/urlHash';
 import {
@@ -22,7 +23,28 @@ export function openTab(hash: string): Promise<Tab> {
   return loadPage(fakeHistory(hash), 'navigate');
 }
 
+/** Opens a tab beside the others. Only the one that was opened or focused last may be used. */
+export function openOtherTab(hash: string): Promise<Tab> {
+  vi.stubGlobal('sessionStorage', new Storage());
+  return openTab(hash);
+}
+
+/** Leaves local storage room for only this many more characters, until the test ends or calls the result. */
+export function fillStorage(room = 0): () => void {
+  const measure = (): number => Object.entries(localStorage).flat().join('').length;
+  const [quota, write] = [measure() + room, localStorage.setItem.bind(localStorage)];
+  const refusal = vi.spyOn(localStorage, 'setItem').mockImplementation((key, value) => {
+    const before = localStorage.getItem(key)?.length ?? -key.length;
+    if (measure() - before + value.length > quota) throw new Error('QuotaExceededError');
+    write(key, value);
+  });
+  const free = (): void => refusal.mockRestore();
+  onTestFinished(free);
+  return free;
+}
+
 export async function reload(tab: Tab): Promise<Tab> {
+  tab.focus();
   await tab.rest();
   tab.close();
   return loadPage(tab.history, 'reload');
@@ -37,7 +59,7 @@ export async function reloadSlowly(tab: Tab): Promise<Tab> {
 
 /** Reloads a tab before it has been idle, so only what was saved at once is kept. */
 export async function reloadAtOnce(tab: Tab): Promise<Tab> {
-  const link = await tab.session.sharing.share();
+  const link = tab.session.sharing.share();
   const getSaved = () => sessionStorage.getItem('paxoscope.session');
   await vi.waitFor(() => expect(link).toMatchObject({ text: getSaved() }), SOON);
   tab.close();
@@ -98,7 +120,8 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
         callback();
       }),
   };
-  const drafts = fakeDrafts(localStorage, sessionStorage);
+  const ownStorage = sessionStorage;
+  const drafts = fakeDrafts(localStorage, ownStorage);
   let hasChanged = false;
   /** A page that is gone does not finish its saves, which would land in the next page's storage. */
   let isOpen = true;
@@ -106,6 +129,12 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
     isOpen = false;
   };
   onTestFinished(close);
+  const untilClosed = <T>(storage: RecordStorage<T>): RecordStorage<T> => ({
+    ...storage,
+    save: (...record) => (isOpen ? storage.save(...record) : { isSaved: true, isForked: false }),
+    putInTab: (...record) => isOpen && storage.putInTab(...record),
+    remove: (id) => isOpen && storage.remove(id),
+  });
   let isSlow = startsSlow;
   let time = 0;
   function now(): number {
@@ -115,11 +144,14 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
   const outside: Partial<PageOptions> = {
     link: parseUrlOptions(history.hash()),
     history: mirrored,
-    drafts,
+    drafts: {
+      ...drafts,
+      storage: untilClosed(drafts.storage),
+      runStorage: untilClosed(drafts.runStorage),
+    },
     lastSession: {
       ...browserSessionStorage,
       save: (...run) => isOpen && browserSessionStorage.save(...run),
-      saveSandbox: (...run) => isOpen && browserSessionStorage.saveSandbox?.(...run),
       onIdle() {
         hasChanged = true;
       },
@@ -135,6 +167,10 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
     ...page,
     history,
     close,
+    focus(): void {
+      vi.stubGlobal('sessionStorage', ownStorage);
+      showInAddressBar(history.hash());
+    },
     /** Runs Back, Forward or a typed address, and waits until its place is shown. */
     navigate(go: () => void): Promise<void> {
       go();
@@ -156,7 +192,7 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
     /** Lets the delayed saves happen. */
     async rest(): Promise<void> {
       drafts.wait();
-      if (hasChanged) await session.sharing.saveNow();
+      if (hasChanged) session.sharing.saveNow();
       hasChanged = false;
     },
     shown() {

@@ -138,6 +138,8 @@ export interface ClusterModel {
   readonly messages: readonly MessageModel[];
   /** The instance or slot that the cards show, such as "slot 2"; null if there is only one. */
   readonly slotLabel: string | null;
+  /** The reader's word for "chosen", with which the key explains the star. Missing in a picture without a key. */
+  readonly chosenTerm?: string;
   /** The server that the sandbox's caption is about. */
   readonly subject?: number | null | undefined;
   /** The lines to reserve below each card's heading. Constant in a run, so that nothing moves. */
@@ -150,7 +152,11 @@ export interface ClusterModel {
   /** What a majority has accepted in the cards' slot, unless a quorum's label says so. */
   readonly chosen: readonly ChosenModel[];
   /** The banner for a broken rule or a safety violation. Null on a slide, which has its own. */
-  readonly violation: { readonly kind: PropertyKind; readonly detail: string } | null;
+  readonly violation: {
+    readonly kind: PropertyKind;
+    readonly detail: string;
+    readonly values: readonly string[];
+  } | null;
 }
 
 export type ClusterTarget =

@@ -1,14 +1,7 @@
 import { useSession, useSessionPart } from '../../hooks/useSession';
 
-const LESSONS: readonly { readonly id: string; readonly title: string }[] = [
-  { id: 'multi/stable-leader', title: 'The stable leader' },
-  { id: 'multi/duel-wait', title: 'Dueling candidates: the loser waits' },
-  { id: 'multi/duel-retry', title: 'A duel without end' },
-];
-
 /** Shown instead of the comparison when no client has made a call. */
 export function NothingToCompare() {
-  const { openById } = useSessionPart('scenarios');
   const { goToEnd } = useSessionPart('playback');
   const hasClerks = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   return (
@@ -29,19 +22,6 @@ export function NothingToCompare() {
           requests work with every protocol, so open a scenario with clerks (C1, C2, …).
         </p>
       )}
-      <p>Or open a lesson, played to its end:</p>
-      <div className="compare-lessons">
-        {LESSONS.map(({ id, title }) => (
-          <button
-            key={id}
-            type="button"
-            className="button"
-            onClick={() => void openById(id).then(() => goToEnd())}
-          >
-            {title}
-          </button>
-        ))}
-      </div>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import {
   COMPARED_VARIANTS,
+  listComparedTimeouts,
   TIME_TO_FINISH,
   usesVariant,
 } from '#engine/session/sandbox/compareProtocols';
@@ -8,16 +9,15 @@ import { useSession } from '../../hooks/useSession';
 import { useProtocolTerms } from '../../hooks/useVocabulary';
 import { createBarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';
-import { DesignComparisonTable } from './DesignComparisonTable';
 import { useProtocolComparison } from './useProtocolComparison';
-import { VariantLogs } from './VariantLogs';
 import { VariantRow } from './VariantRow';
 
 /** A table with a row for each protocol variant and a bar for each metric. */
 export function ProtocolComparison({ onClose }: { onClose(): void }) {
   const results = useProtocolComparison();
-  const cluster = useSession(({ scenario }) => scenario.cluster);
+  const scenario = useSession((state) => state.scenario);
   const now = useSession(({ snapshot }) => snapshot.world.now);
+  const timers = useSession(({ snapshot }) => snapshot.world.timerMs);
   const done = [...results.values()];
   const columns = getComparisonColumns(useProtocolTerms());
   const scales = columns.map((column) => createBarScale(done.map(column.value)));
@@ -48,7 +48,7 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
                 key={contender.name}
                 variant={contender}
                 result={results.get(contender) ?? null}
-                isCurrent={usesVariant(cluster, contender)}
+                isCurrent={usesVariant(scenario.cluster, contender)}
                 until={now}
                 scales={scales}
                 onClose={onClose}
@@ -57,12 +57,11 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
           </tbody>
         </table>
       </section>
-      <VariantLogs results={results} />
-      <DesignComparisonTable results={results} />
       <p className="compare-note">
         Clients of a leader ask every server; without one they ask one server after the other.
         Messages count as in a script’s <code>sent</code>: lost messages count, duplicates do not.
       </p>
+      <p className="compare-note">{listComparedTimeouts(scenario, timers).join(' ')}</p>
       <p className="visually-hidden" role="status">
         {done.length === COMPARED_VARIANTS.length ? 'The comparison is complete.' : ''}
       </p>

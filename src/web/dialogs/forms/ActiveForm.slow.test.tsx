@@ -4,9 +4,10 @@ import { expect, test, vi } from 'vitest';
 import type { OpenDialog } from '#engine/session/state/state';
 import { getPartitionGroups } from '#engine/snapshot/partitionGroups';
 import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
+import { preloadPart } from '../../hooks/useDownload';
 import { useSession } from '../../hooks/useSession';
 import { SERVER_COMMANDS } from '../../services/commands/clusterCommands';
-import { ActiveForm } from './ActiveForm';
+import { ActiveForm, loadSettingsForm } from './ActiveForm';
 
 function OpenForm(): ReactNode {
   const form = useSession((state) => state.form);
@@ -14,6 +15,7 @@ function OpenForm(): ReactNode {
 }
 
 async function renderForms(cluster: object = {}) {
+  await preloadPart(loadSettingsForm);
   const { session, act } = await renderWithSession(
     <OpenForm />,
     { delivery: 'auto', ...cluster },

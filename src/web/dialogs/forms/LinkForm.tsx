@@ -1,3 +1,4 @@
+import { cross } from 'd3-array';
 import { type ReactElement, useState } from 'react';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatAddress } from '#simulator/address';
@@ -13,7 +14,10 @@ const ENDS = ['from', 'to'] as const;
 export function LinkForm(): ReactElement {
   const session = usePageSession();
   const { nodes, cuts } = useSession(({ snapshot }) => snapshot.world);
-  const [link, setLink] = useState<DirectedLink>({ from: 1, to: 2 });
+  const links = cross(nodes, nodes, (from, to) => ({ from: from.address, to: to.address }));
+  // It opens on a link that it would cut, so that a second use does not heal the first.
+  const whole = links.find(({ from, to }) => from !== to && !isLinkCut(cuts, from, to));
+  const [link, setLink] = useState<DirectedLink>(whole ?? { from: 1, to: 2 });
   const [error, setError] = useState<string | null>(null);
   const isCut = isLinkCut(cuts, link.from, link.to);
   const command = getCommand(LINK_COMMANDS, isCut ? 'mend' : 'cut');

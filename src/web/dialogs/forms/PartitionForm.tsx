@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from 'react';
 import {
   findClientSide,
+  SIDE_NAMES,
   submitPartition,
   suggestPartitionSides,
 } from '#engine/session/sandbox/partitionActions';
@@ -8,8 +9,6 @@ import { isClerk } from '#protocols/api/clerkCalls';
 import { type Address, formatAddress } from '#simulator/address';
 import { usePageSession } from '../../hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
-
-const SIDES = ['A', 'B', 'C'] as const;
 
 const ALL_SIDES = -1;
 
@@ -63,7 +62,7 @@ function SideChoice({
   readonly address: Address;
   readonly side: number;
 }): ReactElement {
-  const choices = SIDES.map((name, value) => ({ label: `side ${name}`, value }));
+  const choices = SIDE_NAMES.map((name, value) => ({ label: `side ${name}`, value }));
   if (isClerk(address)) choices.push({ label: 'all', value: ALL_SIDES });
   return (
     <fieldset className="form-side">
@@ -76,7 +75,7 @@ function SideChoice({
               type="radio"
               name={`side-${address}`}
               value={value}
-              defaultChecked={Math.min(side, SIDES.length - 1) === value}
+              defaultChecked={side === value}
             />
             {label}
           </label>

@@ -22,9 +22,7 @@ export function AccessibilityHelp(): ReactElement {
           size. In a very small window the whole page scrolls, also with ↑ and ↓.
         </li>
         <li>
-          <b>Known exceptions.</b> With a leader, messages are named p1a, p1b, p2a and p2b, and only
-          their descriptions say prepare, promise, accept and accepted. Wide text spacing can make a
-          diagram’s labels overlap.
+          <b>Known exceptions.</b> Wide text spacing can make a diagram’s labels overlap.
         </li>
       </ul>
     </details>

@@ -1,19 +1,24 @@
-import { useState } from 'react';
-import { resetProgress } from '../../services/course/courseProgress';
-import { forgetSolvedPuzzles } from '../../services/puzzles/solvedPuzzles';
+import { type ReactElement, useRef, useSyncExternalStore } from 'react';
+import { erasedProgress, eraseProgress, undoErasingProgress } from './progressReset';
 
-/** Asks for a second click, because progress cannot be restored. */
-export function ResetProgressButton() {
-  const [isAsking, setAsking] = useState(false);
-  function onClick(): void {
-    setAsking(!isAsking);
-    if (!isAsking) return;
-    resetProgress();
-    forgetSolvedPuzzles();
+/** Erases the progress in the course and the puzzles, and from then on offers to undo that. */
+export function ResetProgressButton(): ReactElement {
+  const erased = useSyncExternalStore(erasedProgress.subscribe, erasedProgress.read, () => '');
+  const reset = useRef<HTMLButtonElement>(null);
+  function undo(): void {
+    undoErasingProgress();
+    reset.current?.focus();
   }
   return (
-    <button type="button" className="button" onClick={onClick} onBlur={() => setAsking(false)}>
-      {isAsking ? 'Press again to erase your progress' : 'Reset progress'}
-    </button>
+    <>
+      <button ref={reset} type="button" className="button" onClick={eraseProgress}>
+        Reset progress
+      </button>
+      {erased && (
+        <button type="button" className="button" onClick={undo}>
+          Undo reset
+        </button>
+      )}
+    </>
   );
 }

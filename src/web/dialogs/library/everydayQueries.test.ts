@@ -8,15 +8,17 @@ import { parseQuery } from '../../services/course/searchQuery';
 import { GO_TEST_NAMES } from '../../services/course/searchTopics';
 import { REFERENCE_TITLE } from '../../services/url/referenceLink';
 import { searchEverything } from './resultGroups';
+import * as commands from './searchCommands';
 
 const { session } = await openTestPage('view=sandbox');
 const catalogue = await session.scenarios.loadFullCatalogue();
 
-const listGroups = (query) => searchEverything(session, catalogue, query).map(({ title }) => title);
+const listGroups = (query) =>
+  searchEverything(session, catalogue, query, commands).map(({ title }) => title);
 
 /** The titles of the results, without the lessons' numbers. */
 const search = (query) =>
-  searchEverything(session, catalogue, query)
+  searchEverything(session, catalogue, query, commands)
     .flatMap(({ entries }) => entries)
     .map((result) => result.label ?? result.title.replace(/^\d+\. /, ''));
 
@@ -106,7 +108,7 @@ test.each(['crash s2', 'crash s9', 'restart s1'])('"%s" does not offer to crash 
 test('only a query with the word "empty" offers to empty a disk', async () => {
   const { session: page } = await openTestPage('view=sandbox');
   const find = (query) =>
-    searchEverything(page, catalogue, query).flatMap(({ entries }) => entries);
+    searchEverything(page, catalogue, query, commands).flatMap(({ entries }) => entries);
   find('crash s2')[0].perform();
   for (const query of ['restart s2', 'restart s2 from disk', 'reboot s2 with its disk'])
     expect(

@@ -7,6 +7,7 @@ import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { offerExperiments } from '../../services/commands/offeredExperiments';
 import { EXPERIMENT_TOPICS, PUZZLE_TOPICS } from '../../services/course/searchTopics';
 import { isCommand, searchEverything } from './resultGroups';
+import * as commands from './searchCommands';
 
 const { session } = await openTestPage('view=sandbox');
 const { session: withLeader } = await openTestPage('view=sandbox&scenario=multi/kill-the-leader');
@@ -19,7 +20,7 @@ function nameOf(result) {
 }
 
 const search = (query, page = session) =>
-  searchEverything(page, catalogue, query).flatMap(({ entries }) => entries.map(nameOf));
+  searchEverything(page, catalogue, query, commands).flatMap(({ entries }) => entries.map(nameOf));
 
 const listExperiments = (page) => offerExperiments(page, page.store.getState().scenario.cluster);
 
@@ -54,7 +55,7 @@ test('a glossary term leads to the lesson that teaches it', { tags: ['slow'] }, 
 
 test('the groups go from lessons to lab tests', () => {
   const listGroups = (query) =>
-    searchEverything(session, catalogue, query)
+    searchEverything(session, catalogue, query, commands)
       .map(({ title }) => title)
       .join('; ');
   expect(listGroups('crash')).toMatch(

@@ -29,11 +29,12 @@ export function QrCodeDialog() {
   const title = useRunTitle();
   const [fromStart, setFromStart] = useState(false);
 
-  const run = encoded?.ok ? getPageUrl(encoded.hash) : null;
+  const run = encoded.ok ? getPageUrl(encoded.hash) : null;
   const start =
     id && getPageUrl(createHash(view === 'write' ? 'sandbox' : view, [`scenario=${id}`]));
   const link = fromStart ? start : run;
   const code = link ? encodeQrCode(link) : null;
+  const extent = !fromStart && encoded.ok && encoded.isSingleSlide ? 'Opens only this slide.' : '';
 
   // The shortcut that opens the dialog also closes it.
   useWindowKeys((event) => {
@@ -43,17 +44,15 @@ export function QrCodeDialog() {
   return (
     <Dialog title={title} className="code-dialog" onClose={() => openForm(null)}>
       <div className="code-place">
-        {encoded?.ok === false && (
-          <p className="muted">There is no link to this run: {encoded.reason}</p>
-        )}
+        {!encoded.ok && <p className="muted">There is no link to this run: {encoded.reason}</p>}
         {code && <QrCode code={code} />}
         {link && !code && <LinkTooLongNote link={link} />}
-        {start && !fromStart && encoded && !code && (
+        {start && !fromStart && !code && (
           <button type="button" className="button" onClick={() => setFromStart(true)}>
             A code of the scenario as it comes with this page
           </button>
         )}
-        {code && <p>{getScanHint(code.isCoarse)}</p>}
+        {code && <p>{`${extent} ${getScanHint(code.isCoarse)}`.trim()}</p>}
       </div>
     </Dialog>
   );

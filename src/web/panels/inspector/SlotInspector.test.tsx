@@ -20,7 +20,6 @@ test('shows the votes of a forgotten instance, and hides what is chosen on reque
     ...servers.map((peer) => ({ done: { peer, seq: 0 } })),
     ...servers.flatMap((peer, i) => [start(peer, i + 1), { run: 100 }]),
   ]);
-  expect(page.textContent).toContain('Forgotten at S1, S2 and S3.');
   expect(countRows()).toEqual([1, 1]);
   expect(page.textContent).toContain('★ x is chosen in 1.S1');
   await act(() => session.updatePreferences({ observer: false }));

@@ -41,7 +41,7 @@ const ServerMenu = memoByValue(function ServerMenu({ server, isPicked }: ServerM
           aria-label={`Machines of ${name}`}
           title="Choose whose transitions are shown"
         >
-          {name} <ChevronDown size={14} aria-hidden="true" />
+          <span translate="no">{name}</span> <ChevronDown size={14} aria-hidden="true" />
         </button>
       }
     >

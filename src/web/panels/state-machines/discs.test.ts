@@ -52,9 +52,8 @@ function checkRole(snapshot, view, subject, places) {
       ({ proposer }) => proposer === node.address,
     );
     const hasOnlyLearned = role === 'proposer' && state === 'decided' && !hasProposed;
-    return state && !hasOnlyLearned
-      ? `${node.address} ${state} ${node.status === 'crashed' ? 'crashed' : 'running'}`
-      : [];
+    const kind = hasOnlyLearned ? 'bystander' : 'running';
+    return state ? `${node.address} ${state} ${node.status === 'crashed' ? 'crashed' : kind}` : [];
   });
   const drawn = marks.flatMap(({ servers, state, kind }) =>
     servers.map((server) => `${server} ${state} ${kind}`),
@@ -71,9 +70,20 @@ function checkRole(snapshot, view, subject, places) {
   });
   expect(misplaced).toEqual([]);
 
-  const isLeftOut = !marks.some(({ servers }) => servers.includes(subject.server));
+  const isLeftOut = !marks.some(
+    ({ servers, kind }) => servers.includes(subject.server) && kind !== 'bystander',
+  );
   const bold = edges.filter(({ isTaken }) => isTaken).map(({ id }) => id);
   expect(bold).toEqual(view.main && !isLeftOut ? [`${view.main.from} ${view.main.to}`] : []);
+
+  if (role === 'leader') {
+    const leads = view.summary.usualPath.at(-1);
+    const next = edges.map(({ id }) => id).filter((id) => id.startsWith(`${leads} `));
+    expect(
+      next.filter((id) => id !== `${leads} ${leads}`),
+      'the way back',
+    ).not.toEqual([]);
+  }
 
   const place = states
     .filter(({ y }) => y === states[0].y)

@@ -16,7 +16,7 @@ const TWO_WAY_OFFSET = 0.35;
 const LOW_JUMP_HEIGHT = 0.7;
 
 /**
- * The usual path, the way through the state above it, and the transition just taken.
+ * The usual path, the way back, the way through the state above it, and the transition just taken.
  * @param above the state off the usual path, as wide as it is with its discs
  */
 export function getRowArrows(
@@ -43,9 +43,13 @@ export function getRowArrows(
   }
 
   const [taken] = findMove(role.main?.from, role.main?.to);
+  // A detour is a way back of its own.
+  const waysBack = join
+    ? []
+    : path.slice(0, -1).flatMap(({ name }) => findMove(path.at(-1)?.name, name));
   const candidates: readonly Move[] = [
     ...pairs(path),
-    ...(states.length === 2 ? findMove(path[1]?.name, path[0]?.name) : []),
+    ...waysBack.slice(0, 1),
     ...findMove(fork, above?.name),
     ...findMove(above?.name, join),
     ...(taken ? [taken] : []),

@@ -30,15 +30,14 @@ export function fillStripPlaces(
   });
 }
 
-/** The row leaves out a proposer that only learned the decision, and with it that transition. */
+/** A proposer that only learned the decision has a pale disc, and the row leaves out that transition. */
 export function occupyRole(
   view: StripRole,
   snapshot: Snapshot,
   options: DiscOptions,
 ): OccupiedRole {
-  const all = getShownDiscs(snapshot, view, options);
-  const own = all.find(({ server }) => server === options.subject.server);
-  const discs = all.filter(({ kind }) => kind !== 'bystander');
+  const discs = getShownDiscs(snapshot, view, options);
+  const own = discs.find(({ server }) => server === options.subject.server);
   if (own?.kind !== 'bystander') return { view, discs };
   return { view: { ...view, main: null, reason: null, note: 'did not propose' }, discs };
 }

@@ -65,7 +65,7 @@ const button = (page: HTMLElement, text: string) =>
 const click = (element: Element, more = {}) =>
   element.dispatchEvent(new MouseEvent('click', { bubbles: true, ...more }));
 const DROPPED_HEARTBEAT = 'heartbeat 1.S1, S1 to S3, dropped';
-const IN_FLIGHT = 'p2a 1.S1, S1 to S2, slot 1: A';
+const IN_FLIGHT = 'accept 1.S1, S1 to S2, slot 1: A';
 
 /** The whole run, because the test's panel is narrow. */
 async function openWholeRun() {
@@ -112,7 +112,7 @@ describe('the timeline of Multi-Paxos', () => {
     await act(() => click(getByAccessibleName(page, IN_FLIGHT), { shiftKey: true }));
     expect(session.store.getState().selection?.kind).toBe('message');
     await act(() => click(getByAccessibleName(page, IN_FLIGHT)));
-    expect(names(page)).toContain('p2a 1.S1, S1 to S2, slot 1, dropped: A');
+    expect(names(page)).toContain('accept 1.S1, S1 to S2, slot 1, dropped: A');
   });
 
   test('the arrow keys reach every message', async () => {

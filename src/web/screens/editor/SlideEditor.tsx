@@ -98,7 +98,7 @@ export function SlideEditor({ draft, isActing, setActing }: SlideEditorProps) {
           <DrawingMenus
             preview={preview}
             onChange={(stops) => {
-              for (const stop of stops) draft.writeStop(stop);
+              draft.writeStop(...stops);
               setActing(false);
             }}
           />

@@ -2,6 +2,7 @@ import { Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { DraftQuestion } from '#engine/history/captionedBranch';
 import { MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
+import { listStopTexts } from '#engine/session/drafts/describeEdit';
 import type { useLessonDraft } from '../../hooks/useLessonDraft';
 import { QuestionDialog } from './QuestionDialog';
 
@@ -21,10 +22,16 @@ export function SlideExtrasEditor({
   onPreview,
   children,
 }: SlideExtrasEditorProps) {
-  const { slide, write, questions, addQuestion, writeQuestion, eraseQuestion } = draft;
+  const { slide, write, questions, newQuestion, writeQuestion, eraseQuestion } = draft;
   const [openIndex, setOpenIndex] = useState<number | null>(null);
-  const open = openIndex === null ? undefined : questions[openIndex];
+  const open = openIndex === null ? undefined : (questions[openIndex] ?? newQuestion);
   const { notes = '', ...withoutNotes } = slide;
+
+  function close(question: DraftQuestion, isDeleted: boolean): void {
+    if (isDeleted && question !== newQuestion) eraseQuestion(question);
+    setOpenIndex(null);
+  }
+
   return (
     <div className="editor-extras">
       <textarea
@@ -73,10 +80,7 @@ export function SlideExtrasEditor({
         className="button"
         title="Ask a question after this slide"
         disabled={slide.text === ''}
-        onClick={() => {
-          addQuestion();
-          setOpenIndex(questions.length);
-        }}
+        onClick={() => setOpenIndex(questions.length)}
       >
         <Plus size={16} aria-hidden="true" /> Add question
       </button>
@@ -84,14 +88,8 @@ export function SlideExtrasEditor({
         <QuestionDialog
           question={open}
           onChange={writeQuestion}
-          onDelete={() => {
-            eraseQuestion(open);
-            setOpenIndex(null);
-          }}
-          onClose={() => {
-            if ([open.question, open.because, ...open.options].join('') === '') eraseQuestion(open);
-            setOpenIndex(null);
-          }}
+          onDelete={() => close(open, true)}
+          onClose={() => close(open, listStopTexts(open).join('') === '')}
         />
       )}
     </div>

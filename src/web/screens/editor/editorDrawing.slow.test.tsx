@@ -48,8 +48,8 @@ test('the keys survive rewording and moving, in a file and in a link', async () 
   await act(() => now.draft.move(now.draft.slide, 1));
 
   const { text } = await recordDraftAsLesson(session, session.draft.getState());
-  const encoded = await encodeDraftLessonLink(session, session.draft.getState());
-  const decoded = await decodeRunLink(encoded.ok ? encoded.text : '', selectionTargetSchema);
+  const encoded = encodeDraftLessonLink(session, session.draft.getState());
+  const decoded = decodeRunLink(encoded.ok ? encoded.text : '', selectionTargetSchema);
   for (const opened of [
     decodeScenario(text),
     decoded.ok && resolveLinkScenario(decoded.link, null),

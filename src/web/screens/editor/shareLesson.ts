@@ -16,13 +16,14 @@ export const downloadLesson = async (session: PageSession): Promise<string> =>
  */
 export async function copyLessonLink(
   session: PageSession,
-): Promise<{ readonly link: string | null; readonly status: string }> {
-  const encoding = encodePlaceLink(session);
-  const linking = encoding.then((it) => (it.ok ? getPageUrl(it.hash) : null));
-  const [encoded, link, isCopied] = await Promise.all([encoding, linking, copyText(linking, null)]);
-  if (!encoded.ok) return { link, status: `Cannot create a link: ${encoded.reason}` };
+): Promise<{ readonly link: string | null; readonly isCopied: boolean; readonly status: string }> {
+  const encoded = encodePlaceLink(session);
+  if (!encoded.ok)
+    return { link: null, isCopied: false, status: `Cannot create a link: ${encoded.reason}` };
+  const link = getPageUrl(encoded.hash);
+  const isCopied = await copyText(link, null);
   const result = isCopied
     ? describeCopiedLink()
     : 'The browser blocked copying. Copy the link above.';
-  return { link, status: `${result} ${describePrivateParts(session)}`.trimEnd() };
+  return { link, isCopied, status: `${result} ${describePrivateParts(session)}`.trimEnd() };
 }

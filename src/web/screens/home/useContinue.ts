@@ -1,16 +1,21 @@
+import { useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { TOUR_TITLE } from '#engine/scenario/course/tour';
 import { useCourseProgress } from '../../hooks/useCourseProgress';
 import { useSessionPart } from '../../hooks/useSession';
 import { findPlaceToContinue } from '../../services/course/coursePlace';
-import { findPlaylistToContinue } from '../../services/course/playlistProgress';
+import {
+  findPlaylistToContinue,
+  storedPlaylistToContinue as stored,
+} from '../../services/course/playlistProgress';
 import { createPlace } from '../../services/url/place';
 
 /** Where Continue leads: the lesson or playlist that was presented last. Null if there is none. */
 export function useContinue(): { readonly description: string; go(): void } | null {
   const { openLesson } = useSessionPart('scenarios');
   const { goTo } = useSessionPart('screens');
-  const deck = findPlaylistToContinue(useStore(useSessionPart('drafts').store).all);
+  const text = useSyncExternalStore(stored.subscribe, stored.read, () => '');
+  const deck = findPlaylistToContinue(useStore(useSessionPart('drafts').store).all, text);
   const place = findPlaceToContinue(useCourseProgress());
   if (deck)
     return {

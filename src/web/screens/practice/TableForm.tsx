@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactElement, useId, useMemo, useRef, useState } from 'react';
 import { type ReadEntry, readTable } from '#coursework/practice/reading/readTable';
+import { isComposing } from '../../design-system/useWindowKeys';
 import { loadDraft, saveDraft, toLinkText } from './tableDraft';
 
 interface TableFormProps {
@@ -34,7 +35,7 @@ export function TableForm({ refusedText, onOpen }: TableFormProps): ReactElement
   }
 
   function submitOnEnter(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+    if (event.key !== 'Enter' || event.shiftKey || isComposing(event.nativeEvent)) return;
     event.preventDefault();
     submit();
   }

@@ -2,68 +2,109 @@ import * as v from 'valibot';
 import { CHANGES, type Change } from '#coursework/practice/changes';
 import {
   getChangeId,
+  getProblemKey,
   PROBLEM_KINDS,
   type Problem,
   type ProblemKind,
 } from '#coursework/practice/problems';
-import { deviceStorage } from '../../services/storage';
+import { createStoredText } from '../../services/storage';
 
-const KEY = 'practice';
-const MAX_REMEMBERED_ANSWERS = 200;
+const stored = createStoredText('practice');
 
 const kindSchema = v.picklist(PROBLEM_KINDS);
-const progressSchema = v.object({
-  kind: kindSchema,
+const resultsSchema = v.object({
   /** The id of the last problem shown. */
   current: v.record(kindSchema, v.string()),
   scores: v.record(kindSchema, v.object({ right: v.number(), total: v.number() })),
   /** Only the first answer to a problem counts. */
   answered: v.array(v.string()),
+  /** The keys of the tables whose first answer was right, and whose first proof is still to come. */
+  unproved: v.optional(v.array(v.string()), []),
   /** Whether the first answer to each change was right. Earlier releases kept only the score. */
   changes: v.optional(v.record(v.string(), v.boolean()), {}),
 });
+const progressSchema = v.object({
+  kind: kindSchema,
+  ...resultsSchema.entries,
+  /** What *Start over* last erased of each kind. */
+  erased: v.optional(v.record(kindSchema, resultsSchema), {}),
+});
 
+type Results = v.InferOutput<typeof resultsSchema>;
 export type Progress = v.InferOutput<typeof progressSchema>;
 
-/** Stands in for storage that is blocked or damaged. */
-let latest: Progress = { kind: 'table', current: {}, scores: {}, answered: [], changes: {} };
+const NO_RESULTS: Results = { current: {}, scores: {}, answered: [], unproved: [], changes: {} };
 
 /** Read afresh each time, because other tabs add to it. */
 export function loadProgress(): Progress {
   try {
-    return v.parse(progressSchema, JSON.parse(deviceStorage.read(KEY) ?? ''));
+    return v.parse(progressSchema, JSON.parse(stored.read()));
   } catch {
-    return latest;
+    return { kind: 'table', ...NO_RESULTS, erased: {} };
   }
 }
 
 function update(change: (saved: Progress) => Partial<Progress>): Progress {
   const saved = loadProgress();
-  latest = { ...saved, ...change(saved) };
-  deviceStorage.write(KEY, JSON.stringify(latest));
-  return latest;
+  stored.write(JSON.stringify({ ...saved, ...change(saved) }));
+  return loadProgress();
 }
 
 export const recordVisit = ({ kind, id }: Problem): Progress =>
   update(({ current }) => ({ kind, current: { ...current, [kind]: id } }));
 
+/** Counts a first answer. A right answer to a table gets its point from `recordProof`. */
 export const recordAnswer = ({ kind, id }: Problem, isRight: boolean): Progress =>
-  update(({ scores, answered, changes }) => {
-    if (answered.includes(id) || id in changes) return {};
+  update(({ scores, answered, unproved, changes }) => {
+    const key = getProblemKey(id);
+    if (answered.map(getProblemKey).includes(key) || id in changes) return {};
     const { right, total } = scores[kind] ?? { right: 0, total: 0 };
+    const needsProof = isRight && kind === 'table';
+    const points = Number(isRight && !needsProof);
     return {
-      scores: { ...scores, [kind]: { right: right + Number(isRight), total: total + 1 } },
-      answered: [...answered, id].slice(-MAX_REMEMBERED_ANSWERS),
+      scores: { ...scores, [kind]: { right: right + points, total: total + 1 } },
+      answered: [...answered, id],
+      unproved: needsProof ? [...unproved, key] : unproved,
       changes: kind === 'change' ? { ...changes, [id]: isRight } : changes,
     };
   });
 
+/** Only the first proof of a right first answer counts. One that was shown is not right. */
+export const recordProof = ({ id }: Problem, isRight: boolean): Progress =>
+  update(({ scores, unproved }) => {
+    const key = getProblemKey(id);
+    if (!scores.table || !unproved.includes(key)) return {};
+    const table = { ...scores.table, right: scores.table.right + Number(isRight) };
+    return { scores: { ...scores, table }, unproved: unproved.filter((one) => one !== key) };
+  });
+
+/** `results`, with those of one kind replaced by the ones in `source`. */
+function replaceKind(results: Results, kind: ProblemKind, source: Results): Results {
+  const isOfKind = (id: string): boolean => id.startsWith(kind);
+  const others = results.answered.filter((id) => !isOfKind(id));
+  return {
+    current: { ...results.current, [kind]: source.current[kind] },
+    scores: { ...results.scores, [kind]: source.scores[kind] },
+    answered: [...others, ...source.answered.filter(isOfKind)],
+    unproved: (kind === 'table' ? source : results).unproved,
+    changes: (kind === 'change' ? source : results).changes,
+  };
+}
+
 export const resetScore = (kind: ProblemKind): Progress =>
-  update(({ scores: { [kind]: _, ...scores }, answered, changes }) => ({
-    scores,
-    answered: answered.filter((id) => !id.startsWith(kind)),
-    changes: kind === 'change' ? {} : changes,
-  }));
+  update((saved) => {
+    // Another tab may have erased it already.
+    if (!saved.scores[kind]) return {};
+    const erased = { ...saved.erased, [kind]: replaceKind(NO_RESULTS, kind, saved) };
+    return { ...replaceKind(saved, kind, NO_RESULTS), erased };
+  });
+
+/** What Undo would bring back. A new answer ends that, since it may repeat an erased one. */
+export const findErasedResults = (progress: Progress, kind: ProblemKind): Results | undefined =>
+  progress.scores[kind] ? undefined : progress.erased[kind];
+
+export const restoreScore = (kind: ProblemKind): Progress =>
+  update((saved) => replaceKind(saved, kind, findErasedResults(saved, kind) ?? saved));
 
 export type FirstAnswerResult = 'right' | 'missed' | 'unanswered' | 'unrecorded';
 

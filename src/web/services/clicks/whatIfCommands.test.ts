@@ -30,7 +30,9 @@ describe('a message that has arrived', () => {
       ?.perform(session, late.id);
     expect(state().branches).toHaveLength(2);
     expect(state().trace.messages[late.id - 1]?.fate).toBe(fate);
-    expect(session.branches.read(0)?.trace().messages[late.id - 1]).toEqual(late);
+    session.branches.show(0);
+    session.playback.goToEnd();
+    expect(state().trace.messages[late.id - 1]).toEqual(late);
   });
 
   test('is dropped and held just before it arrived, and delivered right after it was sent', () => {

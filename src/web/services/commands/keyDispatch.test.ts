@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Session } from '#engine/session/session';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { createLayoutStore } from '../layout';
 import { handleClickerKey, handleGlobalKey } from './keyDispatch';
 
@@ -98,12 +99,13 @@ describe('a clicker', () => {
 test.each([
   ['y', false],
   ['Z', true],
-])('Ctrl+%s (Shift: %s) redoes what Ctrl+Z undid', (key, shiftKey) => {
-  const { session, state } = events();
+])('Ctrl+%s (Shift: %s) redoes what Ctrl+Z undid', async (key, shiftKey) => {
+  const { session, state } = await openTestPage('view=sandbox');
+  const context = { ...place, layout: session.layout };
   session.actions.perform({ type: 'crash', node: 1 }, 'Killed S1.');
-  press(session, 'z', { ctrlKey: true });
+  handleGlobalKey(session, context, { ...NONE, key: 'z', ctrlKey: true });
   expect(state().undoable).toBe(0);
-  press(session, key, { ctrlKey: true, shiftKey });
+  handleGlobalKey(session, context, { ...NONE, key, ctrlKey: true, shiftKey });
   expect(state().undoable).toBe(1);
 });
 

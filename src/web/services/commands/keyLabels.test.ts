@@ -46,7 +46,6 @@ describe('the help', () => {
   test('puts alternatives on separate lines unless they are two plain phrases', () => {
     const description = (title: string, key: string) =>
       rows(title).find(({ keys }) => keys.includes(key))?.description;
-    expect(description('Everywhere', 'R')).toBe('Show a PMMC server’s roles or hide its roles');
     expect(description('Everywhere', 'Esc')).toBe(
       'Show all panels again,\nor clear notices and the selection,\nor close Details',
     );

@@ -185,7 +185,7 @@ describe('the calls of the lesson', () => {
       page.click(3);
       while (page.calls().length === 0) page.next(1);
       page.next(3);
-      const link = await page.session.sharing.share();
+      const link = page.session.sharing.share();
       const copy = await open(`run=${link.text}`);
       const seen = ({ state }) => [
         state().eventIndex,

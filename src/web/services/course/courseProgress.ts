@@ -46,6 +46,19 @@ export function resetProgress(): void {
   save([]);
 }
 
+/** Brings back what a reset erased. What was done since stays, and its places are the latest. */
+export function restoreProgress(erased: CourseProgress): void {
+  const since = parseProgress();
+  save(erased);
+  for (const [kind, id = '', value = ''] of since.map((word) => word.split(':'))) {
+    if (kind === 'at') recordEntry(kind, id, value);
+    else if (kind === 'read') {
+      const slides = `${findEntry(erased, kind, id) ?? ''},${value}`.split(',').filter(Boolean);
+      recordEntry(kind, id, [...new Set(slides)].join());
+    } else recordMilestone(kind as Milestone, id);
+  }
+}
+
 /** Progress in any version counts. An exercise that opens the lesson is only a warm-up. */
 export function getLessonProgress(
   { versions }: Pick<NumberedLesson, 'versions'>,

@@ -25,7 +25,7 @@ async function open(hash: string, options = {}) {
 }
 
 async function savedSession({ sharing }) {
-  const { text } = await sharing.share();
+  const { text } = sharing.share();
   return { load: () => text, save: () => {}, onIdle: () => {} };
 }
 
@@ -112,7 +112,7 @@ test('a reload stays in a lesson that an update has renamed', async () => {
 test('a shared link opens at its slide and not at the title', async () => {
   const { session } = await open('#view=stage');
   session.lessonPlayer.goToSlide(1 + LESSON.textFirst.length);
-  const { slide } = await open(`#view=stage&run=${(await session.sharing.share()).text}`);
+  const { slide } = await open(`#view=stage&run=${session.sharing.share().text}`);
   expect(slide()).toMatchObject({ id: FIRST, index: 0 });
 });
 

@@ -1,21 +1,21 @@
 import { createStore } from 'zustand/vanilla';
 import type { Scenario } from '#engine/scenario/format/index';
-import { getRunId } from '../saving/runIds';
+import { digestScenario } from '#engine/scenario/sharing/digests';
 import { tabStorage } from '../storage';
 
 // A user's lesson looks the same whether its author presents it or a student follows its link, so
-// the tab remembers which run came from a link. A run keeps its id across a reload.
+// the tab remembers the digest of the lesson that came from a link.
 
 const KEY = 'linkedLesson';
 
-export const linkedRunId = createStore<string | null>(() => tabStorage.read(KEY));
+export const linkedDigest = createStore<string | null>(() => tabStorage.read(KEY));
 
-function setLinkedRunId(id: string | null): void {
-  tabStorage.write(KEY, id);
-  linkedRunId.setState(id, true);
+function setLinkedDigest(digest: string | null): void {
+  tabStorage.write(KEY, digest);
+  linkedDigest.setState(digest, true);
 }
 
 export const rememberLinkedLesson = (scenario: Scenario): void =>
-  setLinkedRunId(getRunId(scenario));
+  setLinkedDigest(digestScenario(scenario));
 
-export const forgetLinkedLesson = (): void => setLinkedRunId(null);
+export const forgetLinkedLesson = (): void => setLinkedDigest(null);

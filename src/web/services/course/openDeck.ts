@@ -38,7 +38,7 @@ export async function findDeckOfPlace(
     return { ...position, file: draft.text, draftId: draft.id };
   if (deck?.file !== undefined) return { ...deck, file: deck.file };
   if (order) {
-    const decoded = await decodePlaylistLink(order);
+    const decoded = decodePlaylistLink(order);
     if (!decoded.ok) return toPlaylistProblem(decoded.pointer, decoded.reason);
     return { ...position, file: decoded.file, isForeign: true };
   }

@@ -4,29 +4,29 @@ import {
   type SavedPlaylist,
   toSavedPlaylist,
 } from '#engine/session/lesson/savedPlaylist';
-import { deviceStorage } from '../storage';
-
-const KEY = 'progress.playlist';
+import { createStoredText } from '../storage';
 
 export interface PlaylistToContinue extends SavedPlaylist {
   readonly title: string;
 }
 
+export const storedPlaylistToContinue = createStoredText('progress.playlist');
+
 /** Null forgets it. */
 export function savePlaylistToContinue(playlist: ActivePlaylist | null): void {
   const saved = playlist && { ...toSavedPlaylist(playlist), title: playlist.title };
-  deviceStorage.write(KEY, saved ? JSON.stringify(saved) : '');
+  storedPlaylistToContinue.write(saved ? JSON.stringify(saved) : '');
 }
 
-export const hasPlaylistToContinue = (): boolean => Boolean(deviceStorage.read(KEY));
+export const hasPlaylistToContinue = (): boolean => storedPlaylistToContinue.read() !== '';
 
 /** The unfinished playlist that was presented after any lesson, unless its draft has been deleted. */
 export function findPlaylistToContinue(
   drafts: readonly { readonly id: string }[],
+  text = storedPlaylistToContinue.read(),
 ): PlaylistToContinue | null {
-  const text = deviceStorage.read(KEY);
   const saved = parseSavedPlaylist(text);
-  if (!text || !saved) return null;
+  if (!saved) return null;
   const isDeleted = saved.draftId && !drafts.some(({ id }) => id === saved.draftId);
   return isDeleted ? null : { ...saved, title: String(JSON.parse(text).title) };
 }

@@ -1,15 +1,16 @@
 import { randomId } from '../browser';
-import { createDraftStorage } from './draftStorage';
+import { createRecordStorage } from '../recordStorage';
+import { RUNS } from '../saving/runStorage';
+import { DRAFTS } from './draftStorage';
 import type { DraftEnvironment } from './drafts';
 
 /** Connects the drafts to the browser's storage, clock and page events. */
 export function browserDrafts(): DraftEnvironment {
   let timer: ReturnType<typeof setTimeout> | undefined;
+  const places = { local: () => localStorage, tab: () => sessionStorage, newId: randomId };
   return {
-    storage: createDraftStorage(
-      () => localStorage,
-      () => sessionStorage,
-    ),
+    storage: createRecordStorage(DRAFTS, places),
+    runStorage: createRecordStorage(RUNS, places),
     newId: randomId,
     now: () => Date.now(),
     debounce(callback, ms) {

@@ -1,16 +1,11 @@
 import { expect, test } from 'vitest';
-import { fakeStorage } from '#testing/web/services/browser.testkit';
-import { createDraftStorage } from './draftStorage';
+import { fakeDrafts, fakeStorage } from '#testing/web/services/browser.testkit';
 
 const DRAFT = { title: 'Mine', slides: 1, events: 0, editedAt: 1, text: '{}' };
 
-function refused(): Storage {
-  throw new DOMException('Access is denied.', 'SecurityError');
-}
-
 test('a deleted draft that local storage had refused is gone, also after a reload', () => {
   const tab = fakeStorage();
-  const load = () => createDraftStorage(refused, () => tab);
+  const load = () => fakeDrafts(null, tab).storage;
   const drafts = load();
   drafts.put('kept', DRAFT);
   drafts.put('deleted', DRAFT);

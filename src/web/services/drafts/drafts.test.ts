@@ -131,7 +131,7 @@ describe('a draft', () => {
 
   test('wins over an older saved session on reload', async () => {
     const tab = await introductionWith('Older');
-    const { text } = await tab.session.sharing.share();
+    const { text } = tab.session.sharing.share();
     tab.type('Newer');
     tab.hideAfterDelay();
     const reloaded = await tabAt(`draft=${tab.openId()}`, tab.local, keeping(text));

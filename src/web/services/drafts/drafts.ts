@@ -3,22 +3,35 @@ import { getSlides } from '#engine/history/slides';
 import { encodeScenario } from '#engine/scenario/format/encode';
 import type { Scenario } from '#engine/scenario/format/index';
 import { formatParseError } from '#engine/scenario/format/parseError';
+import type { Run } from '#engine/scenario/run';
 import type { Recording } from '#engine/scenario/sharing/record/recordAsScenario';
 import { runGeneratorSteps, runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import {
+  type DraftStop,
+  getDraftForBranch,
   getDraftSlides,
   hasDraftEdits,
   type LessonDraft,
 } from '#engine/session/drafts/lessonDraft';
+import {
+  listUnfinishedStops,
+  restoreUnfinishedStops,
+} from '#engine/session/drafts/unfinishedStops';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
 import type { Session } from '#engine/session/session';
+import type { LayoutStore } from '../layout';
+import type { RecordTarget } from '../recordStorage';
+import type { RunStorage } from '../saving/runStorage';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
-import type { DraftContent, DraftStorage, StoredDraft } from './draftStorage';
+import { DRAFTS, type DraftContent, type DraftStorage, type StoredDraft } from './draftStorage';
+import { createEditHistory, type EditHistory } from './editHistory';
 import { startLessonRecording } from './recordDraft';
+import { type Anchor, decodeEdits, encodeEdits, type SavedEdits } from './savedEdits';
 
-/** The browser services needed to save drafts. */
+/** The browser services needed to save drafts and runs. */
 export interface DraftEnvironment {
   readonly storage: DraftStorage;
+  readonly runStorage: RunStorage;
   newId(): string;
   now(): number;
   /** Calls back after the delay; another call replaces the one that is waiting. */
@@ -33,11 +46,14 @@ export interface DraftsState {
   readonly all: readonly StoredDraft[];
   /** The draft that is on the screen. */
   readonly openId: string | null;
+  /** The latest version of the open lesson cannot be recorded, so it is in no draft. */
+  readonly isRefused: boolean;
 }
 
 /** The lessons and playlists that the user wrote. Every edit is saved, and only `remove` deletes one. */
 export interface Drafts {
   readonly store: StoreApi<DraftsState>;
+  readonly history: EditHistory;
   find(id: string): StoredDraft | undefined;
   /** Opens a lesson at an event index, by default at its first slide. Reports a missing or damaged one. */
   open(id: string, eventIndex?: number, openRunPath?: Session['openRunPath']): Promise<void>;
@@ -47,18 +63,28 @@ export interface Drafts {
    */
   savePlaylist(edited: ActivePlaylist, before: ActivePlaylist | null): string;
   remove(id: string): void;
+  /** Saves the latest edits now, instead of after a pause. */
+  flush(): void;
+  /** The open run's edits, to be stored with it. Undefined if it has none. */
+  copyEdits(): SavedEdits | undefined;
+  /** Goes on with them, unless one of their drafts has been changed or deleted since. */
+  resumeEdits(saved: SavedEdits): void;
+  /** Returns a function that moves the edits to a replay of the open run. */
+  carryEdits(): () => void;
+  /** Returns a function that gives the typed title and summary to the next run. */
+  carryHeading(): () => void;
 }
 
 /** A stored draft that edits of the open run go to. Slides on different branches of a run are different drafts. */
-interface Target {
-  id: string;
-  /** The text that this tab last read or wrote. Any other text in the storage is another tab's edit. */
-  text: string | null;
-  /** Whether the shown branch reaches all of its slides, so that saving the branch loses none. */
-  isOnBranch(): boolean;
+interface Target extends RecordTarget {
+  /** A branch that does not reach it would lose slides of the draft. Null stands for the script's last slide. */
+  lastSlide: Anchor | null;
 }
 
-type PendingSave = Generator<unknown, Recording, void>;
+interface PendingSave {
+  readonly work: Generator<unknown, Recording, void>;
+  readonly unfinished: readonly DraftStop[];
+}
 
 const SAVE_DELAY_MS = 300;
 /** A long run is recorded in slices, so that typing stays responsive. */
@@ -79,23 +105,35 @@ export const createDraftContent = (
 export function createDrafts(
   session: Session,
   edits: StoreApi<LessonDraft | null>,
+  layout: LayoutStore,
   environment: DraftEnvironment,
 ): Drafts {
   const { storage } = environment;
   const { record, notices } = session;
   const { playlist } = session.lessonPlayer;
-  const store = createStore<DraftsState>(() => ({ all: storage.list(), openId: null }));
+  const store = createStore<DraftsState>(() => ({
+    all: storage.list(),
+    openId: null,
+    isRefused: false,
+  }));
+  const history = createEditHistory(session, edits);
   const pending = new Map<Target, PendingSave>();
   /** The stored draft that the open run was loaded from. */
   let source: Target | null = null;
   let targets: Target[] = [];
-  /** The targets of the run that `edits` belongs to, which Undo or the Sandbox tab can bring back. */
-  let targetsOfEdits: Target[] = [];
+  /** Undo, Back or the Sandbox tab can bring a run back. */
+  const targetsByRun = new WeakMap<Run, Target[]>();
+  const removedIds = new Set<string>();
   let requestedId: string | null = null;
   let lastFailure: string | null = null;
 
   const isEdited = () => hasDraftEdits(edits.getState(), record.getCaptionedBranch());
-  const shownTarget = () => targets.find((target) => target.isOnBranch());
+  const shownTarget = () => targets.find((one) => !removedIds.has(one.id) && isOnBranch(one));
+
+  const isOnBranch = ({ lastSlide }: Target): boolean =>
+    lastSlide
+      ? record.getCaptionedBranch().idAt(lastSlide.eventIndex) === lastSlide.snapshot
+      : reachesAllScriptedSlides();
 
   function publish(all = store.getState().all): void {
     const deck = playlist.getState();
@@ -106,18 +144,20 @@ export function createDrafts(
         : source;
     const openId = open?.id ?? null;
     const before = store.getState();
-    if (all !== before.all || openId !== before.openId) store.setState({ all, openId });
+    const isRefused = lastFailure !== null;
+    if (all !== before.all || openId !== before.openId || isRefused !== before.isRefused)
+      store.setState({ all, openId, isRefused });
   }
 
   /** A draft is recognized by its text, whether it comes from the list, the saved session, a link or a file. */
-  function findSource(): Target | null {
+  function findSource(likelyId: string | null): Target | null {
     const { scenario, scenarioId } = session.store.getState();
     const namesakes = store.getState().all.filter(({ title }) => title === scenario.title);
     if (scenarioId !== null || namesakes.length === 0) return null;
     const text = encodeScenario(scenario);
     const same = namesakes.filter((draft) => draft.text === text);
-    const found = same.find(({ id }) => id === requestedId) ?? same[0];
-    return found ? { id: found.id, text, isOnBranch: reachesAllScriptedSlides } : null;
+    const found = same.find(({ id }) => id === likelyId) ?? same[0];
+    return found ? { id: found.id, revision: DRAFTS.getRevision(found), lastSlide: null } : null;
   }
 
   function reachesAllScriptedSlides(): boolean {
@@ -132,14 +172,16 @@ export function createDrafts(
   function queueSave(target: Target): void {
     const captioned = record.getCaptionedBranch();
     const eventIndex = getDraftSlides(edits.getState(), captioned).at(-1)?.eventIndex ?? 0;
-    const lastSlide = captioned.idAt(eventIndex);
-    target.isOnBranch = () => record.getCaptionedBranch().idAt(eventIndex) === lastSlide;
-    pending.set(target, startLessonRecording(session, edits.getState()));
+    target.lastSlide = { eventIndex, snapshot: captioned.idAt(eventIndex) };
+    pending.set(target, {
+      work: startLessonRecording(session, edits.getState()),
+      unfinished: listUnfinishedStops(edits.getState(), captioned),
+    });
     environment.debounce(saveSlice, SAVE_DELAY_MS);
   }
 
   function saveSlice(): void {
-    for (const [target, work] of pending) {
+    for (const [target, { work }] of pending) {
       const recording = runGeneratorSteps(work, EVENTS_PER_SLICE);
       if (recording) save(target, recording);
     }
@@ -147,71 +189,109 @@ export function createDrafts(
   }
 
   function flush(): void {
-    for (const [target, work] of pending) save(target, runGeneratorToEnd(work));
+    for (const [target, { work }] of pending) save(target, runGeneratorToEnd(work));
   }
 
   function save(target: Target, { scenario, ending, refused }: Recording): void {
+    // A lesson with an exercise ends before its run does.
+    const unfinished = (pending.get(target)?.unfinished ?? []).map((stop) => ({
+      ...stop,
+      eventIndex: Math.min(stop.eventIndex, ending.eventIndex),
+    }));
     pending.delete(target);
-    const failure = refused ? formatParseError(refused) : ending.stopped;
-    if (failure && failure !== lastFailure) {
-      const what = refused ? 'The latest changes' : `Changes after event ${ending.eventIndex}`;
-      notices.report({ title: `${what} to “${scenario.title}” are not saved`, reason: failure });
-    }
-    lastFailure = failure;
-    if (refused) return;
-    put(target, createDraftContent(scenario, ending.eventIndex, environment.now()));
+    const reason = refused ? formatParseError(refused) : ending.stopped;
+    if (reason && reason !== lastFailure)
+      notices.report({ title: `The latest changes to “${scenario.title}” are not saved`, reason });
+    lastFailure = reason;
+    const content = createDraftContent(scenario, ending.eventIndex, environment.now());
+    if (reason) publish();
+    else put(target, { ...content, ...(unfinished.length > 0 && { unfinished }) });
   }
 
-  function put(target: Pick<Target, 'id' | 'text'>, content: DraftContent): void {
-    const stored = storage.get(target.id);
-    if (stored && stored.text !== target.text && stored.text !== content.text) {
-      target.id = environment.newId();
+  function put(target: RecordTarget, content: DraftContent): void {
+    if (storage.save(target, content).isForked)
       notices.showToast(
         'This draft was changed in another tab. Your version is now a separate draft.',
       );
-    }
-    target.text = content.text;
-    // If the storage is full, the last saved version stays and the new one becomes a separate, unsaved draft.
-    if (!storage.put(target.id, content) && storage.get(target.id)?.isSaved) {
-      target.id = environment.newId();
-      storage.put(target.id, content);
-    }
     publish(storage.list());
   }
 
-  edits.subscribe(() => {
-    let target = shownTarget();
-    if (!target) {
-      target = { id: environment.newId(), text: null, isOnBranch: () => true };
-      targets.push(target);
-    }
-    targetsOfEdits = targets;
+  function saveShownBranch(): void {
+    const target = shownTarget() ?? { id: environment.newId(), revision: null, lastSlide: null };
+    if (!targets.includes(target)) targets.push(target);
     queueSave(target);
     // The edited run is a lesson of its own.
     if (isEdited()) playlist.setState(null, true);
     publish();
-  });
+  }
+
+  /** Only the editor shows them, once the draft's run has got that far. */
+  function restoreUnfinished(): void {
+    if (!source || edits.getState() || layout.getState().view !== 'write') return;
+    const { unfinished = [] } = store.getState().all.find(({ id }) => id === source?.id) ?? {};
+    const last = unfinished.at(-1)?.eventIndex ?? Number.POSITIVE_INFINITY;
+    if (last <= session.store.getState().length && isOnBranch(source))
+      history.load(restoreUnfinishedStops(unfinished, record.getCaptionedBranch()));
+  }
+
+  history.onChange((isEdit) => isEdit && saveShownBranch());
   playlist.subscribe(() => publish());
+  layout.subscribe(restoreUnfinished);
 
   let run = record.getCurrentRun().run;
   session.store.subscribe((now, before) => {
     if (record.getCurrentRun().run !== run) {
+      const likelyId = requestedId ?? store.getState().openId;
+      targetsByRun.set(run, targets);
       run = record.getCurrentRun().run;
-      [source, targets] = [null, []];
+      [source, targets, requestedId] = [null, [], null];
+      history.enter(run);
       flush();
-      source = findSource();
-      targets = edits.getState()?.run === run ? targetsOfEdits : source ? [source] : [];
+      lastFailure = null;
+      source = findSource(likelyId);
+      targets = (edits.getState() && targetsByRun.get(run)) || (source ? [source] : []);
+      // Its draft may have gone on with another run.
+      if (isEdited() && targets.length === 0) saveShownBranch();
       return publish();
     }
     const changed = (['length', 'branches', 'speed', 'playing'] as const).some(
       (key) => now[key] !== before[key],
     );
-    if (targets.length === 0 || !changed || now.playing || !isEdited()) return;
+    if (targets.length === 0 || !changed || now.playing) return;
+    restoreUnfinished();
     // Events that follow an edit are also part of the lesson.
-    const target = shownTarget();
+    const target = isEdited() && shownTarget();
     if (target) queueSave(target);
     publish();
   });
+
+  function copyEdits(): SavedEdits | undefined {
+    if (!edits.getState() || targets.some(({ id }) => removedIds.has(id))) return undefined;
+    const drafts = targets.map(({ id, revision, lastSlide }) => {
+      const stored = store.getState().all.find((draft) => draft.id === id);
+      const editedAt = stored && DRAFTS.getRevision(stored) === revision ? stored.editedAt : null;
+      const start = { eventIndex: 0, snapshot: record.getCaptionedBranch().idAt(0) };
+      return { id, editedAt, ...(lastSlide ?? start) };
+    });
+    return encodeEdits(session, { lesson: edits.getState(), steps: history.list(), drafts });
+  }
+
+  function resumeEdits(saved: SavedEdits): void {
+    if (saved.drafts.some(({ id, editedAt }) => (storage.get(id)?.editedAt ?? null) !== editedAt))
+      return;
+    const { lesson, steps, drafts } = decodeEdits(session, saved);
+    session.playback.setSpeed(saved.speed);
+    targets = drafts.map(({ id, eventIndex, snapshot }) => {
+      const stored = storage.get(id);
+      return {
+        id,
+        revision: stored ? DRAFTS.getRevision(stored) : null,
+        lastSlide: { eventIndex, snapshot },
+      };
+    });
+    history.load(lesson, steps);
+    if (isEdited()) saveShownBranch();
+  }
 
   environment.onStorageChange(() => publish(storage.list()));
   environment.onLeave(() => {
@@ -221,9 +301,32 @@ export function createDrafts(
 
   return {
     store,
+    history,
     find: storage.get,
+    flush,
+    copyEdits,
+    resumeEdits,
+    carryEdits() {
+      flush();
+      const saved = copyEdits();
+      return () => saved && resumeEdits({ ...saved, steps: [] });
+    },
+    carryHeading() {
+      const captioned = record.getCaptionedBranch();
+      const { title, summary } = getDraftForBranch(edits.getState(), captioned);
+      if (title === null && summary === null) return () => {};
+      // Slides cannot follow to another run, so they stay in their own draft.
+      const isOnlyHeading =
+        targets.length === 1 && getDraftSlides(edits.getState(), captioned).length === 0;
+      const moved = isOnlyHeading ? targets.splice(0) : [];
+      return () => {
+        targets = moved;
+        history.load({ ...getDraftForBranch(null, record.getCaptionedBranch()), title, summary });
+        saveShownBranch();
+      };
+    },
     savePlaylist({ title, slides, file }, before) {
-      const target = { id: before?.draftId ?? environment.newId(), text: before?.file ?? null };
+      const target = { id: before?.draftId ?? environment.newId(), revision: before?.file ?? null };
       const editedAt = environment.now();
       put(target, { title, slides: slides.length, events: 0, editedAt, text: file });
       return target.id;
@@ -246,8 +349,7 @@ export function createDrafts(
     remove(id) {
       flush();
       storage.remove(id);
-      targets = targets.filter((target) => target.id !== id);
-      targetsOfEdits = targetsOfEdits.filter((target) => target.id !== id);
+      removedIds.add(id);
       if (source?.id === id) source = null;
       // Storage may now have space for the unsaved drafts.
       for (const draft of storage.list()) if (!draft.isSaved) storage.put(draft.id, draft);

@@ -19,7 +19,7 @@ export function hasWrittenSlides({ layout, draft, record }: PageSession): boolea
 }
 
 /** Encodes the lesson in the editor, so that it opens at its first slide. */
-export function encodeEditedLesson(page: PageSession): Promise<EncodedLink> {
+export function encodeEditedLesson(page: PageSession): EncodedLink {
   const [first] = getEditedSlides(page);
   return encodeDraftLessonLink(page, page.draft.getState(), {
     cursor: first?.eventIndex ?? 0,

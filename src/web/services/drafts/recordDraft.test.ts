@@ -79,7 +79,7 @@ describe('a lesson written in the editor', () => {
     session.lesson.goToSlide(3);
     const { eventIndex } = session.store.getState();
     addSlide(eventIndex, 'A word of mine');
-    const shared = await session.sharing.share();
+    const shared = session.sharing.share();
     expect(shared.ok).toBe(true);
     const other = await openTestPage('scenario=opening');
     await other.session.scenarios.follow(createPlace({ run: shared.ok ? shared.text : '' }));
@@ -105,7 +105,7 @@ describe('a lesson written in the editor', () => {
   test('reports why no link can be created', async () => {
     const { session, say: addSlide } = await written();
     addSlide(0, 'x'.repeat(10_001));
-    expect(await encodeDraftLessonLink(session, session.draft.getState())).toMatchObject({
+    expect(encodeDraftLessonLink(session, session.draft.getState())).toMatchObject({
       ok: false,
     });
   });

@@ -10,13 +10,13 @@ import { createDraftContent, type DraftEnvironment } from './drafts';
  * the session is overwritten. Such a session is indistinguishable from one in which a lesson file
  * was open, so that becomes a draft too.
  */
-export async function rescueDrafts(
+export function rescueDrafts(
   sessions: SavedSessionStorage,
   { storage, newId, now }: DraftEnvironment,
-): Promise<void> {
+): void {
   let areAllSaved = true;
   for (const text of sessions.fromEarlierRelease?.() ?? []) {
-    const decoded = await decodeRunLink(text, selectionTargetSchema);
+    const decoded = decodeRunLink(text, selectionTargetSchema);
     if (!decoded.ok) continue;
     const { source, path } = decoded.link;
     if (!('scenario' in source) || source.scenario.playback?.step !== 'beats') continue;

@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { encodeSessionForAutosave } from '../url/sessionLink';
-import { startAutosave } from './autosave';
 
 /** Session storage that the test controls. */
 function drawer(text: string | null) {
@@ -23,7 +21,7 @@ async function keptLesson(): Promise<string> {
   const { session } = await openTestPage('scenario=multi/hole-takeover');
   session.lesson.goToSlide(3);
   session.actions.perform({ type: 'crash', node: 2 }, 'Killed S2.');
-  const shared = await session.sharing.share();
+  const shared = session.sharing.share();
   return shared.ok ? shared.text : '';
 }
 
@@ -49,13 +47,25 @@ describe('a saved session', () => {
     expect(state().problem?.reason).toContain(reason);
   });
 
-  test('of a very long run is truncated to what can be reopened', async () => {
-    const { session, state } = await openTestPage('scenario=opening');
-    for (let i = 0; i < 9; i++) session.playback.step();
-    const { scenario } = state();
-    const shared = await encodeSessionForAutosave(session, { id: 'opening', scenario }, { max: 7 });
-    const back = await openTestPage('', drawer(shared.ok ? shared.text : null).outside);
-    expect(back.state()).toMatchObject({ length: 7, eventIndex: 7, problem: null });
+  test('stays whole when the run grows too large, and the page says so', {
+    tags: ['slow'],
+  }, async () => {
+    const { kept, outside } = drawer(null);
+    const { session, state } = await openTestPage('view=sandbox', outside);
+    session.actions.perform({ type: 'crash', node: 2 }, '');
+    session.sharing.saveNow();
+    const before = kept.text;
+    const call = { op: 'put', key: 'a', value: 'x'.repeat(300_000), servers: [1] };
+    session.actions.perform({ type: 'call', node: 101, request: { type: 'call', call } }, '');
+    session.sharing.saveNow();
+    expect([kept.text, session.sharing.listRuns()[0].run]).toEqual([before, before]);
+    expect([state().toast.text, session.sharing.getLifetime()]).toEqual([
+      expect.stringContaining('too large'),
+      'page',
+    ]);
+    session.actions.undo();
+    session.sharing.saveNow();
+    expect(session.sharing.getLifetime()).not.toBe('page');
   });
 
   test('tracks the current state', async () => {
@@ -77,18 +87,4 @@ test('an invalid preference is reported and removed', async () => {
   const { state } = await openTestPage('', { storage });
   expect(state().toast?.text).toContain('“colour”');
   expect(saved).toEqual([expect.objectContaining({ polls: false })]);
-});
-
-test('saving at once ends only when the run is stored, even if a later save takes over', async () => {
-  const { session } = await openTestPage('scenario=opening');
-  const { kept, outside } = drawer(null);
-  const encodings = [];
-  const share = () => new Promise((resolve) => encodings.push(resolve));
-  const save = startAutosave(session, share, outside.lastSession);
-  const storedAtEnd = save().then(() => kept.text);
-  void save();
-  encodings[0]({ ok: true, text: 'first' });
-  await new Promise((resolve) => setImmediate(resolve));
-  encodings[1]({ ok: true, text: 'second' });
-  expect(await storedAtEnd).toBe('second');
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { writeDeviations } from '#engine/scenario/sharing/link/linkBody';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { decodeEarlierRuns, encodeEarlierRuns } from './earlierRuns';
+import { decodeEarlierRuns } from './earlierRuns';
 
 /** A run whose only events are crashes of these servers. */
 function crash(...nodes) {
@@ -10,10 +11,23 @@ function crash(...nodes) {
   return { path, cursor: path.length };
 }
 
-test('an undo history reads back with its cursors, and an empty one is not stored', () => {
+const encode = ({ path, cursor }) => ({
+  deviations: writeDeviations(path.deviations),
+  events: path.length,
+  cursor,
+});
+
+const decode = (stored, latest) =>
+  decodeEarlierRuns(JSON.stringify(stored), latest.path).earlierRuns.map(
+    ({ tree, eventIndex }) => ({
+      path: tree.entries[0].path,
+      cursor: eventIndex,
+    }),
+  );
+
+test('an undo history reads back with its cursors', () => {
   const runs = [crash(), { ...crash(1, 2), cursor: 1 }];
-  expect(decodeEarlierRuns(encodeEarlierRuns(runs), crash(3, 4, 5).path)).toEqual(runs);
-  expect(encodeEarlierRuns([])).toBeNull();
+  expect(decode({ beforeEachAction: runs.map(encode) }, crash(3, 4, 5))).toEqual(runs);
 });
 
 test.each([
@@ -21,8 +35,8 @@ test.each([
   '{}',
   '[{"deviations":[],"events":0,"cursor":-1}]',
   '[{"deviations":[7],"events":1,"cursor":0}]',
-])('the damaged history %s is ignored', (text) => {
-  expect(decodeEarlierRuns(text, crash().path)).toBeNull();
+])('the damaged history %s is refused', (text) => {
+  expect(() => decodeEarlierRuns(text, crash().path)).toThrow();
 });
 
 test.each([
@@ -40,8 +54,7 @@ test.each([
 ])(
   'a history in the old format gets the runs between $before and $latest',
   ({ before, latest, skipped }) => {
-    const { beforeEachAction } = JSON.parse(encodeEarlierRuns([crash(...before)]));
-    expect(decodeEarlierRuns(JSON.stringify(beforeEachAction), crash(...latest).path)).toEqual(
+    expect(decode([encode(crash(...before))], crash(...latest))).toEqual(
       [before, ...skipped].map((nodes) => crash(...nodes)),
     );
   },

@@ -1,12 +1,17 @@
+/* Up to release 1.4.0, an undo history held only the current branch before each action. */
+
 import * as v from 'valibot';
-import type { EarlierRun } from '#engine/history/branchManager';
+import type { CopiedBranches } from '#engine/history/branchManager';
+import { createBranchTree } from '#engine/history/branchTree';
 import type { Deviation } from '#engine/scenario/sharing/deviations';
-import { readDeviations, writeDeviations } from '#engine/scenario/sharing/link/linkBody';
+import { readDeviations } from '#engine/scenario/sharing/link/linkBody';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import { isJsonEqual } from '#lib/json';
 
-// A saved session holds only the current branch. The run before each action is stored beside it,
-// so that Undo still takes back one action at a time after a reload.
+interface EarlierRun {
+  readonly path: RunPath;
+  readonly cursor: number;
+}
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const runsSchema = v.array(
@@ -15,31 +20,27 @@ const runsSchema = v.array(
 /** A bare list is from a release that stored a run only before an action in the past. */
 const storedSchema = v.union([runsSchema, v.object({ beforeEachAction: runsSchema })]);
 
-/** Null if there are none. */
-export function encodeEarlierRuns(runs: readonly EarlierRun[]): string | null {
-  const beforeEachAction = runs.map(({ path, cursor }) => ({
-    deviations: writeDeviations(path.deviations),
-    events: path.length,
-    cursor,
-  }));
-  return runs.length > 0 ? JSON.stringify({ beforeEachAction }) : null;
-}
-
 /**
- * Null if the text is damaged.
  * @param latest the run that the history was saved with
+ * @throws if the text is damaged
  */
-export function decodeEarlierRuns(text: string, latest: RunPath): readonly EarlierRun[] | null {
-  try {
-    const stored = v.parse(storedSchema, JSON.parse(text));
-    if (!Array.isArray(stored)) return readRuns(stored.beforeEachAction);
-    return readRuns(stored).flatMap((run, i, runs) => [
-      run,
-      ...listSkippedRuns(run.path, runs[i + 1]?.path ?? latest),
-    ]);
-  } catch {
-    return null;
-  }
+export function decodeEarlierRuns(text: string, latest: RunPath): CopiedBranches {
+  const stored = v.parse(storedSchema, JSON.parse(text));
+  const runs = Array.isArray(stored)
+    ? readRuns(stored).flatMap((run, i, all) => [
+        run,
+        ...listSkippedRuns(run.path, all[i + 1]?.path ?? latest),
+      ])
+    : readRuns(stored.beforeEachAction);
+  return {
+    tree: createBranchTree(latest),
+    earlierRuns: runs.map(({ path, cursor }) => ({
+      tree: createBranchTree(path),
+      eventIndex: cursor,
+      visitFrom: null,
+      description: '',
+    })),
+  };
 }
 
 const readRuns = (stored: v.InferOutput<typeof runsSchema>): readonly EarlierRun[] =>

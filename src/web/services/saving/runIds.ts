@@ -1,21 +1,22 @@
-import type { Scenario } from '#engine/scenario/format/index';
+import type { Run } from '#engine/scenario/run';
 import { randomId } from '../browser';
+import type { RecordTarget } from '../recordStorage';
 
-// A run has no address of its own. Its id is stored both with the saved run and in the browser's
-// history entries, so that Back can tell after a reload whether an entry's run is the saved one.
+// A run has no address of its own. Its id is the key of its record, and is in the browser's history
+// entries, so that Back finds the run after a reload.
 
 /** Stands for the id of a run or history entry that an earlier release stored without one. */
 export const UNKNOWN_RUN_ID = 'unknown';
 
-/** Keyed by the scenario object, which a run keeps when it is replayed. */
-const ids = new WeakMap<Scenario, string>();
+const targets = new WeakMap<Run, RecordTarget>();
 
-export function getRunId(scenario: Scenario): string {
-  const id = ids.get(scenario) ?? randomId();
-  ids.set(scenario, id);
-  return id;
+/** The record that the run is saved to. */
+export function getRunTarget(run: Run): RecordTarget {
+  const target = targets.get(run) ?? { id: randomId(), revision: null };
+  targets.set(run, target);
+  return target;
 }
 
-export function setRunId(scenario: Scenario, id: string): void {
-  ids.set(scenario, id);
+export function setRunTarget(run: Run, target: RecordTarget): void {
+  targets.set(run, target);
 }

@@ -1,44 +1,67 @@
 import type { Run } from '#engine/scenario/run';
-import { isPuzzle } from '#engine/scenario/runKinds';
-import type { Session } from '#engine/session/session';
-import type { SessionState } from '#engine/session/state/state';
-import type { LayoutStore, PageView } from '../layout';
-import { getRunId } from './runIds';
+import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
+import type { PageView } from '../layout';
+import type { Enter } from '../url/openPlace';
+import { createStoredRunPlace, type PageStores, type Place } from '../url/place';
+import { getRunTarget, setRunTarget } from './runIds';
+import type { RunStorage } from './runStorage';
 
 /** How many replaced runs Undo can bring back. */
-const MAX_KEPT_RUNS = 10;
+const MAX_REPLACED_RUNS = 10;
 
 export const isSandboxView = (view: PageView): boolean =>
   view === 'sandbox' || view === 'bench' || view === 'write';
 
-/** Undo stops at the start of a puzzle, so that one press too many does not leave it. */
-export const canUndoReplace = ({ hasReplacedRun, scenario }: SessionState): boolean =>
-  hasReplacedRun && !isPuzzle(scenario);
+/** A run that can be opened again. */
+export interface KeptRun {
+  readonly id: string;
+  /** Of the version in memory. */
+  readonly revision?: string | null;
+  /** Spares the replay of its record, while the run is still in memory. */
+  reopen?(): void;
+}
 
-/** The user's runs in the sandbox, which are kept when something else is opened. */
+/** The user's runs in the sandbox: the open one, and those that it has replaced. */
 export interface SandboxRuns {
   /** The open run is the user's, even if another screen is shown. */
   isOpen(): boolean;
-  /** Reopens the run that was replaced last. False if there is none. */
-  restore(): boolean;
-  /** Makes the run with this id the open one, and keeps the other. False if it is not in memory. */
-  switchTo(id: string): boolean;
   /** Counts the open run as the user's, although they have not left the sandbox with it. */
   adopt(): void;
-  /** Drops the replaced runs. */
-  forget(): void;
+  /** Oldest first. */
+  getReplaced(): readonly string[];
+  setReplaced(ids: readonly string[]): void;
+  keepOpenRun(): KeptRun;
+  /** Opens a run in place of the open one, which Undo can then bring back. False if it is gone. */
+  show(run: KeptRun, view: PageView, visit?: Enter): Promise<boolean>;
+  /** Likewise, but in its stored version if another tab has gone on with it. */
+  showStored(id: string, view: PageView, visit: Enter): Promise<boolean>;
+  /** Goes back to the run that was replaced last. False if there is none. */
+  restore(view: PageView, visit: Enter): Promise<boolean>;
 }
 
-interface KeptRun {
-  readonly id: string;
-  reopen(): void;
+interface SandboxRunsOptions {
+  readonly page: PageStores;
+  readonly storage: RunStorage;
+  open(place: Place, visit?: Enter): Promise<boolean>;
+  /** Stores the open run, which is about to be replaced. */
+  saveReplaced(): void;
 }
 
-export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxRuns {
+export function keepSandboxRuns({
+  page,
+  storage,
+  open,
+  saveReplaced,
+}: SandboxRunsOptions): SandboxRuns {
+  const { session, layout, order } = page;
   const { store, record } = session;
-  let kept: readonly KeptRun[] = [];
+  let replaced: readonly KeptRun[] = [];
   /** The user's run that was open when they last left the sandbox. */
   let left: Run | null = null;
+  /** True while a kept run is being opened, which arranges the replaced ones by itself. */
+  let isSwitching = false;
+
+  const getRun = (): Run => record.getCurrentRun().run;
 
   /** A puzzle is not the user's work, nor is a lesson that was only looked at in the sandbox. */
   function isOwnWork(): boolean {
@@ -48,48 +71,113 @@ export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxR
     return hasActed || scenario.playback?.step !== 'beats';
   }
 
-  const isOpen = (): boolean =>
-    isSandboxView(layout.getState().view) ? isOwnWork() : record.getCurrentRun().run === left;
-
-  function setKept(runs: typeof kept): void {
-    kept = runs.slice(-MAX_KEPT_RUNS);
-    store.setState({ hasReplacedRun: kept.length > 0 });
+  function isOpen(): boolean {
+    const { view } = layout.getState();
+    if (isSandboxView(view)) return isOwnWork();
+    const { scenario, undoable } = store.getState();
+    // A lecturer can begin a run, or an experiment, without leaving the presentation.
+    const isMadeInPresent = isOwnRun(scenario) && undoable > 0 && !order.getState();
+    return getRun() === left || (isMadeInPresent && isOwnWork());
   }
 
-  const getOpenId = (): string => getRunId(store.getState().scenario);
-
-  const withOpenRun = (runs: readonly KeptRun[]): readonly KeptRun[] =>
-    isOpen() ? [...runs, { id: getOpenId(), reopen: session.keepRun() }] : runs;
-
   function adopt(): void {
-    if (isOwnWork()) left = record.getCurrentRun().run;
+    if (isOwnWork()) left = getRun();
+  }
+
+  function setReplaced(runs: typeof replaced, before = replaced): void {
+    replaced = runs.slice(-MAX_REPLACED_RUNS);
+    // A run without an action is stored only as long as Undo can reach it.
+    for (const { id } of before)
+      if (!replaced.some((run) => run.id === id) && storage.get(id)?.revision === null)
+        storage.remove(id);
+    store.setState({ hasReplacedRun: replaced.length > 0 });
+  }
+
+  const findStored = (ids: readonly string[]): readonly KeptRun[] =>
+    ids.filter((id) => storage.get(id)).map((id) => ({ id }));
+
+  function keepOpenRun(): KeptRun {
+    const [target, reopen] = [getRunTarget(getRun()), session.keepRun()];
+    return {
+      ...target,
+      reopen() {
+        reopen();
+        // A run that was replaced during its replay begins anew.
+        setRunTarget(getRun(), target);
+      },
+    };
+  }
+
+  /** Stores the open run if it is the user's, and returns it as a list of one. */
+  function leaveOpenRun(): readonly KeptRun[] {
+    if (!isOpen()) return [];
+    saveReplaced();
+    return [keepOpenRun()];
+  }
+
+  async function switchTo(
+    run: KeptRun,
+    view: PageView,
+    visit: Enter,
+    isUndo: boolean,
+  ): Promise<boolean> {
+    const stored = storage.get(run.id);
+    const enter: Enter = (change) =>
+      visit(() => {
+        const isOther = ({ id }: KeptRun): boolean => id !== run.id;
+        const known = [...replaced, ...leaveOpenRun()].filter(isOther);
+        const ofRecord = findStored(stored?.replaces ?? []).filter(
+          (one) => !known.some(({ id }) => id === one.id),
+        );
+        isSwitching = true;
+        try {
+          return change();
+        } finally {
+          isSwitching = false;
+          const withRecords = run.reopen ? known : [...ofRecord, ...known];
+          setReplaced(isUndo ? replaced.filter(isOther) : withRecords, [run, ...known]);
+          adopt();
+        }
+      });
+    if (!run.reopen)
+      return stored ? open(createStoredRunPlace(stored.run, stored, view), enter) : false;
+    return enter(() => {
+      run.reopen?.();
+      return open({ kind: 'screen', view });
+    });
   }
 
   layout.subscribe(({ view }, before) => {
     if (isSandboxView(before.view) && !isSandboxView(view)) adopt();
   });
-  session.onReplace(() => setKept(withOpenRun(kept)));
+  session.onReplace(() => isSwitching || setReplaced([...replaced, ...leaveOpenRun()]));
 
   return {
     isOpen,
     adopt,
-    forget: (): void => setKept([]),
-    restore(): boolean {
-      const last = kept.at(-1);
-      const others = kept.slice(0, -1);
-      last?.reopen();
-      setKept(others);
-      return last !== undefined;
+    keepOpenRun,
+    getReplaced: () => replaced.map(({ id }) => id),
+    setReplaced: (ids) => setReplaced(findStored(ids)),
+    show: (run, view, visit = (change) => change()) =>
+      switchTo(
+        run.reopen ? run : (replaced.find(({ id }) => id === run.id) ?? run),
+        view,
+        visit,
+        false,
+      ),
+    async showStored(id, view, visit) {
+      const stored = storage.get(id);
+      const isSame = (run: KeptRun): boolean => run.id === id && run.revision === stored?.revision;
+      if (isSame(getRunTarget(getRun()))) return true;
+      return switchTo(replaced.find(isSame) ?? { id }, view, visit, false);
     },
-    switchTo(id: string): boolean {
-      if (id === getOpenId()) return true;
-      const wanted = kept.findLast((run) => run.id === id);
-      if (!wanted) return false;
-      const others = withOpenRun(kept.filter((run) => run !== wanted));
-      wanted.reopen();
-      setKept(others);
-      adopt();
-      return true;
+    async restore(view, visit) {
+      const last = replaced.at(-1);
+      if (!last) return false;
+      const isBack = await switchTo(last, view, visit, true);
+      // Otherwise a record that is gone or damaged would block the way to the earlier runs.
+      setReplaced(replaced.filter((run) => run !== last));
+      return isBack;
     },
   };
 }

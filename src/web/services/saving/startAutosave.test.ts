@@ -23,20 +23,16 @@ function start(initial = {}) {
   const other = createStore(() => ({}));
   const showToast = vi.fn();
   const isPartlyLoaded = vi.fn(() => false);
-  const share = vi.fn(async () => ({ ok: true, text: 'run' }));
-  const storage = {
-    save: vi.fn(),
-    onIdle: vi.fn(),
-    onPageHide: vi.fn(),
-    getLifetime: vi.fn(() => 'device'),
-  };
+  const share = vi.fn(() => true);
+  const saver = { save: share, enforceLimits: vi.fn(), getLifetime: vi.fn(() => 'device') };
+  const storage = { onIdle: vi.fn(), onPageHide: vi.fn() };
   const save = startAutosave(
     { store, isPartlyLoaded, notices: { showToast } },
-    share,
+    saver,
     storage,
     other,
   );
-  return { store, other, showToast, isPartlyLoaded, share, storage, save };
+  return { store, other, showToast, isPartlyLoaded, share, saver, storage, save };
 }
 
 test.each([
@@ -45,6 +41,7 @@ test.each([
   { picture: 'ballots' },
   { lookBack: { round: null } },
   { selection: { kind: 'server', server: 1 } },
+  { requestOptions: {} },
   { lesson: { slide: 1 } },
   { captionTopic: 'outcome' },
 ])('the change %j is saved when the page is idle', (change) => {
@@ -58,9 +55,10 @@ test.each([
 
 test.each([{ undoable: 2 }, { redoable: 2 }, { lookBack: { round: { slot: 1 } } }])(
   'the change %j is saved at once, and a later hover is not',
-  (change) => {
+  async (change) => {
     const { store, share, storage } = start();
     store.setState(change);
+    await Promise.resolve();
     expect(share).toHaveBeenCalledOnce();
     storage.onIdle.mockClear();
     store.setState({ hover: { kind: 'server', server: 1 } });
@@ -80,65 +78,26 @@ test('hiding the page saves only what is unsaved, also in another store', () => 
   expect(share).toHaveBeenCalledOnce();
 });
 
-test.each([{ snapshot: {} }, { undoable: 2 }])(
-  'a closing page saves %j, although no compression ends',
-  async (change) => {
-    const { store, share, storage } = start();
-    share.mockImplementation((pack) => (pack ? { ok: true, text: 'run' } : new Promise(() => {})));
-    store.setState(change);
-    storage.onPageHide.mock.lastCall[0]();
-    await Promise.resolve();
-    expect(storage.save).toHaveBeenCalledOnce();
-  },
-);
-
-test('a hidden page keeps a run that fits only when compressed', async () => {
-  const { store, share, storage } = start();
-  share.mockResolvedValueOnce({ ok: false });
-  store.setState({ snapshot: {} });
-  storage.onPageHide.mock.lastCall[0]();
-  await vi.waitFor(() => expect(storage.save.mock.calls.map(([text]) => text)).toEqual(['run']));
+test('an action does not wait for the limits to be enforced', async () => {
+  const { store, saver, save } = start();
+  store.setState({ undoable: 2 });
+  await Promise.resolve();
+  expect(saver.enforceLimits).not.toHaveBeenCalled();
+  save();
+  expect(saver.enforceLimits).toHaveBeenCalledOnce();
 });
 
-test('a run is stored with the position that it had when it was encoded', async () => {
-  const { store, storage, save } = start();
-  const saving = save();
-  store.setState({ lesson: { slide: 1 } });
-  await saving;
-  expect(storage.save.mock.calls).toEqual([['run', { slide: 0, caption: 'event' }]]);
+test('nothing is stored during long work', () => {
+  const { share, save } = start({ work: {} });
+  save();
+  expect(share).not.toHaveBeenCalled();
 });
 
-test('nothing is stored during long work', async () => {
-  const { storage, save } = start({ work: {} });
-  await save();
-  expect(storage.save).not.toHaveBeenCalled();
-});
-
-test.each([true, false])(
-  'a partly loaded run is never stored (when encoding begins: %s)',
-  async (atFirst) => {
-    const { isPartlyLoaded, storage, save } = start();
-    isPartlyLoaded.mockReturnValue(atFirst);
-    const saving = save();
-    isPartlyLoaded.mockReturnValue(!atFirst);
-    await saving;
-    expect(storage.save).not.toHaveBeenCalled();
-  },
-);
-
-test.each([
-  [{ length: 11 }, [null]],
-  [{ length: 10 }, [null]],
-  [{ length: 9 }, [null, 'run']],
-  [{ scenario: {} }, [null, 'run']],
-])('after a run of 10 events was too large, %j stores %j', async (change, stored) => {
-  const { store, share, showToast, storage, save } = start();
-  share.mockResolvedValueOnce({ ok: false });
-  await save();
-  store.setState(change);
-  await save();
-  expect(storage.save.mock.calls.map(([text]) => text)).toEqual(stored);
-  expect(showToast.mock.calls).toEqual([[expect.stringContaining('too large')]]);
+test('a partly loaded run is never stored', () => {
+  const { isPartlyLoaded, share, save } = start();
+  isPartlyLoaded.mockReturnValue(true);
+  save();
+  expect(share).not.toHaveBeenCalled();
 });
 
 test.each([
@@ -146,11 +105,11 @@ test.each([
   [1, ['tab', 'page'], ['this tab', 'cannot be saved']],
   [1, ['tab', 'device', 'tab'], ['this tab', 'this tab']],
   [0, ['tab', 'page'], []],
-])('with %i actions, storage that lasts for %j warns %j', async (undoable, lifetimes, warnings) => {
-  const { showToast, storage, save } = start({ undoable });
+])('with %i actions, storage that lasts for %j warns %j', (undoable, lifetimes, warnings) => {
+  const { showToast, saver, save } = start({ undoable });
   for (const lifetime of lifetimes) {
-    storage.getLifetime.mockReturnValue(lifetime);
-    await save();
+    saver.getLifetime.mockReturnValue(lifetime);
+    save();
   }
   expect(showToast.mock.calls).toEqual(warnings.map((text) => [expect.stringContaining(text)]));
 });

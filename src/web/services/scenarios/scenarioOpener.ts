@@ -1,10 +1,9 @@
-import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#engine/scenario/format/index';
 import { looksLikePlaylist } from '#engine/session/lesson/playlistPlayer';
-import { createSandboxScenario } from '#engine/session/sandbox/newRun';
+import { createSandboxScenario, getUsualTimers } from '#engine/session/sandbox/newRun';
 import type { Session } from '#engine/session/session';
 import type { Problem } from '#engine/session/state/state';
-import type { ImportedContent, ScenarioActions } from '../pageSession';
+import type { ScenarioActions } from '../pageSession';
 import type { UrlOptions } from '../url/urlHash';
 import { type CatalogueEntry, loadScenarioFromText, type ScenarioLoadResult } from './loadScenario';
 import {
@@ -20,8 +19,8 @@ import { withScenarioSuggestion } from './suggestScenario';
 interface ScenarioOpenerOptions {
   readonly session: Session;
   readonly catalogue: Promise<readonly CatalogueEntry[]>;
-  readonly imported: StoreApi<ImportedContent | null>;
   loadScenario(id: string): Promise<ScenarioLoadResult>;
+  openScenarioFile(scenario: Scenario): Promise<void>;
   openPlaylist(text: string): Promise<void>;
   /** Opens a trace or a client history, or reports the problem if the file is an invalid scenario. */
   openImported(files: readonly File[], scenarioProblem: Problem): Promise<void>;
@@ -38,7 +37,7 @@ export interface ScenarioOpener
  * intact.
  */
 export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOpener {
-  const { session, catalogue, imported, loadScenario } = options;
+  const { session, catalogue, loadScenario } = options;
 
   async function openWithVariant(
     chosen: ChosenScenario,
@@ -61,10 +60,8 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
     const loaded = read.ok
       ? loadScenarioFromText(read.text)
       : { problem: { title: `${first.name || 'This'} cannot be opened`, reason: read.reason } };
-    if ('scenario' in loaded) {
-      imported.setState(null, true);
-      session.open(loaded.scenario, null);
-    } else if (read.ok && looksLikePlaylist(read.text)) await options.openPlaylist(read.text);
+    if ('scenario' in loaded) await options.openScenarioFile(loaded.scenario);
+    else if (read.ok && looksLikePlaylist(read.text)) await options.openPlaylist(read.text);
     else await options.openImported(files, loaded.problem);
   }
 
@@ -81,8 +78,10 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
       );
     },
     async openSandbox(urlOptions) {
-      const scenario = withSeed(createSandboxScenario(), urlOptions?.seed ?? null);
-      const variant = urlOptions ? getVariantFromUrl(urlOptions, scenario) : null;
+      const usual = withSeed(createSandboxScenario(), urlOptions?.seed ?? null);
+      const variant = urlOptions ? getVariantFromUrl(urlOptions, usual) : null;
+      const timers = getUsualTimers((variant ?? usual.cluster).protocol);
+      const scenario = { ...usual, cluster: { ...usual.cluster, timers } };
       session.playback.pause();
       await openWithVariant({ scenario, id: null }, variant);
       if (variant) session.playback.electFirstLeader();

@@ -1,4 +1,4 @@
-import { editDistance } from '#lib/editDistance';
+import editDistance from 'leven';
 import type { CatalogueEntry, ScenarioLoadResult } from './loadScenario';
 
 /** If the id is not in the catalogue, replaces the load error with a "did you mean" suggestion. */

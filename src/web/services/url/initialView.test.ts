@@ -60,7 +60,7 @@ describe('the page', () => {
       link: parseUrlOptions('#scenario=introduction&view=stage'),
     });
     session.lesson.goToSlide(2);
-    const shared = await session.sharing.share();
+    const shared = session.sharing.share();
     const again = (lastView: PageView) =>
       openTestPage('', {
         ...bare,

@@ -64,7 +64,7 @@ describe('the address of a shared run', () => {
   async function openShared() {
     const sender = await tabAt('#view=sandbox');
     sender.session.actions.perform({ type: 'crash', node: 3 }, '');
-    const link = `#view=sandbox&run=${(await sender.session.sharing.share()).text}&theme=dark`;
+    const link = `#view=sandbox&run=${sender.session.sharing.share().text}&theme=dark`;
     return { link, ...(await tabAt(link)) };
   }
 

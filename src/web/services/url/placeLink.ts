@@ -8,21 +8,19 @@ import { encodeEditedLesson, getEditedSlides } from '../drafts/editedLesson';
 import type { PageSession } from '../pageSession';
 import { toSharedPlaylist } from './privateParts';
 import { formatResume } from './resumeOption';
-import { createRunHash, MAX_HASH_LENGTH } from './urlHash';
+import { createRunHash } from './urlHash';
 import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions';
 
-export type PlaceLink = { readonly ok: true; readonly hash: string } | LinkError;
+export type PlaceLink =
+  { readonly ok: true; readonly hash: string; readonly isSingleSlide?: boolean } | LinkError;
 
 /**
  * A link that opens what is on the screen in any copy of the page. In the editor, that is the lesson.
- * @param maxLength a slide of the user's playlist is shared alone if the playlist exceeds this
+ * @param maxLength for a QR code, which has the slide alone if the user's playlist exceeds this
  */
-export async function encodePlaceLink(
-  page: PageSession,
-  maxLength = MAX_HASH_LENGTH,
-): Promise<PlaceLink> {
+export function encodePlaceLink(page: PageSession, maxLength?: number): PlaceLink {
   if (getEditedSlides(page).length > 0) {
-    const lesson = await encodeEditedLesson(page);
+    const lesson = encodeEditedLesson(page);
     return lesson.ok ? { ok: true, hash: createRunHash(lesson.text, 'stage') } : lesson;
   }
   const { view, details } = page.layout.getState();
@@ -33,7 +31,7 @@ export async function encodePlaceLink(
   const showsRun = !shown || isRunSlide(shown.slides[shown.at]);
   const options: string[] = [];
   if (showsRun && !(deck && isAtSlide && !selection)) {
-    const run = await page.sharing.share();
+    const run = page.sharing.share();
     if (!run.ok) return run;
     options.push(`run=${run.text}`);
   }
@@ -50,21 +48,23 @@ export async function encodePlaceLink(
   const step = getFigureStep(shown);
   if (step > 0) options.push(`step=${step}`);
   const at = shown.at + offset;
-  const whole = await linkToSlide(page, deck, at, options);
-  if (deck.lesson || deck.name || (whole.ok && whole.hash.length <= maxLength)) return whole;
-  return linkToSlide(page, { ...deck, slides: deck.slides.slice(at, at + 1) }, 0, options);
+  const whole = linkToSlide(page, deck, at, options);
+  const fits = maxLength === undefined || (whole.ok && whole.hash.length <= maxLength);
+  if (fits || deck.lesson || deck.name) return whole;
+  const single = linkToSlide(page, { ...deck, slides: deck.slides.slice(at, at + 1) }, 0, options);
+  return single.ok ? { ...single, isSingleSlide: true } : single;
 }
 
-async function linkToSlide(
+function linkToSlide(
   page: PageSession,
   { lesson, name, title, slides }: ActivePlaylist,
   at: number,
   options: readonly string[],
-): Promise<PlaceLink> {
+): PlaceLink {
   let deck = lesson ? `scenario=${lesson}` : `playlist=${name}`;
   if (!lesson && !name) {
     const shared = toSharedPlaylist(page, { title, slides });
-    const link = await encodePlaylistLink(serializePlaylist(shared));
+    const link = encodePlaylistLink(serializePlaylist(shared));
     if (!link.ok) return link;
     deck = `order=${link.text}`;
   }

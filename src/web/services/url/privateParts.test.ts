@@ -46,7 +46,7 @@ const MATERIAL = {
 
 /** Everything that a recipient gets from the link, and from each embed that carries the material. */
 async function receive(session) {
-  const { hash } = await encodePlaceLink(session);
+  const { hash } = encodePlaceLink(session);
   const embeds = (await getEmbedChoices(session)).map(({ options }) => options);
   const addresses = [hash.slice(1), ...embeds.filter((one) => /(order|run)=/.test(one))];
   const received = [];
@@ -78,7 +78,7 @@ test.each(Object.keys(MATERIAL))('%s leaves with its notes only on request', asy
 
 test('a link without the notes opens the same state and slides', async () => {
   const { session, state } = await openOwn(readOwnExercise());
-  const other = await openTestPage((await encodePlaceLink(session)).hash.slice(1));
+  const other = await openTestPage(encodePlaceLink(session).hash.slice(1));
   expect(digestSnapshot(other.state().snapshot)).toBe(digestSnapshot(state().snapshot));
   const listTexts = ({ scenario }) => getSlides(scenario).map(({ text }) => text);
   expect(listTexts(other.state())).toEqual(listTexts(state()));
@@ -92,7 +92,7 @@ test('the request ends with the material, and the saved session keeps everything
   session.sharing.includesPrivateParts.setState(true);
   await session.scenarios.openText(JSON.stringify(readOwnExercise()));
   expect(session.sharing.includesPrivateParts.getState()).toBe(false);
-  await session.sharing.saveNow();
+  session.sharing.saveNow();
   const { state } = await openTestPage(`view=stage&run=${saved}`);
   expect(JSON.stringify(state().scenario)).toContain(SECRET);
   expect(state().scenario.challenge.solution).toBeDefined();

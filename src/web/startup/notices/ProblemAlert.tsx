@@ -93,8 +93,10 @@ function RecoveryActions({ by }: { by: NonNullable<Trouble['recovery']> }) {
 
   /** Without a connection, reloading would replace the page with the browser's error. */
   async function reload(): Promise<void> {
-    if (await isPageReachable()) await saveNow().finally(() => location.reload());
-    else showToast('There is still no connection.');
+    if (await isPageReachable()) {
+      saveNow();
+      location.reload();
+    } else showToast('There is still no connection.');
   }
 
   return (

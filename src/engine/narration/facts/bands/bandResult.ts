@@ -35,7 +35,7 @@ const indexFirstDecisions = createAppendOnlyIndex((event: SlotEvent) =>
   event.kind === 'decision' && event.isFirst ? event.slot : null,
 );
 
-const listChoices = ({ choices }: RunTrace, slot: number | null): readonly TracedChoice[] =>
+export const listChoices = ({ choices }: RunTrace, slot: number | null): readonly TracedChoice[] =>
   slot === null ? [] : getItemsAt(choices, indexChoices(choices).get(slot));
 
 /**
@@ -74,12 +74,16 @@ export function findAttemptResult(position: Position, band: Band, attempt: Attem
   }
 
   if (countTries(band) > 1) return { kind: 'noMajority' };
-  if (hasCrashed) return { kind: 'unfinished' };
+  const wasChosen = choices.some(
+    (choice) => choice.value === attempt.value && compareBallots(choice.ballot, ballot) < 0,
+  );
+  const cutShort = { kind: wasChosen ? 'alreadyChosen' : 'unfinished' } as const;
+  if (hasCrashed) return cutShort;
   if (band.subject.isRunning) return { kind: 'running' };
   const hasLost = choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
   if (hasLost || rejectedAt <= at) return { kind: 'preempted' };
   if (lacksMajority(position, attempt, at)) return { kind: 'noMajority' };
-  return { kind: isOver ? 'unfinished' : 'running' };
+  return isOver ? cutShort : { kind: 'running' };
 }
 
 function judgeChoice(

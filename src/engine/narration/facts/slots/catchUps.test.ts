@@ -86,7 +86,8 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
     'of two servers has one stop and one outcome, with a request: %s',
     SLOW,
     (hasRequest) => {
-      const run = missRequests({ protocol, peers: 5 }, MINORITY, 6);
+      // With these checks, neither of the two has begun an election that it would win.
+      const run = missRequests({ protocol, peers: 5, hasFreeChecks: true }, MINORITY, 6);
       if (hasRequest) run.call();
       run.act({ type: 'heal' });
       const captions = listCaptions(run);

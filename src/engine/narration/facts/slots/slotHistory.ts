@@ -29,6 +29,7 @@ import type {
   StatusEvent,
 } from '../../../history/slotTrace';
 import { countSlotEvents } from '../../../history/traceQueries';
+import { listChoices } from '../bands/bandResult';
 import type { RunSource } from '../recentEvents';
 import { findLagOf } from './catchUps';
 import { createLaneOrder } from './laneOrder';
@@ -84,6 +85,8 @@ export interface UnfinishedEntry {
    * that decision.
    */
   hasSucceeded?: boolean;
+  /** Set on a proposal's second entry: the event, after the first entry's last, that got its value chosen. */
+  readonly chosenAt?: number;
 }
 
 /** A proposal that got no round: its server ignored it, or a PMMC leader took up another replica's. */
@@ -332,6 +335,20 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     return position;
   }
 
+  /** A second entry for an overtaken proposal that has got its value chosen since, until a decision takes its place. */
+  function resume(entry: HistoryEntry): UnfinishedEntry | [] {
+    if (entry.kind !== 'unfinished') return [];
+    const { proposal, lastEvent } = entry;
+    const { slot, server } = proposal;
+    const chosenAt =
+      listChoices(trace, slot).find(({ ballot }) => ballot.server === server)?.eventIndex ?? 0;
+    const isLatest =
+      proposals.findLast((one) => one.slot === slot && one.server === server) === proposal;
+    const isDecided = getSlotFacts(snapshot.facts, slot).learned.length > 0;
+    if (chosenAt <= lastEvent || chosenAt > eventIndex || !isLatest || isDecided) return [];
+    return { kind: 'unfinished', proposal, overtakenAt: Infinity, lastEvent: eventIndex, chosenAt };
+  }
+
   return {
     /** Adds an event to the history. Returns the index of its entry, or a position between two if it has none. */
     add(event: SlotEvent): number {
@@ -361,6 +378,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
       return entries.length - 0.5;
     },
     finish(): readonly HistoryEntry[] {
+      entries.push(...entries.flatMap(resume));
       for (const proposal of running)
         push({ kind: 'unfinished', proposal, overtakenAt: Infinity, lastEvent: eventIndex });
       return entries;

@@ -1,5 +1,5 @@
 import { type ClusterWorld, getServerState } from '#protocols/api/world';
-import { getProtocolOf } from '#protocols/registry/protocols';
+import { getProtocol, getProtocolOf } from '#protocols/registry/protocols';
 import { isProposing } from '#protocols/registry/serverQueries';
 import { phrase } from '#protocols/shared/phrase';
 import { capitalize } from '#protocols/shared/protocolLabels';
@@ -13,9 +13,11 @@ import {
   describeNetworkFault,
   findObstacleClause,
   getCutOffServers,
+  isOrAre,
   isUp,
 } from '../../../snapshot/obstacles';
 import { lookAhead } from '../../../snapshot/requestOutlook';
+import { getServerView } from '../../../snapshot/serverView';
 import { cite, citeCopies, type Statement } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { listMessagesSentAt } from '../../facts/traceSelections';
@@ -69,6 +71,21 @@ export function describeVainAttempt(scope: OutcomeScope): Sentence {
     slot,
     citations: citeCopies(listMessagesSentAt(trace, startedAt)),
   });
+}
+
+/** Names the candidates whose elections are still open where the run rests, as when their prepares are lost. */
+export function describeOpenElections({ snapshot, requests }: OutcomeScope): Sentence {
+  const { hasLeader, first } = getProtocol(snapshot.protocol);
+  if (!hasLeader || requests.some(({ endedAt }) => Number.isFinite(endedAt))) return null;
+  const candidates = listConnected(snapshot).filter((server) => {
+    const { activity } = getServerView(snapshot, server, first);
+    return 'replies' in activity && activity.phase === 1;
+  });
+  if (candidates.length === 0) return null;
+  return cite(
+    phrase`${formatServers(candidates)} ${isOrAre(candidates.length)} trying to get elected, but too few promises have arrived`,
+    { server: candidates[0] ?? null },
+  );
 }
 
 const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[] =>

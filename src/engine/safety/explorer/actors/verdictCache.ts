@@ -14,7 +14,7 @@ export interface VerdictCache<N, G> {
 }
 
 export function createVerdictCache<N, M, G>(system: ActorSystem<N, M, G>): VerdictCache<N, G> {
-  const hasNoChecks = !system.check && !system.goal && !system.prune && !system.facts;
+  const hasNoChecks = !system.check && !system.goal && !system.facts;
   const known = createPairMap();
   const verdicts: StateVerdict[] = [EMPTY_VERDICT];
   const ids = new Map([[keyOf(EMPTY_VERDICT), 0]]);
@@ -31,7 +31,6 @@ export function createVerdictCache<N, M, G>(system: ActorSystem<N, M, G>): Verdi
     return {
       broken: system.check?.(nodes, ghost) ?? null,
       isGoal: system.goal?.(nodes, ghost) ?? false,
-      isPruned: system.prune?.(nodes, ghost) ?? false,
       facts: system.facts?.(nodes, ghost) ?? [],
     };
   }
@@ -52,6 +51,6 @@ export function createVerdictCache<N, M, G>(system: ActorSystem<N, M, G>): Verdi
   };
 }
 
-function keyOf({ broken, isGoal, isPruned, facts }: StateVerdict): string {
-  return JSON.stringify([broken, isGoal, isPruned, facts]);
+function keyOf({ broken, isGoal, facts }: StateVerdict): string {
+  return JSON.stringify([broken, isGoal, facts]);
 }

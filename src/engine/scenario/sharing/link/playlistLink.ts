@@ -1,3 +1,4 @@
+import { decodePlaylist } from '../../format/playlist';
 import {
   catchLinkErrors,
   type EncodedLink,
@@ -7,10 +8,13 @@ import {
 } from './codec';
 
 /** Encodes the text of a playlist file as the value of `#order=`. */
-export function encodePlaylistLink(file: string): Promise<EncodedLink> {
-  return catchLinkErrors(async () => {
+export function encodePlaylistLink(file: string): EncodedLink {
+  // Never hand out a link that could not be opened again.
+  const decoded = decodePlaylist(file);
+  if (!decoded.ok) return decoded;
+  return catchLinkErrors(() => {
     const json = JSON.stringify(JSON.parse(file));
-    return { ok: true, text: await packLinkJson(json, TOO_LARGE) };
+    return { ok: true, text: packLinkJson(json, TOO_LARGE) };
   });
 }
 
@@ -19,6 +23,6 @@ const TOO_LARGE = 'this playlist is too large for a link; save it as a file';
 /** Returns the text of the playlist file, which still has to be validated. */
 export function decodePlaylistLink(
   link: string,
-): Promise<{ readonly ok: true; readonly file: string } | LinkError> {
-  return catchLinkErrors(async () => ({ ok: true, file: (await unpackLinkJson(link)).json }));
+): { readonly ok: true; readonly file: string } | LinkError {
+  return catchLinkErrors(() => ({ ok: true, file: unpackLinkJson(link).json }));
 }

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { keyedHash } from '#lib/random';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
@@ -30,13 +30,13 @@ import {
 } from './sharedRun';
 
 async function textOf(shared: SharedRun<{ kind: 'server'; server: number }>): Promise<string> {
-  const encoded = await encodeSharedRun(shared, testSelectionSchema);
+  const encoded = encodeSharedRun(shared, testSelectionSchema);
   if (!encoded.ok) throw new Error(`${encoded.pointer}: ${encoded.reason}`);
   return encoded.text;
 }
 
 async function linkOf(text: string): Promise<RunLink<unknown>> {
-  const decoded = await decodeRunLink(text, testSelectionSchema);
+  const decoded = decodeRunLink(text, testSelectionSchema);
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   return decoded.link;
 }
@@ -265,8 +265,8 @@ describe('no link is created for:', () => {
   });
 
   test.each([
-    ['packed', 20, (i: number) => noise(2_000, i)],
-    ['not packed yet', 40, () => 'x'.repeat(9_000)],
+    ['packed', 80, (i: number) => noise(2_000, i)],
+    ['not packed yet', 160, () => 'x'.repeat(9_000)],
   ])('too many characters, %s', async (_when, count, value) => {
     const deviations = Array.from({ length: count }, (_, i) => deviationWith(value(i), i));
     expect(await refusal({ deviations, length: count })).toEqual({
@@ -274,15 +274,5 @@ describe('no link is created for:', () => {
       pointer: '',
       reason: 'this run is too large for a link; save it as a file',
     });
-  });
-
-  test('anything, in a browser without compression', async () => {
-    vi.stubGlobal('CompressionStream', undefined);
-    try {
-      const reason = 'this browser is too old for links to runs';
-      expect(await refusal({})).toEqual({ ok: false, pointer: '', reason });
-    } finally {
-      vi.unstubAllGlobals();
-    }
   });
 });

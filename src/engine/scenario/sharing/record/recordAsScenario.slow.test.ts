@@ -140,6 +140,23 @@ describe('a recording contains', () => {
     ]);
   });
 
+  test.each([
+    [{ type: 'heal' }, 20_000, { verb: 'heal', arg: {}, at: 30 }],
+    [{ type: 'wait' }, 10_000, { verb: 'run', arg: { ms: 0 }, at: 20 }],
+  ])('"first" for %j, which comes before events that are due', (action, late, step) => {
+    const { lines, text } = recordingOf(
+      [
+        [0, start],
+        [1, action, late],
+        [2, { type: 'heal' }],
+      ],
+      [],
+      steady,
+    );
+    expect(lines.filter(({ first }) => first)).toEqual([{ ...step, first: true }]);
+    expect(runToVerdict(read(text))).toMatchObject({ verdict: 'pass', events: 6 });
+  });
+
   test('a timer fired manually just as it fired by itself is recorded as firing twice', () => {
     const fire = { type: 'fire', node: 1, timer: 'heartbeatCheck' };
     const multi = { protocol: 'multi', peers: 2, ...steady };
@@ -254,8 +271,6 @@ describe('a recording contains', () => {
 
 describe('the recording ends with a reason at an event that a script cannot express:', () => {
   test.each<[reason: string, act: object, late?: number]>([
-    ['a script cannot advance time past an event that is due', { type: 'heal' }, 20_000],
-    ['a script cannot advance time past an event that is due', { type: 'wait' }, 10_000],
     ['a script cannot wait for zero time', { type: 'wait' }],
     [
       'a script cannot express this "crash" event',

@@ -2,7 +2,7 @@ import { decodeScenario, type Scenario, type ScenarioPlayback, type Step } from 
 import { encodeScenario } from '../../format/encode';
 import { MAX_TITLE_LENGTH } from '../../format/limits';
 import type { Run } from '../../run';
-import { isPuzzle } from '../../runKinds';
+import { isAuthored, isPuzzle } from '../../runKinds';
 import { markAsContinuable } from '../../savedNetworkRun';
 import { type ReplayEnd, type ReplayedEvent, type RunPath, replayRunPath } from '../replay';
 import { createScriptWriter, type RecordedText } from './scriptWriter';
@@ -17,6 +17,8 @@ export interface RecordingOptions {
   readonly playback?: ScenarioPlayback;
   /** A run of *Be the network* without slides is to open in that mode again. */
   readonly keepsMode?: boolean;
+  /** The event index at which the file is to open, and its speed there if the scenario has none. */
+  readonly moment?: { readonly eventIndex: number; readonly speed: number };
 }
 
 /** A run saved as a standalone scenario. */
@@ -69,6 +71,10 @@ export function* recordAsScenario(
   }
 }
 
+/** The scenario as its author wrote it, with its waits and expectations, and with the steps that were not played yet. */
+export const recordAsWritten = ({ scenario, initial }: Run, title = scenario.title): Recording =>
+  encode({ ...scenario, title }, { eventIndex: 0, snapshot: initial, stopped: null });
+
 function finished(
   { title, summary, ...rest }: Scenario,
   script: readonly Step[],
@@ -86,6 +92,26 @@ function finished(
     origin: script.map((_, i) => `/script/${i}`),
   };
   const scenario = options.keepsMode ? markAsContinuable(scripted) : scripted;
+  return encode(withMoment(scenario, ending.eventIndex, options.moment), ending);
+}
+
+/** Has `openAt` only if the file would otherwise open at another moment. */
+function withMoment(
+  scenario: Scenario,
+  length: number,
+  moment: RecordingOptions['moment'],
+): Scenario {
+  const base = scenario.playback ?? (moment && { speed: moment.speed });
+  if (!base) return scenario;
+  const { openAt: _ofEarlierFile, ...playback } = base;
+  const usual = scenario.playback?.continueByHand ? length : 0;
+  const event = Math.min(moment?.eventIndex ?? usual, length);
+  if (event === usual || isAuthored(scenario))
+    return { ...scenario, ...(scenario.playback && { playback }) };
+  return { ...scenario, playback: { ...playback, openAt: { event, of: length } } };
+}
+
+function encode(scenario: Scenario, ending: ReplayEnd): Recording {
   const text = encodeScenario(scenario);
   const read = decodeScenario(text);
   const refused = read.ok ? null : { pointer: read.pointer, reason: read.reason };

@@ -84,17 +84,27 @@ export function createScriptWriter(
       narrated++;
     }
     captions.sort((a, b) => a.order - b.order);
-    for (const {
-      step: { at: _at, ...step },
-    } of captions)
-      steps.push({ ...step, ...advanceTo(eventIndex, world.now) } as Step);
+    for (const { step } of captions)
+      steps.push({ verb: step.verb, arg: step.arg, ...advanceTo(eventIndex, world.now) } as Step);
   }
 
-  function write({ eventIndex, before: { world }, event }: ReplayedEvent): string | null {
-    const step = event.type === 'wait' ? WAIT : eventToStep(event, world);
+  /** Advances the script to this snapshot by a step of its own. */
+  function stopAt(eventIndex: number, now: Micros): void {
+    const time = advanceTo(eventIndex, now);
+    if (time) steps.push({ ...WAIT, ...time });
+  }
+
+  /** @param own the event that the simulation would have produced */
+  function write(played: ReplayedEvent, own: ClusterEvent | null): string | null {
+    const { eventIndex, before, event } = played;
+    const { now } = before.world;
+    if (event.type === 'wait' && event.at === now) return 'a script cannot wait for zero time';
+    const step = event.type === 'wait' ? WAIT : eventToStep(event, before.world);
     if (typeof step === 'string') return step;
-    if (event.at === world.now) advanceTo(eventIndex, world.now, step);
-    steps.push({ ...step, at: microsToMs(event.at) });
+    const first = event.at > now && own !== null && own.at <= event.at;
+    if (first) stopAt(eventIndex, now);
+    else if (event.at === now) advanceTo(eventIndex, now, step);
+    steps.push({ ...step, at: microsToMs(event.at), ...(first && { first }) });
     written = eventIndex + 1;
     return null;
   }
@@ -105,7 +115,7 @@ export function createScriptWriter(
       writeCaptions(eventIndex, before);
       const own = kernel.next(before.world);
       const isOwn = own !== null && sameEvent(own, event);
-      const error = isOwn ? null : (findUnrecordableReason(event, own, before) ?? write(played));
+      const error = isOwn ? null : write(played, own);
       if (error !== null) return error;
       previous = played;
       pendingCaptions = captionsBetween(scenario, before.cue.step, after.cue.step, keptVerbs);
@@ -113,8 +123,7 @@ export function createScriptWriter(
     },
     end({ eventIndex, snapshot }) {
       writeCaptions(eventIndex, snapshot);
-      const time = advanceTo(eventIndex, snapshot.world.now);
-      if (time) steps.push({ ...WAIT, ...time });
+      stopAt(eventIndex, snapshot.world.now);
       return steps;
     },
   };
@@ -129,19 +138,6 @@ function waitEndsAfterEvent({ before, event }: ReplayedEvent, now: Micros, step?
   // An identical automatic event would be mistaken for the script's action.
   const action = step && getStepAction(step, { ...before.world, now });
   return !(action && 'event' in action && isJsonEqual(action.event, event));
-}
-
-/** @param own the event that the simulation would have produced */
-function findUnrecordableReason(
-  event: ClusterEvent,
-  own: ClusterEvent | null,
-  { world }: Snapshot,
-): string | null {
-  if (event.at === world.now)
-    return event.type === 'wait' ? 'a script cannot wait for zero time' : null;
-  return own && own.at <= event.at
-    ? 'a script cannot advance time past an event that is due'
-    : null;
 }
 
 /**

@@ -15,7 +15,7 @@ export function getRunLimitWarning(
 ): string | null {
   if (eventIndex === 0 || eventIndex < length || eventIndex % WARN_EVERY_EVENTS !== 0) return null;
   if (eventIndex % MAX_RUN_EVENTS === 0)
-    return `Stopped at event ${eventIndex}. A reload restores a run only up to event ${MAX_RUN_EVENTS}, so later events are not kept.`;
+    return `Stopped at event ${eventIndex}. A run of more than ${MAX_RUN_EVENTS} events cannot be saved.`;
   return (isMemoryTight() ?? eventIndex === FALLBACK_WARNING_EVENTS)
     ? `Stopped at event ${eventIndex}: this page may soon run out of memory. Save the run with Share… before you continue.`
     : null;

@@ -1,7 +1,7 @@
 import type { Branch } from '../../../history/branch';
-import type { EarlierRun } from '../../../history/branchManager';
+import type { CopiedBranches } from '../../../history/branchManager';
 import type { Scenario } from '../../../scenario/format/types';
-import { type ReplayEnd, type RunPath, replayRunPath } from '../../../scenario/sharing/replay';
+import { type RunPath, replayRunPath } from '../../../scenario/sharing/replay';
 import type { SelectionTarget } from '../../../snapshot/selectionTarget';
 import { runInFrameChunks } from './chunkedWork';
 import type { SessionCore } from './sessionCore';
@@ -14,7 +14,7 @@ export interface RunLoader {
    * Opens a scenario and replays a run in chunks, so that the page stays responsive.
    * Something else may be opened meanwhile, so a caller must check that the run is still the open
    * one before it goes on.
-   * @param earlierRuns the run's saved undo history
+   * @param branches the run's other branches and its undo history
    * @returns why the replay ended early; null if it completed or the run was replaced
    */
   openRunPath(
@@ -23,12 +23,14 @@ export interface RunLoader {
     path: RunPath,
     eventIndex: number,
     selection: SelectionTarget | null,
-    earlierRuns?: readonly EarlierRun[],
+    branches?: CopiedBranches,
   ): Promise<string | null>;
   /** The run is only the beginning of a stored one, so it must not be saved in that one's place. */
   isPartlyLoaded(): boolean;
   /** @returns a function that reopens the current run, with its branches and undo history */
   keepRun(): () => void;
+  /** Calls back just before the run is replaced, by a new one or by a kept one. */
+  onReplace(listener: () => void): void;
   /** The current branch. During a replay, that includes the events still to come. */
   getPath(): RunPath;
   getCursor(): number;
@@ -43,6 +45,7 @@ interface UnfinishedRun {
 export function createRunLoader(core: SessionCore): RunLoader {
   const { store, player } = core;
   const unfinished = new WeakMap<Branch, UnfinishedRun>();
+  const replaceListeners: (() => void)[] = [];
 
   /** A user who acts on the part that was replayed makes it a run of their own. */
   const isPartlyLoaded = (): boolean =>
@@ -52,17 +55,21 @@ export function createRunLoader(core: SessionCore): RunLoader {
     store.getState().player === 'loading' ? unfinished.get(core.branch()) : undefined;
 
   function open(...stored: StoredRun): Promise<string | null> {
-    const [scenario, id, path, eventIndex, selection, earlierRuns] = stored;
+    const [scenario, id, path, eventIndex, selection, branches] = stored;
     core.pause();
     core.begin(scenario, id);
     const branch = core.branch();
     unfinished.set(branch, { path, eventIndex, reopen: () => void open(...stored) });
     player.send({ type: 'LOAD' });
-    const replay = replayRunPath(branch.run, path, (_, event) => {
-      branch.apply(event);
-      return branch.snapshot;
-    });
-    let ending: ReplayEnd | null = null;
+    function* replayAll(): Generator<unknown, string | null, void> {
+      const { stopped } = yield* replayRunPath(branch.run, path, (_, event) => {
+        branch.apply(event);
+        return branch.snapshot;
+      });
+      return stopped ?? (branches ? yield* core.branchManager.adopt(branches) : null);
+    }
+    const replay = replayAll();
+    let ending: { readonly stopped: string | null } | null = null;
 
     /** Returns why the replay ended early, or null. */
     function show(): string | null {
@@ -71,7 +78,7 @@ export function createRunLoader(core: SessionCore): RunLoader {
         : `you stopped it at event ${branch.eventIndex} of ${path.length}`;
       if (problem === null) unfinished.delete(branch);
       if (ending) branch.seek(eventIndex);
-      core.branchManager.begin(problem === null ? earlierRuns : []);
+      if (problem !== null) core.branchManager.begin();
       player.send({ type: 'ARRIVE' }, { selection });
       core.publishMove();
       return problem;
@@ -84,7 +91,7 @@ export function createRunLoader(core: SessionCore): RunLoader {
         event: () => branch.eventIndex,
         step() {
           const { done, value } = replay.next();
-          if (done) ending = value;
+          if (done) ending = { stopped: value };
           return done === true;
         },
         onEnd: () => resolve(core.branch() === branch ? show() : null),
@@ -97,7 +104,18 @@ export function createRunLoader(core: SessionCore): RunLoader {
     isPartlyLoaded,
     keepRun() {
       const whole = unfinished.get(core.branch());
-      return whole && isPartlyLoaded() ? whole.reopen : core.keepRun();
+      if (whole && isPartlyLoaded()) return whole.reopen;
+      const reopen = core.keepRun();
+      const { visitOrigin } = store.getState();
+      return () => {
+        for (const listener of replaceListeners) listener();
+        reopen();
+        store.setState({ visitOrigin });
+      };
+    },
+    onReplace(listener) {
+      replaceListeners.push(listener);
+      core.onReplace(listener);
     },
     getPath: () => getLoadingRun()?.path ?? core.branch().runPath(),
     getCursor: () => getLoadingRun()?.eventIndex ?? store.getState().eventIndex,

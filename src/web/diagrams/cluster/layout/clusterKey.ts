@@ -12,6 +12,7 @@ export function formatClusterKey(model: ClusterModel, { messages, discTexts }: S
   ];
   return explainSigns({
     words: parts.filter(({ kind }) => kind !== 'value').map(({ text }) => text),
+    chosenTerm: model.chosenTerm,
     hasLoss: messages.some(({ message }) => message.state === 'dropped'),
     hasTally: parts.some(({ kind }) => kind === 'dots'),
   }).join(SIGN_GAP);

@@ -1,6 +1,7 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { VIOLATION_TITLES } from '#protocols/api/properties/property';
+import { TextWithValues } from '../../../design-system/TextWithValues';
 import { getTextWidth } from '../../textWidth';
 import { getLineWidth, ICON_WIDTH } from '../layout/textLayout';
 import type { ClusterModel } from '../types';
@@ -37,11 +38,11 @@ export function ClusterTitle({
       : label,
   );
   return (
-    <div className="cluster-title" translate="no">
-      <b>{slotLabel}</b>
+    <div className="cluster-title">
+      <b translate="no">{slotLabel}</b>
       {lines.map((parts, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two values may have one label
-        <span key={i} className={hasChosen ? undefined : 'visually-hidden'}>
+        <span key={i} className={hasChosen ? undefined : 'visually-hidden'} translate="no">
           <Line parts={parts} />
         </span>
       ))}
@@ -49,7 +50,7 @@ export function ClusterTitle({
         <span className="cluster-violation" data-kind={violation.kind}>
           <TriangleAlert aria-hidden />
           <b>{verdict}</b>
-          {hasDetail && violation.detail}
+          {hasDetail && <TextWithValues text={violation.detail} values={violation.values} />}
         </span>
       )}
     </div>

@@ -3,7 +3,7 @@ import { measureLog } from '../sizes';
 import type { LogCell, LogGridModel } from '../types';
 import { fitCell, fitEntries } from './fitCell';
 import { layoutLogGrid, layoutSharedLog } from './layout';
-import { getDefaultStart, getStartShowing } from './selectColumns';
+import { getDefaultStart } from './selectColumns';
 
 function createModel(servers: number): LogGridModel {
   const createField = (id: string, width: number, priority: number) => ({
@@ -178,13 +178,6 @@ test('a field ends in an ellipsis where its entries do not fit', () => {
 test('shows the newest columns unless that hides the focused one', () => {
   expect([null, 97, 40, 0].map((focus) => getDefaultStart(100, 5, focus))).toEqual([95, 95, 39, 0]);
   expect(getDefaultStart(3, 5, 2)).toBe(0);
-});
-
-test('keeps columns in view as far as they fit with the more important ones', () => {
-  expect(getStartShowing([9, 5], 5)).toBe(5);
-  expect(getStartShowing([9, 4, 7], 5)).toBe(7);
-  expect(getStartShowing([7, 9, 4], 5)).toBe(7);
-  expect(getStartShowing([0, -1], 5)).toBe(0);
 });
 
 test('in low rows on a phone, a slide’s empty columns give their width to the used ones', () => {

@@ -55,7 +55,7 @@ function expectNamedSlotsInView(run): void {
       em: EM,
     });
     const first = model.getColumn(0).slot;
-    const columns = [...named.map((slot) => slot - first), model.holes[0]];
+    const columns = [...named.map((slot) => slot - first), model.outline.firstHole];
     const hidden = columns.filter((one) => one < model.columnCount && !hasColumn(tracks, one));
     expect(hidden, `${run.caption()} (${layout.gridWidth} em)`).toEqual([]);
   }
@@ -129,18 +129,23 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
       },
     );
 
-  test('stays wide through an outage under Keep sending, and shows five slots', SLOW, () => {
-    const run = openBusySandbox({ protocol });
-    const expectWide = () => expect(measure(run)).toEqual(WIDE);
-    run.playRequests(3, expectWide);
-    crash(run, 3);
-    run.playRequests(7, expectWide);
-    const { model, tracks } = layOutSandboxLog(run.session, PICTURE_BOXES['1280×720']);
-    const slots = tracks.filter(({ isFold, first }) => !isFold && first < model.columnCount);
-    expect(slots.length).toBeGreaterThanOrEqual(5);
-    run.act({ type: 'restart', node: 3 });
-    run.playRequests(3, expectWide);
-  });
+  test(
+    'stays wide through an outage under Keep sending, and shows four slots beside its backlog',
+    SLOW,
+    () => {
+      const run = openBusySandbox({ protocol });
+      const expectWide = () => expect(measure(run)).toEqual(WIDE);
+      run.playRequests(3, expectWide);
+      crash(run, 3);
+      run.playRequests(7, expectWide);
+      const { model, tracks } = layOutSandboxLog(run.session, PICTURE_BOXES['1280×720']);
+      const slots = tracks.filter(({ parts, first }) => !parts && first < model.columnCount);
+      expect(slots.length).toBeGreaterThanOrEqual(4);
+      expect(tracks.filter(({ parts }) => parts)).toHaveLength(1);
+      run.act({ type: 'restart', node: 3 });
+      run.playRequests(3, expectWide);
+    },
+  );
 });
 
 test('Keep sending widens the log for the rest of the run, also once that is brought back', () => {

@@ -69,13 +69,14 @@ function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
     known.map(({ done }) => done),
     descending,
   )[neededCount - 1];
-  const minName = markers.find(({ of }) => of === 'firstKept')?.label;
+  const { label: minName, clause: minClause } = markers.find(({ of }) => of === 'firstKept') ?? {};
   if (decisive !== progress.firstKept - 1 || !minName) return undefined;
   const needsAll = neededCount === known.length;
   return {
     server: formatAddress(row.server),
     progressName: getProgressMarker(source).label,
     minName,
+    minClause,
     progressVerb: getProtocol(snapshot.protocol).hasLeader ? labels.applied : undefined,
     terms: known.map(({ server, done }) => ({
       server: formatAddress(server),

@@ -199,6 +199,7 @@ function listFixedTexts(layout: TimelineLayout): Box[] {
     ...texts.flatMap((one) => one?.box ?? []),
     ...phases.flatMap(({ heading, tally }) => [heading, tally]),
     ...placeStars(layout).map(getStarBox),
+    ...(layout.clock?.texts.map(({ box }) => box) ?? []),
     ...getCrashBoxes(layout.model, layout.lanes, layout.xOf),
   ];
 }
@@ -261,9 +262,15 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
 
   function placeToken(route: Route): PlacedToken {
     if (route.journey.awaitsRelease) return placeHeldToken(route);
+    const { sent, end, status } = route.journey;
+    // To scale, a message is where the clock has brought it.
+    if (layout.clock && status === 'pending') {
+      const share = (layout.clock.now - sent.time) / (end.time - sent.time || 1);
+      return { ...route, chip: null, rest: share };
+    }
     const chip = getChip(route, layout);
     // A transition ends this flight, so it only passes by.
-    if (route.journey.status !== 'pending') return { ...route, chip, rest: RESTS[0] };
+    if (status !== 'pending') return { ...route, chip, rest: RESTS[0] };
     if (chip && !areValuesListed(route, layout.labels)) {
       const shortened = labels.map((label) =>
         isLabelOf(route, label) ? omitChip(label, route, chip) : label,

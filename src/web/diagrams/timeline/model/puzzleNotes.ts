@@ -1,6 +1,7 @@
 /* What a puzzle's lanes say about events that the player reasons about, and that no arrow shows. */
 
 import type { Violation } from '#protocols/api/properties/property';
+import { VOCABULARIES } from '#protocols/shared/vocabulary';
 import { microsToMs } from '#simulator/time';
 import type { Label, TimelineNote } from '../types/marks';
 import { getValuePart } from './arrows/labelParts';
@@ -60,7 +61,7 @@ function noteBrokenRules(source: TimelineSource): readonly TimelineNote[] {
 
 /** Empty if the messages that the server sent show what it did wrong. */
 function describeBrokenRule(
-  { records }: TimelineSource,
+  { records, vocabulary }: TimelineSource,
   { event, property, step, because }: Violation,
 ): readonly Label[] {
   if (event.type === 'restart' && property === 'SD-promise-monotone') {
@@ -71,5 +72,8 @@ function describeBrokenRule(
       [{ text: loss, tone: 'warning' }],
     ];
   }
-  return (records.recordAt(step)?.explanations ?? []).flatMap(describeDecision).slice(0, 1);
+  const { applied } = VOCABULARIES[vocabulary];
+  return (records.recordAt(step)?.explanations ?? [])
+    .flatMap((one) => describeDecision(one, applied))
+    .slice(0, 1);
 }

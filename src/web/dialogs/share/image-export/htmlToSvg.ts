@@ -17,7 +17,7 @@ export interface HtmlToSvgContext {
 }
 
 /** The name of a state machine is a button too, but it belongs to the picture. */
-const DEFAULT_CONTROLS = 'button:not(.state-row-name, .log-folds > *)';
+const DEFAULT_CONTROLS = 'button:not(.state-row-name)';
 
 /**
  * Converts an HTML element's boxes, text and icons to SVG, using computed positions and colours.

@@ -1,8 +1,8 @@
 import type { TracedMessage } from '#engine/history/runTrace';
 import {
   formatDistinguishingSlots,
-  getMessageAccessibleName,
   getMessageTitle,
+  getMessageTitleWithRoute,
 } from '#engine/snapshot/messageTitles';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { formatAddress } from '#simulator/address';
@@ -17,7 +17,7 @@ export function MessageLink({ message }: { message: TracedMessage }) {
   return (
     <SelectionLink target={{ kind: 'message', id: message.id }}>
       <InlineMessageIcon sign={getMessageCategory(message.message)} />
-      <span className="visually-hidden">{text(getMessageAccessibleName(message))}</span>
+      <span className="visually-hidden">{text(getMessageTitleWithRoute(message))}</span>
       <span aria-hidden="true">
         <span className="mono">{text(getMessageTitle(message.message))}</span>{' '}
         {formatAddress(message.from)} → {formatAddress(message.to)}

@@ -1,14 +1,17 @@
 import { Bug, X } from 'lucide-react';
 import { getBugTitles } from '#engine/narration/sentences/bugLabels';
+import { isExperiment } from '#engine/scenario/runKinds';
 import { toPhrase } from '#protocols/shared/phrase';
+import { useDownload } from '../../../hooks/useDownload';
 import { usePageSession, useSession } from '../../../hooks/useSession';
 import { usePhraseFormatter } from '../../../hooks/useVocabulary';
 import { showDetailsTab } from '../../../services/layout';
-import { RunWithoutBugButton } from './RunWithoutBugButton';
+import { requestSafetyQuestion, SAFETY_QUESTION } from '../../../services/safetyPanelStore';
 import { disableAllBugs, setBugEnabled } from './toggleBugs';
 import './activeBugsBanner.css';
 
 const NONE: readonly string[] = [];
+const loadCompanions = () => import('./RunWithoutBugButton');
 
 /**
  * Lists the bugs enabled at the cursor. The banner stays visible if a bug is enabled anywhere on
@@ -21,6 +24,8 @@ export function ActiveBugsBanner() {
   const branchHasBugs = useSession(({ trace }) => trace.rules.length > 0);
   const protocol = useSession(({ snapshot }) => snapshot.protocol);
   const text = usePhraseFormatter();
+  const mayHaveCompanion = useSession(({ scenario }) => isExperiment(scenario)) && branchHasBugs;
+  const companions = useDownload(mayHaveCompanion ? loadCompanions : null, () => {});
   if (!branchHasBugs && broken.length === 0) return null;
   if (broken.length === 0)
     return (
@@ -61,7 +66,14 @@ export function ActiveBugsBanner() {
           </li>
         ))}
       </ul>
-      <RunWithoutBugButton />
+      <button
+        type="button"
+        className="active-bugs-all"
+        onClick={() => requestSafetyQuestion(session)}
+      >
+        {SAFETY_QUESTION}
+      </button>
+      {companions && <companions.RunWithoutBugButton />}
       {broken.length > 1 && (
         <button
           type="button"

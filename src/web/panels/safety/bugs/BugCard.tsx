@@ -1,16 +1,18 @@
-import { BookOpen, ChevronDown, ShieldX, Snail } from 'lucide-react';
+import { BookOpen, ChevronDown, ShieldQuestion, ShieldX, Snail } from 'lucide-react';
 import { Switch } from 'radix-ui';
 import { memo, useId, useState } from 'react';
 import { findPropertyById } from '#engine/safety/properties/lookup';
+import { MissingSetting } from '../../../components/MissingSetting';
 import { Subscripts } from '../../../design-system/Subscripts';
 import { usePageSession } from '../../../hooks/useSession';
+import { requestSafetyQuestion, SAFETY_QUESTION } from '../../../services/safetyPanelStore';
 import { openBugLesson } from '../../../services/scenarios/openBugLesson';
 import type { BugListing } from './bugListings';
 import { setBugEnabled } from './toggleBugs';
 
 /**
  * A bug's switch and name. When expanded or enabled, it also shows what the bug does and breaks, and
- * how to reproduce that.
+ * offers its lesson and the question whether it is safe.
  */
 export const BugCard = memo(function BugCard({
   card,
@@ -23,6 +25,10 @@ export const BugCard = memo(function BugCard({
   const id = useId();
   const [expanded, setExpanded] = useState(false);
   const open = expanded || wrong;
+  function ask(): void {
+    if (!wrong) setBugEnabled(session, card.id, true);
+    requestSafetyQuestion(session);
+  }
   return (
     <li className="bug-list-card" data-wrong={wrong || undefined} data-open={open}>
       <div className="bug-list-head">
@@ -59,9 +65,10 @@ export const BugCard = memo(function BugCard({
           <Subscripts text={card.summary} />
         </p>
         <BrokenProperty card={card} />
-        <p>
-          <b>To trigger it:</b> <Subscripts text={card.hint} />
-        </p>
+        <MissingSetting bug={card} />
+        <button type="button" className="button" onClick={ask}>
+          <ShieldQuestion size={14} aria-hidden="true" /> {SAFETY_QUESTION}
+        </button>
         {card.lesson && (
           <button
             type="button"

@@ -75,7 +75,7 @@ test('a card expands on request', async () => {
   expect(more.getAttribute('aria-expanded')).toBe('true');
   expect(details?.hasAttribute('hidden')).toBe(false);
   expect(details?.textContent).toMatch(
-    /^An acceptor accepts every .*Breaks a rule: .*To trigger it: /s,
+    /^An acceptor accepts every .*Breaks a rule: .*Is it still safe\?/s,
   );
 });
 

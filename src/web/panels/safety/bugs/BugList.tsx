@@ -34,8 +34,8 @@ export function BugList() {
   return (
     <div ref={scroller} className="safety-scroll bug-list">
       <p className="bug-list-intro">
-        One bug is enough to break Paxos. Enable one and keep playing, or let <b>Explore</b> find a
-        run that breaks it. A change takes effect at the current event.
+        One bug is enough to break Paxos. Enable one and keep playing, or ask whether it is still
+        safe. A change takes effect at the current event.
       </p>
       <div className="bug-list-filter">
         <Search size={14} aria-hidden="true" />

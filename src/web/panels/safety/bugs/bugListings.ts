@@ -5,7 +5,6 @@ import { type BugCard, getAvailableBugs } from '#engine/scenario/bugCatalogue';
 import { getBugLessonId } from '#engine/scenario/bugLesson';
 import type { ClusterSettings } from '#engine/scenario/format/index';
 import { BUG_DESCRIPTIONS } from '#protocols/registry/bugDescriptions';
-import type { BugDescription } from '#protocols/shared/bug';
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import type { CatalogueEntry } from '../../../services/scenarios/loadScenario';
@@ -13,7 +12,8 @@ import type { CatalogueEntry } from '../../../services/scenarios/loadScenario';
 type Protocol = ClusterSettings['protocol'];
 
 /** A bug as shown in the bug lab. */
-export interface BugListing extends BugCard, BugDescription {
+export interface BugListing extends BugCard {
+  readonly summary: string;
   /** The statement of the violated property; null if the bug violates none. */
   readonly violatedDescription: string | null;
   /** Id of the bug's lesson; null if it has none. */
@@ -63,19 +63,18 @@ function createListing(
   const lesson = getBugLessonId(protocol, rule.id);
   return {
     ...rule,
-    ...(BUG_DESCRIPTIONS[protocol][rule.id] as BugDescription),
+    summary: BUG_DESCRIPTIONS[protocol][rule.id] ?? '',
     violatedDescription: rule.breaks && describeProperty(rule.breaks),
     lesson: catalogue.some(({ id }) => id === lesson) ? lesson : null,
   };
 }
 
 function inVocabulary(vocabulary: VocabularyName, card: BugListing): BugListing {
-  const { title, summary, hint, violatedDescription } = card;
+  const { title, summary, violatedDescription } = card;
   return {
     ...card,
     title: translateVocabulary(title, vocabulary),
     summary: translateVocabulary(summary, vocabulary),
-    hint: translateVocabulary(hint, vocabulary),
     violatedDescription:
       violatedDescription && translateVocabulary(violatedDescription, vocabulary),
   };
@@ -93,9 +92,8 @@ function getSearchText({
   summary,
   breaks,
   violatedDescription,
-  hint,
 }: BugListing): string {
-  return [role, id, ...alsoKnownAs, title, summary, breaks ?? '', violatedDescription ?? '', hint]
+  return [role, id, ...alsoKnownAs, title, summary, breaks ?? '', violatedDescription ?? '']
     .join(' ')
     .toLowerCase();
 }

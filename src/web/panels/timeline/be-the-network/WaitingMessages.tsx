@@ -12,6 +12,7 @@ import { listWaitingMessages, nameWaitingMessage } from '#engine/snapshot/single
 import type { Box } from '#lib/geometry';
 import { pluralize } from '#protocols/shared/ruleText';
 import { Menu, MenuItem } from '../../../design-system/Menu';
+import { withLabel } from '../../../diagrams/timeline/types/marks';
 import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
 import { usePageSession, useSession } from '../../../hooks/useSession';
 import { usePhraseFormatter } from '../../../hooks/useVocabulary';
@@ -78,12 +79,12 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
       {listWaitingFolds(layout).map((fold) => (
         <FoldMenu key={fold.key} fold={fold} names={names} style={place(fold.box)} />
       ))}
-      {listWaitingBoxes(layout).map(({ key, id, markId, box }) => (
+      {listWaitingBoxes(layout).map(({ key, id, markId, box, offer }) => (
         <div key={key} className="waiting-box" data-mark={markId} style={place(box)}>
           <button
             type="button"
             className="waiting-deliver"
-            aria-label={`Deliver ${names.get(id)}`}
+            aria-label={withLabel(`Deliver ${names.get(id)}`, offer)}
             onClick={(event) => act('deliver', id, event)}
           />
           <button

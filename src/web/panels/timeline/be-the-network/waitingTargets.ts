@@ -3,6 +3,7 @@
 import type { Box } from '#lib/geometry';
 import { getTextWidth } from '../../../diagrams/textWidth';
 import type { TimelineLayout } from '../../../diagrams/timeline/layout/layout';
+import { getText } from '../../../diagrams/timeline/types/marks';
 
 export interface WaitingBox {
   /** A request's box keeps it when it offers the reply, and so keeps the focus. */
@@ -11,6 +12,8 @@ export interface WaitingBox {
   /** The message by which the timeline knows the box, which is the request also while its reply waits. */
   readonly markId: number | undefined;
   readonly box: Box;
+  /** The words with which the box offers the click. */
+  readonly offer: string;
 }
 
 export interface WaitingFold {
@@ -32,9 +35,11 @@ const MIN_WIDTH_FOR_WORDS = 4.5;
 
 export function listWaitingBoxes({ columns }: TimelineLayout): readonly WaitingBox[] {
   return (columns?.columns ?? []).flatMap(({ column, marks }) =>
-    marks.flatMap(({ mark: { lane, waiting, message }, box }) =>
-      waiting ? { key: `${column.key} ${lane}`, id: waiting.id, markId: message?.id, box } : [],
-    ),
+    marks.flatMap(({ mark: { lane, waiting, message }, box, lines }) => {
+      if (!waiting) return [];
+      const offer = getText(lines.slice(-1));
+      return { key: `${column.key} ${lane}`, id: waiting.id, markId: message?.id, box, offer };
+    }),
   );
 }
 

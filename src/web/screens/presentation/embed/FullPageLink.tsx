@@ -13,10 +13,10 @@ export function FullPageLink(): ReactElement {
   const [hash, setHash] = useState(() => getFullPageHash(location.hash));
 
   /** Also runs on hover and focus, for the browser's own ways to open or copy a link. */
-  async function update(): Promise<string | null> {
+  function update(): string | null {
     // An embed has only what its author chose to share, so nothing more is left out.
     page.sharing.includesPrivateParts.setState(true);
-    const link = await encodePlaceLink(page);
+    const link = encodePlaceLink(page);
     if (!link.ok) return null;
     const { theme } = page.store.getState().preferences;
     const display = getDisplayUrlOptions(location.hash, page.layout.getState(), theme);
@@ -25,19 +25,14 @@ export function FullPageLink(): ReactElement {
     return current;
   }
 
-  async function open(): Promise<void> {
-    const current = await update();
+  function open(): void {
+    const current = update();
     if (!current)
       page.notices.showToast('This run is too large for a link, so the tab starts over.');
     window.open(getOwnUrl(current ?? getFullPageHash(location.hash)), '_blank', 'noopener');
   }
 
   return (
-    <EmbedLink
-      href={hash}
-      onPointerEnter={() => void update()}
-      onFocus={() => void update()}
-      onClick={onPlainClick(() => void open())}
-    />
+    <EmbedLink href={hash} onPointerEnter={update} onFocus={update} onClick={onPlainClick(open)} />
   );
 }

@@ -35,7 +35,7 @@ export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlidePro
   const { saveNow } = useSessionPart('sharing');
   // Waiting for the autosave would lose the latest actions in a quick reload.
   useEffect(() => {
-    if (attempt.hasBegun) void saveNow();
+    if (attempt.hasBegun) saveNow();
   }, [attempt, saveNow]);
   const clickActions = useMemo(() => toClickActions(groups), [groups]);
   // A phone or a small frame has room for one diagram next to the controls.

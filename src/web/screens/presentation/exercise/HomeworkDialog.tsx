@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { isSolved } from '#engine/scenario/exercise/attempt';
 import {
   encodeHomeworkLink,
@@ -6,7 +6,6 @@ import {
   truncatePath,
 } from '#engine/scenario/exercise/homework';
 import type { Scenario } from '#engine/scenario/format/index';
-import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { FileLinkNote } from '../../../components/FileLinkNote';
@@ -72,10 +71,8 @@ interface CopyLinkProps {
 
 function CopyLink({ name, scenario, path }: CopyLinkProps) {
   const field = useRef<HTMLInputElement>(null);
-  const [encoded, setEncoded] = useState<EncodedLink | null>(null);
+  const encoded = useMemo(() => encodeHomeworkLink(scenario, path), [scenario, path]);
   const [status, setStatus] = useState('');
-  useEffect(() => void encodeHomeworkLink(scenario, path).then(setEncoded), [scenario, path]);
-  if (!encoded) return null;
   if (!encoded.ok) return <p role="alert">There is no link: {encoded.reason}</p>;
   const link = getPageUrl(createRunHash(encoded.text, 'stage'));
   const copy = async () =>

@@ -102,7 +102,7 @@ describe('an attempt', () => {
     const { session, attempt, press, returnToLesson } = await open(MANUAL_EXERCISE);
     press('Crash', 'S2');
     returnToLesson();
-    await session.scenarios.follow(createPlace({ run: (await session.sharing.share()).text }));
+    await session.scenarios.follow(createPlace({ run: session.sharing.share().text }));
     expect(attempt().actions).toBe(1);
   });
 

@@ -20,8 +20,8 @@ import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail';
 import { LessonSlidePicker } from './LessonSlidePicker';
 import { PlaylistSelectionBar } from './PlaylistSelectionBar';
 import {
-  getSlidesBeforeEdit,
-  getSlidesBeforeUndo,
+  getPlaylistBeforeEdit,
+  getPlaylistBeforeUndo,
   moveSlides,
   recordEdit,
   recordPlaylistUndo,
@@ -32,6 +32,11 @@ import { SharePlaylistButtons } from './SharePlaylistButtons';
 import { SlidePositionSelect } from './SlidePositionSelect';
 import { getSpeakerNotes } from './slideExtras';
 import { TextSlideFields } from './TextSlideFields';
+
+const UNTITLED = 'Untitled playlist';
+
+/** A playlist needs a title, also while its field is empty. */
+const toTitle = (typed: string): string => (typed.trim() ? typed : UNTITLED);
 
 /**
  * Edits a playlist: the order of its slides, their speaker notes, its title and text slides, and
@@ -49,15 +54,16 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
   const [insertBefore, setInsertBefore] = useState<number | null>(null);
   const [refusal, setRefusal] = useState<string | null>(null);
   const { title, slides } = playlist;
+  const [typedTitle, setTypedTitle] = useState(title);
   const { length } = slides;
   const insertAt = Math.min(insertBefore ?? length, length);
-  const [undone, redone] = [getSlidesBeforeEdit(slides), getSlidesBeforeUndo(slides)];
+  const [undone, redone] = [getPlaylistBeforeEdit(playlist), getPlaylistBeforeUndo(playlist)];
   const getRow = (at = -1) => list.current?.children[at];
 
   /** Renders at once, so that the caller can scroll or focus. */
-  function show(next: Slides, selection: readonly number[] = []): void {
+  function show(next: LoadedPlaylist, selection: readonly number[] = []): void {
     flushSync(() => {
-      updatePlaylist(session, { title, slides: next });
+      updatePlaylist(session, next);
       setSelected(selection);
     });
     anchor.current = null;
@@ -68,18 +74,21 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
 
   function edit(next: Slides, selection?: readonly number[]): void {
     if (next.length === length && next.every((slide, at) => slide === slides[at])) return;
-    recordEdit(slides, next);
-    show(next, selection);
+    show(recordEdit(playlist, { slides: next }), selection);
   }
 
-  function type(next: Slides, field: string): void {
-    recordEdit(slides, next, field);
-    updatePlaylist(session, { title, slides: next });
+  function type(change: Partial<LoadedPlaylist>, field: string): void {
+    updatePlaylist(session, recordEdit(playlist, change, field));
+  }
+
+  function typeTitle(typed: string): void {
+    setTypedTitle(typed);
+    type({ title: toTitle(typed) }, 'title');
   }
 
   function undo(): void {
     if (!undone) return;
-    recordPlaylistUndo(slides, undone);
+    recordPlaylistUndo(playlist, undone);
     show(undone);
   }
 
@@ -155,6 +164,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
     getRow(insertAt)?.querySelector<HTMLElement>('.playlist-editor-heading input')?.focus();
   }
 
+  if (length > MAX_PLAYLIST_SLIDES) return <p role="alert">{findSizeProblem(playlist)}</p>;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: shortcuts for the buttons inside
     <div className="playlist-editor" onKeyDown={onKeyDown}>
@@ -163,10 +173,9 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
           <input
             aria-label="Playlist title"
             maxLength={MAX_TITLE_LENGTH}
-            value={title}
-            onChange={({ target }) =>
-              target.value && updatePlaylist(session, { title: target.value, slides })
-            }
+            placeholder={UNTITLED}
+            value={toTitle(typedTitle) === title ? typedTitle : title}
+            onChange={({ target }) => typeTitle(target.value)}
           />
           <SharePlaylistButtons playlist={playlist} />
         </div>
@@ -229,7 +238,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                   <TextSlideFields
                     slide={entry}
                     number={at + 1}
-                    onChange={(changed) => type(slides.with(at, changed), `text ${at}`)}
+                    onChange={(changed) => type({ slides: slides.with(at, changed) }, `text ${at}`)}
                   />
                 )}
                 <textarea
@@ -241,7 +250,10 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                   maxLength={MAX_TEXT_LENGTH}
                   value={getSpeakerNotes(playlist, at)}
                   onChange={({ target }) =>
-                    type(slides.with(at, { ...entry, notes: target.value }), `notes ${at}`)
+                    type(
+                      { slides: slides.with(at, { ...entry, notes: target.value }) },
+                      `notes ${at}`,
+                    )
                   }
                 />
               </div>
@@ -294,7 +306,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
   );
 }
 
-/** Why a playlist could not be opened again, or null. Each slide of a draft includes its lesson. */
+/** Why a playlist could not be opened again, or null. */
 function findSizeProblem(playlist: LoadedPlaylist): string | null {
   if (playlist.slides.length > MAX_PLAYLIST_SLIDES)
     return `A playlist holds at most ${MAX_PLAYLIST_SLIDES} slides.`;

@@ -1,5 +1,5 @@
 import { Check, Link, Save } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
@@ -17,23 +17,18 @@ import { createPlaylistHash } from '../../../services/url/urlHash';
 export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist }) {
   const page = usePageSession();
   const field = useRef<HTMLInputElement>(null);
-  const [link, setLink] = useState('');
-  const [status, setStatus] = useState('');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the copied link is stale once the playlist changes
-  useEffect(() => setStatus(''), [playlist]);
+  const [copied, setCopied] = useState({ playlist, link: '', status: '' });
+  // An edit makes the copied link stale.
+  const { link, status } = copied.playlist === playlist ? copied : { link: '', status: '' };
 
   async function copy(): Promise<void> {
-    const encoding = encodePlaylistLink(serializePlaylist(toSharedPlaylist(page, playlist)));
-    const linking = encoding.then((it) => (it.ok ? getPageUrl(createPlaylistHash(it.text)) : null));
-    const [encoded, address, isCopied] = await Promise.all([
-      encoding,
-      linking,
-      copyText(linking, null),
-    ]);
-    flushSync(() => setLink(address ?? ''));
-    if (encoded.ok && !isCopied) field.current?.focus();
-    if (encoded.ok) setStatus(isCopied ? 'Copied.' : 'Copy it here:');
-    else setStatus(`Cannot create a link: ${encoded.reason}.`);
+    const encoded = encodePlaylistLink(serializePlaylist(toSharedPlaylist(page, playlist)));
+    if (!encoded.ok)
+      return setCopied({ playlist, link: '', status: `Cannot create a link: ${encoded.reason}.` });
+    const address = getPageUrl(createPlaylistHash(encoded.text));
+    flushSync(() => setCopied({ playlist, link: address, status }));
+    const isDone = await copyText(address, field.current);
+    setCopied({ playlist, link: address, status: isDone ? 'Copied.' : 'Copy it here:' });
   }
 
   const privateNote = describePrivateParts(page);

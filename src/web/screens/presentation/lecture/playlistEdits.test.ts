@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
 import { COURSE_LESSONS, formatLessonTitle } from '#engine/scenario/course/course';
 import { getLessonRecapSlide, getLessonTitleSlide } from '#engine/session/lesson/playlistSlides';
-import { getSlidesBeforeEdit, groupByLesson, moveSlides, recordEdit } from './playlistEdits';
+import {
+  getPlaylistBeforeEdit,
+  getPlaylistBeforeUndo,
+  groupByLesson,
+  moveSlides,
+  recordEdit,
+  recordPlaylistUndo,
+} from './playlistEdits';
 
 const text = { kind: 'text', heading: '', text: 'Own' } as const;
 
@@ -30,11 +37,22 @@ test('a lesson includes the texts within it, but not those around it', () => {
   ]);
 });
 
-test('typing in one field is undone in one step', () => {
-  const [start, a, ab, other] = [[text], [text], [text], [text]];
-  recordEdit(start, a, 'notes 0');
-  recordEdit(a, ab, 'notes 0');
-  recordEdit(ab, other, 'notes 1');
-  expect(getSlidesBeforeEdit(other)).toBe(ab);
-  expect(getSlidesBeforeEdit(ab)).toBe(start);
+test('typing in one field is undone in one step, and the title is such a field', () => {
+  const start = { title: 'Old', slides: [text] };
+  const noted = recordEdit(start, { slides: [{ ...text, notes: 'a' }] }, 'notes 0');
+  const typedOn = recordEdit(noted, { slides: [{ ...text, notes: 'ab' }] }, 'notes 0');
+  const renamed = recordEdit(
+    recordEdit(typedOn, { title: 'N' }, 'title'),
+    { title: 'New' },
+    'title',
+  );
+  expect(renamed).toEqual({ title: 'New', slides: typedOn.slides });
+  expect(getPlaylistBeforeEdit(renamed)).toBe(typedOn);
+  expect(getPlaylistBeforeEdit(typedOn)).toBe(start);
+
+  recordPlaylistUndo(renamed, typedOn);
+  expect(getPlaylistBeforeUndo(typedOn)).toBe(renamed);
+  const afterUndo = recordEdit(typedOn, { slides: [{ ...text, notes: 'abc' }] }, 'notes 0');
+  expect(getPlaylistBeforeEdit(afterUndo)).toBe(typedOn);
+  expect(getPlaylistBeforeUndo(afterUndo)).toBeUndefined();
 });

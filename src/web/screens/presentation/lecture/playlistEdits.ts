@@ -1,4 +1,5 @@
 import { findLesson, formatLessonTitle } from '#engine/scenario/course/course';
+import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
 
 export type Slides = readonly LoadedSlide[];
@@ -42,25 +43,37 @@ function getLessonTitle(slide: LoadedSlide): string | undefined {
 }
 
 interface Edit {
-  readonly before: Slides;
+  readonly before: LoadedPlaylist;
   /** The field that was typed in, if any. */
   readonly field: string | undefined;
 }
 
 // Keyed by the slides themselves, so that the history outlives the dialog but not the playlist.
 const edits = new WeakMap<Slides, Edit>();
-const undone = new WeakMap<Slides, Slides>();
+const undone = new WeakMap<Slides, LoadedPlaylist>();
 
-/** Typing on in one field is a single edit. */
-export function recordEdit(before: Slides, after: Slides, field?: string): void {
-  const last = edits.get(before);
-  edits.set(after, field !== undefined && last?.field === field ? last : { before, field });
+/**
+ * Typing on in one field is a single edit, unless an undo came between.
+ * @returns the edited playlist, with a list of slides of its own even if only the title changed
+ */
+export function recordEdit(
+  before: LoadedPlaylist,
+  change: Partial<LoadedPlaylist>,
+  field?: string,
+): LoadedPlaylist {
+  const { title, slides } = { ...before, ...change };
+  const after = { title, slides: [...slides] };
+  const last = edits.get(before.slides);
+  const isTypingOn = field !== undefined && last?.field === field && !undone.has(before.slides);
+  edits.set(after.slides, isTypingOn ? last : { before, field });
+  return after;
 }
 
-export const getSlidesBeforeEdit = (slides: Slides): Slides | undefined =>
+export const getPlaylistBeforeEdit = ({ slides }: LoadedPlaylist): LoadedPlaylist | undefined =>
   edits.get(slides)?.before;
 
-export const recordPlaylistUndo = (before: Slides, after: Slides): void =>
-  void undone.set(after, before);
+export const recordPlaylistUndo = (before: LoadedPlaylist, after: LoadedPlaylist): void =>
+  void undone.set(after.slides, before);
 
-export const getSlidesBeforeUndo = (slides: Slides): Slides | undefined => undone.get(slides);
+export const getPlaylistBeforeUndo = ({ slides }: LoadedPlaylist): LoadedPlaylist | undefined =>
+  undone.get(slides);

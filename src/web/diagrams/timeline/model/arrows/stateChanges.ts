@@ -182,7 +182,7 @@ export function describeStateChanges(
   );
   const decisions = note
     ? [createLabel([note], 'strong')]
-    : outcome.explanations.flatMap(describeDecision).slice(0, 1);
+    : outcome.explanations.flatMap((one) => describeDecision(one, terms.applied)).slice(0, 1);
   // A server applies what comes before a duplicate or its own proposal, and then goes on to that.
   const appliesFirst = hasApplied && decisions.length + proposed.length > 0;
   return [
@@ -205,8 +205,8 @@ export function describeStateChanges(
 }
 
 /** What the key/value service decides without a message or a cell to show for it. */
-export function describeDecision({ rule, because }: Explanation): Label[] {
-  const applied = 'already applied';
+export function describeDecision({ rule, because }: Explanation, appliedTerm: string): Label[] {
+  const applied = `already ${appliedTerm}`;
   const texts: Partial<Record<keyof KvRuleFacts | 'replica.readLocally', string | false>> = {
     'replica.duplicate':
       because.source === 'store' ? 'reads own store' : because.source !== 'proposal' && applied,

@@ -28,12 +28,9 @@ function openExperiment(protocol, peers, title) {
   return { ...run, layOut: () => layOutSandboxTimeline(run.session, PICTURE_BOXES['1366×768']) };
 }
 
-test.each([
-  ['multi', /^heartbeat/],
-  ['pmmc', /^pong/],
-])('in %s, Crash the leader opens on the leader’s last sign of life', (protocol, label) => {
-  const run = openExperiment(protocol, 3, 'Crash the leader');
-  expect(listLabels(run.layOut())).toContainEqual(expect.stringMatching(label));
+test('in multi, Crash the leader opens on the leader’s last heartbeat', () => {
+  const run = openExperiment('multi', 3, 'Crash the leader');
+  expect(listLabels(run.layOut())).toContainEqual(expect.stringMatching(/^heartbeat/));
 });
 
 test.each([3, 5])(

@@ -581,7 +581,7 @@ test('one rejection does not defeat a phase that goes on to get its majority', (
 test('a partition and its new leader are named, and a request to both leaders is no retry', {
   tags: ['slow'],
 }, () => {
-  const run = openRun({ protocol: 'multi', peers: 3 });
+  const run = openRun({ protocol: 'multi', peers: 3, hasFreeChecks: true });
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
   run.rest();
   run.call();

@@ -8,8 +8,11 @@ import {
   listPhases,
 } from '#engine/narration/facts/ballots/phases';
 import { getMainViolationPerStep } from '#engine/safety/mainViolation';
+import { getComparison } from '#protocols/api/properties/comparedValues';
 import { VIOLATION_TITLES, type Violation } from '#protocols/api/properties/property';
+import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { pluralize } from '#protocols/shared/ruleText';
+import { formatAddress } from '#simulator/address';
 import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
 import type { Label } from '../../types/marks';
 import { type ColumnSource, getChip } from './columnParts';
@@ -36,9 +39,9 @@ export function markBrokenRule(
   const violation = describeHarm(source, contest);
   if (breaches.length === 0) return { ...model, violation };
   const columns = model.columns.map((column) => {
-    const breach = breaches.find((one) => one.isIn(column));
+    const own = breaches.filter((one) => one.isIn(column));
     // A broken rule may have ignored any of the promises.
-    return breach ? blame(column, breach) : { ...column, isRoutine: false };
+    return own.length > 0 ? own.reduce(blame, column) : { ...column, isRoutine: false };
   });
   return { ...model, columns, violation };
 }
@@ -65,10 +68,17 @@ function listBreaches(
     const deed = `forgot ${hasLostVote ? getChip(source, voted.value).text : 'its ballot'}`;
     return [{ lane, deed, duty: 'should keep it', isIn: ({ key }) => key === `restart ${step}` }];
   }
+  if (property === 'SD-number-unique' || property === 'MP-ballot-own') {
+    const deed = `uses ${formatBallot(violation.because.ballot as Ballot)}`;
+    return phases
+      .filter(({ kind, startedAt }) => kind === 'prepare' && startedAt === step)
+      .map((phase) => ({ lane, deed, duty: 'should be new', isIn: isColumnOf(phase) }));
+  }
+  const miscounts = phases.flatMap((phase) => findMiscount(phase, violation) ?? []);
   // The checker reports only the first ballot that goes on too soon, which may not be the harmful one.
   if (property === 'MP-quorum' || property === 'SD-quorum-distinct')
-    return phases.flatMap((phase) => findShortQuorum(phase, step) ?? []);
-  return phases.flatMap((phase) => findIgnoredVote(source, phase, step) ?? []);
+    return [...phases.flatMap((phase) => findShortQuorum(phase, step) ?? []), ...miscounts];
+  return [...phases.flatMap((phase) => findIgnoredVote(source, phase, step) ?? []), ...miscounts];
 }
 
 const isColumnOf =
@@ -84,6 +94,22 @@ function findShortQuorum(phase: BallotPhase, step: number): Breach | null {
   if (kind !== 'prepare' || !hasGoneOn || promises.length >= majority) return null;
   const deed = pluralize(promises.length, 'promise');
   return { lane: ballot.proposer, deed, duty: `should await ${majority}`, isIn: isColumnOf(phase) };
+}
+
+/** Marks the server whose reply a proposer counted twice, or the proposer if it counted a reply that was never given. */
+function findMiscount(phase: BallotPhase, { because, proof }: Violation): Breach | null {
+  const { counted = [] } = getComparison(because).now;
+  const [quorum] = proof.quorums;
+  const kind = quorum?.did === 'voted' ? 'accept' : 'prepare';
+  if (!quorum || phase.kind !== kind || !isSameBallot(phase.ballot.ballot, quorum.ballot))
+    return null;
+  const isIn = isColumnOf(phase);
+  const twice = counted.find((server, index) => counted.indexOf(server) < index);
+  if (twice) return { lane: twice, deed: 'counted twice', duty: 'should count once', isIn };
+  const absent = counted.find((server) => !quorum.acceptors.includes(server));
+  if (!absent) return null;
+  const deed = `counts ${formatAddress(absent)}`;
+  return { lane: phase.ballot.proposer, deed, duty: 'should ignore it', isIn };
 }
 
 function findIgnoredVote(source: ColumnSource, phase: BallotPhase, step: number): Breach | null {

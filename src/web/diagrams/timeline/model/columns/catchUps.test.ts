@@ -26,13 +26,13 @@ test('a value that a new leader proposes again is no catch-up', () => {
     run.step();
   run.act({ type: 'crash', node: 2 });
   run.rest();
-  expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S3']);
+  expect(listCatchUps(run, 'instances')).toEqual(['proposed again by S1']);
   const { columns } = run.model('instances').columns;
   const { marks } = columns.find(({ key }) => key.startsWith('catch-up'));
   expect(
     marks.map(({ lane }) => lane),
     'its follower learns in the same column',
-  ).toEqual([3, 1]);
+  ).toEqual([1, 3]);
 });
 
 test('a request that had to wait for a catch-up is drawn with it', {

@@ -72,11 +72,11 @@ export function checkLayouts(model, session) {
 /** @param checksMilestones their claims know only the sentences of runs with a single request */
 export function checkCaption(run, checksMilestones = true) {
   const { captionTopic } = run.state();
-  const caption = run.caption();
-  expect(
-    findEvidenceProblems(resolveCaption(run.state(), run.session.record), run.state()),
-    caption,
-  ).toEqual([]);
+  // Columns are in event order, so their caption is not about the timers' bars.
+  const state = { ...run.state(), lookBack: { ...run.state().lookBack, axis: 'events' } };
+  const resolved = resolveCaption(state, run.session.record);
+  const caption = resolved.text;
+  expect(findEvidenceProblems(resolved, run.state()), caption).toEqual([]);
   const isOutcome = findOutcome(run.state(), run.session.record) !== null;
   // The answer's own sentence is checked with those of the rules.
   if (/^C\d gets a reply/.test(caption) || (!isOutcome && !checksMilestones)) return;

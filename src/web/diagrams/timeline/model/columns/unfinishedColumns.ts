@@ -10,6 +10,7 @@ import {
   findDecidingVote,
   listPhases,
 } from '#engine/narration/facts/ballots/phases';
+import { listChoices } from '#engine/narration/facts/bands/bandResult';
 import type { RefusedEntry, UnfinishedEntry } from '#engine/narration/facts/slots/slotHistory';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { getMessageCategory } from '#protocols/registry/messages';
@@ -136,6 +137,10 @@ export function listUnfinishedColumns(
   const { interrupted, latest } = findProgress(source, entry);
   const cut = (phase: BallotPhase | undefined): readonly PhasePiece[] =>
     cutPhase(source, entry.proposal, phase, options);
+  if (entry.chosenAt !== undefined) {
+    const piece = { ...(cut(latest).at(-1) as PhasePiece), firstStep: entry.chosenAt };
+    return [getPieceColumn(source, entry, piece, [piece], options)];
+  }
   const hasMovedOn = interrupted !== undefined && interrupted !== latest;
   const all = hasMovedOn ? [...cut(interrupted).slice(0, 1), ...cut(latest)] : cut(latest);
   const pieces = all.filter(
@@ -205,14 +210,18 @@ function getPieceColumn(
   const decidingVote = phase && findDecidingVote(phase);
   const isChosen = decidingVote !== undefined && responses.includes(decidingVote);
   const wasRejected = responses.some(({ result }) => result === 'rejected');
-  const ending = wasRejected ? 'preempted' : 'unfinished';
+  const wasChosen = listChoices(source.trace, slot).some(
+    (choice) => choice.value === value && choice.eventIndex < firstStep,
+  );
+  const cutShort = wasChosen ? `already ${terms.chosen}` : 'unfinished';
+  const ending = wasRejected ? 'preempted' : cutShort;
   const state = isChosen ? terms.chosen : isRunning ? 'in progress' : ending;
   const about = `${terms.Position} ${slot}, ${state}: ${hidesValue ? 'phase 1' : formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
   // Unlike a late vote, a late promise leaves nothing that a later proposer could adopt.
   const isInVain = isLate && !isRunning && marks.every(({ kind }) => kind === 'promised');
   const detail: Label = isLate ? [{ text: 'late' }, chip] : [chip];
   return {
-    key: `unfinished ${slot} ${proposal.eventIndex}${piece === pieces[0] ? '' : ` ${firstStep}`}`,
+    key: `unfinished ${slot} ${proposal.eventIndex}${piece === pieces[0] && !entry.chosenAt ? '' : ` ${firstStep}`}`,
     roundKey: isLast && !isOvertaken ? getRoundKey(slot, server) : undefined,
     name: [about, ...describeAgreement(source, responses)].join(', '),
     firstStep,

@@ -1,0 +1,61 @@
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../support/axe';
+import { Paxoscope } from '../support/paxoscope';
+import { expect, test } from '../support/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1366, height: 768 } });
+
+async function openSandbox(page: Page, protocol: string): Promise<Paxoscope> {
+  const scope = new Paxoscope(page);
+  await page.goto(`./#view=sandbox&protocol=${protocol}`);
+  await expect(scope.narration).toContainText('Press Put');
+  return scope;
+}
+
+test('slow heartbeats are set in the form, drawn to scale and undone', async ({ page }) => {
+  const scope = await openSandbox(page, 'multi');
+  await scope.button('Timeouts…').click();
+  const form = page.getByRole('dialog', { name: 'Timeouts' });
+  await form.getByRole('textbox', { name: 'Heartbeat interval' }).fill('often');
+  await form.getByRole('button', { name: 'Change' }).click();
+  await expect(form).toContainText('Heartbeat interval must be a whole number from 1 to 10000 ms.');
+  await form.getByRole('button', { name: 'Heartbeats too slow' }).click();
+  await expectAccessible(page);
+  await form.getByRole('button', { name: 'Change' }).click();
+
+  await scope.toEnd();
+  await expect(scope.narration).toContainText('One election follows another');
+  await expect(page.getByRole('img', { name: /^S\d: timed out after/ }).first()).toBeAttached();
+  await expectAccessible(page);
+  await scope.button('Undo').click();
+  await expect(page.locator('.timeline-timers')).toHaveCount(0);
+});
+
+test('the choice of axis survives a reload, and zooming keeps the bars', async ({ page }) => {
+  const scope = await openSandbox(page, 'multi');
+  const bars = page.locator('.timeline-timers');
+  await scope.button('Crash server S2').click();
+  await scope.toEnd();
+  await expect(bars).toContainText('timed out after');
+  const unzoomed = (await bars.textContent()) ?? '';
+  await scope.panel('Timeline').hover();
+  await page.keyboard.down('Control');
+  await page.mouse.wheel(0, 100);
+  await page.keyboard.up('Control');
+  await expect(bars).not.toHaveText(unzoomed);
+  await expect(bars).toContainText('timed out after');
+
+  await scope.button('Show in event order').click();
+  await expect(bars).toHaveCount(0);
+  await scope.sessionKept();
+  await page.reload();
+  await expect(scope.button('Show timers to scale')).toBeVisible();
+  await expect(bars).toHaveCount(0);
+});
+
+test('at rest, Play goes on through the heartbeats', async ({ page }) => {
+  const scope = await openSandbox(page, 'multi');
+  await scope.button('Play').click();
+  await expect(scope.narration).toContainText('Each one restarts the followers’ timers');
+  await expect(page.locator('.timeline-timers')).toContainText('election timeout');
+});

@@ -1,0 +1,9 @@
+import { citeLines, formatImportedValue } from '../properties/sentenceParts';
+import type { TypeDifference } from '../runs/valueTypes';
+import type { ImportedTrace } from '../trace';
+
+export const describeTypeDifference = (
+  trace: ImportedTrace,
+  { text, line, stringLine }: TypeDifference,
+): string =>
+  `The value ${formatImportedValue(text)} ${citeLines(trace, line)} and the string ${formatImportedValue(JSON.stringify(text))} ${citeLines(trace, stringLine)} differ only in type.`;

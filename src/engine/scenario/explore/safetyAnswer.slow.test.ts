@@ -1,0 +1,259 @@
+import { describe, expect, test } from 'vitest';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { runExploration } from '#testing/engine/scenario/requests.testkit';
+import { askIsItSafe, getSandboxCluster } from '#testing/engine/scenario/safetyQuestion.testkit';
+import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
+import { createSearchResult } from '#testing/web/panels/fakeExplorer.testkit';
+import { createCounterexampleRun } from '../../session/experiments/counterexampleRun';
+import { getAvailableBugs } from '../bugCatalogue';
+import { parseScenario } from '../format/decode';
+import { scenarioToJson } from '../format/encode';
+import { runToVerdict } from '../verdict';
+import { getHighestRound } from './clusterSystem';
+import { createLadder } from './ladder';
+import { playUntilHarm } from './runPoint';
+
+const BUGS = PROTOCOL_NAMES.flatMap((protocol) =>
+  getAvailableBugs({ protocol, clerks: 1 }).map(({ id, harm, needs }) => {
+    const cluster = getSandboxCluster(protocol, {
+      broken: [id],
+      improvements: needs ? [needs] : [],
+    });
+    return { protocol, id, harm, cluster };
+  }),
+);
+
+const FINDS_NOTHING = { explore: async () => createSearchResult({ states: 10 }) };
+
+/** The answer that stands before the first search. */
+function getFirstAnswer(cluster) {
+  return new Promise((resolve) => {
+    const onSearch = (_search, _count, soFar) => resolve(soFar);
+    void askIsItSafe(cluster, { onSearch, explore: () => new Promise(() => {}) });
+  });
+}
+
+/** Plays the offered run from its file. It must end at its violation, with the answer's bugs. */
+function replay({ verdict, counterexample }, broken) {
+  const scenario = parseScenario(scenarioToJson(createCounterexampleRun(counterexample)));
+  let end = null;
+  const played = runToVerdict(scenario, (snapshot) => {
+    end = snapshot;
+  });
+  const kind = verdict === 'safety' ? 'outcome' : 'rule';
+  const first = end.violations.find((violation) => violation.kind === kind);
+  expect([played.verdict, first?.step, end.world.broken ?? []]).toEqual([
+    'pass',
+    played.events,
+    broken,
+  ]);
+  const { text } = scenario.script.findLast(({ verb }) => verb === 'say').arg;
+  expect(text).not.toMatch(/\b(SD|MP|KV|GC|PM|LIB)-|undefined|null|NaN|a server|a call/);
+  return text;
+}
+
+function playOwnRun(cluster, script) {
+  const empty = scenarioToJson({ title: 'My run', cluster, script: [], origin: [] });
+  return playUntilHarm(parseScenario({ ...empty, script }));
+}
+
+describe('the whole ladder', () => {
+  const foundBySearch = [];
+
+  test.each(sampleCases(BUGS))(
+    '$protocol $id gets the verdict $harm, and no tick',
+    async ({ id, harm, cluster }) => {
+      const known = await getFirstAnswer(cluster);
+      const answer = await askIsItSafe(cluster);
+      expect(answer.verdict).toBe(harm);
+      if (answer.searched.some(({ ending }) => ending === 'harm')) foundBySearch.push(id);
+      if (harm === 'progress') return;
+      replay(answer, [id]);
+      const saved = known.counterexample.path.length - answer.counterexample.path.length;
+      expect(Math.sign(saved)).toBe(answer.counterexample.search ? 1 : 0);
+    },
+  );
+
+  test.runIf(IS_FULL_DEPTH)('finds the harm of at least 47 bugs by search', () => {
+    expect(foundBySearch.length).toBeGreaterThanOrEqual(47);
+  });
+});
+
+test.each(BUGS.filter(({ harm }) => harm !== 'progress'))(
+  '$protocol $id has its answer and its lesson’s run before any search',
+  async ({ id, harm, cluster }) => {
+    const answer = await getFirstAnswer(cluster);
+    expect([answer.verdict, answer.counterexample.search]).toEqual([harm, null]);
+    replay(answer, [id]);
+  },
+);
+
+test.each([
+  [
+    'basic',
+    'count-replies',
+    'S1 counted S2’s promise twice, so S1 decided A, but B was chosen in instance 0.',
+  ],
+  [
+    'basic',
+    'keep-own-value',
+    'S3 proposed B instead of adopting A, so both A and B were chosen in instance 0.',
+  ],
+  [
+    'basic',
+    'small-quorum',
+    'S1 went ahead with only the promises of S1 and S2, so S5 decided B, but S1 decided A in instance 0.',
+  ],
+  [
+    'basic',
+    'append-twice',
+    'S2 did not skip the second copy of C1’s k+=x, so S2 has “xx” for key k instead of “x”.',
+  ],
+  [
+    'basic',
+    'apply-over-holes',
+    'S2 did not apply the log in order, so S2 has “y” for key k instead of “xy”.',
+  ],
+  [
+    'multi',
+    'late-rejections',
+    'S1 counted a vote for ballot 2.S1 that S2 never gave, so S1 decided A, but B was chosen in slot 1.',
+  ],
+  [
+    'multi',
+    'new-ballot-wipes-votes',
+    'S2’s slot 1 went from accepted back to empty, so both A and B were chosen in slot 1.',
+  ],
+  [
+    'multi',
+    'answers-early',
+    'S1 answered C1’s k=1 before applying it from the log, so C2’s “get k” returned nothing instead of “1”.',
+  ],
+])('the lesson of %s %s is told by its cause and its harm', async (protocol, id, text) => {
+  const answer = await getFirstAnswer(getSandboxCluster(protocol, { broken: [id] }));
+  expect(replay(answer, [id])).toBe(text);
+});
+
+test('an unsafe bug stays unsafe if its lesson cannot be loaded', async () => {
+  const cluster = getSandboxCluster('basic', { broken: ['ballot-reused'] });
+  const answer = await askIsItSafe(cluster, { ...FINDS_NOTHING, loadLesson: async () => null });
+  expect(answer).toMatchObject({ verdict: 'safety', counterexample: null });
+});
+
+test('several bugs get only what a run with all of them shows', async () => {
+  const verdicts = new Set();
+  for (const { id } of BUGS.filter(({ protocol }) => protocol === 'basic')) {
+    const broken = [id, id === 'gives-up' ? 'no-back-off' : 'gives-up'];
+    const answer = await askIsItSafe(getSandboxCluster('basic', { broken }), FINDS_NOTHING);
+    verdicts.add(answer.verdict);
+    if (answer.counterexample) replay(answer, broken);
+    else expect(answer.verdict).toBe('unknown');
+  }
+  expect([...verdicts].sort()).toEqual(['rule', 'safety', 'unknown']);
+});
+
+test('a bug whose setting is off is not searched', async () => {
+  const answer = await askIsItSafe(getSandboxCluster('pmmc', { broken: ['lease-never-ends'] }));
+  expect(answer).toMatchObject({ verdict: 'noEffect', searched: [] });
+});
+
+test('disks that a crash erases do harm without a bug', async () => {
+  const answer = await askIsItSafe(getSandboxCluster('basic', { storage: 'volatile' }));
+  expect(answer.verdict).toBe('safety');
+  replay(answer, []);
+});
+
+describe('the user’s run', () => {
+  test('is searched first, and its harm is offered if that is shorter than the lesson', async () => {
+    const cluster = getSandboxCluster('basic', { clerks: 0, broken: ['keep-own-value'] });
+    const own = playOwnRun(cluster, [
+      { start: { peer: 'S1', seq: 0, value: 'apple' } },
+      { start: { peer: 'S2', seq: 0, value: 'pear' } },
+    ]);
+    const answer = await askIsItSafe(cluster, {}, own);
+    expect(answer.searched.map(({ search }) => search.title)).toEqual(['Your run']);
+    expect(replay(answer, cluster.broken)).toContain('both apple and pear were chosen');
+  });
+
+  test('gives no counterexample if it has let a grant expire early', async () => {
+    const cluster = getSandboxCluster('pmmc', { improvements: ['lease'], delivery: 'manual' });
+    const own = playOwnRun(cluster, [
+      { fire: { peer: 'S1', timer: 'lease' } },
+      { deliver: { kind: 'lease', from: 'S1', to: 'S2' } },
+      { deliver: { kind: 'grant', from: 'S2', to: 'S1' } },
+      { fire: { peer: 'S2', timer: 'grant' } },
+      { fire: { peer: 'S3', timer: 'lease' } },
+    ]);
+    expect(own.snapshot.cue.remark).toBeNull();
+    const violated = [];
+    async function explore(request) {
+      if (request.snapshot !== own.snapshot) return createSearchResult({});
+      const result = runExploration(request);
+      violated.push(result.violated);
+      return result;
+    }
+    const answer = await askIsItSafe(cluster, { explore }, own);
+    expect([violated[0], answer.verdict, answer.searched[0].ending]).toEqual([
+      'PM-one-lease',
+      'correct',
+      'cutOff',
+    ]);
+  });
+});
+
+test.each([
+  ['basic', {}],
+  ['basic', { edition: 1, announce: 'once', tellDone: 'own' }],
+  ['multi', {}],
+  ['multi', { preemption: 'pre-vote' }],
+  ['multi', { preemption: 'backoff', sync: 'logs' }],
+  ['multi', { edition: 1, preemption: 'retry' }],
+  ['pmmc', {}],
+  ['pmmc', { preemption: 'retry', improvements: ['one-value', 'clearing', 'lease'] }],
+])('%s with %j reaches the start of each search', (protocol, variants) => {
+  const listStarts = (cluster) =>
+    createLadder(cluster, null).map(({ from: { snapshot } }) => ({
+      skipped: snapshot.cue.remark,
+      hasBallot: snapshot.world.nodes.map((node) => getHighestRound(node) > 0),
+    }));
+  const usual = listStarts(getSandboxCluster(protocol));
+  expect(listStarts(getSandboxCluster(protocol, variants))).toEqual(
+    usual.map((start) => ({ ...start, skipped: null })),
+  );
+});
+
+test.each(
+  sampleCases([
+    ['basic', {}],
+    ['multi', {}],
+    ['multi', { preemption: 'pre-vote' }],
+    ['pmmc', {}],
+  ]),
+)(
+  'correct %s with %j has no violation, and a search that tries every order',
+  async (protocol, variants) => {
+    const { verdict, searched } = await askIsItSafe(getSandboxCluster(protocol, variants));
+    expect([verdict, searched[0].ending]).toEqual(['correct', 'exhausted']);
+  },
+);
+
+test('correct PMMC with leases has no violation, also from a run with a lease holder', async () => {
+  const cluster = getSandboxCluster('pmmc', { improvements: ['lease'] });
+  const own = playOwnRun(cluster, [{ run: 1000 }, { call: { clerk: 'C1', op: 'get', key: 'a' } }]);
+  async function explore(request) {
+    const result = runExploration(request);
+    expect(result.run).toBeUndefined();
+    return result;
+  }
+  expect((await askIsItSafe(cluster, { explore }, own)).verdict).toBe('correct');
+});
+
+test('a run in which two clients are answered at one instant replays', async () => {
+  const cluster = getSandboxCluster('multi', { clerks: 2, broken: ['answers-early'] });
+  const [{ from, bounds, walks }] = createLadder(cluster, null).filter(
+    ({ title }) => title === 'Two clients',
+  );
+  const aim = { kind: 'violation', harmOnly: true };
+  const request = { scenario: from.run.scenario, snapshot: from.snapshot, bounds, walks, aim };
+  expect(runExploration({ ...request, shortest: true }).violated).toBe('KV-linearizable');
+});

@@ -1,0 +1,149 @@
+import type { BugHarm } from '#protocols/shared/bug';
+import { type BugCard, findBug, lacksSetting } from '../bugCatalogue';
+import { getBugLessonId } from '../bugLesson';
+import type { ClusterSettings, Scenario } from '../format';
+import { createLadder, type LadderSearch } from './ladder';
+import { advance, hasHarm, playUntilHarm, type RunPoint } from './runPoint';
+import type { ExploreRequest, SearchResult, SearchTarget } from './types';
+
+/** A run that breaks a rule or does harm. */
+export interface Counterexample extends RunPoint {
+  /** The search that found it; null for a bug's lesson. */
+  readonly search: LadderSearch | null;
+}
+
+export interface FinishedSearch {
+  readonly search: LadderSearch;
+  readonly states: number;
+  /** `exhausted` means that it tried every order, and found no harm. */
+  readonly ending: 'exhausted' | 'cutOff' | 'harm';
+}
+
+/** The answer to "Is it still safe?". */
+export interface SafetyAnswer {
+  /**
+   * The harm that the counterexample shows or, without one, that a single bug declares. Otherwise:
+   * - `correct`: no bug is enabled.
+   * - `noEffect`: every enabled bug needs a setting that is off.
+   * - `unknown`: several bugs are enabled, and no run with all of them shows a violation.
+   */
+  readonly verdict: BugHarm | 'correct' | 'noEffect' | 'unknown';
+  /** The enabled bugs that can have an effect. */
+  readonly bugs: readonly BugCard[];
+  readonly counterexample: Counterexample | null;
+  readonly searched: readonly FinishedSearch[];
+}
+
+/** What answering needs from its surroundings. */
+export interface SafetyTools {
+  /** Resolves to null if the lesson cannot be loaded. */
+  loadLesson(id: string): Promise<Scenario | null>;
+  explore(request: ExploreRequest): Promise<SearchResult>;
+  /** Called before each search of the ladder, with the answer so far. */
+  onSearch(search: LadderSearch, count: number, soFar: SafetyAnswer): void;
+}
+
+/**
+ * Plays the lessons of the cluster's bugs, and then runs the ladder until a search has found the
+ * shortest harm so far.
+ * @param own the user's run, if anything can happen there
+ */
+export async function answerIsItSafe(
+  cluster: ClusterSettings,
+  own: RunPoint | null,
+  tools: SafetyTools,
+): Promise<SafetyAnswer> {
+  const enabled = cluster.broken.flatMap((id) => findBug(cluster.protocol, id) ?? []);
+  const bugs = enabled.filter((bug) => !lacksSetting(bug, cluster));
+  if (bugs.length === 0 && enabled.length > 0)
+    return { verdict: 'noEffect', bugs, counterexample: null, searched: [] };
+  let answer = toAnswer(bugs, await playLessons(cluster, bugs, tools), []);
+  const ladder = createLadder(cluster, own && isWorthSearching(own, bugs) ? own : null);
+  for (const search of ladder) {
+    tools.onSearch(search, ladder.length, answer);
+    const { found, ...finished } = await runSearch(search, answer, tools);
+    const best = chooseBest([answer.counterexample, found]);
+    answer = toAnswer(bugs, best, [...answer.searched, finished]);
+    if (best === found && finished.ending === 'harm') break;
+  }
+  return answer;
+}
+
+function toAnswer(
+  bugs: readonly BugCard[],
+  best: Counterexample | null,
+  searched: readonly FinishedSearch[],
+): SafetyAnswer {
+  const declared = bugs.length > 1 ? 'unknown' : (bugs[0]?.harm ?? 'correct');
+  if (best && hasHarm(best)) return { verdict: 'safety', bugs, counterexample: best, searched };
+  // An unsafe bug stays unsafe if its lesson cannot be loaded.
+  const counterexample = declared === 'safety' ? null : best;
+  return { verdict: counterexample ? 'rule' : declared, bugs, counterexample, searched };
+}
+
+/** Harm goes before a broken rule, and then the shorter run. Of equals, the first stays. */
+function chooseBest(runs: readonly (Counterexample | null)[]): Counterexample | null {
+  const [best = null] = runs
+    .flatMap((run) => (run?.snapshot.violations.length ? run : []))
+    .sort((a, b) => Number(hasHarm(b)) - Number(hasHarm(a)) || a.path.length - b.path.length);
+  return best;
+}
+
+/** Each lesson is played with all the enabled bugs, since one bug can mask another. */
+async function playLessons(
+  { protocol, broken }: ClusterSettings,
+  bugs: readonly BugCard[],
+  { loadLesson }: SafetyTools,
+): Promise<Counterexample | null> {
+  const violating = bugs.filter(({ harm }) => harm !== 'progress');
+  const lessons = await Promise.all(
+    violating.map(({ id }) => loadLesson(getBugLessonId(protocol, id))),
+  );
+  const play = (lesson: Scenario): Counterexample => ({
+    ...playUntilHarm({ ...lesson, cluster: { ...lesson.cluster, broken } }),
+    search: null,
+  });
+  return chooseBest(lessons.map((lesson) => lesson && play(lesson)));
+}
+
+/** A violation that no enabled bug accounts for, such as that of a lost disk, says nothing about the protocol. */
+function isWorthSearching(own: RunPoint, bugs: readonly BugCard[]): boolean {
+  const violated = own.snapshot.violations.map(({ property }) => property);
+  const isByBug = bugs.some(({ breaks }) => breaks !== null && violated.includes(breaks));
+  return violated.length === 0 || (isByBug && !hasHarm(own));
+}
+
+/** Two lease holders that no bug accounts for. The user's run may have let a grant expire early. */
+const needsWrongClock = ({ snapshot }: RunPoint, bugs: readonly BugCard[]): boolean =>
+  snapshot.violations.some(({ property }) => property === 'PM-one-lease') &&
+  !bugs.some(({ needs }) => needs === 'lease');
+
+/** Looks for any violation until one is known, and from then on only for harm. */
+async function runSearch(
+  search: LadderSearch,
+  { counterexample, bugs }: SafetyAnswer,
+  { explore }: SafetyTools,
+): Promise<FinishedSearch & { readonly found: Counterexample | null }> {
+  const { from, bounds, walks } = search;
+  if (hasHarm(from)) return { search, states: 1, ending: 'harm', found: { ...from, search } };
+
+  async function searchFor(aim: SearchTarget) {
+    const start = { scenario: from.run.scenario, snapshot: from.snapshot };
+    const result = await explore({ ...start, bounds, walks, aim, shortest: true });
+    return { ...result, end: (result.run ?? []).reduce(advance, from) };
+  }
+
+  const isRuleBroken = counterexample !== null || from.snapshot.violations.length > 0;
+  const first = isRuleBroken ? null : await searchFor({ kind: 'violation' });
+  const isSettled = first !== null && (!first.run || hasHarm(first.end));
+  const last = isSettled ? first : await searchFor({ kind: 'violation', harmOnly: true });
+  const end = last.run ? last.end : (first?.end ?? from);
+  const found = needsWrongClock(end, bugs) ? null : { ...end, search };
+  const harmless = last.verdict === 'exhausted' ? 'exhausted' : 'cutOff';
+  return {
+    search,
+    states: last.states,
+    ending: found && hasHarm(found) ? 'harm' : harmless,
+    found,
+  };
+}

@@ -1,0 +1,59 @@
+import type { CaptionedBranch } from '../../history/captionedBranch';
+import {
+  type DraftStop,
+  getDraftForBranch,
+  getDraftQuestions,
+  getDraftSlides,
+  isDraftQuestion,
+  type LessonDraft,
+} from './lessonDraft';
+
+export interface EditDescription {
+  /** A sentence for the notice of Undo. */
+  readonly description: string;
+  /** Equal for keys that add to the same text, and for keys that erase from it. Null for any other edit. */
+  readonly keystroke: string | null;
+}
+
+/** All that an author can type into a slide or a question. */
+export const listStopTexts = (stop: DraftStop): readonly string[] =>
+  isDraftQuestion(stop)
+    ? [
+        stop.question,
+        stop.because ?? '',
+        ...stop.options.flatMap((option, i) => [option, stop.reasons?.[i] ?? '']),
+      ]
+    : [stop.text, stop.notes ?? ''];
+
+function readLesson(draft: LessonDraft | null, branch: CaptionedBranch) {
+  const { scenario } = branch.run;
+  const { title, summary } = getDraftForBranch(draft, branch);
+  const [slides, questions] = [getDraftSlides(draft, branch), getDraftQuestions(draft, branch)];
+  const texts = new Map([
+    ['title', title ?? scenario.title],
+    ['summary', summary ?? scenario.summary ?? ''],
+  ]);
+  for (const stop of [...slides, ...questions])
+    for (const [i, text] of listStopTexts(stop).entries())
+      texts.set(`${stop.eventIndex} ${stop.order} ${i}`, text);
+  return { slides: slides.length, questions: questions.length, texts };
+}
+
+/** Says what an edit did, from the drafts before and after it. */
+export function describeEdit(
+  before: LessonDraft | null,
+  after: LessonDraft | null,
+  branch: CaptionedBranch,
+): EditDescription {
+  const [old, now] = [readLesson(before, branch), readLesson(after, branch)];
+  const changes = [...new Set([...old.texts.keys(), ...now.texts.keys()])]
+    .map((name) => ({ name, from: old.texts.get(name) ?? '', to: now.texts.get(name) ?? '' }))
+    .filter(({ from, to }) => from !== to);
+  const [change] = changes;
+  const growth = change ? change.to.length - change.from.length : 0;
+  const isKeystroke = changes.length === 1 && Math.abs(growth) <= 1;
+  const keystroke = isKeystroke ? `${change?.name} ${growth < 0 ? 'erased' : 'typed'}` : null;
+  if (now.slides < old.slides) return { description: 'Deleted a slide.', keystroke };
+  if (now.questions < old.questions) return { description: 'Deleted a question.', keystroke };
+  return { description: changes.length === 1 ? 'Changed a text.' : 'Changed a slide.', keystroke };
+}

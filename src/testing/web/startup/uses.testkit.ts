@@ -1,0 +1,224 @@
+/*
+ * What a user can do, for generated sequences. To have the laws of `sessionLaws.test.ts` cover
+ * something new, add one entry to the table of its kind.
+ */
+
+import {
+  createEmptyQuestion,
+  createEmptySlide,
+  moveDraftSlide,
+  removeDraftQuestion,
+  removeDraftSlide,
+  setDraftStop,
+} from '#engine/session/drafts/editDraft';
+import {
+  type DraftStop,
+  getDraftForBranch,
+  getDraftQuestions,
+  getDraftSlides,
+} from '#engine/session/drafts/lessonDraft';
+import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
+import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
+import { addClient } from '../../../web/panels/key-value/addClient';
+import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls';
+import { startWorkload } from '../../../web/panels/key-value/workload';
+import { SANDBOX_CLICKS } from '../../../web/services/clicks/clickActions';
+import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../../web/services/commands/clusterCommands';
+import { getCommand } from '../../../web/services/commands/command';
+import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands';
+import { offerExperiments } from '../../../web/services/commands/offeredExperiments';
+import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands';
+import type { Tab } from './tab.testkit';
+
+/** The number picks a server, a message, a moment or an entry of a list. */
+type Use = (tab: Tab, n: number) => unknown;
+
+const pick = <T>(list: readonly T[], n: number): T | undefined => list[n % list.length];
+const server = ({ state }: Tab, n: number): number => 1 + (n % state().snapshot.world.nodes.length);
+
+function press({ session }: Tab, id: PageCommandId): void {
+  getPageCommand(id).perform(session, { layout: session.layout, panel: 'Timeline' });
+}
+
+/** Each of these is one press of Undo, unless it changes nothing. */
+export const ACTIONS = {
+  put({ session, state }, n) {
+    const { requestOptions: options, snapshot } = state();
+    const clerk = getSender(options, snapshot);
+    if (clerk === undefined) return;
+    const request = { clerk, op: 'put', key: 'a', value: `v${n}`, autoplay: true } as const;
+    submitClerkCall(session, { ...getRoute(options, snapshot, clerk), ...request });
+  },
+  clickServer: (tab, n) =>
+    SANDBOX_CLICKS.atServer(tab.state().snapshot, server(tab, n))?.perform(tab.session),
+  clickLane(tab, n) {
+    const moment = Math.max(0, tab.state().eventIndex - 1 - n);
+    SANDBOX_CLICKS.atMoment(tab.session.record, server(tab, n), moment)?.perform(tab.session);
+  },
+  clickArrow({ session, state }, n) {
+    const { trace, eventIndex } = state();
+    const ended = trace.messages.filter((one) => (one.endEventIndex ?? Infinity) <= eventIndex);
+    const message = pick(ended.toReversed(), n);
+    if (message) SANDBOX_CLICKS.atPastMessage(session.record, message)?.perform(session);
+  },
+  cutLink(tab, n) {
+    const link = { from: server(tab, n), to: server(tab, n + 1) };
+    getCommand(LINK_COMMANDS, 'cut').perform(tab.session, link);
+  },
+  isolate: (tab, n) => getCommand(SERVER_COMMANDS, 'isolate').perform(tab.session, server(tab, n)),
+  heal: ({ session }) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
+  timeouts({ session }, n) {
+    const [election, retry] = [150 + 10 * n, 8 + 4 * n];
+    const timerMs = {
+      heartbeat: 20 + 5 * n,
+      election,
+      retry,
+      retryMax: 2 * retry,
+      clerkRetry: 180,
+    };
+    session.actions.perform({ type: 'timeouts', timerMs }, 'Changed the timeouts.');
+  },
+  serverMenu(tab, n) {
+    const { snapshot } = tab.state();
+    const enabled = SERVER_COMMANDS.filter((one) => one.isEnabled(snapshot, server(tab, n)));
+    pick(enabled, n)?.perform(tab.session, server(tab, n));
+    tab.session.openForm(null);
+  },
+  messageMenu({ session, state }, n) {
+    const { snapshot } = state();
+    const id = pick([...snapshot.world.held, ...snapshot.world.wires], n)?.id ?? 0;
+    const enabled = MESSAGE_COMMANDS.filter((one) => one.isEnabled(snapshot, id));
+    pick(enabled, n)?.perform(session, id);
+  },
+  deliverByHand({ session, state }, n) {
+    const wire = pick(state().snapshot.world.wires, n)?.id;
+    if (wire) session.actions.performByHand({ type: 'deliver', wire }, 'Delivered a message.');
+  },
+  slowNetwork({ session }, n) {
+    const weather = { delay: [5, 20 + n * 20] as const, loss: 0, replyLoss: 0, duplicate: 0 };
+    session.actions.perform({ type: 'weather', weather }, 'Changed the network conditions.');
+  },
+  sendMany({ session, state }, n) {
+    const clerks = state().snapshot.world.clerks.map(({ address }) => address);
+    if (clerks.length > 0)
+      startWorkload(session, { clerks, calls: 3, perSecond: 2 ** n / 8, keys: 1 });
+  },
+  deleteBranch: ({ session, state }, n) =>
+    session.branches.remove(pick(state().branches, n)?.id ?? 0),
+  startOver: ({ session }) => startOver(session),
+  newRun: ({ session }, n) => openNewRun(session, { peers: 4 + (n % 2) }),
+  experiment: ({ session, state }, n) =>
+    pick(offerExperiments(session, state().scenario.cluster), n)?.play(),
+  addClient: ({ session, state }) => state().scenario.cluster.clerks > 0 && addClient(session),
+} satisfies Record<string, Use>;
+
+/** These change what is shown, but no action. */
+export const MOVES = {
+  end: (tab) => press(tab, 'end'),
+  step: (tab) => tab.session.playback.step(),
+  nextPhase: (tab) => press(tab, 'next-phase'),
+  stepBack: ({ session, state }, n) =>
+    session.playback.seek(Math.max(0, state().eventIndex - 1 - n)),
+  wait: ({ frames }, n) => frames(20 * (n + 1)),
+  visit({ session, state }, n) {
+    const request = pick(state().trace.requests, n);
+    if (request) session.visits.goToRequest(request);
+  },
+  chooseServer(tab, n) {
+    const state = tab.state();
+    const client = pick(state.snapshot.world.clerks, n)?.address;
+    if (client === undefined) return;
+    tab.session.setRequestOptions(
+      chooseRoute(state.requestOptions, state, client, server(tab, n + 1)),
+    );
+  },
+} satisfies Record<string, Use>;
+
+/** The rest of the sandbox. */
+export const OTHERS = {
+  undo: (tab) => press(tab, 'undo'),
+  redo: (tab) => press(tab, 'redo'),
+  takeOffer: ({ state }, n) => pick(state().toast?.offers ?? [], n)?.perform(),
+  showBranch: ({ session, state }, n) => session.branches.show(pick(state().branches, n)?.id ?? 0),
+  keepSending: ({ session, state }) => session.playback.setKeepSending(!state().keepsSending),
+  recentRun: ({ session }, n) =>
+    session.screens.showRun(pick(session.sharing.listRuns(), n)?.id ?? ''),
+} satisfies Record<string, Use>;
+
+/** The open lesson as the editor sees it, with the slide at the cursor. */
+export function readLesson({ session, state }: Pick<Tab, 'session' | 'state'>) {
+  const [draft, branch] = [session.draft.getState(), session.record.getCaptionedBranch()];
+  const [slides, questions] = [getDraftSlides(draft, branch), getDraftQuestions(draft, branch)];
+  const { eventIndex } = state();
+  const slide =
+    slides.find((one) => one.eventIndex === eventIndex) ?? createEmptySlide(slides, eventIndex);
+  return { draft, branch, slides, questions, slide };
+}
+
+type Lesson = ReturnType<typeof readLesson>;
+
+const edit =
+  (change: (lesson: Lesson, n: number) => Lesson['draft'] | undefined): Use =>
+  (tab, n) => {
+    const edited = change(readLesson(tab), n);
+    if (edited) tab.session.draft.setState(edited, true);
+  };
+
+const write = (getStop: (lesson: Lesson, n: number) => DraftStop): Use =>
+  edit((lesson, n) => setDraftStop(lesson.draft, lesson.branch, getStop(lesson, n)));
+
+/** Each of these is one press of Undo in the editor. */
+export const EDITS = {
+  caption: write(({ slide }, n) => ({ ...slide, text: `${slide.text} Caption ${n}` })),
+  clearCaption: write(({ slide }) => ({ ...slide, text: '' })),
+  notes: write(({ slide }, n) => ({ ...slide, notes: `${slide.notes ?? ''} Note ${n}` })),
+  question: write(({ slide }, n) => ({
+    ...createEmptyQuestion(slide),
+    question: n % 2 === 0 ? '' : `Question ${n}`,
+    options: [`Option ${n}`, 'Another'],
+  })),
+  title: edit(({ draft, branch }, n) => {
+    const before = getDraftForBranch(draft, branch);
+    return { ...before, title: `${before.title ?? 'Week'} no. ${n}` };
+  }),
+  moveSlide: edit(({ draft, branch, slides }, n) => {
+    const slide = pick(slides, n);
+    return slide && moveDraftSlide(draft, branch, slide, n % 2 === 0 ? 1 : -1)?.draft;
+  }),
+  deleteSlide: edit(({ draft, branch, slides }, n) => {
+    const slide = pick(slides, n);
+    return slide && removeDraftSlide(draft, branch, slide);
+  }),
+  deleteQuestion: edit(({ draft, branch, questions }, n) => {
+    const question = pick(questions, n);
+    return question && removeDraftQuestion(draft, branch, question);
+  }),
+} satisfies Record<string, Use>;
+
+/** What an exercise's slide offers. */
+export const EXERCISE_MOVES = {
+  deliverInExercise({ session, state }, n) {
+    const wire = pick(state().snapshot.world.wires, n)?.id;
+    if (wire !== undefined) session.exercise.act({ type: 'deliver', wire });
+  },
+  undoInExercise: ({ session }) => session.exercise.undo(),
+  restartExercise: ({ session }) => session.exercise.startOver(),
+  solution({ session }, n) {
+    session.exercise.showSolution();
+    for (let i = 0; i < n % 4; i++) session.exercise.stepSolution();
+  },
+} satisfies Record<string, Use>;
+
+const USES = { ...ACTIONS, ...MOVES, ...OTHERS, ...EDITS, ...EXERCISE_MOVES };
+
+export type UseName = keyof typeof USES;
+
+/** Does it, and waits for the replays and saves that follow at once. */
+export async function perform(tab: Tab, name: UseName, n = 0): Promise<void> {
+  const done = (USES[name] as Use)(tab, n);
+  do {
+    tab.frames(tab.state().work ? 1 : 0);
+    await new Promise(setImmediate);
+  } while (tab.state().work);
+  await done;
+}

@@ -1,0 +1,86 @@
+/* Which stretch of time the picture of the timers shows, and which timers it draws whole. */
+
+import { groups, max, min } from 'd3-array';
+import {
+  getTimerStory,
+  isCutShort,
+  listSubjects,
+  listTimers,
+  type Timer,
+} from '#engine/narration/facts/timers';
+import { getTimeouts } from '#engine/snapshot/timeouts';
+import { type Micros, msToMicros } from '#simulator/time';
+import type { PendingTimer } from '#simulator/world';
+import type { TimelineSource } from './arrows/timelineSource';
+
+export interface TimersView {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly subjects: readonly Timer[];
+}
+
+/** The shares of the timers' span that stay free before the first, and after the last for its messages' labels. */
+const MARGIN = { before: 0.1, after: 0.2 };
+const MAX_REQUEST_TIMERS = 6;
+/** The axis grows by up to this factor to show when a heartbeat is due. */
+const MAX_STRETCH = 2;
+
+/** Where heartbeats are too slow, the leaders' timers for their next ones show by how much. */
+export function listDueHeartbeats(source: TimelineSource): readonly PendingTimer[] {
+  if (getTimerStory(source).flaw?.limit !== 'heartbeat') return [];
+  return source.snapshot.world.timers.filter(({ name }) => name === 'heartbeat');
+}
+
+export function findTimersView(source: TimelineSource, showsHeartbeats: boolean): TimersView {
+  const { trace, snapshot, eventIndex } = source;
+  const { now, weather, timerMs } = snapshot.world;
+  const { doomed, firstStep } = getTimerStory(source);
+  const timers = listTimers(source);
+  const delay = msToMicros(weather.delay[1]);
+
+  /** @param delays how many messages in a row may follow a timeout */
+  function frame(subjects: readonly Timer[], delays: number): TimersView {
+    const from = min(subjects, ({ setAt }) => setAt) ?? now - 10 * delay;
+    // A timer that the user has cut short would have run far longer than what follows.
+    const isCut = subjects.some(isCutShort);
+    const ends = subjects.flatMap(({ status, dueAt, endedAt }) => [
+      status === 'running' && isCut ? now : Math.min(dueAt, endedAt) + delays * delay,
+      isCut ? now : dueAt,
+    ]);
+    const last = Math.max(now + delay, max(ends) ?? 0);
+    const beats = listDueHeartbeats(source).filter(
+      ({ at }) => at - from < MAX_STRETCH * (last - from),
+    );
+    const to = Math.max(last, ...beats.map(({ at }) => at));
+    const span = Math.max(to - from, msToMicros(1));
+    const before = Math.max(MARGIN.before * span, 1.2 * delay);
+    return { from: Math.max(0, from - before), to: to + MARGIN.after * span, subjects };
+  }
+
+  const subjects = showsHeartbeats ? doomed : listSubjects(source);
+  if (subjects.length > 0) return frame(subjects, 2);
+  const checks = timers.filter(({ kind }) => kind === 'check');
+  const request = trace.requests.findLast((one) => one.eventIndex <= eventIndex);
+  if ((request?.eventIndex === firstStep && !showsHeartbeats) || checks.length === 0) {
+    const own = timers.filter((one) => one.kind !== 'check' && one.setEventIndex >= firstStep);
+    return frame(own.slice(-MAX_REQUEST_TIMERS), 0);
+  }
+
+  // The axis turns by pages, so that the bars hold still and "now" moves.
+  const { electionMax = 0 } = getTimeouts(snapshot.protocol, timerMs);
+  const longest = Math.max(msToMicros(electionMax), 4 * delay);
+  const page = longest / 2;
+  const from = Math.max(0, (Math.floor(now / page) - 0.6) * page);
+  const latest = groups(checks, ({ node }) => node).flatMap(([, own]) => own.at(-1) ?? []);
+  return {
+    from,
+    to: from + 3.7 * page,
+    subjects: latest.filter(({ status, endedAt }) => status !== 'expired' && endedAt > from),
+  };
+}
+
+/** The view stretched around "now", and moved so that `at` takes the place of "now". */
+export function zoomView(view: TimersView, now: Micros, zoom: number, at: Micros): TimersView {
+  const from = Math.max(0, at - (now - view.from) / zoom);
+  return { ...view, from, to: from + (view.to - view.from) / zoom };
+}

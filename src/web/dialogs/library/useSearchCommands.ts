@@ -1,0 +1,23 @@
+import { useEffect, useState } from 'react';
+import { useDownloaded } from '../../hooks/useDownload';
+import { loadCode } from '../../services/loadCode';
+
+export const loadSearchCommands = () => import('./searchCommands');
+
+export type SearchCommands = Pick<
+  Awaited<ReturnType<typeof loadSearchCommands>>,
+  'listCommands' | 'listExperiments'
+>;
+
+const NO_COMMANDS: SearchCommands = { listCommands: () => [], listExperiments: () => [] };
+
+/** Undefined until they are wanted and have arrived. If they cannot be downloaded, Search still finds the scenarios. */
+export function useSearchCommands(isWanted: boolean): SearchCommands | undefined {
+  const prefetched = useDownloaded(loadSearchCommands);
+  const [loaded, setLoaded] = useState<SearchCommands>();
+  useEffect(() => {
+    if (isWanted && !prefetched)
+      loadCode(loadSearchCommands).then(setLoaded, () => setLoaded(NO_COMMANDS));
+  }, [isWanted, prefetched]);
+  return prefetched ?? loaded;
+}

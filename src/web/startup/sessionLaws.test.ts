@@ -1,0 +1,497 @@
+// @vitest-environment happy-dom
+
+/*
+ * Laws that must hold after any use of the page. Each is checked on generated sequences of the uses
+ * in `uses.testkit.ts`, and shrinks to its own counterexample. `LAW_RUNS=500` searches deeper.
+ */
+
+import fc from 'fast-check';
+import { describe, expect, test, vi } from 'vitest';
+import type { Snapshot } from '#engine/scenario/run';
+import { digestSnapshot } from '#engine/scenario/sharing/digests';
+import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
+import { listStopTexts } from '#engine/session/drafts/describeEdit';
+import { comparePositions } from '#engine/session/drafts/lessonDraft';
+import { countQueuedCalls } from '#engine/snapshot/queuedCalls';
+import { scaleCount } from '#testing/lib/scale.testkit';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import {
+  fillStorage,
+  openOtherTab,
+  openTab,
+  reload,
+  type Tab,
+} from '#testing/web/startup/tab.testkit';
+import {
+  ACTIONS,
+  EDITS,
+  EXERCISE_MOVES,
+  MOVES,
+  OTHERS,
+  perform,
+  readLesson,
+  type UseName,
+} from '#testing/web/startup/uses.testkit';
+import { recordFile } from '../services/saving/saveRecording';
+import { selectionTargetSchema } from '../services/url/sessionLink';
+
+type Step = readonly [name: UseName | 'reload', n: number];
+type Page = Pick<Tab, 'session' | 'state'>;
+
+/** Gets the tab after the generated steps, one more action, and further actions and moves. */
+type Law = (
+  tab: Tab,
+  action: readonly [UseName, number],
+  more: readonly (readonly [UseName, number])[],
+) => Promise<void>;
+
+const getPath = ({ session }: Page) => session.record.getCurrentRun().path;
+const getRun = (page: Page) => ({
+  cluster: page.state().scenario.cluster,
+  actions: getPath(page).deviations,
+});
+const getMoment = ({ state }: Page) => [state().eventIndex, digestSnapshot(state().snapshot)];
+const getBranches = ({ state }: Page) =>
+  state().branches.map(({ name, isCurrent, length }) => [name, isCurrent || length]);
+const getChoices = ({ state }: Page) => state().requestOptions;
+/** Where Back to the latest leads. Without that button, the cursor stays. */
+const getWayBack = ({ state }: Page) => state().visitOrigin?.eventIndex ?? state().eventIndex;
+/** A script's position is part of a digest, and a recording has another script. */
+const digestWorld = (snapshot?: Snapshot) => digestSnapshot({ world: snapshot?.world } as Snapshot);
+
+/** All that was typed, finished or not. */
+function getTexts(page: Page) {
+  const { draft, slides, questions } = readLesson(page);
+  const stops = [...slides, ...questions].sort(comparePositions);
+  return {
+    title: draft?.title ?? page.state().scenario.title,
+    stops: stops.map((stop) => [stop.eventIndex, ...listStopTexts(stop).filter(Boolean)]),
+  };
+}
+
+const getWork = (page: Page) => [getRun(page), getTexts(page)];
+
+/** Returns false if the action changed nothing, so that Undo would take back an earlier one. */
+async function act(tab: Tab, [name, n]: readonly [UseName, number]): Promise<boolean> {
+  const getPoint = () => [tab.state().undoable, tab.state().scenario, tab.session.draft.getState()];
+  const before = getPoint();
+  await perform(tab, name, n);
+  return getPoint().some((part, i) => part !== before[i]);
+}
+
+/** What Undo leads through, as far as a reload promises to keep it. */
+async function listUndone(tab: Tab): Promise<unknown[]> {
+  const undone = [];
+  while (undone.length < 10 && tab.session.layout.getState().canUndo) {
+    await perform(tab, 'undo');
+    undone.push([getWork(tab), getBranches(tab), getWayBack(tab)]);
+  }
+  return undone;
+}
+
+const undoRestores =
+  (read: (tab: Tab) => unknown): Law =>
+  async (tab, action) => {
+    // A request is sent at the latest moment, so that is where Undo returns to.
+    if (action[0] === 'put') tab.session.visits.goBack();
+    tab.session.playback.setKeepSending(false);
+    const before = read(tab);
+    if (!(await act(tab, action))) return;
+    await perform(tab, 'undo');
+    expect(read(tab)).toEqual(before);
+  };
+
+const reloadKeeps =
+  (read: (tab: Tab) => unknown): Law =>
+  async (tab) => {
+    const before = read(tab);
+    expect(read(await reload(tab))).toEqual(before);
+  };
+
+function share({ session }: Page): string {
+  const link = session.sharing.share();
+  if (!link.ok) throw new Error(link.reason);
+  return link.text;
+}
+
+function decodePath(text: string) {
+  const decoded = decodeRunLink(text, selectionTargetSchema);
+  if (!decoded.ok) throw new Error(decoded.reason);
+  return decoded.link.path;
+}
+
+async function openSavedFile({ session }: Page): Promise<Page> {
+  const { text, ending, refused } = recordFile(session);
+  expect([refused, ending.stopped]).toEqual([null, null]);
+  const opened = await openTestPage('view=sandbox');
+  await opened.session.scenarios.openText(text);
+  return opened;
+}
+
+const listStoredActions = ({ session }: Page) =>
+  session.sharing
+    .listRuns()
+    .flatMap(({ run, isSaved }) => (isSaved ? [decodePath(run).deviations] : []));
+
+const UNDO_LAWS: Record<string, Law> = {
+  'Undo restores the work, the moment and the branches': undoRestores((tab) => [
+    getWork(tab),
+    getMoment(tab),
+    getBranches(tab),
+  ]),
+  'Undo restores the chosen servers and Back to the latest': undoRestores((tab) => [
+    getChoices(tab),
+    getWayBack(tab),
+  ]),
+  async 'Redo is the inverse of Undo'(tab, [, n]) {
+    tab.session.playback.setKeepSending(false);
+    const before = [];
+    while (before.length <= n % 4 && tab.session.layout.getState().canUndo) {
+      before.unshift(getWork(tab));
+      await perform(tab, 'undo');
+    }
+    for (const work of before) {
+      await perform(tab, 'redo');
+      expect(getWork(tab)).toEqual(work);
+    }
+  },
+  async 'what the user does after Undo ends Redo'(tab, action) {
+    await perform(tab, 'undo');
+    if (await act(tab, action)) expect(tab.session.layout.getState().canRedo).toBe(false);
+  },
+  async 'Undo this takes back the action of its notice'(tab, action, [other]) {
+    tab.session.playback.setKeepSending(false);
+    if (action[0] === 'put') tab.session.visits.goBack();
+    tab.session.notices.dismissToast();
+    const before = getWork(tab);
+    await act(tab, action);
+    const { toast } = tab.state();
+    for (const name of ['end', 'keepSending', 'wait'] as const) await perform(tab, name);
+    if (other) await act(tab, other);
+    const shown = tab.state().toast;
+    if (!shown?.undo || shown.id !== toast?.id) return;
+    await perform(tab, 'undo');
+    expect(getWork(tab)).toEqual(before);
+  },
+};
+
+const RELOAD_LAWS: Record<string, Law> = {
+  'a reload keeps the work, the moment and the branches': reloadKeeps((tab) => [
+    getWork(tab),
+    getMoment(tab),
+    getBranches(tab),
+    tab.state().problem?.title.match(/session|link/),
+  ]),
+  'a reload keeps the chosen servers and Back to the latest': reloadKeeps((tab) => [
+    getChoices(tab),
+    getWayBack(tab),
+  ]),
+  async 'a reload keeps what Undo brings back'(tab) {
+    tab.session.playback.setKeepSending(false);
+    const reloaded = await reload(tab);
+    reloaded.close();
+    expect(await listUndone(reloaded)).toEqual(await listUndone(tab));
+  },
+};
+
+let freeStorage = (): void => {};
+
+const STORAGE_LAWS: Record<string, Law> = {
+  async 'two tabs overwrite none of each other’s runs'(first, action, more) {
+    first.session.playback.setKeepSending(false);
+    await first.rest();
+    const tabs = [first, await openOtherTab('')];
+    const actedIn = new Map<object, unknown>();
+    for (const [i, step] of [action, ...more].entries()) {
+      const tab = tabs[(i + step[1]) % 2] as Tab;
+      tab.focus();
+      const { undoable, scenario } = tab.state();
+      await act(tab, step);
+      await tab.rest();
+      const hasActed = tab.state().scenario === scenario && tab.state().undoable > undoable;
+      const { run, path } = tab.session.record.getCurrentRun();
+      if (hasActed || actedIn.has(run)) actedIn.set(run, path.deviations);
+    }
+    expect(listStoredActions(first)).toEqual(expect.arrayContaining([...actedIn.values()]));
+  },
+  async 'moving in an older tab adds no run and changes none'(first, action, more) {
+    await first.rest();
+    const older = await openOtherTab('');
+    first.focus();
+    await act(first, action);
+    await first.rest();
+    const before = new Set(listStoredActions(first).map((actions) => JSON.stringify(actions)));
+    older.focus();
+    for (const [, n] of more) await perform(older, 'stepBack', n);
+    await older.rest();
+    const after = listStoredActions(first).map((actions) => JSON.stringify(actions));
+    expect(new Set(after)).toEqual(before);
+  },
+  async 'a full storage loses nothing, and the page says that it cannot save'(tab, action, more) {
+    await tab.rest();
+    const notices: string[] = [];
+    tab.session.store.subscribe(({ toast }) => toast && notices.push(toast.text));
+    const keys = Object.keys(localStorage);
+    freeStorage = fillStorage(action[1] * 30);
+    for (const step of [action, ...more]) {
+      const { undoable, scenario } = tab.state();
+      await act(tab, step);
+      await tab.rest();
+      const hasActed = tab.state().scenario === scenario && tab.state().undoable > undoable;
+      if (hasActed && !notices.join().includes('storage is full'))
+        expect(listStoredActions(tab)).toContainEqual(getPath(tab).deviations);
+    }
+    expect(Object.keys(localStorage)).toEqual(expect.arrayContaining(keys));
+    const work = getWork(tab);
+    expect(getWork(await reload(tab))).toEqual(work);
+    expect((await openOtherTab('')).state().problem).toBeNull();
+  },
+};
+
+const LINK_LAWS: Record<string, Law> = {
+  async 'a link opens at the same event and digest'(tab) {
+    const opened = await openTestPage(`view=sandbox&run=${share(tab)}`);
+    expect([opened.state().problem, getMoment(opened)]).toEqual([null, getMoment(tab)]);
+  },
+};
+
+const SANDBOX_LAWS: Record<string, Law> = {
+  async 'Recent runs opens a run as it was left'(tab, action) {
+    await act(tab, action);
+    if (tab.state().undoable === 0) return;
+    await tab.rest();
+    const read = (page: Tab) => [
+      getRun(page),
+      getMoment(page),
+      getBranches(page),
+      getChoices(page),
+    ];
+    const later = await openOtherTab('#view=sandbox');
+    await later.session.screens.showRun(
+      tab.session.sharing.listRuns().find((run) => run.isOpen)?.id ?? '',
+    );
+    expect(read(later)).toEqual(read(tab));
+  },
+  async 'Go to end leaves no request queued in a sound cluster'(tab, [, n]) {
+    tab.session.playback.setKeepSending(false);
+    if (n % 2 === 0) await perform(tab, 'sendMany', n / 2);
+    await perform(tab, 'end');
+    const { world } = tab.state().snapshot;
+    const areAllUp = world.nodes.every(({ status, deaf }) => status === 'up' && !deaf);
+    if (!areAllUp || world.cuts.length > 0 || world.held.length > 0) return;
+    const busy = world.clerks.filter(({ state }) => state?.context.operation);
+    // A client that asks only a follower waits for ever.
+    if (busy.some(({ state }) => state?.context.servers.length === 1)) return;
+    expect({ busy: busy.length, queued: countQueuedCalls(world) }).toEqual({ busy: 0, queued: 0 });
+  },
+  async 'a fault repairs no link'(tab, [, n]) {
+    const { cuts } = tab.state().snapshot.world;
+    await perform(tab, n < 6 ? 'isolate' : 'cutLink', n);
+    expect(tab.state().snapshot.world.cuts).toEqual(expect.arrayContaining([...cuts]));
+  },
+  async 'no link or file holds what Undo took back'(tab, action) {
+    tab.session.playback.setKeepSending(false);
+    if (action[0] === 'put') tab.session.visits.goBack();
+    const read = () => [decodePath(share(tab)), recordFile(tab.session).text];
+    const before = read();
+    if (!(await act(tab, action))) return;
+    await perform(tab, 'undo');
+    expect(read()).toEqual(before);
+  },
+  async 'a saved file holds the whole run, and opens at its moment'(tab) {
+    const opened = await openSavedFile(tab);
+    const { length, eventIndex } = tab.state();
+    expect(opened.state().eventIndex).toBe(eventIndex);
+    for (let i = opened.state().length; i < length; i++) {
+      opened.session.playback.seek(i);
+      opened.session.playback.step();
+    }
+    const [saved, own] = [opened, tab].map(({ session }) => session.record.snapshotAt(length));
+    expect(digestWorld(saved)).toBe(digestWorld(own));
+  },
+};
+
+const EDITOR_LAWS: Record<string, Law> = {
+  async 'a draft holds all that was typed, also after Present lesson'(tab, [, n]) {
+    await perform(tab, 'notes', n);
+    const texts = getTexts(tab);
+    const id = tab.session.drafts.store.getState().openId;
+    if (n % 2 === 0) {
+      for (const view of ['stage', 'write'] as const) {
+        const { run } = tab.session.record.getCurrentRun();
+        tab.session.layout.setState({ view });
+        if (view === 'stage')
+          await vi.waitUntil(() => tab.session.record.getCurrentRun().run !== run, {
+            interval: 1,
+            timeout: 20_000,
+          });
+      }
+      expect([tab.session.drafts.store.getState().openId, getTexts(tab)]).toEqual([id, texts]);
+    }
+    await tab.rest();
+    expect(getTexts(await openOtherTab(`#view=write&draft=${id}`))).toEqual(texts);
+  },
+  async 'a new run keeps the typed title'(tab, [, n]) {
+    await perform(tab, 'title', n);
+    const { title } = getTexts(tab);
+    await perform(tab, n % 2 === 0 ? 'newRun' : 'startOver');
+    expect(getTexts(tab).title).toBe(title);
+  },
+  async 'another client keeps the slides'(tab) {
+    const texts = getTexts(tab);
+    await perform(tab, 'addClient');
+    expect(getTexts(tab)).toEqual(texts);
+  },
+};
+
+const EXERCISE_LAWS: Record<string, Law> = {
+  'a reload keeps the attempt': reloadKeeps((tab) => [getRun(tab), getMoment(tab)]),
+  async 'no link or file holds a move that was taken back'(tab) {
+    const { eventIndex } = tab.state();
+    expect(decodePath(share(tab)).length).toBe(eventIndex);
+    expect(recordFile(tab.session).ending.eventIndex).toBeLessThanOrEqual(eventIndex);
+  },
+  async 'an attempt is no recent run'(tab) {
+    await tab.rest();
+    expect(tab.session.sharing.listRuns()).toEqual([]);
+  },
+};
+
+const EXERCISE = JSON.stringify({
+  format: 'paxoscope/1',
+  title: 'Get fig chosen',
+  cluster: { protocol: 'basic', edition: 3, peers: 3, delivery: 'manual' },
+  script: [{ start: { peer: 'S1', seq: 0, value: 'fig' } }, { say: 'Get fig chosen.' }],
+  challenge: {
+    goal: { chosen: { slot: 0, value: 'fig' } },
+    allow: ['deliver'],
+    solution: [
+      { deliver: { kind: 'prepare', to: 'S3' } },
+      { deliver: { kind: 'promise' } },
+      { deliver: { kind: 'accept', to: 'S3' } },
+    ],
+  },
+});
+
+/** A screen, what the user does there, and its laws. */
+interface Setting {
+  readonly name: string;
+  open(): Promise<Tab>;
+  readonly actions: readonly object[];
+  readonly moves: object;
+  readonly others: object;
+  /** Sequences that all else builds on, which therefore come more often. */
+  readonly common: readonly (readonly Step[0][])[];
+  readonly laws: Record<string, Law>;
+}
+
+const SETTINGS: readonly Setting[] = [
+  ...['basic', 'multi', 'pmmc'].flatMap((protocol): Setting[] => [
+    {
+      name: `the sandbox with ${protocol}`,
+      open: () => openTab(`#view=sandbox&protocol=${protocol}`),
+      actions: [ACTIONS],
+      moves: MOVES,
+      others: OTHERS,
+      common: [
+        ['put', 'end'],
+        ['put', 'end', 'put', 'end', 'visit'],
+        ['put', 'end', 'clickArrow'],
+      ],
+      laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...LINK_LAWS, ...SANDBOX_LAWS },
+    },
+    {
+      name: `the editor with ${protocol}`,
+      async open() {
+        const tab = await openTab(`#view=sandbox&protocol=${protocol}`);
+        await tab.session.screens.showEditor();
+        return tab;
+      },
+      actions: [EDITS, EDITS, { ...ACTIONS, experiment: undefined }],
+      moves: MOVES,
+      others: { ...OTHERS, keepSending: undefined },
+      common: [
+        ['put', 'end', 'caption'],
+        ['stepBack', 'caption', 'question'],
+      ],
+      laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...EDITOR_LAWS },
+    },
+  ]),
+  {
+    name: 'an exercise',
+    async open() {
+      const tab = await openTab('#view=home');
+      await tab.session.scenarios.openText(EXERCISE);
+      return tab;
+    },
+    actions: [EXERCISE_MOVES],
+    moves: EXERCISE_MOVES,
+    others: EXERCISE_MOVES,
+    common: [['deliverInExercise']],
+    laws: { ...LINK_LAWS, ...EXERCISE_LAWS },
+  },
+];
+
+/** Each table is equally likely. */
+const stepsOf = (...tables: readonly object[]): fc.Arbitrary<readonly [UseName, number]> =>
+  fc.tuple(
+    fc.oneof(
+      ...tables.map((table) =>
+        fc.constantFrom(
+          ...Object.entries(table).flatMap(([name, use]) => (use ? (name as UseName) : [])),
+        ),
+      ),
+    ),
+    fc.nat(11),
+  );
+
+function check(
+  { open, actions, moves, others, common }: Setting,
+  law: Law,
+  numRuns: number,
+  maxLength: number,
+) {
+  const sequences = fc.oneof(
+    { arbitrary: fc.tuple(stepsOf(...actions, moves, others)), weight: 9 },
+    {
+      arbitrary: fc.constantFrom(...common).map((names) => names.map((name, n): Step => [name, n])),
+      weight: 3,
+    },
+    { arbitrary: fc.constant<Step[]>([['reload', 0]]), weight: 1 },
+  );
+  const steps = fc.array(sequences, { maxLength, size: 'max' }).map((all) => all.flat());
+  const more = fc.array(stepsOf(...actions, moves), { maxLength: 5 });
+  return fc.assert(
+    fc.asyncProperty(steps, stepsOf(...actions), more, async (steps, action, more) => {
+      freeStorage();
+      localStorage.clear();
+      let tab = await open();
+      for (const [name, n] of steps) {
+        if (name === 'reload') tab = await reload(tab);
+        else await perform(tab, name, n);
+      }
+      await law(tab, action, more);
+    }),
+    { numRuns },
+  );
+}
+
+const FULL_RUNS = Number(process.env.LAW_RUNS ?? 25);
+
+describe.each(SETTINGS.map((setting) => [setting.name, setting] as const))(
+  'in %s',
+  (_, setting) => {
+    for (const [name, law] of Object.entries(setting.laws))
+      test(name, { tags: ['slow'] }, () => check(setting, law, scaleCount(FULL_RUNS), 10));
+  },
+);
+
+// Every law once, on the first setting that has it.
+const QUICK = new Map(
+  SETTINGS.toReversed().flatMap((setting) =>
+    Object.entries(setting.laws).map(
+      ([name, law]) => [name, () => check(setting, law, 3, 4)] as const,
+    ),
+  ),
+);
+test.each([...QUICK])('a quick sample: %s', (_, run) => run());
