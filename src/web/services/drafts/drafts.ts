@@ -309,6 +309,8 @@ export function createDrafts(
     carryEdits() {
       flush();
       const saved = copyEdits();
+      // The drafts go on with the replay. If Undo brings this run back, its edits get a new one.
+      if (saved) targets = [];
       return () => saved && resumeEdits({ ...saved, steps: [] });
     },
     carryHeading() {
