@@ -9,6 +9,7 @@ import type { BranchEntry, BranchTree } from '#engine/history/branchTree';
 import { countSharedActions } from '#engine/history/copyBranches';
 import { readDeviations, writeDeviations } from '#engine/scenario/sharing/link/linkBody';
 import type { RunPath } from '#engine/scenario/sharing/replay';
+import { canonicalJson } from '#lib/json';
 import { keyedHash } from '#lib/random';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
@@ -112,6 +113,6 @@ export function decodeBranches(
 
 /** A hash of the actions on all branches. Playing, stepping and showing another branch leave it as it is. */
 export const hashActions = (paths: readonly RunPath[]): string =>
-  keyedHash(...paths.map(({ deviations }) => JSON.stringify(writeDeviations(deviations)))).toString(
+  keyedHash(...paths.map(({ deviations }) => canonicalJson(writeDeviations(deviations)))).toString(
     36,
   );
