@@ -1,4 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { DomUtils, parseDocument } from 'htmlparser2';
 import { expectAccessible } from '../support/axe';
 import { saveSlides } from '../support/mainFlows';
 import { Paxoscope } from '../support/paxoscope';
@@ -74,6 +75,7 @@ class Lecturer extends Paxoscope {
     await this.button('Share').click();
     await this.button('Print a PDF…').click();
     await expect(this.page.getByRole('checkbox', { name: 'One slide per page' })).toBeChecked();
+    await expect(this.page.getByRole('dialog')).not.toContainText(/Finding|Drawing/);
     return this.page.locator('.handout .slide-sheet');
   }
 
@@ -104,15 +106,18 @@ for (const [name, make] of Object.entries(RUNS))
     const before = await lecturer.describeRun();
 
     await lecturer.button('Share').click();
-    const { titles } = await saveSlides(page);
+    const [title, ...titles] = (await saveSlides(page)).titles;
     await page.keyboard.press('Escape');
     const sheets = await lecturer.openWideHandout();
+    await expect(sheets).toHaveCount(1 + titles.length);
+    await expect(sheets.first()).toHaveText(title);
     const printed = await readAll(sheets.locator('.presentation-caption'));
     expect((await sheets.allTextContents()).join(' ')).not.toMatch(/click to|deliver reply/i);
     await page.keyboard.press('Escape');
     await lecturer.choose('Present', 'Overview');
+    await expect(page.getByRole('dialog', { name: title })).toBeVisible();
     const cards = page.getByRole('list', { name: 'Slides' }).getByRole('listitem');
-    await expect(cards.locator('[aria-current]')).toHaveCount(1);
+    await expect(cards.locator('[aria-current]')).toBeFocused();
     await expect(lecturer.button('Speaker window')).toHaveCount(0);
     const listed = await readAll(cards.locator('.stop-words'));
     await page.keyboard.press('Escape');
@@ -166,7 +171,7 @@ test('a PDF has one 16:9 page for each slide, with its text', async ({ page }) =
   expect(read('pdfinfo', '-')).toMatch(/Page size: +960 x 540/);
   const pages = read('pdftotext', '-', '-').split('\f').slice(0, -1);
   expect(pages).toHaveLength(count);
-  for (const text of pages) expect(text).toContain('Phase 1');
+  for (const text of pages.slice(1)) expect(text).toContain('Phase 1');
 });
 
 test('the browser’s Print gives a presented run’s pictures', async ({ page }) => {
@@ -182,13 +187,8 @@ test('the browser’s Print gives a presented run’s pictures', async ({ page }
     .toBeGreaterThan(20);
 });
 
-test('saving a long deck shows its progress, and can be cancelled', async ({ page }) => {
-  const lecturer = new Lecturer(page);
-  const downloads = [];
-  page.on('download', (file) => downloads.push(file));
-  await page.goto('./#view=stage&scenario=course/06-holes');
-  await lecturer.button('Share').click();
-  // Drawing waits for frames, so it rests at the first slide until they are let through.
+/** Drawing waits for frames, so it rests at its first slide until the returned function lets them through. */
+async function holdFrames(page) {
   await page.evaluate(() => {
     const request = window.requestAnimationFrame;
     const waiting = [];
@@ -198,14 +198,148 @@ test('saving a long deck shows its progress, and can be cancelled', async ({ pag
       for (const callback of waiting) request(callback);
     };
   });
+  return () => page.evaluate(() => window.releaseFrames());
+}
+
+test('saving a long deck shows its progress, and can be cancelled', async ({ page }) => {
+  const lecturer = new Lecturer(page);
+  const downloads = [];
+  page.on('download', (file) => downloads.push(file));
+  await page.goto('./#view=stage&scenario=course/06-holes');
+  await lecturer.button('Share').click();
+  await expect(lecturer.button('Save slides')).toBeVisible();
+  const releaseFrames = await holdFrames(page);
   await lecturer.button('Save slides').press('Enter');
   await expect(lecturer.panel('Slides')).toContainText(/Drawing slide 1 of \d+/);
   await expect(lecturer.button('Cancel')).toBeFocused();
   await page.keyboard.press('Enter');
-  await page.evaluate(() => window.releaseFrames());
+  await releaseFrames();
   await expect(page.locator('.offscreen-sheet')).toHaveCount(0);
   await expect(lecturer.panel('Slides')).toContainText('Cancelled');
   expect(downloads).toEqual([]);
+});
+
+test('saving goes on after the dialog has closed and the run has been replaced', async ({
+  page,
+}) => {
+  const lecturer = new Lecturer(page);
+  await lecturer.makeRun();
+  await lecturer.button('Share').click();
+  const undisturbed = await saveSlides(page);
+  const releaseFrames = await holdFrames(page);
+  const disturbed = await saveSlides(page, async () => {
+    await expect(lecturer.panel('Slides')).toContainText('Drawing slide 1 of');
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('progressbar', { name: /Drawing slide 1 of/ })).toBeVisible();
+    await lecturer.button('Start over').press('Enter');
+    await expect(lecturer.position).toHaveValue('0');
+    await releaseFrames();
+  });
+  expect(disturbed.slides).toEqual(undisturbed.slides);
+  await expect(page.getByText('The slides are saved.')).toBeVisible();
+});
+
+async function openFile(page, content) {
+  await page.goto('./#view=sandbox');
+  await new Paxoscope(page).button('Search').click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: /Open a file/ }).click();
+  const buffer = Buffer.from(JSON.stringify(content));
+  await (await chooser).setFiles({ name: 'own.json', mimeType: 'application/json', buffer });
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+}
+
+test('long text continues on further sheets, with every word once and within its sheet', async ({
+  page,
+}) => {
+  let count = 0;
+  const write = (length) => Array.from({ length }, () => `w${count++}w`).join(' ');
+  const list = (length, marker) =>
+    Array.from({ length }, (_, i) => `${marker(i)} ${write(1 + (i % 5) * 12)}`).join('\n');
+  const beats = [
+    { heading: 'Numbers', text: list(30, (i) => `${i + 1}.`) },
+    { text: `## One\n${list(15, () => '-')}\n## Two\n${list(15, () => '-')}` },
+    { text: `**${write(900)}**` },
+    { figure: 'last-seat', text: write(300) },
+  ];
+  const [caption, question, options, because] = [
+    write(400),
+    write(40),
+    [write(90), write(90)],
+    write(200),
+  ];
+  const script = [
+    { say: { text: caption, show: ['cluster'] } },
+    { ask: { question, options, answer: 0, because, starred: true } },
+    { say: 'Done.' },
+  ];
+  beats.push({
+    scenario: { format: 'paxoscope/1', title: 'Long', cluster: { protocol: 'basic' }, script },
+  });
+  await openFile(page, { format: 'paxoscope-order/1', title: 'Mine', beats });
+  const findWords = (text) => text.match(/w\d+w/g);
+  const written = Array.from({ length: count }, (_, i) => `w${i}w`);
+  // The answer repeats the right option.
+  const expected = [...written.slice(0, -200), ...findWords(options[0]), ...findWords(because)];
+
+  const lecturer = new Lecturer(page);
+  await lecturer.button('Share').click();
+  const { slides } = await saveSlides(page);
+  expect(findWords(DomUtils.textContent(parseDocument(slides.join(), { xmlMode: true })))).toEqual(
+    expected,
+  );
+  expect(new Set(slides.join().match(/startAt="\d+"/g)).size).toBeGreaterThan(2);
+  await page.keyboard.press('Escape');
+  const sheets = await lecturer.openWideHandout();
+  await expect(sheets).toHaveCount(slides.length);
+  await page.emulateMedia({ media: 'print' });
+  expect(findWords((await sheets.allInnerTexts()).join(' '))).toEqual(expected);
+  const overflows = await sheets
+    .locator('> :is(.slide-heading, .presentation-text)')
+    .evaluateAll((boxes) => boxes.map((box) => box.scrollHeight - box.clientHeight));
+  expect(Math.max(...overflows)).toBeLessThan(8);
+});
+
+test('a run of more than 500 slides asks for a range, and Overview has them all', async ({
+  page,
+}) => {
+  const calls = Array.from({ length: 80 }, (_, i) => [
+    { call: { clerk: 'C1', op: 'put', key: 'a', value: `v${i}` } },
+    { run: 100 },
+  ]);
+  await openFile(page, {
+    format: 'paxoscope/1',
+    title: 'Many',
+    cluster: { protocol: 'basic', edition: 3, clerks: 1 },
+    script: calls.flat(),
+  });
+  const lecturer = new Lecturer(page);
+  await lecturer.button('Share').click();
+  await lecturer.button('Save slides').click();
+  const [, total] = (await page.getByText(/This run has \d+ slides/).textContent()).match(/(\d+)/);
+  await page.getByLabel('to slide').fill('501');
+  await lecturer.button('Save slides').click();
+  await expect(page.getByLabel('to slide')).toBeFocused();
+  await page.getByLabel('From slide').fill('499');
+  const { slides, titles } = await saveSlides(page);
+  expect(slides[0]).toContain('Slides 499 to 501');
+
+  await lecturer.button('Print a PDF…').click();
+  await page.evaluate(() => {
+    window.print = () => document.body.toggleAttribute('data-printed');
+  });
+  await page.getByLabel('From slide').fill('499');
+  await page.getByLabel('to slide').fill('501');
+  await lecturer.button('Print').click();
+  await expect(page.locator('body')).toHaveAttribute('data-printed');
+  expect(await readAll(page.locator('.handout .presentation-caption'))).toEqual(titles.slice(1));
+  await page.keyboard.press('Escape');
+
+  await lecturer.button('Present').click();
+  await lecturer.choose('Present', 'Overview');
+  const cards = page.locator('.overview-slide .stop-words');
+  await expect(cards).toHaveCount(Number(total));
+  expect(await cards.nth(500).evaluate(readWords)).toBe(titles.at(-1));
 });
 
 test('Embed and Write a lesson start from the run, and its notes leave on request', async ({
@@ -228,7 +362,10 @@ test('Embed and Write a lesson start from the run, and its notes leave on reques
   await expect(preview.locator('.timeline')).not.toContainText('a=x');
 
   await lecturer.button('Share').click();
-  expect(await saveSlides(page)).toMatchObject({ titles: ['Min stays 0, <b>&amp;'], notes: [] });
+  expect(await saveSlides(page)).toMatchObject({
+    titles: ['Sandbox: 3 servers', 'Min stays 0, <b>&amp;'],
+    notes: [],
+  });
   const link = page.getByRole('dialog').getByRole('textbox').first();
   const publicLink = await link.inputValue();
   await page.getByRole('checkbox', { name: 'speaker notes' }).check();

@@ -16,7 +16,8 @@ import type { SafetyPanelStore } from './safetyPanelStore';
 import type { RunDetails, StoredRun } from './saving/runStorage';
 import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
-import type { CheckProgress, ImportedContent } from './trace/traceState';
+import type { TaskProgress } from './taskProgress';
+import type { ImportedContent } from './trace/traceState';
 import type { TraceChecker } from './trace/workerChecker';
 import type { BrowserHistory } from './url/navigation';
 import type { UrlOptions } from './url/urlHash';
@@ -110,7 +111,7 @@ export interface PageSession extends DiagramSession {
    */
   readonly imported: StoreApi<ImportedContent | null>;
   readonly checker: TraceChecker;
-  readonly checkProgress: StoreApi<CheckProgress | null>;
+  readonly checkProgress: StoreApi<TaskProgress | null>;
   /** Returns to what was on screen before the view last changed. */
   undoViewChange(): Promise<void>;
 }

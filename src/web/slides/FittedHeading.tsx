@@ -25,17 +25,23 @@ export function FittedHeading({ height, children }: FittedHeadingProps): ReactNo
   );
 }
 
-/** Shrinks the text until it fits, whenever it or its box changes. Returns a function to stop. */
-function keepFitted(heading: HTMLElement): () => void {
-  const overflows = ({ scrollHeight, clientHeight }: Element) => scrollHeight > clientHeight + 4;
-  function shrink(): void {
-    for (let scale = 1; scale >= MIN_SCALE; scale -= SCALE_STEP) {
-      heading.style.setProperty('--fit', scale.toFixed(2));
-      // A note that does not fit is left out instead.
-      const texts = heading.querySelectorAll(':scope > :not(.spare-room)');
-      if (![heading, ...texts].some(overflows)) return;
-    }
+const overflows = ({ scrollHeight, clientHeight }: Element): boolean =>
+  scrollHeight > clientHeight + 4;
+
+/** Lowers the box's `--fit` until its text fits. False if it does not at the smallest size. */
+export function shrinkToFit(box: HTMLElement): boolean {
+  for (let scale = 1; scale >= MIN_SCALE; scale -= SCALE_STEP) {
+    box.style.setProperty('--fit', scale.toFixed(2));
+    // A note that does not fit is left out instead.
+    const texts = box.querySelectorAll(':scope > :not(.spare-room)');
+    if (![box, ...texts].some(overflows)) return true;
   }
+  return false;
+}
+
+/** Shrinks the text whenever it or its box changes. Returns a function to stop. */
+function keepFitted(heading: HTMLElement): () => void {
+  const shrink = (): void => void shrinkToFit(heading);
   const [resizes, mutations] = [new ResizeObserver(shrink), new MutationObserver(shrink)];
   shrink();
   resizes.observe(heading);

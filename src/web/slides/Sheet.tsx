@@ -1,15 +1,20 @@
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement, ReactNode, Ref } from 'react';
 import { SheetContext } from '../design-system/sheetContext';
 import './presentation.css';
 import './sheet.css';
 
 export const SHEET_SIZE = { width: 1280, height: 720 } as const;
 
+interface SheetProps {
+  readonly ref?: Ref<HTMLDivElement>;
+  readonly children: ReactNode;
+}
+
 /** A slide without controls, at one size: a page of a PDF, a slide of a .pptx or a saved picture. */
-export function Sheet({ children }: { readonly children: ReactNode }): ReactElement {
+export function Sheet({ ref, children }: SheetProps): ReactElement {
   return (
     <SheetContext value={true}>
-      <div className="presentation slide-sheet" style={SHEET_SIZE}>
+      <div ref={ref} className="presentation slide-sheet" style={SHEET_SIZE}>
         {children}
       </div>
     </SheetContext>

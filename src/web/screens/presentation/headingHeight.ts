@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { QuizQuestion } from '#engine/history/questions';
 import type { Slide } from '#engine/history/slides';
 
@@ -27,7 +28,8 @@ export function getHeadingHeight(
   allowsWhatIf: boolean,
 ): number {
   const { caption, answer, min, max } = SCREENS[isTall ? 'tall' : 'wide'];
-  const getCaptionHeight = (text = ''): number => Math.ceil(text.length / caption) * CAPTION_LINE;
+  const getCaptionHeight = (text = ''): number =>
+    sum(text.split('\n'), (line) => Math.ceil(line.length / caption)) * CAPTION_LINE;
   const heights = questions.flatMap(({ step, question, options, because, reasons = [] }) => {
     const widths = options.map(({ length }) => length + OPTION_PADDING);
     const rows = countRows(widths, answer);

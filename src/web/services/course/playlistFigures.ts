@@ -1,6 +1,6 @@
 import { COURSE_LESSONS, listTexts } from '#engine/scenario/course/course';
 import { TOUR } from '#engine/scenario/course/tour';
-import type { FigureName } from '#engine/scenario/course/types';
+import type { FigureName, SlideText } from '#engine/scenario/course/types';
 import type { TextEntry } from '#engine/scenario/format/playlist';
 import type { TextSlide } from '#engine/session/lesson/playlistSlides';
 import { digestToHex, EMPTY_DIGEST, updateDigest } from '#lib/digest';
@@ -22,13 +22,16 @@ const FIGURES_BY_WORDING: ReadonlyMap<string, FigureName> = new Map([
   ['d8d141a17c1d6aef', 'state-transfer'],
 ]);
 
+/** The text slides and figures of the tour, and of every version of a lesson. */
+export const listBundledTexts = (): readonly SlideText[] =>
+  [TOUR, ...COURSE_LESSONS.flatMap(({ versions }) => versions)].flatMap(listTexts);
+
 /** A slide with a figure takes its colours and steps from the built-in slide with that figure. */
 export function toTextSlide({ heading = '', text, figure: named }: TextEntry): TextSlide {
   const wording = digestToHex(updateDigest(EMPTY_DIGEST, `${heading}\n${text}`));
   const figure = named ?? FIGURES_BY_WORDING.get(wording);
   const slide: TextSlide = { kind: 'text', heading, text };
   if (!figure) return slide;
-  const texts = [TOUR, ...COURSE_LESSONS.flatMap(({ versions }) => versions)].flatMap(listTexts);
-  const { values, steps } = texts.findLast((one) => one.figure === figure) ?? {};
+  const { values, steps } = listBundledTexts().findLast((one) => one.figure === figure) ?? {};
   return { ...slide, figure, ...(values && { values }), ...(steps && { steps }) };
 }

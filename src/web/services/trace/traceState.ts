@@ -49,14 +49,6 @@ export interface AwaitedFiles {
   readonly reason: string | null;
 }
 
-/** A check that is running in the worker. */
-export interface CheckProgress {
-  readonly label: string;
-  /** From 0 to 1; null if unknown. */
-  readonly fraction: number | null;
-  cancel(): void;
-}
-
 /** The run that the user chose, or else the one that most needs attention. */
 export function getShownRunIndex({ log, chosenRun }: OpenedTrace, isGrowing: boolean): number {
   const { runs } = log.verdict;

@@ -4,6 +4,7 @@ import { withoutPrivateParts } from '#engine/scenario/exercise/homework';
 import { getDraftSlides } from '#engine/session/drafts/lessonDraft';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
+import { listBundledTexts } from '../course/playlistFigures';
 import { getPresentedPlaylist } from '../course/playlists';
 import { hasWrittenSlides } from '../drafts/editedLesson';
 import type { PageSession } from '../pageSession';
@@ -33,7 +34,7 @@ export function hasPrivateParts(page: PageSession): boolean {
 }
 
 /** Whether the notes of the slides go with them. */
-export const sharesNotes = (page: PageSession): boolean =>
+const sharesNotes = (page: PageSession): boolean =>
   hasBundledSlides(page) || page.sharing.includesPrivateParts.getState();
 
 /** The playlist as links and embeds carry it. */
@@ -45,7 +46,9 @@ export function toSharedPlaylist(page: PageSession, playlist: LoadedPlaylist): L
 /** Returns the same slide if it has nothing private. A bundled scenario is named by its id, and stays whole. */
 function toPublicSlide(slide: LoadedSlide): LoadedSlide {
   const { notes, ...rest } = slide;
-  const bare = notes === undefined ? slide : rest;
+  // A course lesson's text slide brings its notes along into the user's playlist.
+  const isPublic = notes === undefined || listBundledTexts().some((text) => text.notes === notes);
+  const bare = isPublic ? slide : rest;
   if (!isRunSlide(bare) || bare.id !== null) return bare;
   const scenario = withoutPrivateParts(bare.scenario);
   return scenario === bare.scenario ? bare : { ...bare, scenario };

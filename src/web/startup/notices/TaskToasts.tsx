@@ -1,15 +1,33 @@
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useSessionPart } from '../../hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession';
+import { slideSaving } from '../../screens/presentation/deck/slideSaving';
+import type { TaskProgress } from '../../services/taskProgress';
 import './notices.css';
 
-/** Shows the progress of reading and checking a log, with a Cancel button. */
-export function CheckProgressToast() {
-  const progress = useStore(useSessionPart('checkProgress'));
-  if (!progress) return null;
-  const { label, fraction, cancel } = progress;
+/** Shows the progress of checking a log and of saving slides, each with a Cancel button. */
+export function TaskToasts(): ReactNode {
+  const checking = useStore(useSessionPart('checkProgress'));
+  const saving = useStore(slideSaving, ({ progress }) => progress);
+  // Share shows the same, and covers the toasts.
+  const isSharing = useSession(({ form }) => form?.kind === 'share');
   return (
-    <div className="toast toast-late toast-check">
-      <span data-announce>{label}…</span>
+    <>
+      {checking && <TaskToast {...checking} />}
+      {saving && !isSharing && <TaskToast {...saving} isAnnounced={false} />}
+    </>
+  );
+}
+
+interface TaskToastProps extends TaskProgress {
+  /** False for a label that changes too often to be spoken. */
+  readonly isAnnounced?: boolean;
+}
+
+function TaskToast({ label, fraction, cancel, isAnnounced = true }: TaskToastProps): ReactNode {
+  return (
+    <div className="toast toast-late toast-task">
+      <span data-announce={isAnnounced}>{label}…</span>
       <progress aria-label={label} value={fraction ?? undefined} />
       <button type="button" className="button button-small" onClick={cancel}>
         Cancel

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { findLesson } from '#engine/scenario/course/course';
 import { isRunSlide, type TextSlide } from '#engine/session/lesson/playlistSlides';
 import { LessonPicture } from '../../../design-system/LessonPicture';
@@ -13,36 +13,41 @@ import { LECTURE_MODE, SlideModeContext } from '../hooks/slideMode';
 import { TextSlideBody } from '../lecture/TextSlideBody';
 import { PresentationCaption } from '../PresentationCaption';
 import { SlideHeading } from '../SlideHeading';
+import { continueLongText } from './continueText';
 import type { DeckPage } from './deck';
 import { isStopSlide } from './runStops';
 import { SlideScope } from './SlideThumbnail';
 import '../presentationTextSlide.css';
 
-/** One press of Next, drawn as in a lecture: a page of the PDF, or a slide of the .pptx. */
-export function DeckSheet({ slide, step, question, answered }: DeckPage): ReactNode {
+/**
+ * One press of Next, drawn as in a lecture: a page of the PDF, or a slide of the .pptx. Long text
+ * adds further sheets after it.
+ */
+export const DeckSheet = memo(function DeckSheet(page: DeckPage): ReactNode {
+  return (
+    <SlideModeContext value={LECTURE_MODE}>
+      <Sheet ref={continueLongText}>
+        <PageContent {...page} />
+      </Sheet>
+    </SlideModeContext>
+  );
+});
+
+function PageContent({ slide, step, question, answered }: DeckPage): ReactNode {
   if (isStopSlide(slide))
     return (
       <SessionProvider value={slide.stop}>
-        <Sheet>
-          <SheetHeading>
-            <RunHeading />
-          </SheetHeading>
-          <RunPicture />
-        </Sheet>
+        <SheetHeading>
+          <RunHeading />
+        </SheetHeading>
+        <RunPicture />
       </SessionProvider>
     );
+  if (!isRunSlide(slide)) return <SlideWithoutRun slide={slide} step={step} />;
   return (
-    <SlideModeContext value={LECTURE_MODE}>
-      <Sheet>
-        {isRunSlide(slide) ? (
-          <SlideScope of={slide} question={question} answered={answered}>
-            <LessonSlide />
-          </SlideScope>
-        ) : (
-          <SlideWithoutRun slide={slide} step={step} />
-        )}
-      </Sheet>
-    </SlideModeContext>
+    <SlideScope of={slide} question={question} answered={answered}>
+      <LessonSlide />
+    </SlideScope>
   );
 }
 

@@ -1,11 +1,15 @@
 import { Printer } from 'lucide-react';
-import { type ReactElement, useState } from 'react';
+import { type FormEvent, type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { Dialog } from '../../../design-system/Dialog';
 import { usePageSession } from '../../../hooks/useSession';
-import { type Deck, getDeck, PARTIAL_NOTE } from './deck';
+import type { Deck } from './deck';
 import { Handout } from './Handout';
 import { type HandoutOptions, handoutOptions } from './handoutOptions';
+import { RangeFields, readRange } from './RangeFields';
+import { FIRST_RANGE, MAX_SLIDES, type SlideRange } from './slideRange';
+import { useDeck } from './useDeck';
+import { useIsPrinting } from './useIsPrinting';
 
 type Option = keyof HandoutOptions;
 
@@ -25,33 +29,69 @@ function listOptions({ playlist }: Deck, { isWide }: HandoutOptions): readonly O
 /** The handout's options. The handout is laid out behind it, so that it is ready to print. */
 export function HandoutDialog(): ReactElement {
   const page = usePageSession();
-  // The deck is taken once, since the run may play on behind the dialog.
-  const [deck] = useState(() => getDeck(page));
+  const deck = useDeck();
   const options = useStore(handoutOptions);
+  const [chosenRange, setChosenRange] = useState<SlideRange | null>(null);
+  const [isPrintWanted, setPrintWanted] = useState(false);
+  const isPrinting = useIsPrinting();
+  const slideCount = deck.slides.length;
+  const range = chosenRange ?? FIRST_RANGE;
+  const needsRange = slideCount > MAX_SLIDES && !chosenRange;
+  const total = needsRange ? 0 : Math.min(range.to, slideCount) - range.from + 1;
+  const drawnCount = useCountUp(total, JSON.stringify([options, range]));
+  const isDrawn = total > 0 && drawnCount === total;
+
+  useEffect(() => {
+    if (!isPrintWanted || !(isDrawn || needsRange)) return;
+    setPrintWanted(false);
+    if (isDrawn) void document.fonts.ready.then(() => window.print());
+  }, [isPrintWanted, isDrawn, needsRange]);
+
+  function print(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault();
+    setChosenRange(readRange(event.currentTarget));
+    setPrintWanted(true);
+  }
+
   return (
     <Dialog title="Handout" className="handout-dialog" onClose={() => page.openForm(null)}>
-      {deck.isPartial && <p>{PARTIAL_NOTE}</p>}
-      {listOptions(deck, options).map((option) => (
-        <label key={option}>
-          <input
-            type="checkbox"
-            checked={options[option]}
-            onChange={({ target }) => handoutOptions.setState({ [option]: target.checked })}
-          />
-          <span>
-            {LABELS[option][0]} <small className="muted">{LABELS[option][1]}</small>
+      <form onSubmit={print}>
+        {listOptions(deck, options).map((option) => (
+          <label key={option}>
+            <input
+              type="checkbox"
+              checked={options[option]}
+              onChange={({ target }) => handoutOptions.setState({ [option]: target.checked })}
+            />
+            <span>
+              {LABELS[option][0]} <small className="muted">{LABELS[option][1]}</small>
+            </span>
+          </label>
+        ))}
+        {slideCount > MAX_SLIDES && <RangeFields slideCount={slideCount} />}
+        <p>
+          <span className="muted">
+            {slideCount === 0 && 'Finding the slides…'}
+            {drawnCount < total && `Drawing slide ${drawnCount + 1} of ${total}…`}
           </span>
-        </label>
-      ))}
-      <button
-        type="button"
-        className="button button-primary"
-        data-focus
-        onClick={() => void document.fonts.ready.then(() => window.print())}
-      >
-        <Printer size={16} aria-hidden="true" /> Print
-      </button>
-      <Handout deck={deck} />
+          <button type="submit" className="button button-primary" data-focus>
+            <Printer size={16} aria-hidden="true" /> {isPrintWanted ? 'Printing soon…' : 'Print'}
+          </button>
+        </p>
+      </form>
+      <Handout deck={deck} range={range} drawnCount={isPrinting ? MAX_SLIDES : drawnCount} />
     </Dialog>
   );
+}
+
+/** Counts to `total` by one in each task, so that drawing a slide for each count never blocks the page. A new `key` starts again. */
+function useCountUp(total: number, key: string): number {
+  const [counted, setCounted] = useState({ key, count: 0 });
+  const count = counted.key === key ? counted.count : 0;
+  useEffect(() => {
+    if (count >= total) return;
+    const timer = setTimeout(() => setCounted({ key, count: count + 1 }));
+    return () => clearTimeout(timer);
+  }, [total, key, count]);
+  return count;
 }

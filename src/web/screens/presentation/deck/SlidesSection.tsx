@@ -1,40 +1,32 @@
 import { Download, Presentation, Printer } from 'lucide-react';
-import { type ReactElement, useEffect, useState } from 'react';
+import { type FormEvent, type ReactElement, useEffect } from 'react';
+import { useStore } from 'zustand';
 import { usePageSession } from '../../../hooks/useSession';
 import { loadCode } from '../../../services/loadCode';
 import { hasBundledSlides } from '../../../services/url/privateParts';
 import { handoutOptions } from './handoutOptions';
+import { RangeFields, readRange } from './RangeFields';
+import type { SlideRange } from './slideRange';
+import { NOT_SAVING, slideSaving } from './slideSaving';
 
 /** The row of Share that saves a slide for each press of Next, as a .pptx or by printing a PDF. */
 export function SlidesSection(): ReactElement {
   const page = usePageSession();
-  const [saving, setSaving] = useState<AbortController | null>(null);
-  const [progress, setProgress] = useState('');
-  const [result, setResult] = useState('');
-  // Closing the dialog cancels too.
-  useEffect(() => () => saving?.abort(), [saving]);
+  const { progress, result, slideCount } = useStore(slideSaving);
+  // The next time, Share may be about another run.
+  useEffect(() => () => slideSaving.setState(({ progress }) => ({ ...NOT_SAVING, progress })), []);
 
-  async function save(): Promise<void> {
-    const controller = new AbortController();
-    const { signal } = controller;
-    setSaving(controller);
-    setProgress('Drawing…');
-    setResult('');
-    try {
-      const { saveSlides } = await loadCode(() => import('./pptx/saveSlides'));
-      const onProgress = (number: number, count: number): void =>
-        setProgress(`Drawing slide ${number} of ${count}…`);
-      setResult(await saveSlides(page, { signal, onProgress }));
-    } catch (error) {
-      if (signal.aborted) return;
-      setResult(`They cannot be saved: ${error instanceof Error ? error.message : String(error)}`);
-    }
-    setSaving(null);
+  function saveOrCancel(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault();
+    if (progress) progress.cancel();
+    else save(readRange(event.currentTarget));
   }
 
-  function cancel(): void {
-    setSaving(null);
-    setResult('Cancelled. Nothing was saved.');
+  function save(range: SlideRange | null): void {
+    loadCode(() => import('./pptx/saveSlides')).then(
+      ({ saveSlides }) => saveSlides(page, range),
+      ({ message }: Error) => slideSaving.setState({ result: `${message}.` }),
+    );
   }
 
   function openHandout(): void {
@@ -50,17 +42,19 @@ export function SlidesSection(): ReactElement {
       <h3>
         <Presentation size={16} aria-hidden="true" /> Slides
       </h3>
-      <div className="share-row share-slides">
-        <span>{saving ? progress : contents}</span>
+      <form className="share-row share-slides" onSubmit={saveOrCancel}>
+        {slideCount !== null && <RangeFields slideCount={slideCount} />}
+        <span>{progress ? `${progress.label}…` : contents}</span>
         <button type="button" className="button" onClick={openHandout}>
           <Printer size={16} aria-hidden="true" /> Print a PDF…
         </button>
-        <button type="button" className="button" onClick={saving ? cancel : () => void save()}>
-          {!saving && <Download size={16} aria-hidden="true" />} {saving ? 'Cancel' : 'Save slides'}
+        <button type="submit" className="button" formNoValidate={progress !== null}>
+          {!progress && <Download size={16} aria-hidden="true" />}{' '}
+          {progress ? 'Cancel' : 'Save slides'}
         </button>
-      </div>
+      </form>
       <p className="share-status" role="status">
-        {saving ? 'Saving…' : result || 'One for each press of Next.'}
+        {progress ? 'Saving… You can close this dialog.' : result || 'One for each press of Next.'}
       </p>
     </section>
   );

@@ -11,8 +11,9 @@ import { getPresentedPlaylist } from '../../../services/course/playlists';
 import { hasWrittenSlides } from '../../../services/drafts/editedLesson';
 import { getDraftTitle, startLessonRecording } from '../../../services/drafts/recordDraft';
 import type { PageSession } from '../../../services/pageSession';
-import { getQuestionsAfterSlide } from '../lecture/slideExtras';
-import { getRunStops, isStopSlide, MAX_STOPS, type StopSlide } from './runStops';
+import { getQuestionsAfterSlide, isLastOfRun } from '../lecture/slideExtras';
+import { isStopSlide, listRunStops, type StopSlide } from './runStops';
+import { describeRange, type SlideRange } from './slideRange';
 
 export type DeckSlide = LoadedSlide | StopSlide;
 
@@ -22,18 +23,19 @@ export interface Deck {
   readonly slides: readonly DeckSlide[];
   /** Null for a run's stops, which have no questions, exercises or notes. */
   readonly playlist: LoadedPlaylist | null;
-  /** Whether the run has more stops than these. */
-  readonly isPartial: boolean;
 }
 
-export const PARTIAL_NOTE = `This run is long, so the slides are ${MAX_STOPS} of its stops, with the current one.`;
-
-/** What *Present* shows. It does not wait for anything, because the browser's Print command cannot. */
-export function getDeck(page: PageSession): Deck {
+/**
+ * What *Present* shows. Stops take time to find, so a run gets only its first `maxStops`, and
+ * `findRunStops` gives the rest.
+ */
+export function getDeck(page: PageSession, maxStops = 0): Deck {
   const playlist = hasWrittenSlides(page) ? recordDraft(page) : getPresentedPlaylist(page);
-  if (playlist.slides.length > 0) return { ...playlist, playlist, isPartial: false };
-  const title = getDraftTitle(page, page.draft.getState());
-  return { title, playlist: null, ...getRunStops(page) };
+  if (playlist.slides.length > 0) return { ...playlist, playlist };
+  const slides: StopSlide[] = [];
+  if (maxStops > 0)
+    for (const stop of listRunStops(page)) if (slides.push(stop) === maxStops) break;
+  return { title: getDraftTitle(page, page.draft.getState()), playlist: null, slides };
 }
 
 function recordDraft(page: PageSession): LoadedPlaylist {
@@ -44,7 +46,7 @@ function recordDraft(page: PageSession): LoadedPlaylist {
 /** What one press of Next shows. */
 export interface DeckPage {
   readonly slide: DeckSlide;
-  /** The slide's index in the deck. */
+  /** The slide's index in the deck, or -1 for the title. */
   readonly at: number;
   /** Of a figure. */
   readonly step: number;
@@ -56,21 +58,44 @@ export interface DeckPage {
 /** Which questions get a page: none, the starred ones, or also those of *Quiz me*. */
 export type QuestionChoice = 'none' | 'starred' | 'all';
 
-export function getDeckPages({ slides, playlist }: Deck, choice: QuestionChoice): DeckPage[] {
+/** The title, unless the first slide has it, and then a page for each press of Next. */
+export function getDeckPages(
+  { title, slides, playlist }: Deck,
+  choice: QuestionChoice,
+  range: SlideRange,
+): DeckPage[] {
   function getAsked(at: number): readonly QuizQuestion[] {
     const slide = playlist?.slides[at];
     if (!playlist || !isRunSlide(slide) || choice === 'none') return [];
     const asked = getQuestionsToAsk(slide.scenario, choice === 'all');
     return getQuestionsAfterSlide(playlist, at).filter((question) => asked.includes(question));
   }
-  return slides.flatMap((slide, at): DeckPage[] => {
-    const page = { slide, at, step: 0, question: null, answered: getAsked(at - 1) };
+  function getPages(slide: DeckSlide, at: number): DeckPage[] {
+    const endsRun = (index: number): boolean => isLastOfRun(playlist?.slides[index]);
+    const answered = endsRun(at - 1) ? [] : getAsked(at - 1);
+    const page = { slide, at, step: 0, question: null, answered };
     const length = isStopSlide(slide) ? 1 : countFigureSteps(slide) + 1;
+    const asked = getAsked(at);
     return [
       ...Array.from({ length }, (_, step) => ({ ...page, step })),
-      ...getAsked(at).map((question) => ({ ...page, question })),
+      ...asked.map((question) => ({ ...page, question })),
+      // No slide follows to answer a run's last questions, so its last slide returns with the answers.
+      ...(asked.length > 0 && endsRun(at) ? [{ ...page, answered: asked }] : []),
     ];
-  });
+  }
+  const first = playlist?.slides[0];
+  const hasTitle = !isRunSlide(first) && first?.kind === 'title' && title.endsWith(first.heading);
+  const titleSlide: DeckSlide = {
+    kind: 'title',
+    heading: title,
+    text: describeRange(range, slides.length),
+  };
+  return [
+    ...(hasTitle ? [] : getPages(titleSlide, -1)),
+    ...slides
+      .slice(range.from - 1, range.to)
+      .flatMap((one, i) => getPages(one, range.from - 1 + i)),
+  ];
 }
 
 /** The questions that *Present* asks. */

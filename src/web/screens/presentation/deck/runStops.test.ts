@@ -6,7 +6,7 @@ import { getCaption } from '#engine/session/views/caption';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { getRunStops, MAX_STOPS } from './runStops';
+import { findRunStops, listRunStops } from './runStops';
 
 const readStop = ({ store, record }) => ({
   event: store.getState().eventIndex,
@@ -26,10 +26,10 @@ async function openRun(protocol, peers = 3) {
 }
 
 /** The stops from the start, as a lecturer finds them. */
-function pressNext(session, limit) {
+function pressNext(session) {
   const stops = [];
   session.playback.goToStart();
-  while (stops.length < limit && session.playback.nextPhase()) stops.push(readStop(session));
+  while (session.playback.nextPhase()) stops.push(readStop(session));
   return stops;
 }
 
@@ -59,14 +59,11 @@ testSeeds(
       badges: state().trace.requests.map(({ value }) => getValueBadge(state().scenario, value)),
     });
     const before = describePage();
-    const { slides, isPartial } = getRunStops(session);
+    const slides = await findRunStops(session, new AbortController().signal);
     expect(describePage()).toEqual(before);
 
     const found = slides.map(({ stop }) => readStop(stop));
-    const all = pressNext(session, 3 * MAX_STOPS);
-    const first = all.findIndex(({ event }) => event === found[0].event);
-    expect(found).toEqual(all.slice(first, first + MAX_STOPS));
-    expect(isPartial).toBe(all.length > MAX_STOPS);
+    expect(found).toEqual(pressNext(session));
 
     const { stop } = pick(slides);
     session.playback.goToStop(stop.store.getState());
@@ -75,19 +72,39 @@ testSeeds(
   3,
 );
 
-test('a long run gives the stops that lead up to the current one', { tags: ['slow'] }, async () => {
-  const { session, put } = await openRun('basic');
+test('a long run gives all its stops, from any of them', { tags: ['slow'] }, async () => {
+  const { session, state, put } = await openRun('basic');
   for (let request = 0; request < 12; request++) {
     put(`v${request}`);
     while (session.playback.nextPhase());
   }
-  const all = pressNext(session, Number.POSITIVE_INFINITY).map(({ event }) => event);
-  expect(all.length).toBeGreaterThan(MAX_STOPS + 5);
-  for (const current of [0, MAX_STOPS - 1, MAX_STOPS, MAX_STOPS + 1, all.length - 1]) {
-    session.playback.seek(all[current]);
-    const { slides, isPartial } = getRunStops(session);
-    const end = Math.max(MAX_STOPS, current + 1);
-    expect(slides.map(({ stop }) => readStop(stop).event)).toEqual(all.slice(end - MAX_STOPS, end));
-    expect(isPartial).toBe(true);
-  }
+  const all = pressNext(session);
+  expect(all.length).toBeGreaterThan(80);
+  session.playback.seek(state().length >> 1);
+  expect([...listRunStops(session)].map(({ stop }) => readStop(stop))).toEqual(all);
+});
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'no slide of an empty %s run asks for a press',
+  async (protocol) => {
+    const { session } = await openRun(protocol);
+    const captions = [...listRunStops(session)].map(({ stop }) => readStop(stop).caption);
+    expect(captions.join(' ')).toMatch(/server|S\d/);
+    expect(captions.join(' ')).not.toMatch(/press|choose/i);
+  },
+);
+
+test.each(['basic', 'multi', 'pmmc'])('the deck of a livelock in %s ends', async (protocol) => {
+  const { session, act, put } = await openRun(protocol);
+  act({ type: 'timeouts', timerMs: { heartbeat: 50, election: 5, retry: 5, retryMax: 5 } });
+  put('v');
+  let count = 0;
+  for (const _ of listRunStops(session)) expect(++count).toBeLessThan(200);
+  expect(count).toBeGreaterThan(2);
+});
+
+test('cancelling ends the search for stops', async () => {
+  const { session, put } = await openRun('basic');
+  put('v');
+  await expect(findRunStops(session, AbortSignal.abort())).rejects.toThrow(/abort/);
 });

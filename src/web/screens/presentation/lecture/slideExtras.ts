@@ -24,10 +24,13 @@ export function getQuestionsAfterSlide(
   );
 }
 
+export const isLastOfRun = (slide: LoadedSlide | undefined): boolean =>
+  isRunSlide(slide) && slide.index === getSlides(slide.scenario).length - 1;
+
 /** The exercise that starts on a slide, if any: a scenario's last slide states its task. */
 export function getExercisesAtSlide(slide: LoadedSlide): readonly Challenge[] {
-  const isLast = isRunSlide(slide) && slide.index === getSlides(slide.scenario).length - 1;
-  return isLast && slide.scenario.challenge ? [slide.scenario.challenge] : [];
+  const challenge = isRunSlide(slide) && slide.scenario.challenge;
+  return challenge && isLastOfRun(slide) ? [challenge] : [];
 }
 
 /** Notes in the playlist override those in the lesson. */

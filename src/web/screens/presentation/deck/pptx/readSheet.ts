@@ -4,6 +4,7 @@ import type { Box } from '#lib/geometry';
 import { captureElement } from '../../../../dialogs/share/image-export/captureImage';
 import { parsePaint } from '../../../../dialogs/share/image-export/paint';
 import { svgToPng } from '../../../../dialogs/share/image-export/svgToPng';
+import { getItemNumber } from '../continueText';
 import type { FileSlide, Paragraph, SlidePicture, TextBox, TextRun } from './types';
 
 const TITLE = '.presentation-caption, .text-slide > h2';
@@ -12,11 +13,13 @@ const OTHER_TEXTS =
 const PICTURE = '.slide-body, .presentation-text > svg';
 
 export async function readSheet(sheet: Element, notes: string): Promise<FileSlide> {
-  const title = sheet.querySelector(TITLE);
-  const picture = sheet.querySelector(PICTURE);
+  // Text that continues on another sheet is hidden, and a shortened copy stands in its place.
+  const findShown = (selector: string): Element[] =>
+    [...sheet.querySelectorAll(selector)].filter((one) => one.getClientRects().length > 0);
+  const [[title = null], [picture = null]] = [findShown(TITLE), findShown(PICTURE)];
   return {
     title: title && readTextBox(title, sheet),
-    texts: [...sheet.querySelectorAll(OTHER_TEXTS)].map((text) => readTextBox(text, sheet)),
+    texts: findShown(OTHER_TEXTS).map((text) => readTextBox(text, sheet)),
     picture: picture && (await readPicture(picture, sheet)),
     notes,
   };
@@ -61,15 +64,22 @@ function readTextBox(element: Element, sheet: Element): TextBox {
   };
 }
 
-/** What begins a paragraph. A hold-up has a line of its own above the caption. */
-const PARAGRAPH = 'p, h2, h3, li, .hold-up, .held-reminder, .question-option';
+/** The element whose lines a text is part of. The items of a row, such as an option's letter and words, share theirs. */
+function findBlock(element: Element, root: Element): Element {
+  const parent = element.parentElement;
+  if (element === root || !parent) return root;
+  const { display, flexDirection } = getComputedStyle(parent);
+  const isInRow = display.endsWith('flex') && flexDirection === 'row';
+  const isInline = /^(inline|contents)/.test(getComputedStyle(element).display);
+  return isInRow || isInline ? findBlock(parent, root) : element;
+}
 
 function readParagraphs(element: Element): readonly Paragraph[] {
   const paragraphs: Paragraph[] = [];
   let previous: Element | null = null;
   let runs: TextRun[] = [];
   for (const { text, parent } of listTexts(element)) {
-    const block = parent.closest(PARAGRAPH) ?? element;
+    const block = findBlock(parent, element);
     if (block !== previous) {
       runs = [];
       paragraphs.push({ ...readParagraphStyle(block, previous), runs });
@@ -88,7 +98,7 @@ interface ShownText {
 function listTexts(parent: Element): readonly ShownText[] {
   if (getComputedStyle(parent).display === 'none' || parent.matches('.visually-hidden')) return [];
   // The right answer's tick is an icon.
-  if (parent.matches('.lucide-check')) return [{ text: '✓ ', parent }];
+  if (parent.querySelector(':scope > .lucide-check')) return [{ text: '✓ ', parent }];
   return [...parent.childNodes].flatMap((node) => {
     if (node instanceof Element) return listTexts(node);
     return node.textContent ? [{ text: node.textContent, parent }] : [];
@@ -96,16 +106,20 @@ function listTexts(parent: Element): readonly ShownText[] {
 }
 
 function readParagraphStyle(block: Element, previous: Element | null): Omit<Paragraph, 'runs'> {
-  const isItem = block.matches('li');
+  const item = block.closest('.text-slide li');
   const gap = previous
     ? block.getBoundingClientRect().top - previous.getBoundingClientRect().bottom
     : 0;
-  const itemMarker = block.matches('ol > li') ? 'number' : 'bullet';
   return {
-    marker: isItem ? itemMarker : null,
+    marker: item && !item.contains(previous) ? readMarker(item) : null,
+    isInList: item !== null,
     isRightToLeft: getComputedStyle(block).direction === 'rtl',
     spaceBefore: Math.max(0, gap),
   };
+}
+
+function readMarker({ parentElement: list }: Element): Paragraph['marker'] {
+  return list?.matches('ol') ? getItemNumber(list.firstElementChild as HTMLLIElement) : 'bullet';
 }
 
 const MIN_BOLD_WEIGHT = 600;
@@ -119,6 +133,7 @@ function readRun(text: string, parent: Element): TextRun {
     size: Number.parseFloat(fontSize),
     isBold: Number(fontWeight) >= MIN_BOLD_WEIGHT,
     isItalic: fontStyle === 'italic',
+    isCode: parent.closest('code') !== null,
     colour: toHex(color) ?? '000000',
     highlight: chip && toHex(getComputedStyle(chip).backgroundColor),
   };

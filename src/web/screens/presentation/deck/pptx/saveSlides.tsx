@@ -5,36 +5,84 @@ import { downloadFile } from '../../../../design-system/downloadFile';
 import { SessionProvider } from '../../../../hooks/useSession';
 import type { PageSession } from '../../../../services/pageSession';
 import { createExportFileName } from '../../../../services/saving/sessionExport';
-import { sharesNotes } from '../../../../services/url/privateParts';
+import { toSharedPlaylist } from '../../../../services/url/privateParts';
 import { SHEET_SIZE, waitUntilDrawn } from '../../../../slides/Sheet';
 import { getSpeakerNotes } from '../../lecture/slideExtras';
 import { DeckSheet } from '../DeckSheet';
-import { type DeckPage, getDeck, getDeckPages, getPresentedQuestions, PARTIAL_NOTE } from '../deck';
+import { type DeckPage, getDeck, getDeckPages, getPresentedQuestions } from '../deck';
+import { findRunStops } from '../runStops';
+import { FIRST_RANGE, MAX_SLIDES, type SlideRange } from '../slideRange';
+import { slideSaving } from '../slideSaving';
 import { readSheet } from './readSheet';
 import type { FileSlide } from './types';
 import { PPTX_TYPE, writePptx } from './writePptx';
 
-interface SaveOptions {
-  /** Cancels the work. No file is saved then. */
+interface Saving {
   readonly signal: AbortSignal;
-  onProgress(number: number, count: number): void;
+  showProgress(label: string, fraction: number | null): void;
 }
 
-/** Draws the deck's sheets off screen, one at a time, and downloads them. Returns what to tell the user. */
-export async function saveSlides(
+/**
+ * Saves the deck as a .pptx, and tells `slideSaving` how far it has got. Only *Cancel* stops it.
+ * @param range null until the user has been asked for one
+ */
+export async function saveSlides(page: PageSession, range: SlideRange | null): Promise<void> {
+  if (slideSaving.getState().progress) return;
+  const controller = new AbortController();
+  const { signal } = controller;
+  function end(result: string): void {
+    if (signal.aborted) return;
+    controller.abort();
+    slideSaving.setState({ progress: null, result });
+    if (page.store.getState().form?.kind !== 'share') page.notices.showToast(result);
+  }
+  const cancel = (): void => end('Cancelled. No slides were saved.');
+  const showProgress: Saving['showProgress'] = (label, fraction) =>
+    slideSaving.setState({ progress: { label, fraction, cancel } });
+  window.addEventListener('beforeunload', (event) => event.preventDefault(), { signal });
+  try {
+    end(await saveDeck(page, range, { signal, showProgress }));
+  } catch (error) {
+    end(`The slides cannot be saved: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+/** Returns what to tell the user. It reads the page before it first waits, since the user may go on. */
+async function saveDeck(
   page: PageSession,
-  { signal, onProgress }: SaveOptions,
+  range: SlideRange | null,
+  saving: Saving,
 ): Promise<string> {
-  const deck = getDeck(page);
-  const pages = getDeckPages(deck, getPresentedQuestions(page));
-  const playlistWithNotes = sharesNotes(page) ? deck.playlist : null;
+  saving.showProgress('Finding the slides', null);
+  const { title, playlist } = getDeck(page);
+  const [shared, asked] = [
+    playlist && toSharedPlaylist(page, playlist),
+    getPresentedQuestions(page),
+  ];
+  const slides = playlist?.slides ?? (await findRunStops(page, saving.signal));
+  if (!range && slides.length > MAX_SLIDES) {
+    slideSaving.setState({ slideCount: slides.length });
+    return 'Choose a range in Share, and press Save slides again.';
+  }
   function getNotes({ at, question }: DeckPage): string {
-    const notes = playlistWithNotes && !question ? getSpeakerNotes(playlistWithNotes, at) : '';
+    const notes = shared && !question ? getSpeakerNotes(shared, at) : '';
     return parseRichText(notes)
       .map(({ content }) => content)
       .join('');
   }
+  const pages = getDeckPages({ title, slides, playlist }, asked, range ?? FIRST_RANGE);
+  const file = new Blob([writePptx(await drawPages(page, pages, getNotes, saving), SHEET_SIZE)]);
+  downloadFile(createExportFileName(title, '.pptx'), PPTX_TYPE, file);
+  return 'The slides are saved.';
+}
 
+/** Draws the pages off screen, one at a time, and reads their sheets. */
+async function drawPages(
+  page: PageSession,
+  pages: readonly DeckPage[],
+  getNotes: (page: DeckPage) => string,
+  { signal, showProgress }: Saving,
+): Promise<readonly FileSlide[]> {
   const host = document.body.appendChild(document.createElement('div'));
   host.className = 'offscreen-sheet light-theme';
   host.inert = true;
@@ -42,7 +90,7 @@ export async function saveSlides(
   const slides: FileSlide[] = [];
   try {
     for (const [index, deckPage] of pages.entries()) {
-      onProgress(index + 1, pages.length);
+      showProgress(`Drawing slide ${index + 1} of ${pages.length}`, index / pages.length);
       flushSync(() =>
         root.render(
           <SessionProvider value={page}>
@@ -51,14 +99,13 @@ export async function saveSlides(
         ),
       );
       await waitUntilDrawn(host);
-      slides.push(await readSheet(host.firstElementChild as Element, getNotes(deckPage)));
+      for (const [i, sheet] of [...host.children].entries())
+        slides.push(await readSheet(sheet, i === 0 ? getNotes(deckPage) : ''));
       signal.throwIfAborted();
     }
   } finally {
     root.unmount();
     host.remove();
   }
-  const file = new Blob([writePptx(slides, SHEET_SIZE)]);
-  downloadFile(createExportFileName(deck.title, '.pptx'), PPTX_TYPE, file);
-  return deck.isPartial ? `Saved. ${PARTIAL_NOTE}` : 'Saved.';
+  return slides;
 }

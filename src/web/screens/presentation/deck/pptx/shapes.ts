@@ -24,23 +24,31 @@ function writeGeometry({ x, y, width, height }: Box, outline: string | null = nu
   return `<p:spPr><a:xfrm>${offset}${extent}</a:xfrm>${form}${line}</p:spPr>`;
 }
 
-function writeRun({ text, size, isBold, isItalic, colour, highlight }: TextRun): string {
+function writeRun({ text, size, isBold, isItalic, isCode, colour, highlight }: TextRun): string {
   const font = `sz="${toTextUnits(size)}" b="${Number(isBold)}" i="${Number(isItalic)}"`;
   const marking = highlight ? `<a:highlight>${writeColour(highlight)}</a:highlight>` : '';
-  return `<a:r><a:rPr ${font}>${writeFill(colour)}${marking}</a:rPr><a:t>${escapeXml(text)}</a:t></a:r>`;
+  // Impress gives a run without a font that of the run before it.
+  const typeface = `<a:latin typeface="${isCode ? 'Courier New' : '+mn-lt'}"/>`;
+  const properties = `<a:rPr ${font}>${writeFill(colour)}${marking}${typeface}</a:rPr>`;
+  return text
+    .split('\n')
+    .map((line) => `<a:r>${properties}<a:t>${escapeXml(line)}</a:t></a:r>`)
+    .join(`<a:br>${properties}</a:br>`);
 }
 
-const MARKERS = {
-  bullet: '<a:buChar char="•"/>',
-  number: '<a:buAutoNum type="arabicPeriod"/>',
-};
+function writeMarker(marker: Paragraph['marker']): string {
+  if (marker === null) return '<a:buNone/>';
+  if (marker === 'bullet') return '<a:buChar char="•"/>';
+  // The format counts from 1.
+  return `<a:buAutoNum type="arabicPeriod" startAt="${Math.max(1, marker)}"/>`;
+}
 
-function writeParagraph({ runs, marker, isRightToLeft, spaceBefore }: Paragraph): string {
-  const indent = toEmu(marker ? LIST_INDENT_PX : 0);
+function writeParagraph({ runs, marker, isInList, isRightToLeft, spaceBefore }: Paragraph): string {
+  const margin = toEmu(isInList ? LIST_INDENT_PX : 0);
+  const indent = `marL="${margin}" indent="${marker === null ? 0 : -margin}"`;
   const direction = isRightToLeft ? 'algn="r" rtl="1"' : 'algn="l"';
   const spacing = `<a:spcBef><a:spcPts val="${toTextUnits(spaceBefore)}"/></a:spcBef>`;
-  const bullet = marker ? MARKERS[marker] : '<a:buNone/>';
-  const properties = `<a:pPr marL="${indent}" indent="${-indent}" ${direction}>${spacing}${bullet}</a:pPr>`;
+  const properties = `<a:pPr ${indent} ${direction}>${spacing}${writeMarker(marker)}</a:pPr>`;
   return `<a:p>${properties}${runs.map(writeRun).join('')}</a:p>`;
 }
 
@@ -67,6 +75,13 @@ export function writePlaceholder(
 
 export const writeTitle = ({ box, paragraphs }: TextBox): string =>
   writePlaceholder('title', box, paragraphs.map(writeParagraph).join(''));
+
+/** Where an editor draws the slide on its page of notes. It has the id 3. */
+export function writeSlideImage(box: Box): string {
+  const identity =
+    '<p:cNvPr id="3" name="slide"/><p:cNvSpPr/><p:nvPr><p:ph type="sldImg"/></p:nvPr>';
+  return `<p:sp><p:nvSpPr>${identity}</p:nvSpPr>${writeGeometry(box)}</p:sp>`;
+}
 
 export function writeNotes(box: Box, notes: string): string {
   const lines = notes

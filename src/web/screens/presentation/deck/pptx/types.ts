@@ -7,6 +7,7 @@ export interface TextRun {
   readonly size: number;
   readonly isBold: boolean;
   readonly isItalic: boolean;
+  readonly isCode: boolean;
   readonly colour: string;
   /** The fill of a value's chip. */
   readonly highlight: string | null;
@@ -14,7 +15,9 @@ export interface TextRun {
 
 export interface Paragraph {
   readonly runs: readonly TextRun[];
-  readonly marker: 'bullet' | 'number' | null;
+  /** A bullet, or the number that the item's list starts at. Only an item's first paragraph has one. */
+  readonly marker: 'bullet' | number | null;
+  readonly isInList: boolean;
   readonly isRightToLeft: boolean;
   readonly spaceBefore: number;
 }

@@ -10,7 +10,9 @@ const SIZE = { width: 1280, height: 720 };
 
 function createSlide({ text, hasPicture, hasNotes }) {
   const run = { text, size: 30, isBold: false, isItalic: false, colour: '000000', highlight: null };
-  const paragraphs = [{ runs: [run], marker: null, isRightToLeft: false, spaceBefore: 0 }];
+  const paragraphs = [
+    { runs: [run], marker: null, isInList: false, isRightToLeft: false, spaceBefore: 0 },
+  ];
   const box = { box: BOX, paragraphs, outline: null };
   const picture = { box: BOX, png: new Uint8Array([1]), description: text };
   return {

@@ -9,6 +9,7 @@ import {
   writePicture,
   writePlaceholder,
   writeShapeTree,
+  writeSlideImage,
   writeTextBox,
   writeTitle,
 } from './shapes';
@@ -53,7 +54,8 @@ const THEME_COLOURS = {
 
 const TITLE_BOX: Box = { x: 51, y: 24, width: 1178, height: 110 };
 const NOTES_PAGE: Size = { width: 720, height: 960 };
-const NOTES_BOX: Box = { x: 72, y: 72, width: 576, height: 816 };
+const SLIDE_IMAGE = writeSlideImage({ x: 72, y: 72, width: 576, height: 324 });
+const NOTES_BOX: Box = { x: 72, y: 432, width: 576, height: 456 };
 
 export function writePptx(slides: readonly FileSlide[], size: Size): Uint8Array<ArrayBuffer> {
   const parts = [
@@ -136,7 +138,7 @@ function writeMasters(): readonly Part[] {
   const layouts = `<p:sldLayoutIdLst><p:sldLayoutId id="${FIRST_MASTER_ID + 1}" r:id="rId1"/></p:sldLayoutIdLst>`;
   const styles =
     '<p:txStyles><p:titleStyle><a:lvl1pPr algn="l"><a:defRPr sz="2200"><a:solidFill><a:schemeClr val="tx1"/></a:solidFill><a:latin typeface="+mj-lt"/></a:defRPr></a:lvl1pPr></p:titleStyle></p:txStyles>';
-  const notes = writeShapeTree(writePlaceholder('notes', NOTES_BOX));
+  const notes = writeShapeTree(writePlaceholder('notes', NOTES_BOX) + SLIDE_IMAGE);
   return [
     { ...locate('theme', 1), content: writeTheme() },
     { ...locate('theme', 2), content: writeTheme() },
@@ -191,7 +193,7 @@ function writeSlide({ title, texts, picture, notes }: FileSlide, number: number)
   if (notes)
     attached.push({
       ...locate('notesSlide', number),
-      content: `<p:notes ${NAMESPACES}>${writeShapeTree(writeNotes(NOTES_BOX, notes))}</p:notes>`,
+      content: `<p:notes ${NAMESPACES}>${writeShapeTree(writeNotes(NOTES_BOX, notes) + SLIDE_IMAGE)}</p:notes>`,
       relations: [locate('notesMaster'), locate('slide', number)],
     });
   const slide = {

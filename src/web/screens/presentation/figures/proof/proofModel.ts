@@ -40,11 +40,12 @@ export function toVoteRow({ ballot, value, voters, isChosen }: ProofBallot): Vot
 export const getHighestReported = ({ promises }: ProofAttempt): number =>
   Math.max(0, ...promises.map(({ vote }) => vote?.ballot ?? 0));
 
-/** The earlier ballots, and below them a button for each acceptor that the student can ask. */
+/** The earlier ballots, and below them the new one, with a button for each acceptor if the student can ask it. */
 export function buildAttemptModel(
   ballots: readonly ProofBallot[],
   attempt: ProofAttempt,
   format: (text: Phrase) => string,
+  canAsk: boolean,
 ): VotesModel {
   const asked = attempt.promises.map(({ from }) => from);
   const highest = attempt.proposal === null ? null : getHighestReported(attempt);
@@ -58,6 +59,7 @@ export function buildAttemptModel(
   const ballot = ballots.length + 1;
   const cells = range(PROOF_SIZE).map((i): VoteCell => {
     const isSelected = asked.includes(i);
+    if (!canAsk && !isSelected) return EMPTY_CELL;
     const label = isSelected ? format(phrase`promised`) : 'ask';
     return { ...EMPTY_CELL, label, pick: { name: `Ask ${nameAcceptor(i)}`, isSelected } };
   });
@@ -73,9 +75,16 @@ export function buildAttemptModel(
 }
 
 /** Why the attempt ended as it did, or what is still missing. */
-export function explainAttempt(ballots: readonly ProofBallot[], attempt: ProofAttempt): Phrase {
+export function explainAttempt(
+  ballots: readonly ProofBallot[],
+  attempt: ProofAttempt,
+  canAsk: boolean,
+): Phrase {
   const { promises, proposal } = attempt;
-  if (promises.length === 0) return phrase`Ask any three acceptors, or press Next to watch.`;
+  if (promises.length === 0)
+    return canAsk
+      ? phrase`Ask any three acceptors, or press Next to watch.`
+      : phrase`The next ballot needs promises from any three acceptors.`;
   if (proposal === null)
     return phrase`A majority is three: ask ${MAJORITY - promises.length} more.`;
   const highest = getHighestReported(attempt);

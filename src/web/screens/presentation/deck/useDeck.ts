@@ -1,0 +1,22 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { usePageSession } from '../../../hooks/useSession';
+import { type Deck, getDeck } from './deck';
+import { findRunStops, type StopSlide } from './runStops';
+
+/** The deck as it was when the component mounted, since the run may play on. It has no slides until a run's stops are found. */
+export function useDeck(): Deck {
+  const page = usePageSession();
+  const order = useStore(page.order);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: arranging the slides changes the deck
+  const deck = useMemo(() => getDeck(page), [page, order]);
+  const [slides, setSlides] = useState<readonly StopSlide[]>([]);
+  useEffect(() => {
+    if (deck.playlist) return;
+    const finding = new AbortController();
+    const report = (error: Error): unknown => finding.signal.aborted || page.reportError(error);
+    findRunStops(page, finding.signal).then(setSlides, report);
+    return () => finding.abort();
+  }, [page, deck]);
+  return useMemo(() => (deck.playlist ? deck : { ...deck, slides }), [deck, slides]);
+}
