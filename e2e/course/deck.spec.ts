@@ -246,7 +246,7 @@ async function openFile(page, content) {
   await page.getByRole('button', { name: /Open a file/ }).click();
   const buffer = Buffer.from(JSON.stringify(content));
   await (await chooser).setFiles({ name: 'own.json', mimeType: 'application/json', buffer });
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(page.locator('.app')).toContainText(content.title);
 }
 
 test('long text continues on further sheets, with every word once and within its sheet', async ({
@@ -274,7 +274,12 @@ test('long text continues on further sheets, with every word once and within its
     { say: 'Done.' },
   ];
   beats.push({
-    scenario: { format: 'paxoscope/1', title: 'Long', cluster: { protocol: 'basic' }, script },
+    scenario: {
+      format: 'paxoscope/1',
+      title: 'Long',
+      cluster: { protocol: 'basic', peers: 3 },
+      script,
+    },
   });
   await openFile(page, { format: 'paxoscope-order/1', title: 'Mine', beats });
   const findWords = (text) => text.match(/w\d+w/g);
@@ -303,15 +308,14 @@ test('long text continues on further sheets, with every word once and within its
 test('a run of more than 500 slides asks for a range, and Overview has them all', async ({
   page,
 }) => {
-  const calls = Array.from({ length: 80 }, (_, i) => [
-    { call: { clerk: 'C1', op: 'put', key: 'a', value: `v${i}` } },
-    { run: 100 },
-  ]);
+  const script = Array.from({ length: 90 }, (_, i) => ({
+    call: { clerk: 'C1', op: 'put', key: 'a', value: `v${i}`, wait: 1000 },
+  }));
   await openFile(page, {
     format: 'paxoscope/1',
     title: 'Many',
-    cluster: { protocol: 'basic', edition: 3, clerks: 1 },
-    script: calls.flat(),
+    cluster: { protocol: 'basic', edition: 3, peers: 3, clerks: 1 },
+    script,
   });
   const lecturer = new Lecturer(page);
   await lecturer.button('Share').click();

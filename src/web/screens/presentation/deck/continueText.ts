@@ -15,7 +15,7 @@ export function continueLongText(sheet: HTMLElement | null): () => void {
     for (const element of added.splice(0)) element.remove();
     original?.style.removeProperty('display');
   }
-  function fit(): void {
+  function fitText(): void {
     restore();
     if (!original || shrinkToFit(original)) return;
     const copy = original.cloneNode(true) as HTMLElement;
@@ -27,10 +27,10 @@ export function continueLongText(sheet: HTMLElement | null): () => void {
     for (let box = moveOverflow(copy); box; box = shrinkToFit(box) ? null : moveOverflow(box))
       added.push(box.parentElement as Element);
   }
-  fit();
-  document.fonts?.addEventListener('loadingdone', fit);
+  fitText();
+  document.fonts?.addEventListener('loadingdone', fitText);
   return () => {
-    document.fonts?.removeEventListener('loadingdone', fit);
+    document.fonts?.removeEventListener('loadingdone', fitText);
     restore();
   };
 }
