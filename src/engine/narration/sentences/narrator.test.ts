@@ -62,7 +62,7 @@ describe('two proposers race', () => {
         "6. S3 rejects prepare 1.S1: it has already promised 1.S3, which is higher.",
         "7. S3 has promises from 2 of 3 servers, a majority. No vote is reported, so S3 may propose its own value, pear.",
         "8. S1 hears that S2 rejected 1.S1, having promised 1.S3. S1 has too few rejections to give up yet.",
-        "9. S1 abandons 1.S1: 2 of 3 servers rejected that ballot, which leaves too few for a majority. S1 will retry after a backoff.",
+        "9. S1 abandons 1.S1: 2 of 3 servers rejected that ballot, which leaves too few for a majority. S1 will wait, and then retry.",
         "10. S3 ignores S2’s promise of 1.S3: S3 already has enough promises.",
         "11. pear is now chosen in instance 0: S2 and S3 accepted it at 1.S3 — and no server knows it yet.",
         "12. S1 accepts pear at 1.S3: it has promised no higher ballot.",
