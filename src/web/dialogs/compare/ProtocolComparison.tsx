@@ -25,9 +25,9 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
     <div className="compare">
       <p>
         The same calls at the same intervals, the same faults, network conditions and seed, up to{' '}
-        {formatMs(now)}. Open requests get up to {formatMs(TIME_TO_FINISH)} more. Without a leader
-        every command pays for phase 1, and servers that propose at the same time for it again; a
-        leader pays once for all slots, until another takes the lead away.
+        {formatMs(now)}. Open requests get up to {formatMs(TIME_TO_FINISH)} more. Without a leader,
+        every command runs phase 1, and runs it again if another server competes. A leader runs it
+        once for all slots, until another takes over.
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: on a phone it scrolls sideways */}
       <section className="compare-scroll" aria-label="Comparison" tabIndex={0}>
