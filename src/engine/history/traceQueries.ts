@@ -9,6 +9,7 @@ import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './sl
 export interface Position {
   readonly trace: RunTrace;
   readonly eventIndex: number;
+  /** The snapshot at the cursor. */
   readonly snapshot: Snapshot;
 }
 

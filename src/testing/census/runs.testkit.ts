@@ -36,10 +36,10 @@ function openNotedRun({ protocol, pick, note, words }, options = {}) {
 
   function look() {
     const now = state();
-    note(getHoldUp(now, session.record)?.text, now.eventIndex);
+    note(getHoldUp(now)?.text, now.eventIndex);
     const hasOwnWords = now.captionTopic !== 'newRun' || now.scenario.script.length === 0;
     if (hasOwnWords && !isScriptCaption(now, session.record))
-      note(getCaptionBelowHoldUp(now, session.record), now.eventIndex);
+      note(getCaptionBelowHoldUp(now), now.eventIndex);
   }
 
   function act(event) {

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
-import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import type { SessionState } from '#engine/session/state/state';
 import { type Address, parseAddress } from '#simulator/address';
-import { useSession, useSessionPart } from '../hooks/useSession';
+import { useSession } from '../hooks/useSession';
 import { MachineStrip } from '../panels/state-machines/MachineStrip';
 import type { SlideDisplay } from './useSlideDisplay';
 
@@ -11,8 +10,7 @@ import type { SlideDisplay } from './useSlideDisplay';
  * run's other slides hide the strip but keep its room, so that their diagrams do not move.
  */
 export function SlideMachines({ options, seq }: SlideDisplay): ReactNode {
-  const records = useSessionPart('record');
-  const firstEvent = useSession((state) => findFirstEvent(state, records));
+  const firstEvent = useSession(findFirstEvent);
   const lastEvent = useSession((state) => state.eventIndex);
   const server = parseAddress(options.machines ?? 'S1') as Address;
   return (
@@ -26,10 +24,7 @@ export function SlideMachines({ options, seq }: SlideDisplay): ReactNode {
 }
 
 /** Several slides may discuss one moment of the run. They all show the transitions that led to it. */
-function findFirstEvent(
-  { lesson, eventIndex }: SessionState,
-  records: CurrentBranchReader,
-): number {
+function findFirstEvent({ lesson, eventIndex, records }: SessionState): number {
   if (lesson.leftAtEvent !== null) return lesson.leftAtEvent;
   for (let slide = lesson.slide; slide >= 0; slide--) {
     const slideEvent = records.getSlideEventIndex(slide) ?? eventIndex;

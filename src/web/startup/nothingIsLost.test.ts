@@ -31,7 +31,7 @@ const getActions = ({ session }) =>
   session.record
     .getCurrentRun()
     .path.deviations.filter(({ happening }) => happening.type !== 'deliver');
-const captionOf = ({ session, state }) => getCaption(state(), session.record);
+const captionOf = ({ state }) => getCaption(state());
 const put = ({ session }, value) =>
   submitClerkCall(session, {
     clerk: 101,

@@ -283,8 +283,8 @@ describe('a reload', () => {
   test('keeps the caption of a new run', async () => {
     const tab = await openTab('#view=sandbox');
     openNewRun(tab.session, { protocol: 'multi' });
-    const { state, session } = await reload(tab);
-    expect(getCaption(state(), session.record)).toContain('Press Put');
+    const { state } = await reload(tab);
+    expect(getCaption(state())).toContain('Press Put');
   });
 });
 

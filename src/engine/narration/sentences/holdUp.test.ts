@@ -143,13 +143,11 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
 
   test('held accepts that a majority needs are released together, and reported together', () => {
     const sandbox = holdAll(['accept', 'p2a'], 2);
-    const { store, record, actions } = sandbox.session;
+    const { store, actions } = sandbox.session;
     expect(sandbox.holdUp().text).toBe('2 messages are held.');
     applyRemedy(actions, sandbox.holdUp().remedy);
     expect(store.getState().toast.text).toBe('Released 2 held messages.');
-    expect(getCaption(store.getState(), record)).toBe(
-      '2 held messages are released and in flight again.',
-    );
+    expect(getCaption(store.getState())).toBe('2 held messages are released and in flight again.');
     expect([sandbox.world().held, sandbox.watch(4000)]).toEqual([[], [null]]);
   });
 

@@ -190,7 +190,7 @@ test('of two PMMC leaders, the subject is the one that got the request chosen', 
   );
   expect(getLeaders(getWorld(run))).toEqual([1, 2]);
   expect(run.layout().columns.columns.at(-1).column.name).toBe('S2 became leader');
-  expect(getCaptionSubject(run.state(), run.session.record).server).toBe(1);
+  expect(getCaptionSubject(run.state()).server).toBe(1);
 });
 
 test('a Get with which its server catches up stays in bands', {

@@ -50,7 +50,7 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5])))(
     for (const op of ['put', 'get', 'append']) {
       run.call(0, op);
       visitStops(run, () => {
-        const caption = resolveCaption(run.state(), run.session.record);
+        const caption = resolveCaption(run.state());
         const endsPhase = /sends accept|learns that/.test(caption.text);
         expect(caption.text.endsWith('counts once.'), caption.text).toBe(endsPhase);
         if (!endsPhase) return;

@@ -97,7 +97,7 @@ const isPlainAnswer = (caption) => /^C\d gets a reply/.test(caption);
 function checkTruth(run, about) {
   const { captionTopic } = run.state();
   const caption = run.caption();
-  const outcome = findOutcome(run.state(), run.session.record);
+  const outcome = findOutcome(run.state());
   if (outcome && !isPlainAnswer(caption))
     expect.soft(findFalseSentences(caption, observeRun(run)), about).toEqual([]);
   if (!outcome && typeof captionTopic === 'object') {

@@ -29,7 +29,7 @@ function open(protocol, peers) {
   /** What the log shows, with all slots counted from 0. */
   function look() {
     const state = run.state();
-    const { text, evidence } = resolveCaption(state, run.session.record);
+    const { text, evidence } = resolveCaption(state);
     const { minSum } = buildLogModel({
       ...state,
       ...RUNNING_LOG_OPTIONS,

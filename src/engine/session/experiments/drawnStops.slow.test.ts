@@ -51,7 +51,7 @@ function checkStops(scenario) {
   const problems = [];
   let previous = null;
   visitStops(run, () => {
-    const { text, evidence } = resolveCaption(run.state(), run.session.record);
+    const { text, evidence } = resolveCaption(run.state());
     const layout = layOutShownColumns(run);
     const found = layout ? findColumnProblems(run) : findUnlabelled(layOutCaptioned(run), evidence);
     const picture = layout && describePicture(layout);
@@ -72,10 +72,10 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
   test.each(sampleCases(experiments))(
     'every stop of $title is drawn with $peers servers',
     (experiment) => {
-      const { state, session } = checkStops(
+      const { state } = checkStops(
         createExperimentScenario(experiment, { protocol, peers: experiment.peers }),
       );
-      const { seq } = getSubject(state(), session.record);
+      const { seq } = getSubject(state());
       // With a leader, the machines cover all slots.
       if (protocol === 'basic') expect(isForgottenByAll(state().snapshot, seq)).toBe(false);
     },

@@ -37,7 +37,7 @@ function start(scenario: Scenario) {
   const { session, frames, state } = createTestSession(createSandboxScenario());
   session.playback.setPolicy({ ...DEFAULT_POLICY, pacesStops: true });
   playExperiment(session, scenario);
-  const caption = (): string => getCaption(state(), session.record);
+  const caption = (): string => getCaption(state());
   /** Returns the caption of each frame. */
   function playOn(onFrame = (): void => {}): string[] {
     const captions = [caption()];
@@ -64,9 +64,9 @@ function expectSameCaptionsInOnePicture(scenario: Scenario): void {
   const played = playOn(() => pictures.add(getShownPicture(state(), false)));
   const end = state().eventIndex;
   session.playback.seek(eventIndex);
-  const stepped = [getCaption(state(), session.record)];
+  const stepped = [getCaption(state())];
   while (state().eventIndex < end && session.playback.nextPhase())
-    stepped.push(getCaption(state(), session.record));
+    stepped.push(getCaption(state()));
   expect([...new Set(stepped)]).toEqual([...new Set(played)]);
   expect(pictures.size).toBe(1);
 }
@@ -112,7 +112,7 @@ test.each(getExperiments('basic'))(
     frames(10 * FRAMES_PER_SECOND);
     expect(played.state().playing).toBe(true);
     expect(state()).toMatchObject({ playing: false, eventIndex: played.state().eventIndex });
-    expect(getCaption(state(), session.record)).toBe(played.playOn()[0]);
+    expect(getCaption(state())).toBe(played.playOn()[0]);
   },
 );
 
@@ -136,7 +136,7 @@ function goToEnd(scenario: Scenario) {
   const { session, state, frames } = start(scenario);
   session.playback.finish();
   frames(50);
-  return { ...state(), caption: getCaption(state(), session.record) };
+  return { ...state(), caption: getCaption(state()) };
 }
 
 test('in the race, S1’s accept is rejected before the winner sends its own', {
@@ -149,7 +149,7 @@ test('in the race, S1’s accept is rejected before the winner sends its own', {
   );
   expect(getLogCell(state().snapshot, 2, 0).state).toBe('decided');
   session.playback.finish();
-  expect(getCaption(state(), session.record)).toBe(captions.at(-1));
+  expect(getCaption(state())).toBe(captions.at(-1));
 });
 
 test('Go to end plays past a script whose client still waits, and gives the outcome', {
@@ -247,9 +247,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       (peers) => {
         const scenario = create(title, peers);
         const { session, state } = start(scenario);
-        const captions = [getCaption(state(), session.record)];
+        const captions = [getCaption(state())];
         while (session.playback.nextPhase()) {
-          captions.push(getCaption(state(), session.record));
+          captions.push(getCaption(state()));
           const kind = state().lesson.isAtSlideStart
             ? 'caption'
             : state().captionTopic.parts?.[0].kind;
@@ -336,7 +336,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
 
   test('a restart and a Put of the user’s own free what was kept', { tags: ['slow'] }, () => {
     const { session, state, playOn, put } = start(create('Block garbage collection'));
-    while (!getCaption(state(), session.record).includes('must keep')) session.playback.nextPhase();
+    while (!getCaption(state()).includes('must keep')) session.playback.nextPhase();
     const down = state().snapshot.world.nodes.find(({ status }) => status === 'crashed');
     session.actions.perform({ type: 'restart', node: down?.address ?? 0 }, '');
     session.playback.autoplay();
@@ -385,7 +385,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       const countArrivals = () =>
         state().trace.messages.filter(({ fate }) => fate === 'received').length;
       while (state().lesson.slide < state().lesson.slides - 1) {
-        const caption = getCaption(state(), session.record);
+        const caption = getCaption(state());
         const isScripted = caption === state().lesson.text;
         const arrivals = countArrivals();
         expect(session.playback.nextPhase()).toBe(true);

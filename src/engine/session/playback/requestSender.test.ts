@@ -18,10 +18,10 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   test('a request takes about four seconds, under one caption and one server’s machines', {
     tags: ['slow'],
   }, () => {
-    const { session, state, caption, playRequests } = openBusySandbox({ protocol }, 0.01);
+    const { state, caption, playRequests } = openBusySandbox({ protocol }, 0.01);
     const shown = new Set<string>();
     const frameCount = playRequests(5, () =>
-      shown.add(`${caption()} ${getCaptionSubject(state(), session.record).server}`),
+      shown.add(`${caption()} ${getCaptionSubject(state()).server}`),
     );
     expect(frameCount / FRAMES_PER_SECOND / 5).toBeCloseTo(4, 0);
     expect([...shown]).toEqual([expect.stringMatching(startsWith(says.allServersUp(), '.'))]);

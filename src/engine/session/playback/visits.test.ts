@@ -51,7 +51,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
       tags: protocol === 'basic' && seed === 0 ? [] : ['slow'],
     }, () => {
       const run = generateRun(protocol, seed);
-      const { visits, record, choosePicture } = run.session;
+      const { visits, choosePicture } = run.session;
       choosePicture('instances');
       const left = describeScreen(run);
       const decisions = run.state().trace.slotEvents.filter(({ isFirst }) => isFirst);
@@ -72,7 +72,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           startsWith(/[^.]* /, says.wasChosen({ place: new RegExp(`\\w+ ${slot}`) }), ','),
         );
         const { server } = getSlotFacts(snapshot.facts, slot).chosen[0].ballot;
-        expect(getSubject(state, record)).toMatchObject({
+        expect(getSubject(state)).toMatchObject({
           server,
           seq: slot,
           lastEvent: eventIndex,

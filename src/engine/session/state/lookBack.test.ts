@@ -109,7 +109,7 @@ test('after a race, the current instance is the caption’s, and the picture kee
     'ballots',
     1,
   ]);
-  const { evidence } = resolveCaption(run.state(), run.session.record);
+  const { evidence } = resolveCaption(run.state());
   const { columns } = buildCaptionedColumns(run.source(), 'ballots', { evidence }).columns;
   expect(columns.map(({ name }) => name).join()).toMatch(
     /^prepare 1\.S1.*prepare 1\.S2.*Instance 1/,

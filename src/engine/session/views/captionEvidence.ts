@@ -49,15 +49,12 @@ export const placeAtPart = (
 });
 
 /** What the script points at. Whatever that leaves open comes from the stop at which it speaks. */
-export function getPointedEvidence(
-  state: SessionState,
-  records: CurrentBranchReader,
-): CaptionEvidence {
-  const { lesson, snapshot, scenario } = state;
+export function getPointedEvidence(state: SessionState): CaptionEvidence {
+  const { lesson, snapshot, scenario, records } = state;
   const { point } = lesson;
-  const stop = getStopEvidence(state, records);
+  const stop = getStopEvidence(state);
   const at = records.getSlideEventIndex(lesson.slide) ?? 0;
-  const pointed = point && getScriptEvidence({ ...state, records }, { point, at });
+  const pointed = point && getScriptEvidence(state, { point, at });
   if (!pointed) return stop;
   const { citations } = pointed.messages.length > 0 ? pointed : stop;
   const evidence = { ...stop, slot: pointed.slot ?? stop.slot, citations };
@@ -77,8 +74,8 @@ const listOwners = (point: readonly ScriptHighlightTarget[], part: LogPartName):
     'part' in target && target.part === part ? (parseAddress(target.server) ?? []) : [],
   );
 
-function getStopEvidence(state: SessionState, records: CurrentBranchReader): CaptionEvidence {
-  const { captionTopic, eventIndex, playing } = state;
+function getStopEvidence(state: SessionState): CaptionEvidence {
+  const { captionTopic, eventIndex, playing, records } = state;
   if (captionTopic === 'event' && !playing) return getEventEvidence(eventIndex, records);
   // A script's caption is not about a reply that another server happens to send at that moment.
   const parts =
@@ -87,8 +84,7 @@ function getStopEvidence(state: SessionState, records: CurrentBranchReader): Cap
       : [];
   if (parts.length === 0) return NO_EVIDENCE;
   const part = findMainPart(parts);
-  if (part.kind !== 'caption')
-    return placeAtPart(getPartEvidence(part, { ...state, records }), part);
+  if (part.kind !== 'caption') return placeAtPart(getPartEvidence(part, state), part);
   // A script often arranges the network before it speaks of what a server has just done.
   const saidAt = part.step.eventIndex;
   for (let at = saidAt; at > Math.max(0, saidAt - MAX_STAGING_EVENTS); at--)

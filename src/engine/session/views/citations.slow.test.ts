@@ -45,7 +45,7 @@ test.each(PROTOCOLS)(
         actRandomly(run, pick, `x${action}`);
         let presses = pick([pick(5), 25]);
         do {
-          const caption = resolveCaption(run.state(), run.session.record);
+          const caption = resolveCaption(run.state());
           const about = `seed ${seed}, event ${run.state().eventIndex}: ${caption.text}`;
           problems.push(...findProblems(run, caption).map((one) => `${about} ${one}`));
           citedCount += caption.evidence.citations.length;

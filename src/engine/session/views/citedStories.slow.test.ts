@@ -72,11 +72,8 @@ test('a lost majority is told once, with its size', () => {
   const run = openRun({ protocol: 'multi', peers: 6 });
   run.act({ type: 'partition', groups: [range(1, 4), range(4, 7)] });
   put(run, 'x');
-  const { record } = run.session;
-  expect(getHoldUp(run.state(), record).text).toBe(
-    'Each side has 3 of 6 servers, and a majority is 4.',
-  );
-  expect(getCaptionBelowHoldUp(run.state(), record)).toBe('C1 is still waiting.');
+  expect(getHoldUp(run.state()).text).toBe('Each side has 3 of 6 servers, and a majority is 4.');
+  expect(getCaptionBelowHoldUp(run.state())).toBe('C1 is still waiting.');
 });
 
 test('the repair of a lost majority stays in bands', () => {
@@ -142,7 +139,7 @@ test.each([
   run.session.playback.pause();
   for (const screen of Object.values(SCREENS)) {
     visitStops(run, () => {
-      const { text, evidence } = resolveCaption(run.state(), run.session.record);
+      const { text, evidence } = resolveCaption(run.state());
       expect(findUnlabelled(layOutCaptioned(run, screen), evidence), text).toEqual([]);
     });
     expect(readLabels(run, screen)).toMatch(label);
@@ -168,13 +165,13 @@ test.each(PROTOCOLS)(
     run.playRequests(10, () => {
       if (run.state().captionTopic !== 'routine') return;
       const source = { ...run.state(), records: record, vocabulary: 'papers' as const };
-      const { evidence } = resolveCaption(source, record);
+      const { evidence } = resolveCaption(source);
       const { openSlot } = buildFocusedTimeline(source, {
         ...ROUND_OPTIONS,
         isBusy: true,
         evidence,
       });
-      if (openSlot !== null) slots.push([openSlot, getSubject(source, record).seq]);
+      if (openSlot !== null) slots.push([openSlot, getSubject(source).seq]);
     });
     expect(slots.length).toBeGreaterThan(10);
     expect(slots.filter(([band, row]) => band !== row).join(' ')).toBe('');

@@ -42,8 +42,8 @@ const SEQUELS = new WeakMap<Snapshot, Sequel>();
  * What came of the run, if its story ends at the cursor. An outcome is told only there, so that no
  * later stop has to repeat it. That depends only on the run up to the cursor, however the user got there.
  */
-export function findOutcome(state: SessionState, records: CurrentBranchReader): Outcome | null {
-  const { trace, eventIndex, snapshot, captionTopic } = state;
+export function findOutcome(state: SessionState): Outcome | null {
+  const { trace, eventIndex, snapshot, captionTopic, records } = state;
   const milestone = typeof captionTopic === 'object' ? captionTopic : null;
   // A follower's hole may open as the client gets its answer, and the outcome would not mention it.
   if (hasPart(milestone, 'answered') && hasPart(milestone, 'hole')) return null;
@@ -61,7 +61,7 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
   const isKnownToEnd = captionTopic === 'outcome';
   if (!isKnownToEnd && (!mayEnd || eventIndex === 0)) return null;
 
-  const explanation = explainRun({ trace, records, eventIndex, snapshot });
+  const explanation = explainRun(state);
   const violations = snapshot.violations.filter(({ step }) => step >= explanation.firstStep);
   const violation = getMainViolation(violations);
   const harm = violation?.kind === 'outcome' ? violation : null;
@@ -82,7 +82,7 @@ export function findOutcome(state: SessionState, records: CurrentBranchReader): 
     !endsRecovery && (isCollectionStop({ milestone }) || endsWithCollection(records, eventIndex));
   if (isCollecting && (!isKnownToEnd || trace.actions.length === 0)) return null;
   const isWrongAnswer = harm !== null && isAtAnswer;
-  if (!isKnownToEnd && !isWrongAnswer && !endsStory(state, records, isAtAnswer)) return null;
+  if (!isKnownToEnd && !isWrongAnswer && !endsStory(state, isAtAnswer)) return null;
   // What the servers did afterwards is beside the point.
   if (harm) return cite(describeHarm(harm, snapshot), { slot: harm.proof.position });
   const source = { ...explanation, trace, records, eventIndex, snapshot };
@@ -106,11 +106,7 @@ function describePuzzleGoal(scope: OutcomeScope): Outcome | null {
 }
 
 /** Whether the run rests at the cursor. An answer also ends its story if no further milestone follows in it. */
-function endsStory(
-  { eventIndex, snapshot }: SessionState,
-  records: CurrentBranchReader,
-  isAtAnswer: boolean,
-): boolean {
+function endsStory({ eventIndex, snapshot, records }: SessionState, isAtAnswer: boolean): boolean {
   // Routine events change nothing, so one look ahead serves them all.
   const changed = records.snapshotAt(findLastChange(records, eventIndex)) ?? snapshot;
   const sequel = SEQUELS.get(changed) ?? findSequel({ ...records, eventIndex, length: eventIndex });

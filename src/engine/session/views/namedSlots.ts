@@ -1,16 +1,12 @@
 import type { BranchRecords } from '../../history/branchRecords';
 import { explainRun } from '../../narration/facts/explainRun';
 import { skipsSlotInUse } from '../../narration/sentences/milestoneWords';
-import type { CurrentBranchReader } from '../state/currentBranchReader';
 import type { SessionState } from '../state/state';
 import { resolveCaption } from './caption';
 
 /** The slots that the caption is about, the most important first. */
-export function listNamedSlots(
-  state: SessionState,
-  records: CurrentBranchReader,
-): readonly number[] {
-  const { captionTopic, getCurrentSlot, playing } = state;
+export function listNamedSlots(state: SessionState): readonly number[] {
+  const { captionTopic, getCurrentSlot, playing, records } = state;
   // At full speed no caption can be read, and explaining each frame would cost time.
   if (captionTopic === 'event' && playing) return [getCurrentSlot()];
   if (captionTopic === 'routine') return [getCurrentSlot()];
@@ -21,10 +17,10 @@ export function listNamedSlots(
     if (kind === 'prepare' && skipsSlotInUse(step, slot)) return [slot, slot - 1];
     return kind === 'min' ? slot - 1 : slot;
   });
-  const chosen = explainRun({ ...state, records }).choices.map(({ slot }) => slot);
+  const chosen = explainRun(state).choices.map(({ slot }) => slot);
   const ofEvent = captionTopic === 'event' ? listEventSlots(records, state.eventIndex) : [];
   // The current slot is never one that all have forgotten, although the caption may be about one.
-  const cited = resolveCaption(state, records).evidence.slot ?? getCurrentSlot();
+  const cited = resolveCaption(state).evidence.slot ?? getCurrentSlot();
   return [...new Set([...ofParts, cited, getCurrentSlot(), ...ofEvent, ...chosen])];
 }
 

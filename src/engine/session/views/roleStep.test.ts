@@ -226,7 +226,7 @@ function checkTable({ session, state }, subject) {
 /** An event's own sentence is about the subject's server and slot, and the rule that decided or adopted, or else its own, is among the marked lines. */
 function checkSubject({ session, state }, subject) {
   const { eventIndex, narration, scenario, snapshot } = state();
-  const caption = getCaption(state(), session.record, true);
+  const caption = getCaption(state(), true);
   const { headline } = session.record.summaryAt(eventIndex);
   if (caption !== narration.headline || !(headline.node <= 3)) return;
   const { rule } =
@@ -287,7 +287,7 @@ function checkRuns(protocol, numRuns) {
       }
       for (let at = 1; at <= state().length; at++) {
         session.playback.seek(at);
-        const subject = getSubject(state(), session.record);
+        const subject = getSubject(state());
         checkValues(sandbox, subject, votes, checked);
         checkTable(sandbox, subject);
         checkSubject(sandbox, subject);
@@ -328,7 +328,7 @@ test.each([
     for (const asked of [1, 2, 3])
       for (const seq of [first, first + 1]) {
         const subject = {
-          ...getSubject(state(), session.record),
+          ...getSubject(state()),
           server: asked,
           seq,
           describedEvent: null,

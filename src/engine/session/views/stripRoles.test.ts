@@ -54,7 +54,7 @@ function stepThroughRequests(protocol, peers: number) {
   function stepToRest(): void {
     session.playback.pause();
     do {
-      const subject = getCaptionSubject(state(), session.record);
+      const subject = getCaptionSubject(state());
       const kind = state().captionTopic.parts?.[0].kind;
       stops.push({
         subject,
@@ -75,7 +75,7 @@ function stepThroughRequests(protocol, peers: number) {
 
 describe('a reason fits every cause of its transition:', () => {
   function listMoves(run, server: number): string {
-    const subject = { ...getCaptionSubject(run.state(), run.session.record), server };
+    const subject = { ...getCaptionSubject(run.state()), server };
     return formatMoves(getStripRoles(subject, run.session.record));
   }
 
@@ -134,7 +134,7 @@ describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
   test.each([1, 2, 3])('when S%i crashes, the strip shows that server', (node) => {
     const { session, state } = openTestSandbox({ protocol });
     session.actions.perform({ type: 'crash', node }, '');
-    expect(getCaptionSubject(state(), session.record).server).toBe(node);
+    expect(getCaptionSubject(state()).server).toBe(node);
   });
 
   test('however far back the events reach, each role is in the state that its server has', {

@@ -18,7 +18,7 @@ test.each(['basic', 'multi', 'pmmc'])(
     let named = 0;
     for (let stop = 0; stop < 15; stop++) {
       session.lessonPlayer.nextPhase();
-      const { server } = getSubject(state(), session.record);
+      const { server } = getSubject(state());
       if (!/^S\d (sends|rejects|adopts|decides|replies|proposes)/.test(caption())) continue;
       expect(caption()).toContain(`S${server}`);
       named++;
@@ -34,7 +34,7 @@ test('a selection that a fork has removed pins nothing', () => {
     { kind: 'event', depth: 99 },
   ]) {
     session.select(selection);
-    expect(getSubject(state(), session.record).isPinned).toBe(false);
+    expect(getSubject(state()).isPinned).toBe(false);
   }
 });
 
@@ -44,7 +44,7 @@ test('the polls after an answer do not become the subject while the caption keep
   const servers = [];
   for (let step = 0; step < 30; step++) {
     session.playback.step();
-    if (says.answered().test(caption())) servers.push(getSubject(state(), session.record).server);
+    if (says.answered().test(caption())) servers.push(getSubject(state()).server);
   }
   expect(new Set(servers)).toEqual(new Set([1]));
 });
@@ -61,7 +61,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       let named = 0;
       for (let before = -1; before !== state().eventIndex; session.lessonPlayer.nextPhase()) {
         before = state().eventIndex;
-        const subject = getSubject(state(), session.record);
+        const subject = getSubject(state());
         // A caption on Min is shown with the server that it points at, for which no rule may have run.
         const min = state().lesson.point?.find(({ part }) => part === 'min');
         if (min) {

@@ -10,7 +10,6 @@ import { isForgottenByAll } from '../../narration/facts/slots/slotFacts';
 import type { Snapshot } from '../../scenario/run';
 import { getFollowedProposer } from '../../snapshot/followedProposer';
 import { getHighestSlot } from '../../snapshot/logCells';
-import type { CurrentBranchReader } from '../state/currentBranchReader';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
 import { findEventRole, findLastActiveRole, getForgettingRole } from './actingRoles';
@@ -40,22 +39,18 @@ export interface Subject extends StripSubject {
 const SUBJECTS = new WeakMap<SessionState, Subject>();
 
 /** The caption's subject, unless the user has selected another. */
-export function getSubject(state: SessionState, records: CurrentBranchReader): Subject {
+export function getSubject(state: SessionState): Subject {
   const known = SUBJECTS.get(state);
   if (known) return known;
-  const followed = getCaptionSubject(state, records);
-  const shown = findSelectedSubject(state, records, followed) ?? followed;
+  const followed = getCaptionSubject(state);
+  const shown = findSelectedSubject(state, followed) ?? followed;
   const subject = { ...shown, role: state.pickedRole ?? shown.role };
   SUBJECTS.set(state, subject);
   return subject;
 }
 
-function findSelectedSubject(
-  state: SessionState,
-  records: CurrentBranchReader,
-  followed: Subject,
-): Subject | null {
-  const { selection, snapshot, trace, eventIndex } = state;
+function findSelectedSubject(state: SessionState, followed: Subject): Subject | null {
+  const { selection, snapshot, trace, eventIndex, records } = state;
   const seq = state.getCurrentSlot();
   const pinned = { ...followed, seq, isPinned: true };
   const server = getPickedServer(state);
@@ -85,12 +80,11 @@ function findSelectedSubject(
 }
 
 /** The server that a run's caption is about. While it is about no server, the proposer stands in. */
-export function getCaptionSubject(state: SessionState, records: CurrentBranchReader): Subject {
-  const { captionTopic, eventIndex, snapshot, getCurrentSlot } = state;
-  const stepped = findSteppedEvidence(state, records);
-  const evidence = stepped ?? resolveCaption(state, records).evidence;
-  const seq =
-    stepped?.slot ?? getCitedSlot(state, records) ?? getKeptSlot(snapshot, getCurrentSlot());
+export function getCaptionSubject(state: SessionState): Subject {
+  const { captionTopic, eventIndex, snapshot, getCurrentSlot, records } = state;
+  const stepped = findSteppedEvidence(state);
+  const evidence = stepped ?? resolveCaption(state).evidence;
+  const seq = stepped?.slot ?? getCitedSlot(state) ?? getKeptSlot(snapshot, getCurrentSlot());
   const server = evidence.server ?? getFollowedProposer(snapshot, seq);
   const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
   // A routine request of Keep sending is one stop, so all of its transitions count as just taken.
@@ -103,9 +97,7 @@ export function getCaptionSubject(state: SessionState, records: CurrentBranchRea
     lastEvent: eventIndex,
     describedEvent: evidence.eventIndex ?? null,
     isPinned: false,
-    role: stepped
-      ? findEventRole(records.recordAt(eventIndex))
-      : findRole(state, records, evidence, server),
+    role: stepped ? findEventRole(records.recordAt(eventIndex)) : findRole(state, evidence, server),
   };
 }
 
@@ -114,11 +106,8 @@ const getKeptSlot = (snapshot: Snapshot, slot: number): number =>
   isForgottenByAll(snapshot, slot) ? Math.max(slot, getHighestSlot(snapshot)) : slot;
 
 /** An event that the user has stepped onto keeps its own code, also under an outcome or a lesson's text. */
-function findSteppedEvidence(
-  state: SessionState,
-  records: CurrentBranchReader,
-): CaptionEvidence | null {
-  const { captionTopic, eventIndex, playing, player, lesson, lookBack } = state;
+function findSteppedEvidence(state: SessionState): CaptionEvidence | null {
+  const { captionTopic, eventIndex, playing, player, lesson, lookBack, records } = state;
   const isStepped = captionTopic === 'event' && !playing && !isAutoplayOn(player) && eventIndex > 0;
   const isNarrated = lesson.stepping === 'events' && isScriptCaption(state, records);
   if (!isStepped || isNarrated || lookBack.round?.lastStep === eventIndex) return null;
@@ -128,8 +117,7 @@ function findSteppedEvidence(
 }
 
 function findRole(
-  { snapshot: { protocol }, scenario, captionTopic }: SessionState,
-  records: CurrentBranchReader,
+  { snapshot: { protocol }, scenario, captionTopic, records }: SessionState,
   { state, eventIndex, kind }: CaptionEvidence,
   server: Address,
 ): string | null {

@@ -26,7 +26,7 @@ export function openTestSandbox({ hasFreeChecks, ...options }: TestOptions) {
     session.playback.electFirstLeader();
   }
   session.playback.setPolicy({ ...DEFAULT_POLICY, pacesStops: true });
-  const caption = (): string => getCaption(state(), session.record);
+  const caption = (): string => getCaption(state());
 
   function put(client = 0, called?: readonly number[]): void {
     const { nodes, clerks } = state().snapshot.world;

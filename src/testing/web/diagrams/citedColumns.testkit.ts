@@ -15,7 +15,7 @@ export const layOutShownColumns = ({ session }) =>
 /** The citations that have neither a mark, nor a column for their whole round, nor a place in a footer or the clients' line. */
 export function findColumnProblems(run) {
   const layout = layOutShownColumns(run);
-  const { citations, state } = resolveCaption(run.state(), run.session.record).evidence;
+  const { citations, state } = resolveCaption(run.state()).evidence;
   // The log shows how Min moves.
   if (!layout || state === 'min') return [];
   const columns = layout.columns.map(({ column }) => column);

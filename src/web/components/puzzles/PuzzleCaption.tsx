@@ -10,10 +10,9 @@ import { RunCaption } from '../RunCaption';
 
 /** How Paxos coped or, at the end of a run that settles the puzzle, what that shows. It offers no remedies, since they are no moves. */
 export function PuzzleCaption({ puzzle }: { readonly puzzle: OpenPuzzle }): ReactElement {
-  const record = useSessionPart('record');
   const { beforeReplay, help } = useStore(useSessionPart('puzzleGame').store);
   const format = usePhraseFormatter();
-  const caption = useSession((state) => getCaption(state, record));
+  const caption = useSession(getCaption);
   const isAtEnd = useSession(({ eventIndex, length }) => eventIndex === length);
   // The outcome would be told before the picture shows it.
   if (beforeReplay) return <span>The run goes on from there…</span>;

@@ -16,8 +16,7 @@ import { createProgressAtTime } from './messageProgress';
  * @param isBrief whether messages that no longer matter recede, as in the sandbox without Details
  */
 export function useClusterModel(isBrief: boolean): { model: ClusterModel; slot: number } {
-  const records = useSessionPart('record');
-  const source = useSession(useShallow((state) => getClusterSource(state, records, isBrief)));
+  const source = useSession(useShallow((state) => getClusterSource(state, isBrief)));
   const { phase, snapshot } = useTransitionFrame();
   const eventIndex = phase?.kind === 'arriving' ? phase.from : (phase?.to ?? source.eventIndex);
   const model = useMemo(

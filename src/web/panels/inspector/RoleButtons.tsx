@@ -23,7 +23,7 @@ export function RoleButtons({ subject }: { readonly subject: Subject }): ReactEl
     if (server !== subject.server) {
       pickServer(server);
       // A pinned server follows the run's current slot, which need not be the caption's.
-      const hasLeftSlot = getSubject(store.getState(), record).seq !== seq;
+      const hasLeftSlot = getSubject(store.getState()).seq !== seq;
       if (hasLeftSlot) select({ kind: 'cell', server, seq });
     }
     pickRole(role);

@@ -24,6 +24,6 @@ export function changeRoutes(session: Session, options: RequestOptions): void {
   if (isJsonEqual({ ...route }, { ...getRoute(requestOptions, snapshot, client) })) return;
   const servers = listServersToTry(state, client, route);
   const isElsewhere = !isJsonEqual(servers, getCalledServers(snapshot.world, client));
-  if (isElsewhere && getHoldUp(state, session.record)?.redirect)
+  if (isElsewhere && getHoldUp(state)?.redirect)
     applyRemedy(session.actions, createRedirectRemedy(client, servers));
 }

@@ -124,7 +124,7 @@ function checkLog({ session, state, caption }, seen = new Set()) {
     const log = readLog(state(), picture.model);
     try {
       checkCounts(picture, log, seen);
-      checkColumns(picture, log, listNamedColumns(state(), session.record, log));
+      checkColumns(picture, log, listNamedColumns(state(), log));
       checkMins(picture);
     } catch (error) {
       throw new Error(`${box.width}×${box.height}, “${caption()}”`, { cause: error });

@@ -1,9 +1,7 @@
-import { useSessionPart } from '../../hooks/useSession';
 import { getMinSubject, type MinSubject } from './sandboxLog';
 import { useSessionLists } from './useSessionLists';
 
 /** For a log that is not the sandbox's, but explains Min as that does. */
 export function useMinSubject(): MinSubject {
-  const record = useSessionPart('record');
-  return useSessionLists((state) => getMinSubject(state, record));
+  return useSessionLists(getMinSubject);
 }

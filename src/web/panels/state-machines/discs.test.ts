@@ -147,7 +147,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
             function stepAndCheck(count) {
               for (let i = 0; i < count; i++) {
                 session.playback.step();
-                const subject = getSubject(state(), session.record);
+                const subject = getSubject(state());
                 const views = getStripRoles(subject, session.record);
                 if (i === count - 1) checkStrip(state().snapshot, views, subject);
                 for (const view of views) checkRole(state().snapshot, view, subject, places);

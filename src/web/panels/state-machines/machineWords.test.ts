@@ -15,7 +15,7 @@ test.each([
   const actions = new Set();
   for (let i = 0; i < 40; i++) {
     run.step();
-    const subject = getSubject(run.state(), run.session.record);
+    const subject = getSubject(run.state());
     for (const role of getStripRoles(subject, run.session.record))
       actions.add(describeAction(role, subject.server));
   }

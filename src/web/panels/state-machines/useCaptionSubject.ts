@@ -1,9 +1,8 @@
 import { useShallow } from 'zustand/react/shallow';
 import { getCaptionSubject, type StripSubject } from '#engine/session/views/subject';
-import { useSession, useSessionPart } from '../../hooks/useSession';
+import { useSession } from '../../hooks/useSession';
 
 /** The server and the events that the caption of a run without slides is about. */
 export function useCaptionSubject(): StripSubject {
-  const records = useSessionPart('record');
-  return useSession(useShallow((state) => getCaptionSubject(state, records)));
+  return useSession(useShallow(getCaptionSubject));
 }

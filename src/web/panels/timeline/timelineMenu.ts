@@ -88,7 +88,7 @@ function offerAfterArrival(
   request: TracedMessage,
 ): readonly Command<number>[] {
   const state = store.getState();
-  const reply = findReply({ ...state, records: record }, request);
+  const reply = findReply(state, request);
   if (!reply) return [];
   const onReply =
     getMessageFateAt(reply, state.eventIndex) === 'underWay'

@@ -19,10 +19,9 @@ export function useTimelineModel(settings: TimelineSettings): TimelineModel {
 
 /** Most changes of the session leave the options as they are, and must not build the picture again. */
 function useTimelineOptions(settings: TimelineSettings): TimelineOptions {
-  const record = useSessionPart('record');
   const latest = useRef<TimelineOptions>(null);
   return useSession((state) => {
-    const options = getTimelineOptions(state, record, settings);
+    const options = getTimelineOptions(state, settings);
     if (!latest.current || !areEqual(latest.current, options)) latest.current = options;
     return latest.current;
   });

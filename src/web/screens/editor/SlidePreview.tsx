@@ -68,11 +68,12 @@ function useSessionAtStop(
     const isAtSlideStart = eventIndex === slide.eventIndex;
     const position = { slide: index, isAtSlideStart, leftAtEvent: null, leftAtSlide: null };
     const lesson = { ...state.lesson, ...position };
-    return {
-      ...session,
-      store: createStore(() => ({ ...state, eventIndex, snapshot, lesson })),
-      record: { ...session.record, getSlideEventIndex: (at: number) => slides[at]?.eventIndex },
+    const records = {
+      ...state.records,
+      getSlideEventIndex: (at: number) => slides[at]?.eventIndex,
     };
+    const store = createStore(() => ({ ...state, records, eventIndex, snapshot, lesson }));
+    return { ...session, store, record: records };
   }, [session, state, slides, index, slide.eventIndex, eventIndex, snapshot]);
 }
 

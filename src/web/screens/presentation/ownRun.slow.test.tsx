@@ -39,7 +39,7 @@ test.each([
   const { session, page, act, state, next } = await presentPut(open);
   const caption = () => page.querySelector('.presentation-caption').textContent;
   const put = state().eventIndex;
-  expect(caption()).toBe(getCaption(state(), session.record));
+  expect(caption()).toBe(getCaption(state()));
   expect(page.textContent).not.toMatch(/What if|Back to the lesson/);
 
   await act(session.lessonPlayer.back);

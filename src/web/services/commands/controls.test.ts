@@ -103,9 +103,9 @@ describe.each(['basic', 'multi', 'pmmc'])(
     test.each([1, 2, 3])('S%i is answered after one click, also in a link', async (server) => {
       const page = await strand(server);
       const { session, state } = page;
-      applyRemedy(session.actions, getHoldUp(state(), session.record)?.redirect as Remedy);
+      applyRemedy(session.actions, getHoldUp(state())?.redirect as Remedy);
       expect(state().snapshot.facts.calls[0]?.tries.at(-1)?.servers[0]).not.toBe(server);
-      expect(getHoldUp(state(), session.record)).toBeNull();
+      expect(getHoldUp(state())).toBeNull();
       expect(countAnswers(page)).toBe(2);
       const opened = await openLink(page);
       expect([opened.state().problem, opened.state().eventIndex]).toEqual([

@@ -84,7 +84,7 @@ test.each(Object.entries(MISSES))(
     expect(puzzle()).toMatchObject({ faultCount: 0, isSolved: false });
     clickInOrder(miss);
     expect(puzzle()).toMatchObject({ faultCount: miss.length, isSolved: false });
-    expect(getCaption(state(), session.record)).toMatch(caption);
+    expect(getCaption(state())).toMatch(caption);
     const found = puzzle().items.flatMap(({ finding }) => (finding ? renderPhrase(finding) : []));
     expect(found).toEqual(findings);
 
@@ -111,7 +111,7 @@ test('the puzzle on Min draws each reply that carries Done, and its caption name
   const replies = buildSandboxTimeline(session).arrows.filter(({ from }) => from === 3);
   expect(replies.map(({ category }) => category)).toEqual(['promise', 'accepted', 'ack']);
   const captions = replies.map(({ category }) => {
-    const caption = getCaption(state(), session.record);
+    const caption = getCaption(state());
     click({ ...drop(category, 'S3', 'S1'), isLatest: true });
     return caption;
   });
@@ -121,7 +121,7 @@ test('the puzzle on Min draws each reply that carries Done, and its caption name
     ),
   );
   expect(puzzle().faultCount).toBe(3);
-  expect(getCaption(state(), session.record)).toContain('S1’s Min');
+  expect(getCaption(state())).toContain('S1’s Min');
 });
 
 test('the series has every bundled puzzle, and each links to the start of a section', () => {

@@ -28,14 +28,12 @@ import type {
   SlotEvent,
   StatusEvent,
 } from '../../../history/slotTrace';
+import type { Position } from '../../../history/traceQueries';
 import { countSlotEvents } from '../../../history/traceQueries';
 import { listChoices } from '../bands/bandResult';
-import type { RunSource } from '../recentEvents';
 import { findLagOf } from './catchUps';
 import { createLaneOrder } from './laneOrder';
 import { isInLongCatchUp, joinLongCatchUps } from './longCatchUps';
-
-export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
 
 /**
  * One item in the summary of a run, such as a slot's decision, a catch-up or a crash. The timeline
@@ -139,7 +137,7 @@ const indexReplicaProposals = createAppendOnlyIndex(({ message }: TracedMessage)
   message.kind === 'propose' ? message.slot : null,
 );
 
-export function getSlotHistory(source: HistorySource, options: HistoryOptions): SlotHistory {
+export function getSlotHistory(source: Position, options: HistoryOptions): SlotHistory {
   const all = source.trace.slotEvents;
   const end = countSlotEvents(all, source.eventIndex);
   const first = findFirstEvent(all, end, options.minEntries);
@@ -168,7 +166,7 @@ function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: n
   return first;
 }
 
-function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
+function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
   const entries: HistoryEntry[] = [];
   const proposals: ProposalEvent[] = [];
   /** The proposals that have not succeeded, and are not yet listed in the history as unfinished. */

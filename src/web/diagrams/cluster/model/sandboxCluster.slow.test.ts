@@ -24,7 +24,7 @@ const SIZES = {
 };
 const CLUSTERS = cross(PROTOCOL_NAMES, range(1, 10));
 
-const getSource = (run) => getClusterSource(run.state(), run.session.record, true);
+const getSource = (run) => getClusterSource(run.state(), true);
 
 function findFaultsAtStop(run) {
   const source = getSource(run);

@@ -47,13 +47,9 @@ export interface ClusterSource
   readonly isScripted: boolean;
 }
 
-export function getClusterSource(
-  state: SessionState,
-  records: CurrentBranchReader,
-  isBrief: boolean,
-): ClusterSource {
-  const { scenario, snapshot, eventIndex, trace, preferences, selection, lesson } = state;
-  const { evidence } = resolveCaption(state, records);
+export function getClusterSource(state: SessionState, isBrief: boolean): ClusterSource {
+  const { scenario, snapshot, eventIndex, trace, preferences, selection, lesson, records } = state;
+  const { evidence } = resolveCaption(state);
   const isSelected = selection !== null && selection.kind !== 'server';
   return {
     scenario,

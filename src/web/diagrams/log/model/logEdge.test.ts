@@ -201,7 +201,7 @@ test('a single event’s slot counts as named, also if it is not the current one
     run.step(1);
     const slot = Number(run.caption().match(/applied everything up to slot (\d+)/)?.[1]);
     if (!(slot < run.state().getCurrentSlot())) return [];
-    expect(listNamedSlots(run.state(), run.session.record)).toContain(slot);
+    expect(listNamedSlots(run.state())).toContain(slot);
     return slot;
   });
   expect(earlierSlots).not.toEqual([]);

@@ -35,7 +35,7 @@ test('a Get at a leader that is cut off has no stop on garbage collection, and n
   const labelsAtStops = [];
   function playToEnd() {
     while (run.session.playback.nextPhase()) {
-      const { text, evidence } = resolveCaption(run.state(), run.session.record);
+      const { text, evidence } = resolveCaption(run.state());
       const { labels, ...loud } = readMin(run);
       expect(evidence.state, text).not.toBe('min');
       expect(loud, text).toMatchObject({ flags: [], holders: [], notes: [] });

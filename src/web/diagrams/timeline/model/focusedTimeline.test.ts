@@ -358,7 +358,7 @@ test.each(PROTOCOL_NAMES)(
     for (let presses = 1; run.session.playback.nextPhase(); presses++) {
       const { captionTopic: milestone, trace, snapshot } = run.state();
       const { arrows } = run.model({
-        evidence: resolveCaption(run.state(), run.session.record).evidence,
+        evidence: resolveCaption(run.state()).evidence,
       });
       for (const { kind, sent } of milestone.parts ?? []) {
         if (!sent) continue;

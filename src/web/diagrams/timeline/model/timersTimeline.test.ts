@@ -24,7 +24,7 @@ const isRounded = (shown: number, ms: number): boolean => Math.abs(shown - ms) <
 
 function buildModel({ store, record }, zoom: number) {
   const state = store.getState();
-  const options = getTimelineOptions(state, record, { ...DEFAULT_SETTINGS, spacing: 'time', zoom });
+  const options = getTimelineOptions(state, { ...DEFAULT_SETTINGS, spacing: 'time', zoom });
   const source = { ...state, records: record, vocabulary: state.preferences.words };
   return attachPlan(planTimeline(source, options, record));
 }

@@ -68,7 +68,7 @@ function openNetwork(peers = 3, broken = []) {
 
   function layOut(box = SANDBOX, vocabulary = 'papers') {
     const settings = { ...DEFAULT_SETTINGS, picture: 'ballots' };
-    const options = getTimelineOptions(state(), session.record, settings);
+    const options = getTimelineOptions(state(), settings);
     const { model } = planTimeline({ ...source(), vocabulary }, options, session.record);
     const lanes = model.lanes.map(({ id }) => id);
     const rows =
@@ -130,7 +130,7 @@ function checkPicture(run, box) {
 
 /** A promise above a running server's vote shows on the card or beside the disc. */
 function checkCluster(run, size) {
-  const model = buildSandboxCluster(getClusterSource(run.state(), run.session.record, true));
+  const model = buildSandboxCluster(getClusterSource(run.state(), true));
   const { scene } = layOutCluster(model, size, false);
   for (const [i, server] of model.servers.entries()) {
     const { promised, vote, decided } = getAcceptorState(run.state().snapshot, server.id);
@@ -201,7 +201,7 @@ function clickAtRandom(seed, clickCount) {
     const { snapshot, eventIndex, narration } = state();
     expect(snapshot).not.toBe(before);
     expect(snapshot.violations).toEqual([]);
-    expect(getHoldUp(state(), session.record)?.text ?? 'majority').toContain('majority');
+    expect(getHoldUp(state())?.text ?? 'majority').toContain('majority');
     checker.step(session.record.getCurrentRun().run, before, session.record.eventAt(eventIndex));
     expect(run.caption()).toContain(narration.headline);
     const layout = checkPicture(run, [SANDBOX, PRESENTED, PHONE, LOW][i % 4]);

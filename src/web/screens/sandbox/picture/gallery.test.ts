@@ -61,7 +61,7 @@ function describeAllPictures(title, { session, state, caption }) {
     session.choosePicture(picture);
     return section(picture, describeTimeline(layOutSandboxTimeline(session, BOX)));
   });
-  const model = buildSandboxCluster(getClusterSource(state(), session.record, true));
+  const model = buildSandboxCluster(getClusterSource(state(), true));
   const cluster = section('cluster', describeCluster(layOutCluster(model, CLUSTER_SIZE, false)));
   return [`# ${title}`, ...opening, ...timelines, ...cluster, ...log, ''].join('\n');
 }

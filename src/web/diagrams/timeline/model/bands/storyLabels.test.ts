@@ -40,7 +40,7 @@ test.each([3, 5])(
     const run = openExperiment('basic', peers, 'Race two proposers');
     const captions = [];
     visitStops(run, () => {
-      const { text, evidence } = resolveCaption(run.state(), run.session.record);
+      const { text, evidence } = resolveCaption(run.state());
       if (!/was rejected|have rejected/.test(text)) return;
       captions.push(text);
       const rejections = run.state().trace.messages.filter(({ message }) => isRejection(message));

@@ -11,7 +11,7 @@ import { getText } from '../../types/marks';
 function followCaptions(run) {
   const slots = new Set();
   visitStops(run, () => {
-    const { text, evidence } = resolveCaption(run.state(), run.session.record);
+    const { text, evidence } = resolveCaption(run.state());
     const columns = layOutShownColumns(run)?.columns ?? [];
     const names = columns.flatMap(({ column }) =>
       column.slotName ? getText([column.slotName]) : [],
@@ -20,7 +20,7 @@ function followCaptions(run) {
     expect(names, text).toContain(`instance ${evidence.slot}`);
     slots.add(evidence.slot);
   });
-  const { seq } = getSubject(run.state(), run.session.record);
+  const { seq } = getSubject(run.state());
   expect(isForgottenByAll(run.state().snapshot, seq), 'the machines are empty').toBe(false);
   return [...slots];
 }

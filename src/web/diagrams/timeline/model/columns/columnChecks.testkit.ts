@@ -74,10 +74,10 @@ export function checkCaption(run, checksMilestones = true) {
   const { captionTopic } = run.state();
   // Columns are in event order, so their caption is not about the timers' bars.
   const state = { ...run.state(), lookBack: { ...run.state().lookBack, axis: 'events' } };
-  const resolved = resolveCaption(state, run.session.record);
+  const resolved = resolveCaption(state);
   const caption = resolved.text;
   expect(findEvidenceProblems(resolved, run.state()), caption).toEqual([]);
-  const isOutcome = findOutcome(run.state(), run.session.record) !== null;
+  const isOutcome = findOutcome(run.state()) !== null;
   // The answer's own sentence is checked with those of the rules.
   if (/^C\d gets a reply/.test(caption) || (!isOutcome && !checksMilestones)) return;
   const observed = observeRun(run);

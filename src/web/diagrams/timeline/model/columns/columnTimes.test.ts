@@ -45,7 +45,7 @@ function playFaults(protocol, seed, onStop) {
 
 function checkPictures(run) {
   const source = run.source();
-  const { evidence } = resolveCaption(run.state(), run.session.record);
+  const { evidence } = resolveCaption(run.state());
   const { columns } = buildCaptionedColumns(source, 'instances', { evidence });
   checkTimes(source, columns);
   const { snapshot } = source;
@@ -81,7 +81,7 @@ describe.each(['multi', 'pmmc'])('a takeover in %s', (protocol) => {
       let citedCount = 0;
       function checkStop() {
         checkPictures(run);
-        const { evidence } = resolveCaption(run.state(), run.session.record);
+        const { evidence } = resolveCaption(run.state());
         const { columns } = buildCaptionedColumns(run.source(), 'ballots', { evidence });
         checkSlots(run.source(), columns);
         for (const id of evidence.citations.flatMap(({ ids }) => ids)) {
