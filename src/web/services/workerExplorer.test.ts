@@ -15,7 +15,7 @@ let received: unknown[] = [];
 const latest = () => workers.at(-1) as FakeWorker;
 const postFromWorker = (data: unknown) => latest().onmessage?.({ data });
 const figures = { states: 7, transitions: 9, depth: 2, seconds: 0.1, phase: 'breadth' };
-const finding = { ...figures, verdict: 'exhausted', bytes: 1, collision: 0 };
+const finding = { ...figures, verdict: 'exhausted' };
 /** The contents do not matter. */
 const REQUEST = { shortest: true } as ExploreRequest;
 

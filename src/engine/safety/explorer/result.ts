@@ -15,16 +15,12 @@ export interface SearchProgress {
    * length plus one.
    */
   readonly depth: number;
-  /** States waiting to be expanded. */
-  readonly frontier: number;
   readonly seconds: number;
   /** Memory used by all tables, plus an estimate for the interned values. */
   readonly bytes: number;
   /** Number of random walks, and their total steps. */
   readonly walks: number;
   readonly walked: number;
-  /** Length of the best path found so far. */
-  readonly found: number | null;
 }
 
 /**
@@ -47,8 +43,6 @@ export interface SearchResult<A> extends SearchProgress {
   readonly root: number;
   /** Whether no shorter path reaches any violation or goal. */
   readonly isShortest: boolean;
-  /** Probability that a fingerprint collision hid a state (TLC's optimistic estimate). */
-  readonly collision: number;
   readonly coverage: SearchCoverage;
   readonly limits: SearchLimits;
 }

@@ -362,12 +362,6 @@ describe('paths found by random walks are shrunk:', () => {
   });
 });
 
-test('the collision estimate matches TLC’s', () => {
-  const { states, generated, collision } = runSystemSearch(e1());
-  expect(collision).toBeCloseTo((states * (generated - states)) / 2 ** 64, 15);
-  expect(collision).toBeGreaterThan(0);
-});
-
 test('a row model has no bounds of its own', () => {
   const space = createModelSpace(abstractPaxos({ acceptors: 1, ballots: 2, values: 1 }));
   expect(runSearch(space, { limits: { depth: 3 } })).toMatchObject({

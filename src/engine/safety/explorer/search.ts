@@ -147,12 +147,10 @@ export function createSearch<A>(space: StateSpace<A>, options: SearchOptions): S
       states: sweep.states,
       generated: sweep.generated,
       depth: sweep.depth,
-      frontier: sweep.frontier,
       seconds: spentMs / 1000,
       bytes: sweep.bytes,
       walks: walks.walks,
       walked: walks.steps,
-      found: best?.codes.length ?? null,
     };
   }
 
@@ -169,7 +167,6 @@ export function createSearch<A>(space: StateSpace<A>, options: SearchOptions): S
       path: best?.codes.map(space.action) ?? null,
       root: best?.root ?? 0,
       isShortest: isShortest(),
-      collision: collisionEstimate(sweep.states, sweep.generated),
       coverage: coverage(),
       limits,
     };
@@ -203,8 +200,4 @@ export function createSearch<A>(space: StateSpace<A>, options: SearchOptions): S
 function verdictOf(found: SearchHit | null, bounds: readonly SearchBound[]): SearchVerdict {
   if (found !== null) return found.property === null ? 'goal' : 'violation';
   return bounds.length === 0 ? 'exhausted' : 'bounded';
-}
-
-function collisionEstimate(states: number, generated: number): number {
-  return (states * Math.max(0, generated - states)) / 2 ** 64;
 }

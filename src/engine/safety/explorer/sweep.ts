@@ -24,7 +24,6 @@ export interface Sweep {
   readonly states: number;
   readonly generated: number;
   readonly depth: number;
-  readonly frontier: number;
   readonly bytes: number;
   /** Steps taken, by numeric step kind. */
   readonly steps: readonly number[];
@@ -161,9 +160,6 @@ export function createSweep<A>(
     },
     get depth() {
       return depth;
-    },
-    get frontier() {
-      return waiting;
     },
     get bytes() {
       return bytes();

@@ -37,8 +37,6 @@ export function createSearchResult(known: Partial<SearchResult>): SearchResult {
   return {
     ...createSearchProgress(),
     verdict: 'exhausted',
-    bytes: 1_000_000,
-    collision: 1e-12,
     ...known,
   };
 }
