@@ -15,7 +15,6 @@ import type { Snapshot } from '../scenario/run';
 /** One replica, as shown in the Key/value panel. */
 export interface ReplicaView {
   readonly server: Address;
-  readonly down: boolean;
   /** The highest slot applied in order; less than the first slot if there is none. */
   readonly applied: number;
   /** The next slot to apply, if it is undecided and blocks a request or a later slot. */
@@ -31,7 +30,6 @@ export function getReplicaViews({ world, facts }: Snapshot): readonly ReplicaVie
     const service = getNodeKvState(node);
     return {
       server: address,
-      down: state === null,
       applied: service?.applied ?? -1,
       waitsFor: state ? waitsFor(state) : null,
       entries: service?.database ?? [],

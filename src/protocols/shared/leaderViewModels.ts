@@ -13,7 +13,6 @@ export type LeaderStatus = 'following' | 'electing' | 'leading' | 'backing off';
 export interface LeaderView {
   readonly server: Address;
   readonly status: 'up' | 'crashed' | 'paused';
-  readonly deaf: boolean;
   /** The server is down and its disk is lost. */
   readonly lost: boolean;
   /** The ballot that its acceptor has adopted. */

@@ -10,8 +10,6 @@ interface SlotTerms {
   /** Labels for a slot that holds nothing yet, and for a garbage-collected one. */
   readonly untouched: string;
   readonly forgotten: string;
-  /** The verb for garbage collection, as in "S1 forgets". */
-  readonly forgets: string;
   /** Tells the user how to fill an empty log. */
   readonly emptyLogHint: string;
 }

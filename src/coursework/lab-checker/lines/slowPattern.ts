@@ -2,14 +2,11 @@
 export const PATTERN_TIMEOUT_MS = 3_000;
 
 export class SlowPatternError extends Error {
-  /** The regular expression's source. */
-  readonly pattern: string;
-
+  /** @param pattern the regular expression's source */
   constructor(pattern: string) {
     super(
       `This pattern is too slow and was stopped: ${pattern} ` +
         String.raw`(avoid nested repetition such as "(\S+ ?)+"; a log prefix needs no pattern)`,
     );
-    this.pattern = pattern;
   }
 }

@@ -45,8 +45,6 @@ export interface RunExplanation {
   readonly adoption: Adoption | null;
   /** Where a server decided, became leader or stepped down since `firstStep`. */
   readonly notables: readonly NotableEvent[];
-  /** The decisions that servers learned late, after a repair or the loss of a message. */
-  readonly catchUp: readonly NotableEvent[];
   /** The ids of the messages that mattered. */
   readonly messages: ReadonlySet<number>;
   /** The ids of the messages that the explanation cannot do without. */
@@ -174,7 +172,6 @@ function explain(recent: RecentEvents, showsElections: boolean): RunExplanation 
     choices,
     adoption,
     notables: recent.notables.filter(({ eventIndex }) => eventIndex >= first),
-    catchUp,
     messages: new Set(messages.map(({ id }) => id)),
     evidence: new Set(evidence.map(({ id }) => id)),
   };

@@ -31,8 +31,6 @@ export interface SlotStep {
   readonly learned: boolean;
   /** The value or ballot of the slot's own proposer changed. */
   readonly proposed: boolean;
-  /** The acceptor's promised ballot changed. */
-  readonly promised: boolean;
 }
 
 /** One entry for each slot the step touches. */
@@ -53,8 +51,7 @@ function createSlotSteps(step: ObservedStep, facts: HistoryVariables): readonly 
     const decided = is?.decided ?? null;
     const learned = decided !== null && decided !== was?.decided;
     const proposed = protocol.changesSlotProposer?.(before, after, seq) ?? false;
-    const promised = is !== undefined && is.promised !== (was?.promised ?? null);
-    const what = { voted, chose, learned, proposed, promised };
+    const what = { voted, chose, learned, proposed };
     return { seq, server, previous: was, is, known, hasOwnBallots, step, ...what };
   });
 }

@@ -13,7 +13,6 @@ export const basicPresenter: Presenter<BasicTypes> = {
     first: 0,
     untouched: 'untouched',
     forgotten: 'forgotten',
-    forgets: 'forgets',
     emptyLogHint: 'Choose Propose… in a server’s menu.',
   }),
   describeMessage,

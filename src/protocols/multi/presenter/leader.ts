@@ -18,11 +18,10 @@ import type { MultiTypes } from './types';
 type Server = ServerContext<MultiTypes>;
 
 export function getLeaderView(server: Server): LeaderView {
-  const { address, status, deaf, state, data } = server;
+  const { address, status, state, data } = server;
   return {
     server: address,
     status,
-    deaf,
     lost: data === null,
     adopted: data?.acceptor.context.ballot ?? null,
     executed: data?.learner.context.executed ?? 0,

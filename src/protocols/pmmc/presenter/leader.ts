@@ -29,12 +29,11 @@ const getLastClearedSlot = (data: PmmcRecords | null): number =>
   data ? pmmcProtocol.getFirstRetainedSlot(data) - 1 : 0;
 
 export function getLeaderView(server: Server): LeaderView {
-  const { address, status, deaf, state, data } = server;
+  const { address, status, state, data } = server;
   const { slotOut = 1, decisions } = data?.replica?.context ?? {};
   return {
     server: address,
     status,
-    deaf,
     lost: data === null,
     adopted: data?.acceptor?.context.ballot ?? null,
     executed: slotOut - 1,

@@ -9,7 +9,6 @@ import { usePhraseFormatter } from '../../hooks/useVocabulary';
 const CHAPTER_MS = 2000;
 
 export interface Playback {
-  readonly frames: readonly Frame[];
   readonly chapters: readonly Chapter[];
   /** Null shows the whole history. */
   readonly current: Chapter | null;
@@ -29,7 +28,6 @@ export function usePlayback(frames: readonly Frame[], formatBallot?: BallotForma
   }, [index, isPlaying, chapters.length]);
   const current = chapters[index] ?? null;
   return {
-    frames,
     chapters,
     current,
     shown: frames.slice(0, current?.end),

@@ -51,8 +51,6 @@ export interface DecidedEntry {
   readonly slot: number;
   readonly value: Value;
   readonly proposer: Address;
-  /** The proposal that led to the decision. Undefined if it is older than the history. */
-  readonly proposal: ProposalEvent | undefined;
   readonly decisions: DecisionEvent[];
 }
 
@@ -211,8 +209,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
     for (const entry of settling) entry.hasSucceeded = isWinner(entry.proposal);
     settle(decision.eventIndex - 1);
     if (decision.isFirst) entries.push(...listLostProposals(decision));
-    const proposal = proposals.findLast(isWinner);
-    return push({ kind: 'decided', slot, value, proposer, proposal, decisions: [decision] });
+    return push({ kind: 'decided', slot, value, proposer, decisions: [decision] });
   }
 
   /** One entry for each other value that replicas have proposed in the slot, and no leader has. */
