@@ -1,4 +1,4 @@
-import type { RawPeer } from './peers';
+import { group } from 'd3-array';
 import type { LogStatement } from './statement';
 
 /**
@@ -6,7 +6,7 @@ import type { LogStatement } from './statement';
  * follow their sends, and timestamps decide the rest.
  */
 export function mergeStatements(statements: readonly LogStatement[]): readonly LogStatement[] {
-  const queues = byWriter(statements);
+  const queues = [...group(statements, ({ peer }) => peer).values()];
   const heads = queues.map((queue) => ({ queue, next: 0, time: queue[0]?.time ?? 0 }));
   const toSend = new Map<string, number>();
   for (const statement of statements) if (isSent(statement)) add(toSend, keyOf(statement), 1);
@@ -29,16 +29,6 @@ export function mergeStatements(statements: readonly LogStatement[]): readonly L
       add(toSend, keyOf(statement), -1);
     } else if (isReceived(statement)) add(inFlight, keyOf(statement), -1);
   }
-}
-
-function byWriter(part: readonly LogStatement[]): LogStatement[][] {
-  const queues = new Map<RawPeer, LogStatement[]>();
-  for (const statement of part) {
-    const queue = queues.get(statement.peer);
-    if (queue) queue.push(statement);
-    else queues.set(statement.peer, [statement]);
-  }
-  return [...queues.values()];
 }
 
 /** Ignores lines without a timestamp. */

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import type { HistoryOperation } from '#protocols/api/callHistory';
 
 export const NO_OPERATION = -1;
@@ -24,13 +25,8 @@ export function getClientOrder(history: readonly HistoryOperation[]): ClientOrde
 
 /** Each client's operation indices, in call order. */
 function byClient(history: readonly HistoryOperation[]): Iterable<readonly number[]> {
-  const clients = new Map<string, number[]>();
-  for (const [index, { client }] of history.entries()) {
-    const known = clients.get(client);
-    if (known) known.push(index);
-    else clients.set(client, [index]);
-  }
   const at = (index: number) => history[index] as HistoryOperation;
+  const clients = group(history.keys(), (index) => at(index).client);
   for (const calls of clients.values()) calls.sort((a, b) => compareByCall(at(a), at(b)) || a - b);
   return clients.values();
 }

@@ -1,4 +1,4 @@
-import { bisectLeft, merge, range } from 'd3-array';
+import { ascending, bisectLeft, group, merge, range } from 'd3-array';
 import { usesOneBallotForAllSlots } from '#coursework/lab-checker/lineKinds';
 import type { ImportedViolation } from '#coursework/lab-checker/properties/property';
 import type { ImportedStep, ImportedTrace } from '#coursework/lab-checker/trace';
@@ -22,18 +22,13 @@ export interface StepIndex {
 const isHeartbeat = ({ act }: ImportedStep) => act === 'heartbeat' || act === 'heartbeat-reply';
 
 export function indexSteps(trace: ImportedTrace): StepIndex {
-  const bySlot = new Map<number | null, number[]>();
-  trace.steps.forEach((step, index) => {
-    if (isHeartbeat(step)) return;
-    const steps = bySlot.get(step.position);
-    if (steps) steps.push(index);
-    else bySlot.set(step.position, [index]);
-  });
+  const at = (index: number) => trace.steps[index] as ImportedStep;
+  const indexes = range(trace.steps.length).filter((index) => !isHeartbeat(at(index)));
+  const bySlot = group(indexes, (index) => at(index).position);
   const slots = [...bySlot.keys()].filter((slot) => slot !== null).sort(ascending);
   return { trace, slots, bySlot, hasHeartbeats: trace.steps.some(isHeartbeat) };
 }
 
-const ascending = (a: number, b: number) => a - b;
 export const union = (...lists: Iterable<number>[]): number[] =>
   [...new Set(merge<number>(lists))].sort(ascending);
 
