@@ -1,20 +1,12 @@
-import type { DrawingKeys, Scenario } from '../scenario/format';
+import type { Scenario } from '../scenario/format';
+import type { StepArgs } from '../scenario/format/types';
 import { getSlides } from './slides';
 
 /** One `ask` step of the expanded script, between two slides. */
-export interface QuizQuestion extends DrawingKeys {
+export type QuizQuestion = StepArgs['ask'] & {
   /** Its index in the script. */
   readonly step: number;
-  readonly question: string;
-  readonly options: readonly string[];
-  /** The index of the correct option. */
-  readonly answer: number;
-  readonly because: string;
-  /** Per option, why it is wrong, or ''. */
-  readonly reasons?: readonly string[];
-  /** Asked even if the reader has turned questions off. */
-  readonly starred?: boolean;
-}
+};
 
 /** An answer is submitted once the lesson moves on. */
 export interface QuizAnswer {

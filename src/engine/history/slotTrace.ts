@@ -1,7 +1,6 @@
 import { isJsonEqual } from '#lib/json';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import type { ClusterSettings } from '#protocols/api/settings';
-import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import {
@@ -16,7 +15,7 @@ import type { NotableKind } from '#protocols/shared/presenter';
 import type { Value } from '#protocols/shared/value';
 import type { ServerStatus } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
+import type { EventStep, Snapshot } from '../scenario/run';
 import { getCutOffByPartition } from '../snapshot/cutOff';
 import { getHighestMin } from '../snapshot/logMarkers';
 import { findMinStanding } from '../snapshot/minStanding';
@@ -102,12 +101,8 @@ export interface ServerStanding {
 }
 
 /** One step of a run, with the kinds of the notable events that it left. */
-export interface MarkedStep {
+export interface MarkedStep extends EventStep {
   readonly eventIndex: number;
-  readonly event: ClusterEvent;
-  readonly outcome: ClusterOutcome;
-  readonly before: Snapshot;
-  readonly after: Snapshot;
   readonly notables: readonly NotableKind[];
   readonly changesNetwork: boolean;
 }

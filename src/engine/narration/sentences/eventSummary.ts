@@ -15,7 +15,7 @@ import type { BranchRecords } from '../../history/branchRecords';
 import { hasLostDisk } from '../../history/slotTrace';
 import { getMainViolation } from '../../safety/mainViolation';
 import { type ChosenValue, getSlotFacts } from '../../safety/recordFacts';
-import type { Snapshot } from '../../scenario/run';
+import type { EventStep, Snapshot } from '../../scenario/run';
 import { getMessageSlot } from '../../snapshot/messageTitles';
 import { getProtocolLabels } from '../../snapshot/protocolLabels';
 import {
@@ -44,13 +44,6 @@ export type EventSummaryItem =
   | { readonly rule: string; readonly node: Address; readonly because: RuleFacts }
   /** A ready-made phrase, whose `rule` is the id of a violated property, or `network.` plus a message's fate. */
   | { readonly rule: string; readonly said: PhraseOrString };
-
-interface Step {
-  readonly event: ClusterEvent;
-  readonly outcome: ClusterOutcome;
-  readonly before: Snapshot;
-  readonly after: Snapshot;
-}
 
 /** Each event's summary, cached by the snapshot after it for as long as the history keeps that snapshot. */
 const SUMMARIES = new WeakMap<Snapshot, EventSummary>();
@@ -97,7 +90,7 @@ export function summarizeEvent(
 }
 
 function headlineOf(
-  step: Step,
+  step: EventStep,
   fired: readonly EventSummaryItem[],
   chosen: PhraseOrString | null,
 ): Pick<EventSummary, 'headline' | 'instance'> {
@@ -115,12 +108,12 @@ function headlineOf(
  */
 export function toHeadline(
   headline: EventSummaryItem,
-  step: Step,
+  step: EventStep,
 ): Pick<EventSummary, 'headline' | 'instance'> {
   return { headline, instance: needsInstanceLabel(headline, step) ? instanceOf(step) : null };
 }
 
-export function describeEnvironment({ event, outcome, before, after }: Step): PhraseOrString {
+export function describeEnvironment({ event, outcome, before, after }: EventStep): PhraseOrString {
   const { protocol } = after;
   return describeEnvironmentEvent(event, {
     protocol,
@@ -131,18 +124,18 @@ export function describeEnvironment({ event, outcome, before, after }: Step): Ph
 }
 
 /** Whether a headline must be preceded by its instance: it names none, and the run has several. */
-function needsInstanceLabel({ rule }: EventSummaryItem, { after }: Step): boolean {
+function needsInstanceLabel({ rule }: EventSummaryItem, { after }: EventStep): boolean {
   const { events } = getPresenter(after.protocol);
   return after.facts.instances.size > 1 && (events.omitsSlot?.(rule) ?? false);
 }
 
-function instanceOf({ event, before }: Step): number | null {
+function instanceOf({ event, before }: EventStep): number | null {
   if (!('wire' in event)) return getPresenter(before.protocol).events.getEventSlot?.(event) ?? null;
   const envelope = findEnvelope(before.world, event.wire);
   return envelope ? getMessageSlot(envelope.message) : null;
 }
 
-function firedIn({ rule, because }: Explanation, step: Step): EventSummaryItem {
+function firedIn({ rule, because }: Explanation, step: EventStep): EventSummaryItem {
   const node = step.outcome.node ?? 0;
   return { rule, node, because: { ...because, ...getContextFacts(because, node, step) } };
 }
@@ -151,7 +144,7 @@ function firedIn({ rule, because }: Explanation, step: Step): EventSummaryItem {
 function getContextFacts(
   facts: RuleFacts,
   node: Address,
-  { outcome, before, after }: Step,
+  { outcome, before, after }: EventStep,
 ): RuleFacts {
   const { seq } = facts;
   const { events } = getPresenter(after.protocol);
@@ -183,7 +176,7 @@ function hasForgotten(node: Address, seq: number | null, { world, facts }: Snaps
   );
 }
 
-function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
+function lossesOf({ event, outcome, after }: EventStep): EventSummaryItem[] {
   const losses = outcome.posted.flatMap((posted) => {
     const loss = describeMessageLoss(posted);
     if (loss === null) return [];
@@ -195,7 +188,7 @@ function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
 }
 
 /** Words a violation. The event's main one takes the place of its caption, and so also tells of a restart with an empty disk. */
-function toSummaryItem(violation: Violation, step: Step, isMain: boolean): EventSummaryItem {
+function toSummaryItem(violation: Violation, step: EventStep, isMain: boolean): EventSummaryItem {
   const { event, after } = step;
   const sentence = describeViolation(violation, after.protocol);
   const tellsOfDisk = isMain && event.type === 'restart' && hasLostDisk(step);
@@ -208,7 +201,7 @@ function toSummaryItem(violation: Violation, step: Step, isMain: boolean): Event
 }
 
 /** Says which value this event made chosen, or null. A later ballot with the already chosen value does not count. */
-function chosenBy({ event, outcome, before, after }: Step): PhraseOrString | null {
+function chosenBy({ event, outcome, before, after }: EventStep): PhraseOrString | null {
   if (outcome.node === null || isClerk(outcome.node)) return null;
   const step = { event, outcome, before: before.world, after: after.world };
   for (const seq of getTouchedSlots(step, outcome.node)) {

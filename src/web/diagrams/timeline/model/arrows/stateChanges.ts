@@ -1,8 +1,7 @@
 import { range } from 'd3-array';
 import { getSlotFacts } from '#engine/safety/recordFacts';
-import type { Snapshot } from '#engine/scenario/run';
+import type { EventStep } from '#engine/scenario/run';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
-import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
 import { getPresenter } from '#protocols/registry/presenters';
 import {
   getPromises,
@@ -25,12 +24,8 @@ import {
   type LabelContext,
 } from './labelParts';
 
-export interface ServerStep {
+export interface ServerStep extends EventStep {
   readonly server: Address;
-  readonly event: ClusterEvent;
-  readonly outcome: ClusterOutcome;
-  readonly before: Snapshot;
-  readonly after: Snapshot;
   /** The drawn messages that the server sent in this event, and the one that it received. */
   readonly sent: readonly MessageCategory[];
   readonly received: TimelineArrow | undefined;
