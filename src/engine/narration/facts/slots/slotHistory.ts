@@ -28,14 +28,12 @@ import type {
   SlotEvent,
   StatusEvent,
 } from '../../../history/slotTrace';
+import type { Position } from '../../../history/traceQueries';
 import { countSlotEvents } from '../../../history/traceQueries';
 import { listChoices } from '../bands/bandResult';
-import type { RunSource } from '../recentEvents';
 import { findLagOf } from './catchUps';
 import { createLaneOrder } from './laneOrder';
 import { isInLongCatchUp, joinLongCatchUps } from './longCatchUps';
-
-export type HistorySource = Pick<RunSource, 'trace' | 'snapshot' | 'eventIndex'>;
 
 /**
  * One item in the summary of a run, such as a slot's decision, a catch-up or a crash. The timeline
@@ -53,8 +51,6 @@ export interface DecidedEntry {
   readonly slot: number;
   readonly value: Value;
   readonly proposer: Address;
-  /** The proposal that led to the decision. Undefined if it is older than the history. */
-  readonly proposal: ProposalEvent | undefined;
   readonly decisions: DecisionEvent[];
 }
 
@@ -139,7 +135,7 @@ const indexReplicaProposals = createAppendOnlyIndex(({ message }: TracedMessage)
   message.kind === 'propose' ? message.slot : null,
 );
 
-export function getSlotHistory(source: HistorySource, options: HistoryOptions): SlotHistory {
+export function getSlotHistory(source: Position, options: HistoryOptions): SlotHistory {
   const all = source.trace.slotEvents;
   const end = countSlotEvents(all, source.eventIndex);
   const first = findFirstEvent(all, end, options.minEntries);
@@ -168,7 +164,7 @@ function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: n
   return first;
 }
 
-function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
+function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
   const entries: HistoryEntry[] = [];
   const proposals: ProposalEvent[] = [];
   /** The proposals that have not succeeded, and are not yet listed in the history as unfinished. */
@@ -213,8 +209,7 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: HistorySource) {
     for (const entry of settling) entry.hasSucceeded = isWinner(entry.proposal);
     settle(decision.eventIndex - 1);
     if (decision.isFirst) entries.push(...listLostProposals(decision));
-    const proposal = proposals.findLast(isWinner);
-    return push({ kind: 'decided', slot, value, proposer, proposal, decisions: [decision] });
+    return push({ kind: 'decided', slot, value, proposer, decisions: [decision] });
   }
 
   /** One entry for each other value that replicas have proposed in the slot, and no leader has. */
