@@ -8,9 +8,9 @@ import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { findRunStops, listRunStops } from './runStops';
 
-const readStop = ({ store, record }) => ({
+const readStop = ({ store }) => ({
   event: store.getState().eventIndex,
-  caption: getCaption(store.getState(), record),
+  caption: getCaption(store.getState()),
 });
 
 async function openRun(protocol, peers = 3) {
