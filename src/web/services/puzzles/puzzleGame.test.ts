@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { drop, openPuzzle } from './puzzles.testkit';
 
 beforeEach(() => localStorage.clear());
@@ -40,6 +41,17 @@ test('leaving during the replay keeps the tick, and each puzzle keeps its own hi
   });
   session.open(scenario, id);
   expect(game.store.getState().help.hintCount).toBe(1);
+});
+
+test('closing the page during the replay keeps the tick', async () => {
+  const onPageHide = vi.fn();
+  const lastSession = { load: () => null, save() {}, onIdle() {}, onPageHide };
+  const { session } = await openTestPage('view=sandbox', { lastSession });
+  expect(onPageHide).toHaveBeenCalledWith(session.puzzleGame.endReplay);
+  const { game, click } = openPuzzle('ask-twice');
+  click(SOLUTION);
+  game.endReplay();
+  expect(getTicks()).toBe('puzzles/ask-twice');
 });
 
 test('a shown solution earns no tick, nor does adding to it, Undo or Redo', () => {

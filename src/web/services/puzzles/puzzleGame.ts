@@ -20,6 +20,8 @@ export interface PuzzleGame {
   readonly store: StoreApi<PuzzleState>;
   /** The session's actions, which go straight to their result for as long as a puzzle is played. */
   readonly actions: UserActions;
+  /** Gives the latest move its verdict and its tick now, since the page may not live to see its replay end. */
+  endReplay(): void;
   tryAgain(): void;
   showHint(): void;
   giveUp(): void;
@@ -136,6 +138,7 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
       undo: thenShowResult(actions.undo),
       redo: thenShowResult(actions.redo),
     },
+    endReplay,
     tryAgain: () => changeFaults(() => puzzlePlayer.setFaults([], 'All faults are taken back.')),
     showHint: inPuzzle((puzzle) =>
       updateHelp(puzzle, { hintCount: store.getState().help.hintCount + 1 }),
