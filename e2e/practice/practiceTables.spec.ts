@@ -41,6 +41,20 @@ test('no history can be finished with two values in one ballot', async ({ page }
   await expect(answer(page)).toContainText('The table shows y for S2, but this ballot proposes x.');
 });
 
+test('a half-built history outlasts a reload and a look at the lesson', async ({ page }) => {
+  await open(page, 'table=1:x,2:x,2:x');
+  await click(page, YES, 'S1, ballot 1, x', 'S2, ballot 1', 'Send accepts', 'S1, ballot 1, x');
+  await page.reload();
+  await click(page, 'Finish ballot 1');
+  await page.getByRole('link', { name: /^Lesson 3/ }).click();
+  await expect(button(page, 'Next')).toBeVisible();
+  await page.goBack();
+  await expect(answer(page)).toContainText('Ballot 2: who promises?');
+  await click(page, 'Show me');
+  await page.reload();
+  await expect(button(page, YES)).toBeVisible();
+});
+
 test('a conflict draws each place for the hidden vote', async ({ page }) => {
   await open(page, 'table=1:x,2:y,4:y,5:z,6:x');
   await click(page, 'Show the answer');
