@@ -9,6 +9,7 @@ import { type Branch, createBranch } from '../../history/branch';
 import { getCountersAt, messagesPerCommand } from '../../narration/facts/counters';
 import type { Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
+import { replayRunPath, runGeneratorToEnd } from '../../scenario/sharing/replay';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,
@@ -61,9 +62,24 @@ describe('the same protocol variant gives the same run', () => {
       electionMessages: null,
       skippedActions: 0,
       until: snapshot.world.now,
+      measured: expect.anything(),
     });
   });
 });
+
+test.each(['multi/kill-the-leader.json', './hole-and-no-op.json'])(
+  'the run that Run it here opens is the one that was measured, for %s',
+  (path) => {
+    const [folder, file] = path.split('/');
+    const input = toComparisonInput(played(getBundledScenarios(folder).load(file)));
+    for (const variant of COMPARED_VARIANTS) {
+      const { measured, calls, answered, meanWait } = runVariantToEnd(input, variant);
+      const end = runGeneratorToEnd(replayRunPath(createRun(measured.scenario), measured.path));
+      expect([end.stopped, calls > 0]).toEqual([null, true]);
+      expect(getClientWaitStats(end.snapshot, 0)).toMatchObject({ calls, answered, meanWait });
+    }
+  },
+);
 
 describe('the scenarios from the lecture slides', () => {
   const input = toComparisonInput(played(getBundledScenarios('multi').load('duel-backoff.json')));

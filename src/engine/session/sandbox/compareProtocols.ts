@@ -13,6 +13,8 @@ import { getCountersAt, type RunCounters } from '../../narration/facts/counters'
 import { listSettings } from '../../narration/sentences/timeoutWords';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createRun, type Run, type Snapshot } from '../../scenario/run';
+import { type Deviation, findDeviation } from '../../scenario/sharing/deviations';
+import type { RunPath } from '../../scenario/sharing/replay';
 import { getTimeouts } from '../../snapshot/timeouts';
 import { simulateFirstElection } from '../playback/firstElection';
 import { withProtocol } from './switchProtocol';
@@ -75,6 +77,8 @@ export interface ComparisonResult {
   readonly skippedActions: number;
   /** The time reached, on the original run's clock. It is earlier at the event limit, and later if requests were open. */
   readonly until: Micros;
+  /** The run that was measured, so that it can be opened. Absent for the run on the screen. */
+  readonly measured?: { readonly scenario: Scenario; readonly path: RunPath };
 }
 
 export function getClientWaitStats(
@@ -140,6 +144,14 @@ export function startVariantRun(
   const election = stagesElection(input) ? [] : simulateFirstElection(run);
   const delay = Math.max(0, (election.at(-1)?.at ?? 0) - (actions[0]?.at ?? 0));
   let skippedActions = 0;
+  const deviations: Deviation[] = [];
+
+  function apply(event: ClusterEvent): void {
+    const { snapshot, eventIndex } = replay.getPosition();
+    const deviation = findDeviation(run, snapshot, event, eventIndex);
+    replay.apply(event);
+    if (deviation) deviations.push(deviation);
+  }
 
   function attempt(action: ClusterEvent): void {
     const translated = translateEventToProtocol(
@@ -148,12 +160,12 @@ export function startVariantRun(
       variant.protocol,
       servers,
     );
-    if (!translated || !succeeds(() => replay.apply(translated))) skippedActions++;
+    if (!translated || !succeeds(() => apply(translated))) skippedActions++;
   }
 
   function* play(): Generator<null, ComparisonResult> {
     const isAtLimit = (): boolean => replay.getPosition().eventIndex >= maxEvents;
-    for (const event of election) replay.apply(event);
+    for (const event of election) apply(event);
     for (const action of actions) {
       const at = action.at + delay;
       while (!isAtLimit() && replay.applyNext(at - 1)) yield null;
@@ -164,7 +176,8 @@ export function startVariantRun(
     while (!isAtLimit() && replay.applyNext(until + delay)) yield null;
     const end = isAtLimit() ? replay.getPosition() : yield* finishRequests(replay, until + delay);
     const statistics = measure(replay, end, election.length > 0);
-    return { variant, ...statistics, skippedActions, until: end.at - delay };
+    const measured = { scenario: run.scenario, path: { deviations, length: end.eventIndex } };
+    return { variant, ...statistics, skippedActions, until: end.at - delay, measured };
   }
 
   return toVariantRun(play());

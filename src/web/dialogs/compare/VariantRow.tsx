@@ -3,7 +3,7 @@ import { canRunWithProtocol } from '#engine/session/sandbox/switchProtocol';
 import { getProtocol } from '#engine/snapshot/protocolLabels';
 import { pluralize } from '#protocols/shared/ruleText';
 import { formatMs } from '../../design-system/formatMs';
-import { useSession, useSessionPart } from '../../hooks/useSession';
+import { usePageSession, useSession } from '../../hooks/useSession';
 import { useProtocolTerms } from '../../hooks/useVocabulary';
 import type { BarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';
@@ -37,7 +37,7 @@ export function VariantRow({
         {isCurrent ? (
           <span className="compare-this">this run</span>
         ) : (
-          <RunVariantButton variant={variant} onClose={onClose} />
+          <RunVariantButton variant={variant} result={result} onClose={onClose} />
         )}
         {result && <Remarks result={result} until={until} />}
       </th>
@@ -87,25 +87,43 @@ interface RemarksProps {
   readonly until: number;
 }
 
-/** Restarts the scenario under this variant. */
-function RunVariantButton({ variant, onClose }: Pick<VariantRowProps, 'variant' | 'onClose'>) {
-  const { switchProtocol } = useSessionPart('scenarios');
-  const possible = useSession(({ scenario }) => canRunWithProtocol(scenario, variant.protocol));
+/** Opens what the row has measured. A script that the user has not acted in runs as it is, with its captions. */
+function RunVariantButton(props: Pick<VariantRowProps, 'variant' | 'result' | 'onClose'>) {
+  const { variant, result, onClose } = props;
+  const { scenarios, record, openRunPath } = usePageSession();
+  const isScript = useSession(
+    ({ scenario }) =>
+      scenario.script.length > 0 && record.getCurrentRun().path.deviations.length === 0,
+  );
+  const canRunScript = useSession(({ scenario }) => canRunWithProtocol(scenario, variant.protocol));
+  const measured = result?.measured;
+
+  function run(): void {
+    onClose();
+    if (isScript || !measured)
+      return void scenarios.switchProtocol(variant.protocol, variant.preemption);
+    const firstAction = measured.path.deviations.find(({ happening }) => happening.type === 'call');
+    void openRunPath(
+      measured.scenario,
+      null,
+      measured.path,
+      firstAction ? firstAction.eventIndex + 1 : 0,
+      null,
+    );
+  }
+
   return (
     <button
       type="button"
       className="button compare-run"
       aria-label={`Run it here: ${variant.name}`}
-      disabled={!possible}
+      disabled={isScript ? !canRunScript : !measured}
       title={
-        possible
-          ? 'Opens this scenario with this protocol, from its beginning'
-          : 'This script uses features of its own protocol, so it cannot be played with another'
+        isScript && !canRunScript
+          ? 'This script uses features of its own protocol, so it cannot be played with another'
+          : 'Opens the same requests and faults with this protocol, at their beginning'
       }
-      onClick={() => {
-        onClose();
-        void switchProtocol(variant.protocol, variant.preemption);
-      }}
+      onClick={run}
     >
       Run it here
     </button>
