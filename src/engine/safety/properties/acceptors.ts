@@ -23,7 +23,7 @@ const promiseMonotonePerSlot = slotProperty(
     id: 'SD-promise-monotone',
     kind: 'rule',
     alsoKnownAs: ['A3'],
-    says: 'An acceptor’s promise and vote never go back, even across restarts, and its vote is never above its promise.',
+    says: 'An acceptor never promises or votes in a lower ballot than before, even after a restart, and its vote is never above its promise.',
   },
   {
     concerns: (view) =>

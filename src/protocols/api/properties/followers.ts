@@ -38,7 +38,7 @@ const ballotMonotoneProperty = acceptorProperty(
     id: 'MP-ballots-rise',
     kind: 'rule',
     alsoKnownAs: ['A1', 'SD-promise-monotone'],
-    says: 'An acceptor’s promised ballot never decreases, even across restarts.',
+    says: 'An acceptor never promises a lower ballot than before, even after a restart.',
   },
   {
     concerns: ({ kept, is }) => is.ballot !== (kept?.ballot ?? null),
