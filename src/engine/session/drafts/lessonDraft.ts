@@ -85,9 +85,13 @@ export function getDraftNarration(
 ): readonly DraftStop[] {
   return [
     ...getDraftSlides(draft, branch).filter(({ text }) => text !== ''),
-    ...getDraftQuestions(draft, branch).filter(({ question }) => question !== ''),
+    ...getDraftQuestions(draft, branch).filter(canBeAsked),
   ].sort(comparePositions);
 }
+
+/** A question is unfinished until it and its right option have their words. */
+export const canBeAsked = ({ question, options, answer }: DraftQuestion): boolean =>
+  question !== '' && options[answer] !== '';
 
 const isOnBranch = ({ eventIndex, snapshot }: Edit<DraftPosition>, branch: CaptionedBranch) =>
   branch.idAt(eventIndex) === snapshot;

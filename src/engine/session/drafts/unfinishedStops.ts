@@ -1,8 +1,9 @@
-/* A lesson's file cannot hold a slide without a caption or a question without its text, so a draft stores them beside it. */
+/* A lesson's file cannot hold a slide without a caption or an unfinished question, so a draft stores them beside it. */
 
 import type { CaptionedBranch } from '../../history/captionedBranch';
 import { setDraftStop } from './editDraft';
 import {
+  canBeAsked,
   comparePositions,
   type DraftStop,
   getDraftNarration,
@@ -24,7 +25,7 @@ export function listUnfinishedStops(
     finished.filter((one) => one.eventIndex === stop.eventIndex && one.order < stop.order).length;
   return [
     ...getDraftSlides(draft, branch).filter(({ text }) => text === ''),
-    ...getDraftQuestions(draft, branch).filter(({ question }) => question === ''),
+    ...getDraftQuestions(draft, branch).filter((question) => !canBeAsked(question)),
   ]
     .sort(comparePositions)
     .map((stop) => ({ ...stop, order: countBefore(stop) }));

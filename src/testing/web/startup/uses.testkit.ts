@@ -175,7 +175,7 @@ export const EDITS = {
   question: write(({ slide }, n) => ({
     ...createEmptyQuestion(slide),
     question: n % 2 === 0 ? '' : `Question ${n}`,
-    options: [`Option ${n}`, 'Another'],
+    options: [n % 3 === 0 ? '' : `Option ${n}`, 'Another'],
   })),
   title: edit(({ draft, branch }, n) => {
     const before = getDraftForBranch(draft, branch);
