@@ -10,8 +10,8 @@ import { printTable, show } from './report';
 
 /** The longest of the bundled playlists. */
 const PLAYLIST = '#view=stage&playlist=stable-leader-2';
-/** About 50 slides, and about 500. */
-const REQUEST_COUNTS = [8, 80];
+/** A request has seven slides. More than 500 would need a range. */
+const REQUEST_COUNTS = [7, 70];
 
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 const address = await serve(process.argv[2] ?? (await buildPage()));
@@ -21,7 +21,7 @@ const findButton = (page: Page, name: string | RegExp): Locator =>
 
 async function open(hash: string): Promise<Page> {
   const page = await browser.newPage({ serviceWorkers: 'block', reducedMotion: 'reduce' });
-  page.setDefaultTimeout(0);
+  page.setDefaultTimeout(20 * 60_000);
   await page.addInitScript('window.print = () => { window.hasPrinted = true; }');
   await page.goto(address + hash);
   return page;

@@ -1,6 +1,7 @@
 import { Printer } from 'lucide-react';
 import { type FormEvent, type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { isJsonEqual } from '#lib/json';
 import { Dialog } from '../../../design-system/Dialog';
 import { usePageSession } from '../../../hooks/useSession';
 import type { Deck } from './deck';
@@ -49,12 +50,18 @@ export function HandoutDialog(): ReactElement {
 
   function print(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
-    setChosenRange(readRange(event.currentTarget));
+    const typed = readRange(event.currentTarget);
+    if (!isJsonEqual(typed, chosenRange)) setChosenRange(typed);
     setPrintWanted(true);
   }
 
+  function close(): void {
+    page.openForm(null);
+    if (isPrintWanted) page.notices.showToast('Cancelled. Nothing was printed.');
+  }
+
   return (
-    <Dialog title="Handout" className="handout-dialog" onClose={() => page.openForm(null)}>
+    <Dialog title="Handout" className="handout-dialog" onClose={close}>
       <form onSubmit={print}>
         {listOptions(deck, options).map((option) => (
           <label key={option}>

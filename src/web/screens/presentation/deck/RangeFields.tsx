@@ -14,6 +14,8 @@ export function RangeFields({ slideCount }: { readonly slideCount: number }): Re
       <label>
         From slide
         <input
+          // biome-ignore lint/a11y/noAutofocus: the fields answer a press, and on a phone they may be out of view
+          autoFocus
           name="from"
           type="number"
           required
