@@ -68,6 +68,8 @@ async function renderPicture(link: string, fetchText: FetchText): Promise<FirstP
     explorer: createWorkerExplorer(unavailable, startBrowserTimer),
     checker: createWorkerChecker(unavailable),
   });
+  const { problem } = session.store.getState();
+  if (problem) throw new Error(`${link}: ${problem.reason}`);
   if (link !== HOME_LINK && session.order.getState()?.at !== 0) return null;
   await whenViewPreloaded();
   function render(size: Size): string {
