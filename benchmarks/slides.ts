@@ -22,7 +22,7 @@ const findButton = (page: Page, name: string | RegExp): Locator =>
 async function open(hash: string): Promise<Page> {
   const page = await browser.newPage({ serviceWorkers: 'block', reducedMotion: 'reduce' });
   page.setDefaultTimeout(20 * 60_000);
-  await page.addInitScript('window.print = () => { window.hasPrinted = true; }');
+  await page.addInitScript('window.print = () => console.log("printed")');
   await page.goto(address + hash);
   return page;
 }
@@ -52,8 +52,9 @@ const TASKS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
     Promise.all([page.waitForEvent('download'), findButton(page, 'Save slides').click()]),
   async 'Print a PDF'(page) {
     await findButton(page, 'Print a PDF…').click();
+    const printed = page.waitForEvent('console', (message) => message.text() === 'printed');
     await findButton(page, 'Print').click();
-    await page.waitForFunction('window.hasPrinted', null, { polling: 200 });
+    await printed;
   },
 };
 
