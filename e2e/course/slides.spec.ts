@@ -121,6 +121,8 @@ for (const [theme, width, height] of [
     await page.setViewportSize({ width, height });
     await page.goto(`./#paused&scenario=life-of-an-append&theme=${theme}`);
     const lesson = new Lesson(page);
+    // A phone folds the slide's number away with the other controls.
+    if (width < 760) await lesson.scope.button('Controls').click();
     await expect(lesson.place).toContainText(`Slide 1 of ${SLIDES}`);
     await page.evaluate(() => document.fonts.ready);
     const first = await places(page);
