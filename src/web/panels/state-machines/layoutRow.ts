@@ -83,7 +83,9 @@ export function layoutRow(
     const here = getDiscMarks(discs, name, subject, capacity);
     const roundEnd = { ...pill, x: x + pill.width - pill.height, width: pill.height };
     const below = getMarksBox({ ...pill, height: pill.height + RING_GAP }, 'below', here.length);
-    marks.push(...placeMarks(here, holdsDisc ? roundEnd : below));
+    // Under the last pill there is no arrow to reach under, only the row's end.
+    const inRow = { ...below, x: Math.min(below.x, width - below.width) };
+    marks.push(...placeMarks(here, holdsDisc ? roundEnd : inRow));
     path.push({ name, shape: holdsDisc ? 'holder' : 'pill', ...pill });
     x += pill.width + gap;
   }
