@@ -74,20 +74,18 @@ async function measureLongestTask(page: Page, work: () => Promise<unknown>): Pro
   return (max(tasks, ({ tdur }) => tdur) ?? Number.NaN) / 1000;
 }
 
-/** The heap, its buffers and the DOM, after garbage collection. It is sampled until `work` ends. */
-async function measurePeakBytes(page: Page, work: Promise<unknown>): Promise<number> {
+/** The heap, its buffers and the DOM, after garbage collection. */
+async function measureBytes(page: Page): Promise<number> {
   const devtools = await page.context().newCDPSession(page);
-  let peak = 0;
-  for (let isOver = false; !isOver; ) {
-    isOver = await Promise.race([
-      work.then(() => true),
-      page.waitForTimeout(1000).then(() => false),
-    ]);
-    await devtools.send('HeapProfiler.collectGarbage');
-    const heap = await devtools.send('Runtime.getHeapUsage');
-    peak = Math.max(peak, heap.usedSize + heap.backingStorageSize + heap.embedderHeapUsedSize);
-  }
-  return peak;
+  await devtools.send('HeapProfiler.collectGarbage');
+  const heap = await devtools.send('Runtime.getHeapUsage');
+  return heap.usedSize + heap.backingStorageSize + heap.embedderHeapUsedSize;
+}
+
+function isNearEnd(): boolean {
+  const text = document.querySelector('dialog')?.textContent ?? '';
+  const [, drawn, total] = /Drawing slide (\d+) of (\d+)/.exec(text) ?? [];
+  return Number(total) - Number(drawn) < 5;
 }
 
 const rows: string[][] = [];
@@ -101,10 +99,12 @@ for (const [name, task] of Object.entries(TASKS)) {
     const page = await openRun(requestCount);
     await findButton(page, 'Share').click();
     const meter = await createPageMeter(page);
-    let bytes = 0;
-    const cost = await meter.cost(async () => {
-      bytes = await measurePeakBytes(page, task(page));
-    });
+    // Memory is highest near the end. Collecting garbage any earlier would add to the time.
+    const nearEnd = page.waitForFunction(isNearEnd, null, { polling: 50 });
+    const [cost, bytes] = await Promise.all([
+      meter.cost(() => task(page)),
+      nearEnd.then(() => measureBytes(page)),
+    ]);
     rows.push([name, String(requestCount), show(cost / 1000), show(bytes / 1e6)]);
     await page.close();
   }
