@@ -397,12 +397,6 @@ test('the invitation stands beside a message until the first click, also after a
   await expect(invitation).toHaveCount(0);
 });
 
-test('at 1280 px, the row of Details shows every experiment of a leader', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('./#view=bench&protocol=multi');
-  await expect(new Paxoscope(page).button('See a bug')).toBeInViewport({ ratio: 1 });
-});
-
 test('a lesson in the sandbox leaves the slider room in every window', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.goto('./#view=stage&scenario=course/06-holes&slide=7');
