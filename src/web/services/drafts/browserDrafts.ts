@@ -17,7 +17,10 @@ export function browserDrafts(): DraftEnvironment {
       clearTimeout(timer);
       timer = setTimeout(callback, ms);
     },
-    onStorageChange: (callback) => addEventListener('storage', callback),
+    onStorageChange(callback) {
+      // Answering any other key would make two idle tabs save in turn.
+      addEventListener('storage', ({ key }) => key?.startsWith(DRAFTS.prefix) && callback());
+    },
     onLeave(callback) {
       addEventListener('beforeunload', (event) => callback() && event.preventDefault());
       addEventListener('pagehide', callback);
