@@ -4,6 +4,7 @@ import { createEmptySlide, setDraftSlide } from '#engine/session/drafts/editDraf
 import { getDraftForBranch, getDraftSlides } from '#engine/session/drafts/lessonDraft';
 import { fakeDrafts, fakeStorage } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { perform, readLesson } from '#testing/web/startup/uses.testkit';
 import { browserSessionStorage } from '../../startup/browserSessionStorage';
 
 /** A tab on this local storage. */
@@ -167,6 +168,20 @@ describe('a draft', () => {
     tab.wait();
     expect(tab.list()).toHaveLength(1);
   });
+});
+
+test('a draft of an experiment keeps its unfinished question in a new tab, and stays one draft', async () => {
+  const tab = await tabAt('view=sandbox');
+  await perform(tab, 'experiment', 1);
+  await perform(tab, 'end');
+  await tab.session.screens.showEditor();
+  await perform(tab, 'question', 3);
+  tab.wait();
+  const next = await tabAt(`view=write&draft=${tab.openId()}`, tab.local);
+  expect(readLesson(next).questions).toMatchObject([{ question: 'Question 3' }]);
+  next.type('More');
+  next.wait();
+  expect(next.list()).toHaveLength(1);
 });
 
 test('two tabs that edit one draft keep both versions', async () => {
