@@ -1,8 +1,9 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
 import { recordEntry, recordMilestone } from '../../services/course/courseProgress';
+import { erasedProgress } from '../../services/course/playlistProgress';
 import { markSolved } from '../../services/puzzles/solvedPuzzles';
-import { erasedProgress, eraseProgress, undoErasingProgress } from './progressReset';
+import { eraseProgress, undoErasingProgress } from './progressReset';
 
 const STORED = {
   progress: 'started:a read:a:2,6 at:a:9 solved:x started:b read:b: at:b:1',
@@ -39,4 +40,13 @@ test('Undo keeps what was done since the reset', () => {
     'puzzles/two puzzles/one',
     '',
   ]);
+});
+
+test('Undo after a second reset brings back what both have erased', () => {
+  for (const id of ['first', 'second']) {
+    recordMilestone('finished', id);
+    eraseProgress();
+  }
+  undoErasingProgress();
+  expect(localStorage.getItem('paxoscope.progress')).toContain('finished:first finished:second');
 });

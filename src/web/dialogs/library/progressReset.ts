@@ -4,21 +4,18 @@ import {
   resetProgress,
   restoreProgress,
 } from '../../services/course/courseProgress';
-import { storedPlaylistToContinue } from '../../services/course/playlistProgress';
+import { erasedProgress, storedPlaylistToContinue } from '../../services/course/playlistProgress';
 import {
   forgetSolvedPuzzles,
   markSolved,
   parseSolvedIds,
   storedSolvedIds,
 } from '../../services/puzzles/solvedPuzzles';
-import { createStoredText } from '../../services/storage';
-
-/** What the last reset erased, in three lines: the course, the puzzles and the playlist to continue. */
-export const erasedProgress = createStoredText('progress.erased');
 
 export function eraseProgress(): void {
+  // Undo brings back what all resets have erased.
+  undoErasingProgress();
   const lines = [readProgressText(), storedSolvedIds.read(), storedPlaylistToContinue.read()];
-  // The second click of a double click must not replace what the first one erased.
   if (!lines.some(Boolean)) return;
   // Erasing comes first, since it makes room in a full storage.
   forgetSolvedPuzzles();

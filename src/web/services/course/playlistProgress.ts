@@ -30,3 +30,15 @@ export function findPlaylistToContinue(
   const isDeleted = saved.draftId && !drafts.some(({ id }) => id === saved.draftId);
   return isDeleted ? null : { ...saved, title: String(JSON.parse(text).title) };
 }
+
+/** What the last reset erased, in three lines: the course, the puzzles and the playlist to continue. */
+export const erasedProgress = createStoredText('progress.erased');
+
+/** The progress has a copy of the playlist to continue, which must go with its draft. */
+export function forgetPlaylistDraft(ids: ReadonlySet<string>): void {
+  for (const stored of [storedPlaylistToContinue, erasedProgress]) {
+    const lines = stored.read().split('\n');
+    const isDeleted = ids.has(parseSavedPlaylist(lines.at(-1) ?? '')?.draftId ?? '');
+    if (isDeleted) stored.write(lines.with(-1, '').join('\n'));
+  }
+}
