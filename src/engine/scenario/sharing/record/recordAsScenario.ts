@@ -17,8 +17,12 @@ export interface RecordingOptions {
   readonly playback?: ScenarioPlayback;
   /** A run of *Be the network* without slides is to open in that mode again. */
   readonly keepsMode?: boolean;
-  /** The event index at which the file is to open, and its speed there if the scenario has none. */
-  readonly moment?: { readonly eventIndex: number; readonly speed: number };
+  /** The event index at which the file is to open, its picture there, and its speed if the scenario has none. */
+  readonly moment?: {
+    readonly eventIndex: number;
+    readonly speed: number;
+    readonly drawing?: Pick<NonNullable<ScenarioPlayback['openAt']>, 'picture' | 'axis'>;
+  };
 }
 
 /** A run saved as a standalone scenario. */
@@ -95,7 +99,7 @@ function finished(
   return encode(withMoment(scenario, ending.eventIndex, options.moment), ending);
 }
 
-/** Has `openAt` only if the file would otherwise open at another moment. */
+/** Has `openAt` only if the file would otherwise open at another moment or picture. */
 function withMoment(
   scenario: Scenario,
   length: number,
@@ -106,9 +110,13 @@ function withMoment(
   const { openAt: _ofEarlierFile, ...playback } = base;
   const usual = scenario.playback?.continueByHand ? length : 0;
   const event = Math.min(moment?.eventIndex ?? usual, length);
-  if (event === usual || isAuthored(scenario))
+  const isUsual = event === usual && Object.keys(moment?.drawing ?? {}).length === 0;
+  if (isUsual || isAuthored(scenario))
     return { ...scenario, ...(scenario.playback && { playback }) };
-  return { ...scenario, playback: { ...playback, openAt: { event, of: length } } };
+  return {
+    ...scenario,
+    playback: { ...playback, openAt: { event, of: length, ...moment?.drawing } },
+  };
 }
 
 function encode(scenario: Scenario, ending: ReplayEnd): Recording {
