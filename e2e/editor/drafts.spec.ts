@@ -93,7 +93,10 @@ test('Recent runs opens the run of a closed tab', async ({ page, context }) => {
   const runs = later.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(runs).toHaveText([/crash S3Open now/, /3 servers: crash S2/]);
   expect((await axe(later).include('dialog').analyze()).violations).toEqual([]);
-  await runs.last().getByRole('button').click();
+  await runs
+    .last()
+    .getByRole('button', { name: /crash S2/ })
+    .click();
   await expect(scope.button('Restart server S2')).toBeVisible();
   await expect(scope.button('Crash server S3')).toBeVisible();
 });
@@ -111,7 +114,7 @@ for (const isFull of [false, true])
     const scope = new Paxoscope(page);
     await page.goto('./#view=sandbox');
     await scope.button('Put').click();
-    if (isFull) await expect(page.getByText('This run cannot be saved')).toBeVisible();
+    if (isFull) await expect(page.getByText('Your run is not saved')).toBeVisible();
     else await page.waitForFunction(() => sessionStorage.getItem('paxoscope.session'));
     await scope.button('Share').click();
     await expect(scope.panel('This session')).toContainText(

@@ -57,6 +57,10 @@ test('the draft of 3766786a keeps its texts, and Undo through its edits and acti
   }
   const tab = await reopenTab(draft);
   expect(read(tab)).toEqual({ ...draft.afterEachUndo[0], hasQuestion: true });
+  expect([tab.session.drafts.store.getState().all.length, tab.session.sharing.listRuns()]).toEqual([
+    1,
+    [],
+  ]);
   expect(await readAfterEachUndo(tab, 7, read)).toEqual(draft.afterEachUndo);
 });
 

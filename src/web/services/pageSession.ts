@@ -1,7 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Explorer } from '#engine/scenario/explore/types';
 import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
-import type { LessonDraft } from '#engine/session/drafts/lessonDraft';
 import type { PlaylistStore } from '#engine/session/lesson/playlistPlayer';
 import type { SavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import type { SessionOptions } from '#engine/session/playback/core/sessionCore';
@@ -9,11 +8,15 @@ import type { Session } from '#engine/session/session';
 import type { ProtocolName } from '#protocols/api/settings';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';
 import type { CoursePlace } from './course/coursePlace';
-import type { DraftEnvironment, Drafts } from './drafts/drafts';
+import type { Drafts } from './drafts/drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
 import type { PuzzleGame } from './puzzles/puzzleGame';
 import type { SafetyPanelStore } from './safetyPanelStore';
-import type { RunDetails, StoredRun } from './saving/runStorage';
+import type { WorkEnvironment } from './saving/browserWork';
+import type { WorkDeletion } from './saving/deleteWork';
+import type { WorkSummary } from './saving/storedWork';
+import type { SavingState } from './saving/workSaver';
+import type { Lifetime } from './saving/workStorage';
 import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
 import type { TaskProgress } from './taskProgress';
@@ -32,7 +35,7 @@ export interface PageOptions extends SessionOptions {
   /** Reads the file of a bundled playlist. */
   fetchPlaylist(name: string): Promise<string>;
   readonly lastSession: SavedSessionStorage;
-  readonly drafts: DraftEnvironment;
+  readonly saving: WorkEnvironment;
   readonly history: BrowserHistory;
   /** Runs searches without blocking the page. */
   readonly explorer: Explorer;
@@ -44,26 +47,17 @@ export interface PageOptions extends SessionOptions {
   prepare?(view: PageView): void;
 }
 
-/** A session is kept on the device, only until its tab is closed, or not even across a reload. */
-export type SessionLifetime = 'device' | 'tab' | 'page';
-
-/** Stores the last session as link text. It never throws, even if storage is blocked or full. */
+/** Stores the last session as text. It never throws, even if storage is blocked or full. */
 export interface SavedSessionStorage {
   /**
    * After a reload, returns this tab's session. Otherwise returns the latest one, unless the URL
    * asks for something else.
    */
   load(urlHasContent: boolean): string | null;
-  save(text: string, details: RunDetails): void;
-  /** What was saved with this session. */
-  loadDetails?(text: string): RunDetails;
-  /** Gives a record to each run that an earlier release stored. */
-  moveReleasedRuns?(environment: DraftEnvironment): void;
-  /** How long the latest session will last. Null before the first save. */
-  getLifetime?(): SessionLifetime | null;
-  /** The saved sessions that were written before drafts had their own storage. */
-  fromEarlierRelease?(): readonly string[];
-  markMigrated?(): void;
+  /** @param isForDevice a new tab is to begin with it, too */
+  save(text: string, isForDevice: boolean): Lifetime;
+  /** Removes this tab's session if it passes the test, and likewise the device's if asked. */
+  forget?(isGone: (text: string) => boolean, isForDevice: boolean): void;
   /** Calls back once, after a short idle period or at most a few seconds. */
   onIdle(callback: () => void): void;
   /** Calls back whenever the page is closed or hidden. */
@@ -91,14 +85,12 @@ export interface PageSession extends DiagramSession {
   readonly sharing: SharingActions;
   readonly frames: SessionOptions['frames'];
   readonly explorer: Explorer;
-  /**
-   * The user's captions for the run. They are included in files and links, and survive a reload.
-   */
-  readonly draft: StoreApi<LessonDraft | null>;
   /** The lessons and playlists that the user wrote. */
-  readonly drafts: Pick<Drafts, 'store' | 'remove' | 'savePlaylist' | 'carryEdits'> & {
+  readonly drafts: Pick<Drafts, 'store' | 'savePlaylist'> & {
     open(id: string): Promise<void>;
   };
+  /** Runs a change that replaces the run by another version of the same work. */
+  continueWork<T>(change: () => T): T;
   readonly puzzleGame: PuzzleGame;
   /** UI state of the Safety panel. */
   readonly safety: SafetyPanelStore;
@@ -149,19 +141,16 @@ export interface ScenarioActions {
 }
 
 /** Sharing and saving the run as a link. */
-export interface SharingActions {
+export interface SharingActions extends WorkDeletion {
   /** Encodes the current branch and cursor for {@link createRunHash}. */
   share(): EncodedLink;
   /** Whether the user has asked to share their speaker notes and solutions. Opening another run ends that. */
   readonly includesPrivateParts: StoreApi<boolean>;
   /** Saves immediately instead of when idle. */
   saveNow(): void;
-  /** How long the session will last, going by the latest save. Null before the first. */
-  getLifetime(): SessionLifetime | null;
-  /** The runs with an action, most recently changed first, and which of them is open. */
-  listRuns(): readonly (StoredRun & { readonly isOpen: boolean })[];
-  /** Opens a new run or the default scenario. */
-  reset(): Promise<void>;
+  readonly saving: StoreApi<SavingState>;
+  /** The runs and attempts, most recently changed first, and which of them is open. */
+  listRuns(): readonly (WorkSummary & { readonly isOpen: boolean })[];
 }
 
 export type { ImportedContent };

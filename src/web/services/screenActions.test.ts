@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
-import { fakeDrafts, fakeHistory } from '#testing/web/services/browser.testkit';
+import { fakeHistory, fakeSaving } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { FIRST_LESSON_ID } from './url/initialView';
 import { parseUrlOptions } from './url/urlHash';
@@ -9,10 +9,11 @@ function createStorage() {
   const saved = { session: null, writes: 0 };
   const lastSession = {
     load: (isAsked) => (isAsked ? null : saved.session),
-    save: (text) => Object.assign(saved, { session: text, writes: saved.writes + 1 }),
+    save: (text, isForDevice) =>
+      isForDevice && Object.assign(saved, { session: text, writes: saved.writes + 1 }),
     onIdle: () => {},
   };
-  return { saved, lastSession, drafts: fakeDrafts() };
+  return { saved, lastSession, saving: fakeSaving() };
 }
 
 async function tabAt(hash, more = {}) {
@@ -86,13 +87,13 @@ test('Back from Home keeps the branches', async () => {
 });
 
 test('the run outlives a lesson and a new visit', async () => {
-  const { lastSession, drafts } = createStorage();
-  const { session, prepared } = await prepareRun({ lastSession, drafts });
+  const { lastSession, saving } = createStorage();
+  const { session, prepared } = await prepareRun({ lastSession, saving });
   session.sharing.saveNow();
   await session.scenarios.openInView(FIRST_LESSON_ID, 'stage');
   session.sharing.saveNow();
-  const next = await tabAt('', { lastSession, drafts });
-  expect([next.view(), next.state().hasReplacedRun]).toEqual(['stage', false]);
+  const next = await tabAt('', { lastSession, saving });
+  expect([next.view(), next.session.layout.getState().canUndo]).toEqual(['stage', false]);
   await next.session.screens.showSandbox();
   expect(next.state().snapshot.world).toEqual(prepared.world);
 });
@@ -104,11 +105,11 @@ test('a first visit opens Home and saves nothing', async () => {
 });
 
 test('from Home, the Sandbox tab continues the saved run', async () => {
-  const { saved, lastSession } = createStorage();
-  const { session, prepared } = await prepareRun({ lastSession });
+  const { saved, lastSession, saving } = createStorage();
+  const { session, prepared } = await prepareRun({ lastSession, saving });
   session.sharing.saveNow();
   const text = saved.session;
-  const next = await tabAt('#view=home', { lastSession });
+  const next = await tabAt('#view=home', { lastSession, saving });
   expect([next.view(), saved.session]).toEqual(['home', text]);
   await next.session.screens.showSandbox();
   expect(next.state().snapshot.world).toEqual(prepared.world);
@@ -129,12 +130,12 @@ describe('Home’s run', () => {
   });
 
   test('does not replace the run of an earlier visit', async () => {
-    const { lastSession, drafts } = createStorage();
-    const { session, prepared } = await prepareRun({ lastSession, drafts });
+    const { lastSession, saving } = createStorage();
+    const { session, prepared } = await prepareRun({ lastSession, saving });
     session.sharing.saveNow();
     await session.scenarios.openInView(FIRST_LESSON_ID, 'stage');
     session.sharing.saveNow();
-    const next = await tabAt('#view=home', { lastSession, drafts });
+    const next = await tabAt('#view=home', { lastSession, saving });
     await continueHomeRun(next.session);
     expect([next.view(), next.state().snapshot.world]).toEqual(['sandbox', prepared.world]);
   });
@@ -161,13 +162,15 @@ describe('a reload finds the run saved at the current address', () => {
       save: (text) => Object.assign(saved, { text, address: history.hash() }),
       onIdle: (rest) => Object.assign(saved, { rest }),
     };
+    const saving = fakeSaving();
     const open = () =>
-      openTestPage('', { history, lastSession, link: parseUrlOptions(history.hash()) });
+      openTestPage('', { history, lastSession, saving, link: parseUrlOptions(history.hash()) });
     const tab = await open();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
     async function expectRestored() {
-      const { text } = tab.session.sharing.share();
-      await expect.poll(() => saved).toMatchObject({ text, address: history.hash() });
+      const getSaved = () => [saved.address, JSON.parse(saved.text).view?.moment.branch];
+      const branch = tab.state().branches.find(({ isCurrent }) => isCurrent).id;
+      await expect.poll(getSaved).toEqual([history.hash(), branch]);
       expect((await open()).state().snapshot.world).toEqual(tab.state().snapshot.world);
     }
     return { ...tab, history, saved, expectRestored };

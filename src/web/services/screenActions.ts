@@ -1,13 +1,13 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#engine/scenario/format/index';
+import { digestRun } from '#engine/scenario/sharing/digests';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import { isJsonEqual } from '#lib/json';
 import type { WayBack } from './course/wayBack';
-import { type HomePart, openEditor, type PageView } from './layout';
-import type { StoredRun } from './saving/runStorage';
-import { isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
-import type { Navigation } from './url/navigation';
-import type { PageStores, Place } from './url/place';
+import { type HomePart, isSandboxView, openEditor, type PageView } from './layout';
+import type { WorkSwitch } from './saving/switchWork';
+import type { WorkStorage } from './saving/workStorage';
+import { createWorkPlace, type PageStores, type Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
 import type { ReferencePosition } from './url/referenceLink';
 
@@ -28,29 +28,31 @@ export interface ScreenActions {
   showEditor(): Promise<void>;
   /** Returns to the user's run. If they have none, continues this one, such as Home's. */
   continueInSandbox(scenario: Scenario, path: RunPath): Promise<void>;
-  /** Opens one of the recent runs. */
+  /** Opens one of the recent runs or attempts. */
   showRun(id: string): Promise<void>;
+  /** The id of the latest stored attempt at the open exercise, unless that is the open one. */
+  findAttempt(): string | undefined;
+  /** Goes on with that attempt, in the open lesson. */
+  continueAttempt(id: string): Promise<void>;
 }
 
 interface ScreenOptions extends Pick<ScreenActions, 'goTo' | 'wayBack'> {
   readonly page: PageStores;
-  readonly runs: SandboxRuns;
-  readonly visit: Navigation['visit'];
-  readonly listRuns: () => readonly StoredRun[];
+  readonly workSwitch: WorkSwitch;
+  readonly storage: WorkStorage;
   /** Opens a new run in the sandbox. */
   openSandbox(): Promise<void>;
 }
 
 export function createScreenActions({
   page,
-  runs,
-  visit,
+  workSwitch,
+  storage,
   goTo,
-  listRuns,
   wayBack,
   openSandbox,
 }: ScreenOptions): ScreenActions {
-  const { session, layout, imported } = page;
+  const { session, layout, imported, works } = page;
   /** Whether Details was open when the user last left the sandbox. */
   let sandboxView: PageView = 'sandbox';
   layout.subscribe((_, { view }) => {
@@ -62,12 +64,12 @@ export function createScreenActions({
     const before = session.record.getCurrentRun().run;
     const isInSandbox = isSandboxView(view) && view !== 'write';
     if (isInSandbox && imported.getState()) imported.setState(null, true);
-    else if (runs.isOpen()) {
+    else if (works.isSandboxRun()) {
       if (!isInSandbox) await goTo({ kind: 'screen', view: sandboxView });
     } else {
       // A new visit goes on with the latest run of an earlier one.
-      if (runs.getReplaced().length === 0) runs.setReplaced(listLatestRuns());
-      if (await runs.restore(isInSandbox ? view : sandboxView, visit)) return;
+      if (works.listReplaced().length === 0) works.setReplaced(listLatestRuns());
+      if (await workSwitch.restore(isInSandbox ? view : sandboxView)) return;
       const { problem } = session.store.getState();
       if (session.record.getCurrentRun().run !== before || layout.getState().view !== view) return;
       await openSandbox();
@@ -76,8 +78,8 @@ export function createScreenActions({
   }
 
   function listLatestRuns(): readonly string[] {
-    const [latest] = listRuns();
-    return latest ? [...latest.replaces, latest.id] : [];
+    const latest = storage.listRuns().find(({ exercise }) => !exercise);
+    return latest ? [...(storage.get(latest.id)?.replaces ?? []), latest.id] : [];
   }
 
   return {
@@ -104,13 +106,25 @@ export function createScreenActions({
       const own = session.store.getState();
       if (own.length > 0 || own.hasReplacedRun || !isJsonEqual(own.scenario, scenario)) return;
       const opened = session.openRunPath(scenario, null, path, path.length, null);
-      runs.setReplaced([]);
+      works.setReplaced([]);
       await opened;
     },
     async showRun(id: string): Promise<void> {
-      const isShown = await runs.showStored(id, layout.getState().view, visit);
-      if (!isShown && !listRuns().some((run) => run.id === id))
-        session.notices.showToast('That run is no longer in this browser.');
+      const { view } = layout.getState();
+      const stored = storage.get(id);
+      const inSandbox = isSandboxView(view) ? view : sandboxView;
+      if (stored) await workSwitch.show(id, stored.exercise ? 'stage' : inSandbox);
+      else session.notices.showToast('That run is no longer in this browser.');
+    },
+    findAttempt() {
+      if (works.isAttempt()) return undefined;
+      const digest = digestRun(session.store.getState().scenario);
+      return storage.listRuns().find(({ exercise }) => exercise === digest)?.id;
+    },
+    async continueAttempt(id: string): Promise<void> {
+      const stored = storage.get(id);
+      if (stored) await goTo(createWorkPlace({ ...stored, keepsScenario: true }, 'stage'));
+      else session.notices.showToast('That attempt is no longer in this browser.');
     },
   };
 }

@@ -1,78 +1,82 @@
-import { isPuzzle } from '#engine/scenario/runKinds';
+import { addsClient, type CopiedAction } from '#engine/history/undoHistory';
+import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import type { UserActions } from '#engine/session/playback/userActions';
-import type { SandboxRuns } from './saving/sandboxRuns';
-import type { Enter } from './url/openPlace';
+import { isLessonEdited } from './drafts/recordDraft';
+import type { PageView } from './layout';
+import { type ClientsSession, replayWithClients } from './saving/changeClients';
+import type { WorkSwitch } from './saving/switchWork';
 import type { PageStores } from './url/place';
 
-interface UndoneStep {
-  /** See `getPoint`. Redo applies only there, so whatever else the user does ends it. */
-  readonly point: readonly unknown[];
-  redo(): unknown;
-}
-
-/**
- * The page's one Undo and Redo. Undo takes back an edit of the lesson or an action, whichever was
- * later, and after those it brings back the run that the open one replaced.
- */
-export function createUndoHistory(
-  { session, layout, drafts }: PageStores,
+/** The page's Undo and Redo. They follow the open run's history, and then bring back the run that it replaced. */
+export function createPageUndo(
+  { layout, works, drafts }: PageStores,
+  session: ClientsSession,
   actions: Pick<UserActions, 'undo' | 'redo'>,
-  runs: SandboxRuns,
-  visit: Enter,
+  { show, restore }: WorkSwitch,
 ): Pick<UserActions, 'undo' | 'redo'> {
-  const { store, notices } = session;
-  const { history: edits } = drafts;
-  let undone: readonly UndoneStep[] = [];
+  const { store, notices, getHistory } = session;
 
-  function getPoint(): readonly unknown[] {
-    const { scenario, undoable } = store.getState();
-    return [scenario, undoable, edits.count()];
-  }
-
-  const canRedo = (): boolean => getPoint().every((part, i) => part === undone.at(-1)?.point[i]);
-
-  function canUndo(): boolean {
-    const { scenario, undoable, hasReplacedRun, player } = store.getState();
-    // Undo stops at the start of a puzzle, so that one press too many does not leave it.
-    const canRestore = hasReplacedRun && !isPuzzle(scenario) && player !== 'loading';
-    return undoable > 0 || edits.count() > 0 || canRestore;
+  function getAbilities(): { canUndo: boolean; canRedo: boolean } {
+    const { scenario, hasReplacedRun, player } = store.getState();
+    const { undo, redo } = getHistory().steps;
+    // Undo stops at the start of a puzzle or a presented lesson, so that one press too many does not leave it.
+    const stopsAtStart =
+      isPuzzle(scenario) || (layout.getState().view === 'stage' && !isOwnRun(scenario));
+    const canRestore = hasReplacedRun && !stopsAtStart && player !== 'loading';
+    return { canUndo: undo.length > 0 || canRestore, canRedo: redo.length > 0 };
   }
 
   function publish(): void {
-    const [now, before] = [{ canUndo: canUndo(), canRedo: canRedo() }, layout.getState()];
+    const [now, before] = [getAbilities(), layout.getState()];
     if (now.canUndo !== before.canUndo || now.canRedo !== before.canRedo) layout.setState(now);
   }
 
-  async function restoreRun(remember: (redo: UndoneStep['redo']) => void): Promise<void> {
-    const run = runs.keepOpenRun();
-    if (!(await runs.restore(layout.getState().view, visit)))
+  function offerRedo(reopen: () => void): void {
+    getHistory().steps.redo = [{ kind: 'return', reopen }];
+    publish();
+  }
+
+  async function removeClient(step: CopiedAction & { clerks: number }): Promise<void> {
+    const branches = { tree: step.tree, actions: session.branches.copy().actions.slice(0, -1) };
+    const bringBack = await replayWithClients(session, step.clerks, branches, step.eventIndex);
+    if (!bringBack) return;
+    if (step.visitFrom !== null) session.visits.resume(step.visitFrom);
+    notices.showToast('Undone: Added a client.');
+    offerRedo(() => {
+      bringBack();
+      getHistory().noteChange();
+    });
+  }
+
+  async function restoreRun(): Promise<void> {
+    const left = works.getOpen();
+    // The title that a new run has taken over goes back, but not to a lesson that has its own.
+    const areBothDrafts = works.isDraft() && drafts.find(works.listReplaced().at(-1)?.id ?? '');
+    const hasHeading = isLessonEdited(session) && !areBothDrafts;
+    const switchRun = (change: (view: PageView) => unknown): unknown =>
+      hasHeading
+        ? drafts.withHeading(() => change(layout.getState().view))
+        : change(layout.getState().view);
+    await switchRun(restore);
+    if (works.getOpen() === left)
       return notices.showToast('Your previous run is no longer in this browser.');
     notices.showToast('Your previous run is back.');
-    remember(() => runs.show(run, layout.getState().view, visit));
+    offerRedo(() => switchRun((view) => show(left, view)));
   }
 
   store.subscribe(publish);
-  edits.onChange(publish);
+  session.draft.subscribe(publish);
+  layout.subscribe(({ view }, before) => view !== before.view && publish());
 
   return {
     undo() {
-      if (!canUndo()) return;
-      const earlier = canRedo() ? undone : [];
-      function remember(redo: UndoneStep['redo']): void {
-        undone = [...earlier, { point: getPoint(), redo }];
-        publish();
-      }
-      const redoEdit = edits.undo();
-      if (redoEdit) return remember(redoEdit);
-      if (store.getState().undoable === 0) return void restoreRun(remember);
-      actions.undo();
-      remember(actions.redo);
+      const step = getHistory().steps.undo.at(-1);
+      if (addsClient(step)) void removeClient(step);
+      else if (step) actions.undo();
+      else if (getAbilities().canUndo) void restoreRun();
     },
     redo() {
-      if (!canRedo()) return;
-      const step = undone.at(-1);
-      undone = undone.slice(0, -1);
-      step?.redo();
+      actions.redo();
       publish();
     },
   };

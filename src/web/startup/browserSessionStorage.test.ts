@@ -6,15 +6,6 @@ import { browserHistory, browserSessionStorage } from './browserSessionStorage';
 const visitBy = (type: string) =>
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
 
-const createDetails = (slide) => ({
-  id: `run ${slide}`,
-  revision: 'r',
-  replaces: ['earlier'],
-  position: { slide, caption: 'outcome', resume: `visit-${slide}` },
-  drawing: `round=${slide}`,
-  history: `history ${slide}`,
-});
-
 describe('the session of a tab', () => {
   beforeEach(() => {
     localStorage.clear();
@@ -24,13 +15,13 @@ describe('the session of a tab', () => {
   });
 
   test('is restored after a reload, however it was opened', () => {
-    browserSessionStorage.save('mine');
+    browserSessionStorage.save('mine', true);
     visitBy('reload');
     expect(browserSessionStorage.load(true)).toBe('mine');
   });
 
   test('is not restored if the URL asks for something else', () => {
-    browserSessionStorage.save('mine');
+    browserSessionStorage.save('mine', true);
     expect(browserSessionStorage.load(true)).toBeNull();
     visitBy('reload');
     location.hash = '#scenario=b';
@@ -38,7 +29,7 @@ describe('the session of a tab', () => {
   });
 
   test('is not that of another tab, but a new tab begins with the latest', () => {
-    browserSessionStorage.save('mine');
+    browserSessionStorage.save('mine', true);
     localStorage.setItem('paxoscope.session', 'of another tab');
     expect(browserSessionStorage.load(false)).toBe('mine');
     sessionStorage.clear();
@@ -58,29 +49,26 @@ describe('the session of a tab', () => {
     vi.useRealTimers();
   });
 
-  test.each([
-    ['its text', 'longer'.repeat(20), createDetails(1)],
-    ['its details', 'next', createDetails(1000)],
-  ])('stays whole, with its undo history, if the next one or %s do not fit', (_, text, details) => {
-    browserSessionStorage.save('mine', createDetails(1));
+  test('stays as it is if the next one does not fit, or is only for its tab', () => {
+    browserSessionStorage.save('mine', true);
+    browserSessionStorage.save('next', false);
     fillStorage();
-    browserSessionStorage.save(text, details);
+    expect(browserSessionStorage.save('longer'.repeat(20), true)).toBe('tab');
     sessionStorage.clear();
     expect(browserSessionStorage.load(false)).toBe('mine');
-    expect(browserSessionStorage.loadDetails('mine')).toEqual(createDetails(1));
   });
 
   test('is simply not saved if storage is blocked', () => {
     vi.stubGlobal('sessionStorage', undefined);
-    browserSessionStorage.save('mine');
+    browserSessionStorage.save('mine', true);
     expect(browserSessionStorage.load(false)).toBe('mine');
     vi.unstubAllGlobals();
   });
 });
 
 describe('each of two tabs', () => {
-  const { load, save, loadDetails } = browserSessionStorage;
-  const DETAILS = { first: createDetails(1), second: createDetails(2) };
+  const { load } = browserSessionStorage;
+  const save = (text) => browserSessionStorage.save(text, true);
   const TABS = ['first', 'second'];
   let storages: Record<string, Storage>;
 
@@ -108,19 +96,6 @@ describe('each of two tabs', () => {
     inEachTab((tab) => expect(load(true)).toBe(`${tab} lesson`));
     enter('third');
     expect([load(true), load(false)]).toEqual([null, 'second lesson']);
-  });
-
-  test('keeps its own place, picture and Undo history in the same session', () => {
-    inEachTab((tab) => save('same run', DETAILS[tab]));
-    inEachTab((tab) => expect(loadDetails('same run')).toEqual(DETAILS[tab]));
-    enter('third');
-    expect(loadDetails('same run')).toEqual(DETAILS.second);
-  });
-
-  test('takes no details from the other’s run', () => {
-    inEachTab((tab) => save(`${tab} run`, tab === 'second' ? DETAILS.second : undefined));
-    enter('first');
-    expect(loadDetails('first run')).toMatchObject({ position: null, history: undefined });
   });
 
   test('restores its session at an address that was rewritten, but not at the other’s', () => {

@@ -1,31 +1,17 @@
-import * as v from 'valibot';
 import { parseSavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import { isJsonEqual } from '#lib/json';
 import { randomId } from '../services/browser';
-import type {
-  PlaylistStorage,
-  SavedSessionStorage,
-  SessionLifetime,
-} from '../services/pageSession';
-import { moveReleasedRuns, readReleasedDetails } from '../services/saving/releasedRuns';
-import { type RunDetails, sessionDetailsSchema } from '../services/saving/runStorage';
+import type { PlaylistStorage, SavedSessionStorage } from '../services/pageSession';
 import { deviceStorage, type SafeStorage, tabStorage } from '../services/storage';
 import type { BrowserHistory, HistoryEntry } from '../services/url/navigation';
 import { getOwnUrl } from '../services/url/pageUrl';
 
-/**
- * Local storage holds the latest session of any tab, and session storage this tab's. Sessions saved
- * by earlier releases still open.
- */
+/** Local storage holds the latest session of any tab, and session storage this tab's. */
 const SESSION = 'session';
-/** The end of the session's text, and then its details as JSON. */
-const DETAILS = 'session.details';
 /** The URL at which this tab showed its session. */
 const TAB_HASH_KEY = 'session.address';
-/** The end of the session text, if a release with drafts wrote or migrated it. A link ends in its checksum. */
-const MIGRATED = 'session.migrated';
-const STORAGES = [deviceStorage, tabStorage];
-const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
+/** What earlier releases stored beside a session. It goes with that session. */
+const RELEASED_DETAILS = ['.details', '.migrated', '.position', '.picture', '.id', '.earlier'];
 
 const DEBOUNCE_MS = 700;
 /** Playback never goes idle, so this is the most that a reload can lose. */
@@ -46,16 +32,6 @@ function callWhenQuiet(): void {
   callback();
 }
 
-/** The storages that lack the latest session. Null before the first save. */
-let lacking: Set<SafeStorage> | null = null;
-
-function getLifetime(): SessionLifetime | null {
-  if (!lacking) return null;
-  // A reload reads this tab's storage, whatever the device's holds.
-  if (lacking.has(tabStorage)) return 'page';
-  return lacking.has(deviceStorage) ? 'tab' : 'device';
-}
-
 /** The first picture's script imports only this, and so leaves out the code that saves. */
 export function loadSession(isAsked: boolean): string | null {
   const tabSession = tabStorage.read(SESSION);
@@ -64,25 +40,21 @@ export function loadSession(isAsked: boolean): string | null {
   return isAsked ? null : (tabSession ?? deviceStorage.read(SESSION));
 }
 
-/** Saves sessions as link text. If storage is missing, full or blocked, nothing is saved. */
+/** If storage is missing, full or blocked, nothing is saved. */
 export const browserSessionStorage: SavedSessionStorage = {
   load: loadSession,
-  save(text, details) {
-    const json = JSON.stringify(details);
-    lacking = new Set(STORAGES.filter((storage) => !writeSession(storage, text, json)));
+  save(text, isForDevice) {
+    const isOnDevice = !isForDevice || writeSession(deviceStorage, text);
+    // A reload reads this tab's storage, whatever the device's holds.
+    if (!writeSession(tabStorage, text)) return 'page';
     tabStorage.write(TAB_HASH_KEY, location.hash);
+    return isOnDevice ? 'device' : 'tab';
   },
-  getLifetime,
-  loadDetails: (text) =>
-    readDetails(tabStorage, text) ?? readDetails(deviceStorage, text) ?? readReleasedDetails(text),
-  moveReleasedRuns: ({ runStorage, now }) => moveReleasedRuns(runStorage, now),
-  fromEarlierRelease: () =>
-    STORAGES.flatMap((storage) => {
+  forget(isGone, isForDevice) {
+    for (const storage of isForDevice ? [deviceStorage, tabStorage] : [tabStorage]) {
       const text = storage.read(SESSION);
-      return text !== null && endOf(text) !== storage.read(MIGRATED) ? [text] : [];
-    }),
-  markMigrated() {
-    for (const storage of STORAGES) storage.write(MIGRATED, endOf(storage.read(SESSION)));
+      if (text !== null && isGone(text)) writeSession(storage, null);
+    }
   },
   onIdle(callback) {
     const now = performance.now();
@@ -98,23 +70,10 @@ export const browserSessionStorage: SavedSessionStorage = {
   },
 };
 
-/** Writes the session whole, or leaves the earlier one. */
-function writeSession(storage: SafeStorage, text: string, details: string): boolean {
-  const earlier = storage.read(SESSION);
+function writeSession(storage: SafeStorage, text: string | null): boolean {
   if (!storage.write(SESSION, text)) return false;
-  const isWhole = storage.write(DETAILS, `${endOf(text)} ${details}`);
-  if (isWhole) storage.write(MIGRATED, endOf(text));
-  else storage.write(SESSION, earlier);
-  return isWhole;
-}
-
-/** Details count only if they were stored with this very text. */
-function readDetails(storage: SafeStorage, text: string): RunDetails | null {
-  const [stored, prefix] = [storage.read(DETAILS), `${endOf(text)} `];
-  if (!stored?.startsWith(prefix)) return null;
-  const json = v.pipe(v.string(), v.parseJson(), sessionDetailsSchema);
-  const { success, output } = v.safeParse(json, stored.slice(prefix.length));
-  return success ? output : null;
+  for (const suffix of RELEASED_DETAILS) storage.write(SESSION + suffix, null);
+  return true;
 }
 
 export const browserHistory: BrowserHistory = {

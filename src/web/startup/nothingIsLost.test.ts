@@ -392,14 +392,16 @@ describe('an undo history with gaps, as earlier releases saved it', () => {
       tab.session.playback.finish();
     }
     await tab.rest();
-    const end = sessionStorage.getItem('paxoscope.session').slice(-16);
+    const { text } = tab.session.sharing.share();
     localStorage.clear();
-    sessionStorage.removeItem('paxoscope.session.details');
     tab = await reopenTab({
       hash: tab.history.hash(),
       historyState: tab.history.entry(),
       localStorage: {},
-      sessionStorage: { 'paxoscope.session.earlier': `${end} ${JSON.stringify(withGaps)}` },
+      sessionStorage: {
+        'paxoscope.session': text,
+        'paxoscope.session.earlier': `${text.slice(-16)} ${JSON.stringify(withGaps)}`,
+      },
     });
     expect(tab.state().undoable).toBe(wanted.length);
     for (const actions of wanted) {
@@ -409,33 +411,11 @@ describe('an undo history with gaps, as earlier releases saved it', () => {
   });
 });
 
-test.each(['localStorage', 'sessionStorage'])(
-  'a %s that refuses the run gives one notice, and only once there is work to lose',
-  async (name) => {
-    const tab = await openTab('#view=sandbox');
-    const notices = new Set();
-    tab.session.store.subscribe(
-      ({ toast }) => /storage/.test(toast?.text) && notices.add(toast.id),
-    );
-    const refusal = vi.spyOn(window[name], 'setItem').mockImplementation(() => {
-      throw new Error('QuotaExceededError');
-    });
-    const counts = [];
-    for (const value of [null, 'x', 'y']) {
-      if (value) put(tab, value);
-      tab.session.sharing.saveNow();
-      counts.push(notices.size);
-    }
-    refusal.mockRestore();
-    expect(counts).toEqual([0, 1, 1]);
-  },
-);
-
 test.each([
-  { refusing: [], lifetime: 'device', notice: /^$/ },
-  { refusing: ['localStorage'], lifetime: 'tab', notice: /only as long as this tab/ },
-  { refusing: ['sessionStorage'], lifetime: 'page', notice: /cannot be saved/ },
-  { refusing: ['localStorage', 'sessionStorage'], lifetime: 'page', notice: /cannot be saved/ },
+  { refusing: [], lifetime: 'device' },
+  { refusing: ['localStorage'], lifetime: 'tab' },
+  { refusing: ['sessionStorage'], lifetime: 'device' },
+  { refusing: ['localStorage', 'sessionStorage'], lifetime: 'page' },
 ])('with $refusing full, a run lasts as long as the $lifetime', async (wanted) => {
   const tab = await openTab('#view=sandbox');
   const refusals = wanted.refusing.map((name) =>
@@ -446,11 +426,13 @@ test.each([
   onTestFinished(() => {
     for (const refusal of refusals) refusal.mockRestore();
   });
-  put(tab, 'x');
   tab.session.sharing.saveNow();
-  expect(tab.session.sharing.getLifetime()).toBe(wanted.lifetime);
-  expect(tab.state().toast?.text ?? '').toMatch(wanted.notice);
-  expect(getActions(await reload(tab))).toHaveLength(wanted.lifetime === 'page' ? 0 : 1);
+  expect(tab.saving.asksOnClosing(), 'without work to lose').toBe(false);
+  put(tab, 'x');
+  expect(tab.saving.asksOnClosing()).toBe(wanted.lifetime !== 'device');
+  expect(tab.session.sharing.saving.getState().lifetime).toBe(wanted.lifetime);
+  const listed = (await reload(tab)).session.sharing.listRuns();
+  expect(listed).toHaveLength(wanted.lifetime === 'page' ? 0 : 1);
 });
 
 test('a lesson becomes the ordinary sandbox once the user acts, also after a reload', {

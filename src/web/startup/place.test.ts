@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { getDraftSlides } from '#engine/history/lessonDraft';
 import { COURSE_LESSONS, COURSE_PARTS } from '#engine/scenario/course/course';
 import { setDraftSlide } from '#engine/session/drafts/editDraft';
-import { getDraftSlides } from '#engine/session/drafts/lessonDraft';
 import { openNewRun } from '#engine/session/sandbox/newRun';
 import { getCaption } from '#engine/session/views/caption';
 import { sampleCases, scaleCount } from '#testing/lib/scale.testkit';
@@ -210,6 +210,7 @@ describe('an edited playlist', () => {
       historyState: { key: 'old', reopen: null },
       localStorage: {},
       sessionStorage: {
+        'paxoscope.session': tab.session.sharing.share().text,
         'paxoscope.order': JSON.stringify({ file, at }),
         'paxoscope.session.address': '#view=stage',
       },

@@ -52,10 +52,12 @@ test('a replaced run is not saved over the user’s next one', async () => {
   expect((await reloadIntoSandbox(tab)).down).toHaveLength(5);
 });
 
-test('a new session leaves the run in Recent runs, with its latest events', async () => {
+test('a new session deletes the open run, and Undo does not lead to the ones before it', async () => {
   const tab = await openWithUnsavedEvents();
-  const { length } = tab.state();
-  await tab.session.sharing.reset();
+  openNewRun(tab.session, { peers: 5 });
+  tab.session.actions.perform({ type: 'crash', node: 2 }, '');
+  tab.session.sharing.startNewSession();
+  expect(tab.session.layout.getState().canUndo).toBe(false);
   expect((await reloadIntoSandbox(tab)).eventIndex).toBe(0);
-  expect(tab.session.sharing.listRuns()).toMatchObject([{ events: length }]);
+  expect(tab.session.sharing.listRuns()).toMatchObject([{ title: expect.stringContaining('a=x') }]);
 });

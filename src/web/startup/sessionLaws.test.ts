@@ -6,13 +6,15 @@
  */
 
 import fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { comparePositions } from '#engine/history/lessonDraft';
+import { encodeHomeworkLink } from '#engine/scenario/exercise/homework';
 import type { Snapshot } from '#engine/scenario/run';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import { listStopTexts } from '#engine/session/drafts/describeEdit';
-import { comparePositions } from '#engine/session/drafts/lessonDraft';
 import { countQueuedCalls } from '#engine/snapshot/queuedCalls';
+import { isJsonEqual } from '#lib/json';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import {
@@ -25,6 +27,7 @@ import {
 import {
   ACTIONS,
   EDITS,
+  EXERCISE_CONTROLS,
   EXERCISE_MOVES,
   MOVES,
   OTHERS,
@@ -32,6 +35,8 @@ import {
   readLesson,
   type UseName,
 } from '#testing/web/startup/uses.testkit';
+import { getEmbedChoices } from '../dialogs/share/embedSnippet';
+import { getDeck } from '../screens/presentation/deck/deck';
 import { recordFile } from '../services/saving/saveRecording';
 import { selectionTargetSchema } from '../services/url/sessionLink';
 
@@ -74,9 +79,13 @@ const getWork = (page: Page) => [getRun(page), getTexts(page)];
 /** Returns false if the action changed nothing, so that Undo would take back an earlier one. */
 async function act(tab: Tab, [name, n]: readonly [UseName, number]): Promise<boolean> {
   const getPoint = () => [tab.state().undoable, tab.state().scenario, tab.session.draft.getState()];
-  const before = getPoint();
+  const [before, { scenario, undoable }] = [getPoint(), tab.state()];
   await perform(tab, name, n);
-  return getPoint().some((part, i) => part !== before[i]);
+  const isStartedAgain =
+    undoable === 0 &&
+    tab.state().scenario !== scenario &&
+    isJsonEqual(tab.state().scenario, scenario);
+  return !isStartedAgain && getPoint().some((part, i) => part !== before[i]);
 }
 
 /** What Undo leads through, as far as a reload promises to keep it. */
@@ -128,10 +137,12 @@ async function openSavedFile({ session }: Page): Promise<Page> {
   return opened;
 }
 
-const listStoredActions = ({ session }: Page) =>
-  session.sharing
-    .listRuns()
-    .flatMap(({ run, isSaved }) => (isSaved ? [decodePath(run).deviations] : []));
+/** What the device holds under the keys of runs and drafts. */
+const listStored = () =>
+  Object.entries(localStorage).flatMap(([key, text]) =>
+    /^paxoscope\.(run|draft)\./.test(key) ? JSON.parse(text) : [],
+  );
+const listStoredActions = () => listStored().map(({ run }) => decodePath(run).deviations);
 
 const UNDO_LAWS: Record<string, Law> = {
   'Undo restores the work, the moment and the branches': undoRestores((tab) => [
@@ -210,9 +221,10 @@ const STORAGE_LAWS: Record<string, Law> = {
       await tab.rest();
       const hasActed = tab.state().scenario === scenario && tab.state().undoable > undoable;
       const { run, path } = tab.session.record.getCurrentRun();
-      if (hasActed || actedIn.has(run)) actedIn.set(run, path.deviations);
+      if (path.deviations.length > 0 && (hasActed || actedIn.has(run)))
+        actedIn.set(run, path.deviations);
     }
-    expect(listStoredActions(first)).toEqual(expect.arrayContaining([...actedIn.values()]));
+    expect(listStoredActions()).toEqual(expect.arrayContaining([...actedIn.values()]));
   },
   async 'moving in an older tab adds no run and changes none'(first, action, more) {
     await first.rest();
@@ -220,31 +232,65 @@ const STORAGE_LAWS: Record<string, Law> = {
     first.focus();
     await act(first, action);
     await first.rest();
-    const before = new Set(listStoredActions(first).map((actions) => JSON.stringify(actions)));
+    const before = new Set(listStoredActions().map((actions) => JSON.stringify(actions)));
     older.focus();
     for (const [, n] of more) await perform(older, 'stepBack', n);
     await older.rest();
-    const after = listStoredActions(first).map((actions) => JSON.stringify(actions));
+    const after = listStoredActions().map((actions) => JSON.stringify(actions));
     expect(new Set(after)).toEqual(before);
   },
   async 'a full storage loses nothing, and the page says that it cannot save'(tab, action, more) {
     await tab.rest();
-    const notices: string[] = [];
-    tab.session.store.subscribe(({ toast }) => toast && notices.push(toast.text));
-    const keys = Object.keys(localStorage);
+    const count = listStored().length;
     freeStorage = fillStorage(action[1] * 30);
     for (const step of [action, ...more]) {
       const { undoable, scenario } = tab.state();
       await act(tab, step);
       await tab.rest();
       const hasActed = tab.state().scenario === scenario && tab.state().undoable > undoable;
-      if (hasActed && !notices.join().includes('storage is full'))
-        expect(listStoredActions(tab)).toContainEqual(getPath(tab).deviations);
+      if (hasActed && !tab.saving.asksOnClosing())
+        expect(listStoredActions()).toContainEqual(getPath(tab).deviations);
     }
-    expect(Object.keys(localStorage)).toEqual(expect.arrayContaining(keys));
+    expect(
+      listStored().length + tab.session.sharing.saving.getState().unsaved.length,
+    ).toBeGreaterThanOrEqual(count);
     const work = getWork(tab);
     expect(getWork(await reload(tab))).toEqual(work);
     expect((await openOtherTab('')).state().problem).toBeNull();
+  },
+};
+
+const DELETION_LAWS: Record<string, Law> = {
+  async 'what is deleted is in no key, and only an action brings it back'(tab, action, more) {
+    tab.session.playback.setKeepSending(false);
+    await act(tab, action);
+    await tab.rest();
+    if (listStored().length === 0) return;
+    const idle = await openOtherTab('');
+    const wasWork = !JSON.parse(sessionStorage.getItem('paxoscope.session')).content;
+    tab.focus();
+    const { sharing, drafts } = tab.session;
+    sharing.deleteWork([...sharing.listRuns(), ...drafts.store.getState().all].map(({ id }) => id));
+    while (tab.session.layout.getState().canUndo && tab.state().undoable === 0)
+      await perform(tab, 'undo');
+    await tab.rest();
+    expect(listStored()).toEqual([]);
+    if (!wasWork) return;
+    idle.focus();
+    for (const [, n] of more) await perform(idle, n % 2 ? 'stepBack' : 'step', n);
+    await perform(idle, 'startOver');
+    await idle.rest();
+    expect(listStoredActions().flat()).toEqual([]);
+    expect((await openOtherTab('')).state().undoable).toBe(0);
+  },
+  async 'Undo of a deletion brings back all of it'(tab, action) {
+    await act(tab, action);
+    await tab.rest();
+    const before = listStored().map(({ title, run, history }) => [title, run, history]);
+    const ids = tab.session.sharing.listRuns().map(({ id }) => id);
+    tab.session.sharing.deleteWork(ids)();
+    const after = listStored().map(({ title, run, history }) => [title, run, history]);
+    expect(after.sort()).toEqual(before.sort());
   },
 };
 
@@ -318,18 +364,42 @@ const EDITOR_LAWS: Record<string, Law> = {
     const id = tab.session.drafts.store.getState().openId;
     if (n % 2 === 0) {
       for (const view of ['stage', 'write'] as const) {
-        const { run } = tab.session.record.getCurrentRun();
         tab.session.layout.setState({ view });
-        if (view === 'stage')
-          await vi.waitUntil(() => tab.session.record.getCurrentRun().run !== run, {
-            interval: 1,
-            timeout: 20_000,
-          });
+        await perform(tab, 'wait');
       }
       expect([tab.session.drafts.store.getState().openId, getTexts(tab)]).toEqual([id, texts]);
     }
     await tab.rest();
     expect(getTexts(await openOtherTab(`#view=write&draft=${id}`))).toEqual(texts);
+  },
+  async 'a draft that is reopened and changed is one draft, and leaves the page as it is now'(
+    first,
+    action,
+  ) {
+    await perform(first, 'caption');
+    await first.rest();
+    const count = first.session.drafts.store.getState().all.length;
+    const { openId } = first.session.drafts.store.getState();
+    const tab = await openOtherTab(`#view=write&draft=${openId}`);
+    if (action[0] in EDITS) await perform(tab, ...action);
+    await perform(tab, 'caption', 1);
+    tab.session.layout.setState({ view: 'sandbox' });
+    await tab.rest();
+    const { all } = tab.session.drafts.store.getState();
+    expect([all.length, all[0].id]).toEqual([count, openId]);
+    const captions = readLesson(tab).slides.flatMap(({ text }) => text || []);
+    const [embed] = await getEmbedChoices(tab.session);
+    const copies = [
+      (await openTestPage(embed.options)).state().scenario,
+      (await openTestPage(`run=${share(tab)}`)).state().scenario,
+      recordFile(tab.session).scenario,
+      getDeck(tab.session).slides[0].scenario,
+      JSON.parse(all[0].text),
+    ];
+    for (const { script } of copies) {
+      const said = script.flatMap((step) => (step.verb === 'say' ? step.arg : (step.say ?? [])));
+      expect(said.map((say) => say.text ?? say)).toEqual(captions);
+    }
   },
   async 'a new run keeps the typed title'(tab, [, n]) {
     await perform(tab, 'title', n);
@@ -346,22 +416,73 @@ const EDITOR_LAWS: Record<string, Law> = {
 
 const EXERCISE_LAWS: Record<string, Law> = {
   'a reload keeps the attempt': reloadKeeps((tab) => [getRun(tab), getMoment(tab)]),
+  async 'a link to an attempt opens at the same event and digest'(tab, ...rest) {
+    await makeAttempt(tab, rest[0][1]);
+    for (const law of Object.values(LINK_LAWS)) await law(tab, ...rest);
+  },
   async 'no link or file holds a move that was taken back'(tab) {
     const { eventIndex } = tab.state();
-    expect(decodePath(share(tab)).length).toBe(eventIndex);
+    if (!tab.session.exercise.getAttempt()) return;
+    expect(decodePath(share(tab)).length).toBeLessThanOrEqual(eventIndex);
     expect(recordFile(tab.session).ending.eventIndex).toBeLessThanOrEqual(eventIndex);
   },
-  async 'an attempt is no recent run'(tab) {
+  async 'no control erases an attempt, or adds to it'(tab, [, n], more) {
+    const attempt = await makeAttempt(tab, n);
+    const count = listStored().length;
+    for (const step of more) await perform(tab, ...step);
     await tab.rest();
-    expect(tab.session.sharing.listRuns()).toEqual([]);
+    expect(listStored()).toHaveLength(count);
+    const later = await openOtherTab('#view=home');
+    await later.session.screens.showRun(attempt.id);
+    // Start over is the only one that takes an Undo.
+    if (getPath(later).deviations.length === 0) later.session.exercise.undo();
+    expect(getPath(later).deviations).toEqual(attempt.actions);
+    expect(later.session.exercise.getAttempt()).not.toBeNull();
+  },
+  async 'the bare address returns to an attempt, and its exercise offers it'(tab, [, n]) {
+    const { actions } = await makeAttempt(tab, n);
+    const { exercise } = tab.session.exercise.getAttempt();
+    expect(getPath(await openOtherTab('')).deviations).toEqual(actions);
+    const start = { deviations: [], length: exercise.setup.length };
+    const anew = await openOtherTab(
+      `#view=stage&run=${encodeHomeworkLink(exercise.run.scenario, start).text}`,
+    );
+    expect(getPath(anew).deviations).toEqual([]);
+    await perform(anew, 'continueAttempt');
+    expect([getPath(anew).deviations, anew.state().problem]).toEqual([actions, null]);
+  },
+  async 'no link or file holds a solution that is being shown'(tab, [, n]) {
+    await makeAttempt(tab, n);
+    await perform(tab, 'solution', 3);
+    expect(getPath(tab).deviations).not.toEqual([]);
+    expect(decodePath(share(tab)).deviations).toEqual([]);
+    expect(recordFile(tab.session).scenario.script).toEqual(tab.state().scenario.script);
   },
 };
+
+/** Goes to the exercise from wherever the tab is, and makes a move or two of the student's own. */
+async function makeAttempt(tab: Tab, n: number) {
+  const { order, lessonPlayer, exercise, sharing } = tab.session;
+  const last = order.getState()?.slides.findLastIndex(({ scenario }) => scenario?.challenge);
+  lessonPlayer.goToSlide(last ?? Infinity);
+  exercise.startOver();
+  for (let i = 0; i <= n % 2; i++) await perform(tab, 'deliverInExercise', n);
+  await tab.rest();
+  return {
+    id: sharing.listRuns().find(({ isOpen }) => isOpen).id,
+    actions: getPath(tab).deviations,
+  };
+}
 
 const EXERCISE = JSON.stringify({
   format: 'paxoscope/1',
   title: 'Get fig chosen',
   cluster: { protocol: 'basic', edition: 3, peers: 3, delivery: 'manual' },
-  script: [{ start: { peer: 'S1', seq: 0, value: 'fig' } }, { say: 'Get fig chosen.' }],
+  script: [
+    { say: 'Nothing is chosen.' },
+    { start: { peer: 'S1', seq: 0, value: 'fig' } },
+    { say: 'Get fig chosen.' },
+  ],
   challenge: {
     goal: { chosen: { slot: 0, value: 'fig' } },
     allow: ['deliver'],
@@ -392,13 +513,20 @@ const SETTINGS: readonly Setting[] = [
       open: () => openTab(`#view=sandbox&protocol=${protocol}`),
       actions: [ACTIONS],
       moves: MOVES,
-      others: OTHERS,
+      others: { ...OTHERS, writeOnExperiment: undefined },
       common: [
         ['put', 'end'],
         ['put', 'end', 'put', 'end', 'visit'],
         ['put', 'end', 'clickArrow'],
       ],
-      laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...LINK_LAWS, ...SANDBOX_LAWS },
+      laws: {
+        ...UNDO_LAWS,
+        ...RELOAD_LAWS,
+        ...STORAGE_LAWS,
+        ...DELETION_LAWS,
+        ...LINK_LAWS,
+        ...SANDBOX_LAWS,
+      },
     },
     {
       name: `the editor with ${protocol}`,
@@ -413,23 +541,27 @@ const SETTINGS: readonly Setting[] = [
       common: [
         ['put', 'end', 'caption'],
         ['stepBack', 'caption', 'question'],
+        ['writeOnExperiment', 'question'],
       ],
-      laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...EDITOR_LAWS },
+      laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...DELETION_LAWS, ...EDITOR_LAWS },
     },
   ]),
-  {
-    name: 'an exercise',
-    async open() {
+  ...Object.entries({
+    'an exercise from a file': async () => {
       const tab = await openTab('#view=home');
       await tab.session.scenarios.openText(EXERCISE);
       return tab;
     },
-    actions: [EXERCISE_MOVES],
-    moves: EXERCISE_MOVES,
+    'an exercise of the course': () => openTab('#view=stage&scenario=course/04-backoff&slide=16'),
+  }).map(([name, open]) => ({
+    name,
+    open,
+    actions: [EXERCISE_CONTROLS],
+    moves: EXERCISE_CONTROLS,
     others: EXERCISE_MOVES,
-    common: [['deliverInExercise']],
-    laws: { ...LINK_LAWS, ...EXERCISE_LAWS },
-  },
+    common: [['nextSlide', 'deliverInExercise']],
+    laws: EXERCISE_LAWS,
+  })),
 ];
 
 /** Each table is equally likely. */

@@ -6,7 +6,7 @@ import {
   getDraftSlides,
   isDraftQuestion,
   type LessonDraft,
-} from './lessonDraft';
+} from '../../history/lessonDraft';
 
 export interface EditDescription {
   /** A sentence for the notice of Undo. */

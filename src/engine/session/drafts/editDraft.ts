@@ -14,7 +14,7 @@ import {
   isDraftQuestion,
   isSameSlidePosition,
   type LessonDraft,
-} from './lessonDraft';
+} from '../../history/lessonDraft';
 
 function withEdit<T extends DraftPosition>(
   edits: readonly Edit<T>[],

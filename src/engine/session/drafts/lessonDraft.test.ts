@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import type { DraftSlide } from '../../history/captionedBranch';
+import { getDraftSlides, hasDraftEdits, type LessonDraft } from '../../history/lessonDraft';
 import { createEmptySlide, moveDraftSlide, removeDraftSlide, setDraftSlide } from './editDraft';
-import { getDraftSlides, hasDraftEdits, type LessonDraft } from './lessonDraft';
 
 const ask = { question: 'Q', options: ['a', 'b'], answer: 0, because: 'So.' };
 

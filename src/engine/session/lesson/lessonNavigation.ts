@@ -25,8 +25,8 @@ export function returnToScript({ branch, branchManager }: SessionCore): void {
   if (departures[0] === undefined) return;
   const next = run.next(snapshotAt(departures[0] - 1) as Snapshot);
   const trial = { events: next ? [next] : [], leadUp: 0, name: 'the lesson' };
-  branchManager.applyAsBranch(
-    branchManager.placeAt(departures[0] - 1),
+  branchManager().applyAsBranch(
+    branchManager().placeAt(departures[0] - 1),
     trial,
     'Back to the lesson.',
   );

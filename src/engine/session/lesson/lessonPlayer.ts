@@ -149,8 +149,10 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       case 'playTo':
         return goToStop(move.stop, () => motion.start(eventIndex, origin));
       case 'jumpTo':
+        exercise.leave();
         return goToStop(move.stop);
       case 'previousSlide':
+        exercise.leave();
         return lesson.previousSlide();
       case 'openPlaylistSlide':
         return cursor.goTo(move.at, command === 'back' ? getLastFigureStep(move.at) : 0);
@@ -178,7 +180,8 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       case 'startExercise':
         return exercise.startOver();
       case 'leaveExercise':
-        exercise.startOver();
+        if (exercise.findSolutionStart() !== null) exercise.startOver();
+        exercise.ui.setState({ mode: 'attempt' });
         return cursor.goTo(move.at);
       case 'setExerciseMode':
         return exercise.ui.setState({ mode: move.mode });
@@ -212,6 +215,9 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
 
   function goToRunSlide(slide: number): void {
     motion.finish();
+    const isExercisesSlide = slide >= store.getState().lesson.slides - 1;
+    if (isExercisesSlide && exercise.getAttempt()?.hasBegun) return;
+    exercise.leave();
     whatIf.returnToLesson();
     lesson.goToSlide(slide);
   }
@@ -252,6 +258,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     },
     goToQuestion(slide, question) {
       cursor.goTo(slide);
+      exercise.leave();
       lesson.goToQuestion(question);
     },
     onNext: (listener) => void nextListeners.push(listener),
@@ -261,9 +268,11 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       if (keepsSending) return options.playback.autoplay();
       if (showsOwnRun()) return void options.playback.playOn();
       const attempt = getSituation().exercise;
-      // The slideshow would otherwise continue the attempt.
-      if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();
-      slideshow.start();
+      const isAttempt = attempt !== 'ahead' && attempt?.hasBegun && attempt.mode !== 'solution';
+      if (!isAttempt) slideshow.start();
+      else if (attempt.isFinished) core.showToast('Your attempt has reached the goal.');
+      else if (store.getState().snapshot.world.delivery === 'auto') exercise.advance();
+      else core.showToast('In an exercise, only your moves make the run go on.');
     },
     selectAnswer(option) {
       const { question } = store.getState().lesson;

@@ -98,7 +98,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
     const earliest = (snapshotAt(eventIndex) as Snapshot).world.now + 1;
     const whatIf = { ...createWhatIf(branch(), action, eventIndex, earliest), isOnSlide: true };
-    const left = branchManager.act(whatIf, description, leavesLesson ? name : undefined);
+    const left = branchManager().act(whatIf, description, leavesLesson ? name : undefined);
     const [departure] = branch().departures;
     if (departure === undefined) branch().seek(eventIndexOf(origin));
     else {

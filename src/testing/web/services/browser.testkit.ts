@@ -1,7 +1,6 @@
-import { DRAFTS } from '../../../web/services/drafts/draftStorage';
-import type { DraftEnvironment } from '../../../web/services/drafts/drafts';
-import { createRecordStorage } from '../../../web/services/recordStorage';
-import { RUNS } from '../../../web/services/saving/runStorage';
+import type { WorkEnvironment } from '../../../web/services/saving/browserWork';
+import { createWorkStorage } from '../../../web/services/saving/workStorage';
+import { createDeviceStorage, createTabStorage } from '../../../web/services/storage';
 import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
 
 let counter = 0;
@@ -26,22 +25,26 @@ export function fakeStorage() {
   return storage;
 }
 
-/** The drafts of one tab. `wait` runs the pending save; `leave` returns whether closing would be questioned. */
-export function fakeDrafts(local: Storage = fakeStorage(), tab: Storage = fakeStorage()) {
+/** How one tab saves. `wait` runs the pending save; `asksOnClosing` saves as closing does, and returns whether it would ask. */
+export function fakeSaving(local: Storage = fakeStorage(), tab: Storage = fakeStorage()) {
   let waiting: (() => void) | null = null;
-  let onLeave = () => false;
-  const places = { local: () => local, tab: () => tab, newId: () => `d${++counter}` };
-  const environment: DraftEnvironment = {
-    storage: createRecordStorage(DRAFTS, places),
-    runStorage: createRecordStorage(RUNS, places),
-    newId: places.newId,
+  let onClose = () => false;
+  const listeners: ((id: string | null) => void)[] = [];
+  const newId = () => `d${++counter}`;
+  const environment: WorkEnvironment = {
+    storage: createWorkStorage(
+      createDeviceStorage(() => local),
+      createTabStorage(() => tab),
+      newId,
+    ),
+    newId,
     now: () => ++counter,
     debounce(callback) {
       waiting = callback;
     },
-    onStorageChange() {},
-    onLeave(callback) {
-      onLeave = callback;
+    onStorageChange: (callback) => void listeners.push(callback),
+    onClose(callback) {
+      onClose = callback;
     },
   };
   function wait(): void {
@@ -50,7 +53,15 @@ export function fakeDrafts(local: Storage = fakeStorage(), tab: Storage = fakeSt
       due();
     }
   }
-  return { ...environment, wait, hideAfterDelay: () => onLeave() };
+  return {
+    ...environment,
+    wait,
+    asksOnClosing: () => onClose(),
+    /** Tells this tab that another has changed or deleted the work. */
+    notify(id: string | null): void {
+      for (const listener of listeners) listener(id);
+    },
+  };
 }
 
 /** The history of one tab. */

@@ -8,7 +8,7 @@ import { parseUrlOptions } from '../../../web/services/url/urlHash';
 import { createPageSession } from '../../../web/startup/createPageSession';
 import { createFakeExplorer } from '../panels/fakeExplorer.testkit';
 import { directChecker } from '../screens/directChecker.testkit';
-import { fakeDrafts, fakeHistory } from './browser.testkit';
+import { fakeHistory, fakeSaving } from './browser.testkit';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
@@ -66,7 +66,7 @@ export async function renderWithSession(
   const settings = { protocol: 'basic', peers: 3, delivery: 'manual', ...cluster };
   const file = { format: 'paxoscope/1', title: 'A test', cluster: settings, script };
   const session = await createPageSession({
-    drafts: fakeDrafts(),
+    saving: fakeSaving(),
     history: fakeHistory(''),
     frames: { request: () => {}, now: () => 0 },
     storage: { load: () => ({}), save: () => {} },

@@ -9,7 +9,7 @@ import { parseUrlOptions } from '../../../web/services/url/urlHash';
 import { createPageSession } from '../../../web/startup/createPageSession';
 import { createFakeExplorer } from '../panels/fakeExplorer.testkit';
 import { directChecker } from '../screens/directChecker.testkit';
-import { fakeDrafts, fakeHistory } from '../services/browser.testkit';
+import { fakeHistory, fakeSaving } from '../services/browser.testkit';
 
 /**
  * Opens a paused page for a URL hash, with the bundled scenarios. Frames run only when the test
@@ -34,7 +34,7 @@ export async function openTestPage(
     lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,
     checker: directChecker,
-    drafts: fakeDrafts(),
+    saving: fakeSaving(),
     history: fakeHistory(`#paused&${address}`),
     ...outside,
   });

@@ -2,7 +2,6 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { browserLayoutStorage } from '../../../web/services/browser';
 import type { PageOptions } from '../../../web/services/pageSession';
-import type { RecordStorage } from '../../../web/services/recordStorage';
 import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
 import { parseUrlOptions } from '../../../web/services/url/urlHash';
 import {
@@ -10,7 +9,7 @@ import {
   browserPlaylistStorage,
   browserSessionStorage,
 } from '../../../web/startup/browserSessionStorage';
-import { fakeDrafts, fakeHistory } from '../services/browser.testkit';
+import { fakeHistory, fakeSaving } from '../services/browser.testkit';
 import { openTestPage } from './createPageSession.testkit';
 
 const SOON = { interval: 1, timeout: 10_000 };
@@ -59,9 +58,7 @@ export async function reloadSlowly(tab: Tab): Promise<Tab> {
 
 /** Reloads a tab before it has been idle, so only what was saved at once is kept. */
 export async function reloadAtOnce(tab: Tab): Promise<Tab> {
-  const link = tab.session.sharing.share();
-  const getSaved = () => sessionStorage.getItem('paxoscope.session');
-  await vi.waitFor(() => expect(link).toMatchObject({ text: getSaved() }), SOON);
+  await new Promise(setImmediate);
   tab.close();
   return loadPage(tab.history, 'reload');
 }
@@ -121,20 +118,23 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
       }),
   };
   const ownStorage = sessionStorage;
-  const drafts = fakeDrafts(localStorage, ownStorage);
-  let hasChanged = false;
   /** A page that is gone does not finish its saves, which would land in the next page's storage. */
   let isOpen = true;
   const close = (): void => {
     isOpen = false;
   };
   onTestFinished(close);
-  const untilClosed = <T>(storage: RecordStorage<T>): RecordStorage<T> => ({
-    ...storage,
-    save: (...record) => (isOpen ? storage.save(...record) : { isSaved: true, isForked: false }),
-    putInTab: (...record) => isOpen && storage.putInTab(...record),
-    remove: (id) => isOpen && storage.remove(id),
+  const untilClosed = (storage: Storage): Storage => ({
+    get length() {
+      return storage.length;
+    },
+    key: (i) => storage.key(i),
+    getItem: (key) => storage.getItem(key),
+    setItem: (key, text) => isOpen && storage.setItem(key, text),
+    removeItem: (key) => isOpen && storage.removeItem(key),
+    clear() {},
   });
+  const saving = fakeSaving(untilClosed(localStorage), untilClosed(ownStorage));
   let isSlow = startsSlow;
   let time = 0;
   function now(): number {
@@ -144,17 +144,11 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
   const outside: Partial<PageOptions> = {
     link: parseUrlOptions(history.hash()),
     history: mirrored,
-    drafts: {
-      ...drafts,
-      storage: untilClosed(drafts.storage),
-      runStorage: untilClosed(drafts.runStorage),
-    },
+    saving,
     lastSession: {
       ...browserSessionStorage,
-      save: (...run) => isOpen && browserSessionStorage.save(...run),
-      onIdle() {
-        hasChanged = true;
-      },
+      save: (...session) => (isOpen ? browserSessionStorage.save(...session) : 'device'),
+      onIdle() {},
       onPageHide() {},
     },
     playlistStorage: browserPlaylistStorage,
@@ -166,6 +160,7 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
   return {
     ...page,
     history,
+    saving,
     close,
     focus(): void {
       vi.stubGlobal('sessionStorage', ownStorage);
@@ -191,9 +186,7 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
     },
     /** Lets the delayed saves happen. */
     async rest(): Promise<void> {
-      drafts.wait();
-      if (hasChanged) session.sharing.saveNow();
-      hasChanged = false;
+      saving.asksOnClosing();
     },
     shown() {
       const { view } = session.layout.getState();

@@ -4,6 +4,12 @@
  */
 
 import {
+  type DraftStop,
+  getDraftForBranch,
+  getDraftQuestions,
+  getDraftSlides,
+} from '#engine/history/lessonDraft';
+import {
   createEmptyQuestion,
   createEmptySlide,
   moveDraftSlide,
@@ -11,12 +17,6 @@ import {
   removeDraftSlide,
   setDraftStop,
 } from '#engine/session/drafts/editDraft';
-import {
-  type DraftStop,
-  getDraftForBranch,
-  getDraftQuestions,
-  getDraftSlides,
-} from '#engine/session/drafts/lessonDraft';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
 import { addClient } from '../../../web/panels/key-value/addClient';
@@ -141,6 +141,11 @@ export const OTHERS = {
   takeOffer: ({ state }, n) => pick(state().toast?.offers ?? [], n)?.perform(),
   showBranch: ({ session, state }, n) => session.branches.show(pick(state().branches, n)?.id ?? 0),
   keepSending: ({ session, state }) => session.playback.setKeepSending(!state().keepsSending),
+  async writeOnExperiment(tab, n) {
+    ACTIONS.experiment(tab, n + tab.state().eventIndex);
+    MOVES.end(tab);
+    await tab.session.screens.showEditor();
+  },
   recentRun: ({ session }, n) =>
     session.screens.showRun(pick(session.sharing.listRuns(), n)?.id ?? ''),
 } satisfies Record<string, Use>;
@@ -202,14 +207,36 @@ export const EXERCISE_MOVES = {
     if (wire !== undefined) session.exercise.act({ type: 'deliver', wire });
   },
   undoInExercise: ({ session }) => session.exercise.undo(),
-  restartExercise: ({ session }) => session.exercise.startOver(),
+  restartExercise: ({ session }) => session.exercise.getAttempt() && session.exercise.startOver(),
   solution({ session }, n) {
+    if (!session.exercise.getAttempt()) return;
     session.exercise.showSolution();
     for (let i = 0; i < n % 4; i++) session.exercise.stepSolution();
   },
 } satisfies Record<string, Use>;
 
-const USES = { ...ACTIONS, ...MOVES, ...OTHERS, ...EDITS, ...EXERCISE_MOVES };
+/** The presentation's controls, which make no move of the student's and take none back. */
+export const EXERCISE_CONTROLS = {
+  play({ session, frames }, n) {
+    session.lessonPlayer.toggleSlideshow();
+    frames(40 * n);
+    session.playback.pause();
+  },
+  nextSlide: ({ session }) => session.lessonPlayer.next(),
+  escape: ({ session }) => session.lessonPlayer.returnToLesson(),
+  firstSlide: ({ session }) => session.lessonPlayer.goToSlide(0),
+  lastSlide: ({ session }) => session.lessonPlayer.goToSlide(Infinity),
+  ownSlide: ({ session, state }) =>
+    session.lessonPlayer.goToSlide(session.order.getState()?.at ?? state().lesson.slide),
+  solution: EXERCISE_MOVES.solution,
+  restartExercise: EXERCISE_MOVES.restartExercise,
+  continueAttempt({ session: { screens } }) {
+    const id = screens.findAttempt();
+    return id && screens.continueAttempt(id);
+  },
+} satisfies Record<string, Use>;
+
+const USES = { ...ACTIONS, ...MOVES, ...OTHERS, ...EDITS, ...EXERCISE_MOVES, ...EXERCISE_CONTROLS };
 
 export type UseName = keyof typeof USES;
 

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import type { DraftStop } from '#engine/session/drafts/lessonDraft';
+import type { DraftStop } from '#engine/history/lessonDraft';
 import { LOG_PARTS, type LogPart } from '#engine/session/lesson/slideOptions';
 import { getProtocol } from '#protocols/registry/protocols';
 import { capitalize } from '#protocols/shared/protocolLabels';

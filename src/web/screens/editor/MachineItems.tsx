@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
+import { type DraftStop, isDraftQuestion } from '#engine/history/lessonDraft';
 import type { PeerName } from '#engine/scenario/format/index';
-import { type DraftStop, isDraftQuestion } from '#engine/session/drafts/lessonDraft';
 import { MenuHeading, MenuItem } from '../../design-system/Menu';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 

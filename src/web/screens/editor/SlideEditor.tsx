@@ -1,9 +1,9 @@
 import { ArrowDown, ArrowUp, Plus, Trash2 } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
 import type { DraftPosition } from '#engine/history/captionedBranch';
+import { isSameSlidePosition } from '#engine/history/lessonDraft';
 import { MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
 import { getStopKeys, withStopKeys } from '#engine/session/drafts/draftDrawing';
-import { isSameSlidePosition } from '#engine/session/drafts/lessonDraft';
 import { hasQuorumHighlight, toggleQuorumHighlight } from '#engine/session/views/editHighlights';
 import type { useLessonDraft } from '../../hooks/useLessonDraft';
 import { usePageSession, useSession } from '../../hooks/useSession';

@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { comparePositions, isDraftQuestion } from '#engine/session/drafts/lessonDraft';
+import { comparePositions, isDraftQuestion } from '#engine/history/lessonDraft';
 import type { SlideDiagram } from '#engine/session/lesson/slideOptions';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { useMediaQuery } from '../../design-system/useMediaQuery';

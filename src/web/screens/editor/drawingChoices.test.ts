@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { DraftStop } from '#engine/history/lessonDraft';
 import type { DrawingKeys } from '#engine/scenario/format/index';
 import { type EditedLesson, resolveDraftOptions } from '#engine/session/drafts/draftDrawing';
-import type { DraftStop } from '#engine/session/drafts/lessonDraft';
 import { getRunOutline } from '#engine/session/lesson/runOutline';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import {

@@ -1,3 +1,4 @@
+import type { DraftStop } from '#engine/history/lessonDraft';
 import type { DrawName, HiddenItem, MessagePattern } from '#engine/scenario/format/index';
 import {
   type EditedLesson,
@@ -5,7 +6,6 @@ import {
   resolveDraftOptions,
   withStopKeys,
 } from '#engine/session/drafts/draftDrawing';
-import type { DraftStop } from '#engine/session/drafts/lessonDraft';
 import {
   getNamedParts,
   type LogPart,

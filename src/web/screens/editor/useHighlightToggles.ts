@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
+import type { DraftStop } from '#engine/history/lessonDraft';
 import { getStopKeys, withStopKeys } from '#engine/session/drafts/draftDrawing';
-import type { DraftStop } from '#engine/session/drafts/lessonDraft';
 import {
   type HighlightableTarget,
   isTargetHighlighted,

@@ -1,7 +1,6 @@
 import type { ActivePlaylist, PlaylistStore } from '#engine/session/lesson/playlistPlayer';
 import type { Session } from '#engine/session/session';
 import type { LayoutStore } from '../layout';
-import { createStoredText } from '../storage';
 import { findEntry, parseProgress, recordEntry, recordMilestone } from './courseProgress';
 import { savePlaylistToContinue } from './playlistProgress';
 import { listTickedSections, type TickedSection } from './sectionTicks';
@@ -20,33 +19,12 @@ export function trackLessonProgress(
     const { scenarioId } = store.getState();
     if (scenarioId !== null) recordMilestone('solved', scenarioId);
   });
-  rememberShownSolutions({ store, exercise });
   lessonPlayer.onNext((deck, to) => {
     if (deck.lesson && isPresenting() && !isAtRecap(deck)) recordNext(deck, deck.lesson, to);
   });
   playlist.subscribe((deck) => recordShown(deck, isPresenting()));
   layout.subscribe(({ view }, before) => {
     if (view === 'home' && before.view === 'stage') recordLeaving(playlist.getState());
-  });
-}
-
-/** The exercises whose latest attempt the solution began. */
-const shownSolutions = createStoredText('shownSolutions');
-
-/** A reload brings back an attempt's moves, which must not pass for the student's if they were shown. */
-function rememberShownSolutions({ store, exercise }: Pick<Session, 'store' | 'exercise'>): void {
-  const readIds = (): readonly string[] => parseProgress(shownSolutions.read());
-  function recall(): void {
-    if (readIds().includes(store.getState().scenarioId ?? ''))
-      exercise.ui.setState({ begunBy: 'solution' });
-  }
-  recall();
-  store.subscribe(({ scenario }, before) => scenario !== before.scenario && recall());
-  exercise.ui.subscribe(({ begunBy }, before) => {
-    const { scenarioId } = store.getState();
-    if (!scenarioId || !begunBy || begunBy === before.begunBy) return;
-    const others = readIds().filter((id) => id !== scenarioId);
-    shownSolutions.write([...others, ...(begunBy === 'solution' ? [scenarioId] : [])].join(' '));
   });
 }
 

@@ -1,22 +1,26 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
+import { getDraftForBranch, getDraftSlides } from '#engine/history/lessonDraft';
 import { createEmptySlide, setDraftSlide } from '#engine/session/drafts/editDraft';
-import { getDraftForBranch, getDraftSlides } from '#engine/session/drafts/lessonDraft';
-import { fakeDrafts, fakeStorage } from '#testing/web/services/browser.testkit';
+import { fakeSaving, fakeStorage } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';
 import { browserSessionStorage } from '../../startup/browserSessionStorage';
 
 /** A tab on this local storage. */
 async function tabAt(address: string, local = fakeStorage(), outside = {}, tab = fakeStorage()) {
-  const drafts = fakeDrafts(local, tab);
-  const page = await openTestPage(address, { drafts, ...outside });
+  const drafts = fakeSaving(local, tab);
+  const page = await openTestPage(address, { saving: drafts, ...outside });
   const { session, state } = page;
   const edit = (change) =>
     session.draft.setState((draft) => change(draft, session.record.getCaptionedBranch()), true);
   return {
     ...page,
     ...drafts,
+    async wait() {
+      await null;
+      drafts.wait();
+    },
     local,
     tab,
     /** Rewords the slide at the cursor, or adds one. */
@@ -69,7 +73,7 @@ describe('a draft', () => {
 
   test('survives closing the tab at once', async () => {
     const tab = await introductionWith('My words');
-    expect(tab.hideAfterDelay()).toBe(false);
+    expect(tab.asksOnClosing()).toBe(false);
     const next = await tabAt(`draft=${tab.openId()}`, tab.local);
     expect(next.state().lesson.text).toBe('My words');
     expect(next.session.layout.getState().view).toBe('write');
@@ -79,7 +83,7 @@ describe('a draft', () => {
     const tab = await tabAt('view=write&scenario=introduction');
     tab.session.playback.goToEnd();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
-    tab.hideAfterDelay();
+    tab.asksOnClosing();
     expect(tab.list()).toEqual([]);
   });
 
@@ -88,75 +92,82 @@ describe('a draft', () => {
     const id = tab.openId();
     tab.session.layout.setState({ view: 'stage' });
     await expect.poll(() => tab.state().scenarioId).toBeNull();
+    tab.session.layout.setState({ view: 'write' });
+    await expect.poll(() => tab.state().scenarioId).toBe('introduction');
     tab.type('Second');
     await tab.session.scenarios.openById('opening');
     await tab.session.drafts.open(id);
     expect(tab.slides()[0]).toBe('Second');
     tab.head({ title: 'Mine', summary: '' });
-    tab.wait();
+    await tab.wait();
     expect(tab.state().problem).toBeNull();
     expect(tab.list()).toMatchObject([{ id, title: 'Mine', slides: 8 }]);
   });
 
   test.each(['opening', 'multi/hole-takeover', 'pmmc/lease', 'life-of-an-append'])(
-    'based on %s is recognized when it is opened again',
+    'based on %s has its own copy of that lesson',
     { tags: ['slow'] },
     async (id) => {
       const tab = await tabAt(`view=write&scenario=${id}`);
       tab.session.playback.goToEnd();
       tab.type('Mine');
       const draftId = tab.openId();
-      await tab.session.drafts.open(draftId);
-      expect(tab.state().scenarioId).toBeNull();
-      expect(tab.openId()).toBe(draftId);
+      tab.asksOnClosing();
+      const later = await tabAt(`draft=${draftId}`, tab.local);
+      expect([later.state().scenarioId, later.openId()]).toEqual([null, draftId]);
+      expect(later.slides()).toEqual(tab.slides());
     },
   );
 
   test.each([
     ['just written', false],
     ['reopened', true],
-  ])('%s keeps its slides when another branch is written on', async (_, isReopened) => {
+  ])('%s stays one draft, with the slides of both branches', async (_, isReopened) => {
     const tab = await introductionWith('Start');
     tab.session.playback.goToEnd();
     tab.type('On the first branch');
     if (isReopened) await tab.session.drafts.open(tab.openId());
     tab.session.playback.seek(1);
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
+    await null;
+    expect(tab.state().toast.text).toMatch(/later slides stay on the previous branch/);
     tab.type('On the second branch');
-    tab.wait();
-    expect(tab.list().map(({ text }) => text.match(/On the \w+ branch/g))).toEqual(
-      expect.arrayContaining([['On the first branch'], ['On the second branch']]),
-    );
-    expect(tab.list()).toHaveLength(2);
+    await tab.wait();
+    expect(tab.list().map(({ text }) => text.match(/On the \w+ branch/g))).toEqual([
+      ['On the second branch'],
+    ]);
+    const later = await tabAt(`draft=${tab.openId()}`, tab.local);
+    later.session.branches.show(0);
+    expect(later.slides()).toContain('On the first branch');
   });
 
   test('wins over an older saved session on reload', async () => {
     const tab = await introductionWith('Older');
     const { text } = tab.session.sharing.share();
     tab.type('Newer');
-    tab.hideAfterDelay();
+    tab.asksOnClosing();
     const reloaded = await tabAt(`draft=${tab.openId()}`, tab.local, keeping(text));
     expect(reloaded.slides()[0]).toBe('Newer');
   });
 
   test('that cannot be recorded reports an error and keeps its last version', async () => {
     const tab = await introductionWith('Good');
-    tab.wait();
+    await tab.wait();
     tab.type('x'.repeat(10_001));
-    tab.wait();
+    await tab.wait();
     expect(tab.state().problem?.title).toContain('are not saved');
     expect(tab.list()[0].text).toContain('Good');
   });
 
   test('stays deleted while the run goes on, and leaves the others alone', async () => {
     const other = await introductionWith('Other');
-    other.wait();
+    await other.wait();
     const tab = await introductionWith('Doomed', other.local);
     const id = tab.openId();
-    tab.session.drafts.remove(id);
+    tab.session.sharing.deleteWork([id]);
     tab.session.playback.goToEnd();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
-    tab.hideAfterDelay();
+    tab.asksOnClosing();
     expect(tab.list().map(({ id }) => id)).toEqual([other.openId()]);
     const later = await tabAt(`draft=${id}`, tab.local);
     expect(later.state().problem?.title).toBe('This draft is not in this browser');
@@ -165,7 +176,7 @@ describe('a draft', () => {
   test('that is damaged in the storage does not hide the others', async () => {
     const tab = await introductionWith('Mine');
     tab.local.setItem('paxoscope.draft.bad', '{"title":');
-    tab.wait();
+    await tab.wait();
     expect(tab.list()).toHaveLength(1);
   });
 });
@@ -176,22 +187,22 @@ test('a draft of an experiment keeps its unfinished question in a new tab, and s
   await perform(tab, 'end');
   await tab.session.screens.showEditor();
   await perform(tab, 'question', 3);
-  tab.wait();
+  await tab.wait();
   const next = await tabAt(`view=write&draft=${tab.openId()}`, tab.local);
   expect(readLesson(next).questions).toMatchObject([{ question: 'Question 3' }]);
   next.type('More');
-  next.wait();
+  await next.wait();
   expect(next.list()).toHaveLength(1);
 });
 
 test('two tabs that edit one draft keep both versions', async () => {
   const first = await introductionWith('Shared');
-  first.wait();
+  await first.wait();
   const second = await tabAt(`draft=${first.openId()}`, first.local);
   second.type('Second tab');
-  second.wait();
+  await second.wait();
   first.type('First tab');
-  first.wait();
+  await first.wait();
   expect(first.state().toast?.text).toContain('another tab');
   expect(first.list().map(({ text }) => /\w+ tab/.exec(text)?.[0])).toEqual([
     'First tab',
@@ -200,23 +211,24 @@ test('two tabs that edit one draft keep both versions', async () => {
 });
 
 describe('when storage is full', () => {
-  test('both versions are kept, closing asks for confirmation, and freeing storage saves it', async () => {
+  test('the tab keeps the latest version, closing asks for confirmation, and freeing storage saves it', async () => {
     const tab = await introductionWith('Fits');
-    tab.wait();
+    await tab.wait();
     tab.local.isFull = true;
     for (const text of ['Does not', 'Does not fit']) {
       tab.type(text);
-      tab.wait();
+      await tab.wait();
     }
-    expect(tab.list().map(({ isSaved }) => isSaved)).toEqual([false, true]);
-    expect(tab.hideAfterDelay()).toBe(true);
+    expect(tab.list()).toMatchObject([{ isSaved: false }]);
+    expect((await tabAt(`draft=${tab.openId()}`, tab.local)).slides()[0]).toBe('Fits');
+    expect(tab.asksOnClosing()).toBe(true);
 
     const reloaded = await tabAt(`draft=${tab.openId()}`, tab.local, {}, tab.tab);
     expect(reloaded.slides()[0]).toBe('Does not fit');
     tab.local.isFull = false;
-    reloaded.session.drafts.remove(reloaded.list()[1].id);
+    reloaded.session.sharing.deleteWork(['another']);
     expect(reloaded.list()).toMatchObject([{ id: tab.openId(), isSaved: true }]);
-    expect(reloaded.hideAfterDelay()).toBe(false);
+    expect(reloaded.asksOnClosing()).toBe(false);
   });
 
   test('or unavailable, the draft can still be reopened in this tab', async () => {
@@ -245,12 +257,26 @@ describe('the saved session', () => {
     await tab.session.drafts.open(tab.list()[0].id);
     expect(tab.slides()).toHaveLength(8);
     expect(tab.slides()[0]).toBe('From before');
-    tab.session.drafts.remove(tab.openId());
+    tab.session.sharing.deleteWork([tab.openId()]);
     expect((await tabAt('scenario=opening', tab.local, outside)).list()).toEqual([]);
   });
 
   test('of this release does not bring a deleted draft back', async () => {
-    browserSessionStorage.save(await sessionWith('Deleted'));
+    const tab = await tabAt('view=write&scenario=introduction', fakeStorage(), outside);
+    tab.type('Deleted');
+    tab.session.layout.setState({ view: 'stage' });
+    await expect.poll(() => tab.state().scenarioId).toBeNull();
+    tab.asksOnClosing();
     expect((await tabAt('scenario=opening', fakeStorage(), outside)).list()).toEqual([]);
   });
+});
+
+test('the sandbox shows a lesson’s captions as they were edited', async () => {
+  const tab = await introductionWith('My words');
+  tab.session.layout.setState({ view: 'sandbox' });
+  const shown = tab.slides().map((_, slide) => {
+    tab.session.lesson.goToSlide(slide);
+    return tab.state().lesson.text;
+  });
+  expect(shown).toEqual(tab.slides());
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { getDraftQuestions, getDraftSlides } from '#engine/history/lessonDraft';
 import {
   createEmptyQuestion,
   createEmptySlide,
@@ -7,7 +8,6 @@ import {
   setDraftQuestion,
   setDraftSlide,
 } from '#engine/session/drafts/editDraft';
-import { getDraftQuestions, getDraftSlides } from '#engine/session/drafts/lessonDraft';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { createPlace } from '../url/place';
 import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './recordDraft';

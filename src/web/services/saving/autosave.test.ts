@@ -50,22 +50,18 @@ describe('a saved session', () => {
   test('stays whole when the run grows too large, and the page says so', {
     tags: ['slow'],
   }, async () => {
-    const { kept, outside } = drawer(null);
-    const { session, state } = await openTestPage('view=sandbox', outside);
+    const { session } = await openTestPage('view=sandbox');
     session.actions.perform({ type: 'crash', node: 2 }, '');
     session.sharing.saveNow();
-    const before = kept.text;
+    const before = session.sharing.listRuns();
     const call = { op: 'put', key: 'a', value: 'x'.repeat(300_000), servers: [1] };
     session.actions.perform({ type: 'call', node: 101, request: { type: 'call', call } }, '');
     session.sharing.saveNow();
-    expect([kept.text, session.sharing.listRuns()[0].run]).toEqual([before, before]);
-    expect([state().toast.text, session.sharing.getLifetime()]).toEqual([
-      expect.stringContaining('too large'),
-      'page',
-    ]);
+    expect(session.sharing.listRuns()).toEqual(before);
+    expect(session.sharing.saving.getState()).toMatchObject({ isTooLarge: true, lifetime: 'page' });
     session.actions.undo();
     session.sharing.saveNow();
-    expect(session.sharing.getLifetime()).not.toBe('page');
+    expect(session.sharing.saving.getState().isTooLarge).toBe(false);
   });
 
   test('tracks the current state', async () => {
@@ -73,7 +69,7 @@ describe('a saved session', () => {
     const { session } = await openTestPage('scenario=opening', outside);
     session.playback.step();
     kept.quiet();
-    await expect.poll(() => kept.text).toMatch(/^1\./);
+    await expect.poll(() => kept.text).toContain('"events":1');
   });
 });
 

@@ -1,9 +1,9 @@
 import { formatParseError } from '#engine/scenario/format/parseError';
 import { isAuthored, isBeTheNetwork } from '#engine/scenario/runKinds';
 import { type Recording, recordAsWritten } from '#engine/scenario/sharing/record/recordAsScenario';
-import { hasDraftEdits } from '#engine/session/drafts/lessonDraft';
+import { getAskedPicture } from '#engine/session/state/lookBack';
 import { downloadFile } from '../../design-system/downloadFile';
-import { findExercisePath } from '../drafts/recordDraft';
+import { findExercisePath, isLessonEdited } from '../drafts/recordDraft';
 import type { PageSession } from '../pageSession';
 import { createExportFileName, recordSession } from './sessionExport';
 
@@ -12,16 +12,18 @@ import { createExportFileName, recordSession } from './sessionExport';
  * in which the user has not acted is saved whole, however far it has been played.
  */
 export function recordFile(session: PageSession, title = ''): Recording {
-  const { speed } = session.store.getState();
+  const state = session.store.getState();
   const { run, path } = session.record.getCurrentRun();
   const draft = session.draft.getState();
-  const hasActed = path.deviations.length > 0;
-  const isEdited = hasDraftEdits(draft, session.record.getCaptionedBranch());
-  if (isAuthored(run.scenario) && !hasActed && !isEdited)
+  // The moves of a solution that is being shown are not the user's.
+  const hasActed = path.deviations.length > 0 && session.exercise.findSolutionStart() === null;
+  if (isAuthored(run.scenario) && !hasActed && !isLessonEdited(session))
     return recordAsWritten(run, title || undefined);
+  const [picture, { axis }] = [getAskedPicture(state), state.lookBack];
+  const drawing = { ...(picture && { picture }), ...(axis && { axis }) };
   const options = {
     keepsMode: isBeTheNetwork(run.scenario),
-    moment: { eventIndex: session.record.getCursor(), speed },
+    moment: { eventIndex: session.record.getCursor(), speed: state.speed, drawing },
     ...(title && { title }),
   };
   const exercisePath = hasActed ? null : findExercisePath(session, draft);

@@ -1,6 +1,7 @@
 import type { ExportResult } from '#engine/export/boundedBuffer';
 import type { RecordedRun, RecordedStep } from '#engine/export/recordedRun';
 import type { Writer } from '#engine/export/writers';
+import { getDraftNarration, type LessonDraft } from '#engine/history/lessonDraft';
 import { narrateEvent } from '#engine/narration/sentences/narrator';
 import {
   type Recording,
@@ -8,7 +9,6 @@ import {
   recordAsScenario,
 } from '#engine/scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
-import { getDraftNarration, type LessonDraft } from '#engine/session/drafts/lessonDraft';
 import type { Session } from '#engine/session/session';
 
 type RecordingMetadata = Omit<RecordingOptions, 'narration' | 'replacesNarration'>;

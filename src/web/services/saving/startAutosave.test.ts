@@ -4,7 +4,7 @@ import { NO_EDGE_CHOICES } from '#engine/session/state/edgeChoices';
 import { startAutosave } from './autosave';
 
 /** Autosave over a bare store, so that a test can change one field at a time. */
-function start(initial = {}) {
+function start() {
   const store = createStore(() => ({
     scenario: {},
     snapshot: {},
@@ -15,24 +15,14 @@ function start(initial = {}) {
     lookBack: { round: null },
     lesson: { slide: 0 },
     captionTopic: 'event',
-    undoable: 1,
-    redoable: 1,
     edgeChoices: NO_EDGE_CHOICES,
-    ...initial,
   }));
   const other = createStore(() => ({}));
-  const showToast = vi.fn();
-  const isPartlyLoaded = vi.fn(() => false);
   const share = vi.fn(() => true);
-  const saver = { save: share, enforceLimits: vi.fn(), getLifetime: vi.fn(() => 'device') };
+  const onChange = vi.fn();
   const storage = { onIdle: vi.fn(), onPageHide: vi.fn() };
-  const save = startAutosave(
-    { store, isPartlyLoaded, notices: { showToast } },
-    saver,
-    storage,
-    other,
-  );
-  return { store, other, showToast, isPartlyLoaded, share, saver, storage, save };
+  startAutosave({ store, onChange }, { save: share, prepare: (save) => save() }, storage, other);
+  return { store, other, share, storage, act: onChange.mock.lastCall[0] };
 }
 
 test.each([
@@ -42,6 +32,7 @@ test.each([
   { lookBack: { round: null } },
   { selection: { kind: 'server', server: 1 } },
   { requestOptions: {} },
+  { speed: 2 },
   { lesson: { slide: 1 } },
   { captionTopic: 'outcome' },
 ])('the change %j is saved when the page is idle', (change) => {
@@ -53,11 +44,12 @@ test.each([
   expect(share).toHaveBeenCalledOnce();
 });
 
-test.each([{ undoable: 2 }, { redoable: 2 }, { lookBack: { round: { slot: 1 } } }])(
-  'the change %j is saved at once, and a later hover is not',
+test.each(['an action', 'an opened round'])(
+  '%s is saved at once, and a later hover is not',
   async (change) => {
-    const { store, share, storage } = start();
-    store.setState(change);
+    const { store, share, storage, act } = start();
+    if (change === 'an action') act();
+    else store.setState({ lookBack: { round: { slot: 1 } } });
     await Promise.resolve();
     expect(share).toHaveBeenCalledOnce();
     storage.onIdle.mockClear();
@@ -78,38 +70,11 @@ test('hiding the page saves only what is unsaved, also in another store', () => 
   expect(share).toHaveBeenCalledOnce();
 });
 
-test('an action does not wait for the limits to be enforced', async () => {
-  const { store, saver, save } = start();
-  store.setState({ undoable: 2 });
-  await Promise.resolve();
-  expect(saver.enforceLimits).not.toHaveBeenCalled();
-  save();
-  expect(saver.enforceLimits).toHaveBeenCalledOnce();
-});
-
-test('nothing is stored during long work', () => {
-  const { share, save } = start({ work: {} });
-  save();
-  expect(share).not.toHaveBeenCalled();
-});
-
-test('a partly loaded run is never stored', () => {
-  const { isPartlyLoaded, share, save } = start();
-  isPartlyLoaded.mockReturnValue(true);
-  save();
-  expect(share).not.toHaveBeenCalled();
-});
-
-test.each([
-  [1, ['page', 'page'], ['cannot be saved']],
-  [1, ['tab', 'page'], ['this tab', 'cannot be saved']],
-  [1, ['tab', 'device', 'tab'], ['this tab', 'this tab']],
-  [0, ['tab', 'page'], []],
-])('with %i actions, storage that lasts for %j warns %j', (undoable, lifetimes, warnings) => {
-  const { showToast, saver, save } = start({ undoable });
-  for (const lifetime of lifetimes) {
-    saver.getLifetime.mockReturnValue(lifetime);
-    save();
-  }
-  expect(showToast.mock.calls).toEqual(warnings.map((text) => [expect.stringContaining(text)]));
+test('what could not be saved during long work is saved when the page is hidden', () => {
+  const { store, share, storage } = start();
+  share.mockReturnValueOnce(false);
+  store.setState({ snapshot: {} });
+  storage.onIdle.mock.lastCall[0]();
+  storage.onPageHide.mock.lastCall[0]();
+  expect(share).toHaveBeenCalledTimes(2);
 });

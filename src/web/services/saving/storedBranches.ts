@@ -1,16 +1,16 @@
 /*
  * A link holds only the current branch. The other branches and the undo history are stored beside it.
- * Each branch is written once, and without the actions that it shares with the link.
+ * Each is written without the actions that it shares with the link, or with one that is written before it.
  */
 
+import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import type { CopiedBranches } from '#engine/history/branchManager';
 import type { BranchEntry, BranchTree } from '#engine/history/branchTree';
 import { countSharedActions } from '#engine/history/copyBranches';
+import { fromBase64url, toBase64url } from '#engine/scenario/sharing/link/base64url';
 import { readDeviations, writeDeviations } from '#engine/scenario/sharing/link/linkBody';
 import type { RunPath } from '#engine/scenario/sharing/replay';
-import { canonicalJson } from '#lib/json';
-import { keyedHash } from '#lib/random';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 
@@ -23,6 +23,8 @@ const entriesSchema = v.array(
     parent: v.nullable(count),
     forkEventIndex: count,
     by: v.nullable(v.string()),
+    /** The entry with whose actions it begins, if that is not the link. */
+    base: v.optional(count),
     shared: count,
     deviations: v.array(v.unknown()),
     events: count,
@@ -39,11 +41,12 @@ const historySchema = v.object({
       eventIndex: count,
       visitFrom: v.nullable(count),
       description: v.string(),
+      clerks: v.optional(count),
     }),
   ),
 });
 
-/** Both are JSON text, which is read only when its run is opened. */
+/** Both are JSON, which is read only when its run is opened. The branches are compressed, as a link is. */
 export interface StoredBranches {
   readonly branches?: string | undefined;
   readonly history?: string | undefined;
@@ -51,7 +54,7 @@ export interface StoredBranches {
 
 /** @param path the link's */
 export function encodeBranches(
-  { tree, earlierRuns }: CopiedBranches,
+  { tree, actions }: CopiedBranches,
   path: RunPath,
   vocabulary: VocabularyName,
 ): StoredBranches {
@@ -64,24 +67,37 @@ export function encodeBranches(
     }),
   });
   const now = indexTree(tree);
-  const runs = earlierRuns.map((run) => ({
-    ...run,
-    tree: indexTree(run.tree),
-    description: renderPhrase(run.description, vocabulary),
-  }));
-  const entries = [...indexes.keys()].map(({ path: own, name, by, ...entry }) => {
-    const shared = countSharedActions(own, path);
+  // Going back in time, a branch is mostly the beginning of its later version.
+  const runs = actions
+    .toReversed()
+    .map(({ kind: _, ...action }) => ({
+      ...action,
+      tree: indexTree(action.tree),
+      description: renderPhrase(action.description, vocabulary),
+    }))
+    .reverse();
+  const all = [...indexes.keys()];
+  const entries = all.map(({ path: own, name, by, ...entry }, i) => {
+    const relatives = [entry.id, entry.parent].map((id) =>
+      all.findLastIndex((other, j) => j < i && other.id === id),
+    );
+    const shares = [-1, ...relatives].map((base) => ({
+      ...(base >= 0 && { base }),
+      shared: countSharedActions(own, all[base]?.path ?? path),
+    }));
+    const share = shares.reduce((best, one) => (one.shared > best.shared ? one : best));
     return {
       ...entry,
+      ...share,
       name: renderPhrase(name, vocabulary),
       by: by && renderPhrase(by, vocabulary),
-      shared,
-      deviations: writeDeviations(own.deviations.slice(shared)),
+      deviations: writeDeviations(own.deviations.slice(share.shared)),
       events: own.length,
     };
   });
+  const branches = JSON.stringify({ entries: entries.slice(0, tree.entries.length), tree: now });
   return {
-    branches: JSON.stringify({ entries: entries.slice(0, tree.entries.length), tree: now }),
+    branches: toBase64url(deflateSync(strToU8(branches))),
     history: JSON.stringify({ entries: entries.slice(tree.entries.length), runs }),
   };
 }
@@ -92,14 +108,22 @@ export function decodeBranches(
   history: string | undefined,
   path: RunPath,
 ): CopiedBranches {
-  const now = v.parse(branchesSchema, JSON.parse(branches));
-  const before = history ? v.parse(historySchema, JSON.parse(history)) : { entries: [], runs: [] };
-  const all = [...now.entries, ...before.entries].map(
-    ({ shared, deviations, events, ...entry }) => {
-      const own = [...path.deviations.slice(0, shared), ...readDeviations(deviations, events)];
-      return { ...entry, path: { deviations: own, length: events } };
-    },
+  // Release 2.0.0 did not compress them.
+  const packed = fromBase64url(branches);
+  const now = v.parse(
+    branchesSchema,
+    JSON.parse(packed ? strFromU8(inflateSync(packed)) : branches),
   );
+  const before = history ? v.parse(historySchema, JSON.parse(history)) : { entries: [], runs: [] };
+  const all: BranchEntry<RunPath>[] = [];
+  for (const { base, shared, deviations, events, ...entry } of [
+    ...now.entries,
+    ...before.entries,
+  ]) {
+    const start = (all[base ?? -1]?.path ?? path).deviations.slice(0, shared);
+    const own = [...start, ...readDeviations(deviations, events)];
+    all.push({ ...entry, path: { deviations: own, length: events } });
+  }
   function readTree(tree: v.InferOutput<typeof treeSchema>): BranchTree<RunPath> {
     const entries = tree.entries.flatMap((index) => all[index] ?? []);
     const has = (id: number | null): boolean => id === null || entries.some((one) => one.id === id);
@@ -107,12 +131,8 @@ export function decodeBranches(
       throw new RangeError('a branch is missing');
     return { ...tree, entries };
   }
-  const earlierRuns = before.runs.map((run) => ({ ...run, tree: readTree(run.tree) }));
-  return { tree: readTree(now.tree), earlierRuns };
+  return {
+    tree: readTree(now.tree),
+    actions: before.runs.map((run) => ({ ...run, kind: 'copied', tree: readTree(run.tree) })),
+  };
 }
-
-/** A hash of the actions on all branches. Playing, stepping and showing another branch leave it as it is. */
-export const hashActions = (paths: readonly RunPath[]): string =>
-  keyedHash(...paths.map(({ deviations }) => canonicalJson(writeDeviations(deviations)))).toString(
-    36,
-  );

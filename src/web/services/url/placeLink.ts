@@ -4,7 +4,7 @@ import { type ActivePlaylist, getFigureStep } from '#engine/session/lesson/playl
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { getDrawing } from '#engine/session/state/lookBack';
 import { serializePlaylist } from '../course/playlists';
-import { encodeEditedLesson, getEditedSlides } from '../drafts/editedLesson';
+import { encodeEditedLesson, hasWrittenSlides } from '../drafts/editedLesson';
 import type { PageSession } from '../pageSession';
 import { toSharedPlaylist } from './privateParts';
 import { formatResume } from './resumeOption';
@@ -14,12 +14,16 @@ import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOpt
 export type PlaceLink =
   { readonly ok: true; readonly hash: string; readonly isSingleSlide?: boolean } | LinkError;
 
+/** The editor's link is for students, so it opens the lesson from its start. */
+export const linksToFirstSlide = (page: PageSession): boolean =>
+  page.layout.getState().view === 'write' && hasWrittenSlides(page);
+
 /**
  * A link that opens what is on the screen in any copy of the page. In the editor, that is the lesson.
  * @param maxLength for a QR code, which has the slide alone if the user's playlist exceeds this
  */
 export function encodePlaceLink(page: PageSession, maxLength?: number): PlaceLink {
-  if (getEditedSlides(page).length > 0) {
+  if (linksToFirstSlide(page)) {
     const lesson = encodeEditedLesson(page);
     return lesson.ok ? { ok: true, hash: createRunHash(lesson.text, 'stage') } : lesson;
   }

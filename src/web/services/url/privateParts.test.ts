@@ -93,7 +93,7 @@ test('the request ends with the material, and the saved session keeps everything
   await session.scenarios.openText(JSON.stringify(readOwnExercise()));
   expect(session.sharing.includesPrivateParts.getState()).toBe(false);
   session.sharing.saveNow();
-  const { state } = await openTestPage(`view=stage&run=${saved}`);
+  const { state } = await openTestPage('view=stage', { lastSession });
   expect(JSON.stringify(state().scenario)).toContain(SECRET);
   expect(state().scenario.challenge.solution).toBeDefined();
 });

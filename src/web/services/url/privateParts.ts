@@ -1,7 +1,7 @@
 /* Speaker notes and solutions that the user wrote leave the page only on request. */
 
+import { getDraftSlides } from '#engine/history/lessonDraft';
 import { withoutPrivateParts } from '#engine/scenario/exercise/homework';
-import { getDraftSlides } from '#engine/session/drafts/lessonDraft';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
 import { listBundledTexts } from '../course/playlistFigures';

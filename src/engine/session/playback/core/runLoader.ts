@@ -1,6 +1,6 @@
-import type { Branch } from '../../../history/branch';
 import type { CopiedBranches } from '../../../history/branchManager';
 import type { Scenario } from '../../../scenario/format/types';
+import type { Run } from '../../../scenario/run';
 import { type RunPath, replayRunPath } from '../../../scenario/sharing/replay';
 import type { SelectionTarget } from '../../../snapshot/selectionTarget';
 import { runInFrameChunks } from './chunkedWork';
@@ -29,8 +29,6 @@ export interface RunLoader {
   isPartlyLoaded(): boolean;
   /** @returns a function that reopens the current run, with its branches and undo history */
   keepRun(): () => void;
-  /** Calls back just before the run is replaced, by a new one or by a kept one. */
-  onReplace(listener: () => void): void;
   /** The current branch. During a replay, that includes the events still to come. */
   getPath(): RunPath;
   getCursor(): number;
@@ -44,29 +42,31 @@ interface UnfinishedRun {
 
 export function createRunLoader(core: SessionCore): RunLoader {
   const { store, player } = core;
-  const unfinished = new WeakMap<Branch, UnfinishedRun>();
-  const replaceListeners: (() => void)[] = [];
+  const unfinished = new WeakMap<Run, UnfinishedRun>();
 
   /** A user who acts on the part that was replayed makes it a run of their own. */
   const isPartlyLoaded = (): boolean =>
-    unfinished.has(core.branch()) && store.getState().undoable === 0;
+    unfinished.has(core.branch().run) && store.getState().undoable === 0;
 
   const getLoadingRun = (): UnfinishedRun | undefined =>
-    store.getState().player === 'loading' ? unfinished.get(core.branch()) : undefined;
+    store.getState().player === 'loading' ? unfinished.get(core.branch().run) : undefined;
 
   function open(...stored: StoredRun): Promise<string | null> {
     const [scenario, id, path, eventIndex, selection, branches] = stored;
     core.pause();
     core.begin(scenario, id);
-    const branch = core.branch();
-    unfinished.set(branch, { path, eventIndex, reopen: () => void open(...stored) });
+    const waiting = core.open();
+    // Views read the open run at any time, so the replay, which goes from branch to branch, has its own.
+    const loaded = core.createOpen(waiting.branch.run);
+    const { branch, branchManager } = loaded;
+    unfinished.set(branch.run, { path, eventIndex, reopen: () => void open(...stored) });
     player.send({ type: 'LOAD' });
     function* replayAll(): Generator<unknown, string | null, void> {
       const { stopped } = yield* replayRunPath(branch.run, path, (_, event) => {
         branch.apply(event);
         return branch.snapshot;
       });
-      return stopped ?? (branches ? yield* core.branchManager.adopt(branches) : null);
+      return stopped ?? (branches ? yield* branchManager.adopt(branches) : null);
     }
     const replay = replayAll();
     let ending: { readonly stopped: string | null } | null = null;
@@ -76,9 +76,9 @@ export function createRunLoader(core: SessionCore): RunLoader {
       const problem = ending
         ? ending.stopped
         : `you stopped it at event ${branch.eventIndex} of ${path.length}`;
-      if (problem === null) unfinished.delete(branch);
+      if (problem === null) unfinished.delete(branch.run);
       if (ending) branch.seek(eventIndex);
-      if (problem !== null) core.branchManager.begin();
+      core.swap(loaded);
       player.send({ type: 'ARRIVE' }, { selection });
       core.publishMove();
       return problem;
@@ -94,7 +94,7 @@ export function createRunLoader(core: SessionCore): RunLoader {
           if (done) ending = { stopped: value };
           return done === true;
         },
-        onEnd: () => resolve(core.branch() === branch ? show() : null),
+        onEnd: () => resolve(core.open() === waiting ? show() : null),
       });
     });
   }
@@ -103,19 +103,8 @@ export function createRunLoader(core: SessionCore): RunLoader {
     openRunPath: open,
     isPartlyLoaded,
     keepRun() {
-      const whole = unfinished.get(core.branch());
-      if (whole && isPartlyLoaded()) return whole.reopen;
-      const reopen = core.keepRun();
-      const { visitOrigin } = store.getState();
-      return () => {
-        for (const listener of replaceListeners) listener();
-        reopen();
-        store.setState({ visitOrigin });
-      };
-    },
-    onReplace(listener) {
-      replaceListeners.push(listener);
-      core.onReplace(listener);
+      const whole = unfinished.get(core.branch().run);
+      return whole && isPartlyLoaded() ? whole.reopen : core.keepRun();
     },
     getPath: () => getLoadingRun()?.path ?? core.branch().runPath(),
     getCursor: () => getLoadingRun()?.eventIndex ?? store.getState().eventIndex,

@@ -1,9 +1,9 @@
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { BREAKPOINTS } from '../../../design-system/breakpoints';
 import { useMediaQuery } from '../../../design-system/useMediaQuery';
 import { ClickActionsContext } from '../../../hooks/clickActionsContext';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useSession } from '../../../hooks/useSession';
 import type { ClickActions } from '../../../services/clicks/clickActions';
 import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams';
 import { SlideFigure } from '../../../slides/SlideFigure';
@@ -32,11 +32,6 @@ export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlidePro
     () => (hasReachedGoal ? [] : getActionGroups(snapshot, exercise.challenge, showsPiggyback)),
     [snapshot, exercise, hasReachedGoal, showsPiggyback],
   );
-  const { saveNow } = useSessionPart('sharing');
-  // Waiting for the autosave would lose the latest actions in a quick reload.
-  useEffect(() => {
-    if (attempt.hasBegun) saveNow();
-  }, [attempt, saveNow]);
   const clickActions = useMemo(() => toClickActions(groups), [groups]);
   // A phone or a small frame has room for one diagram next to the controls.
   const isNarrow = useMediaQuery(BREAKPOINTS.medium);

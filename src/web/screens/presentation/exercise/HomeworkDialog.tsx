@@ -26,20 +26,24 @@ interface HomeworkDialogProps {
 
 /** Hands in the attempt, or hands out the exercise. */
 export function HomeworkDialog({ attempt, title, onClose }: HomeworkDialogProps) {
-  const { record, store } = usePageSession();
+  const { record, store, exercise } = usePageSession();
   const { run, setup } = attempt.exercise;
   const [attemptPath, setupPath] = useMemo(() => {
     const { path } = record.getCurrentRun();
-    return [truncatePath(path, store.getState().eventIndex), truncatePath(path, setup.length)];
-  }, [record, store, setup]);
+    // The moves of a solution that is being shown are no attempt.
+    const end = exercise.findSolutionStart() ?? store.getState().eventIndex;
+    return [truncatePath(path, end), truncatePath(path, setup.length)];
+  }, [record, store, exercise, setup]);
   const [saved, setSaved] = useState('');
   const save = () => setSaved(downloadScenario(recordAttempt(run.scenario, attemptPath)));
   return (
     <Dialog title={title} className="homework" onClose={onClose}>
       {title === 'Homework' && <h3>Hand in your attempt</h3>}
       <p>
-        {isSolved(attempt) ? 'It solves the exercise.' : 'It does not solve the exercise yet.'} Send
-        your instructor the link or the file.
+        {isSolved(attempt) && exercise.findSolutionStart() === null
+          ? 'It solves the exercise.'
+          : 'It does not solve the exercise yet.'}{' '}
+        Send your instructor the link or the file.
       </p>
       <CopyLink name="attempt" scenario={run.scenario} path={attemptPath} />
       <div className="homework-row">

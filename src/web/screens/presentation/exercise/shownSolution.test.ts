@@ -3,6 +3,8 @@
 import { expect, test, vi } from 'vitest';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { openTab, reload } from '#testing/web/startup/tab.testkit';
+import { perform } from '#testing/web/startup/uses.testkit';
 
 const FILE = JSON.stringify({
   format: 'paxoscope/1',
@@ -43,7 +45,7 @@ async function openExercise() {
 }
 
 test('moves that were taken back leave the run', async () => {
-  const { exercise, lesson, showSolution, deliver, countMoves } = await openExercise();
+  const { exercise, lessonPlayer, showSolution, deliver, countMoves } = await openExercise();
   deliver('prepare', 'promise');
   exercise.undo();
   expect(countMoves()).toBe(1);
@@ -52,7 +54,7 @@ test('moves that were taken back leave the run', async () => {
   exercise.startOver();
   expect(countMoves()).toBe(0);
   showSolution();
-  lesson.goToSlide(0);
+  lessonPlayer.goToSlide(0);
   expect(countMoves()).toBe(0);
 });
 
@@ -69,15 +71,13 @@ test.each([0, 1, 2])(
 );
 
 test('a reload does not make the shown moves the student’s', async () => {
-  const lesson = await openTestPage('view=stage&scenario=course/04-backoff&slide=16');
-  const { exercise, sharing } = lesson.session;
-  exercise.showSolution();
-  exercise.stepSolution();
-  const link = await sharing.share();
-  if (!link.ok) throw new Error(link.reason);
-  const reopen = async () => (await openTestPage(`view=stage&run=${link.text}`)).session.exercise;
-  expect((await reopen()).ui.getState().begunBy).toBe('solution');
-  exercise.startOver();
-  exercise.act({ type: 'deliver', wire: lesson.state().snapshot.world.wires[0]?.id ?? 0 });
-  expect((await reopen()).ui.getState().begunBy).toBeNull();
+  let tab = await openTab('#view=stage&scenario=course/04-backoff&slide=16');
+  tab.session.exercise.showSolution();
+  tab.session.exercise.stepSolution();
+  tab = await reload(tab);
+  expect(tab.session.exercise.getAttempt().hasBegun).toBe(true);
+  expect(tab.session.exercise.ui.getState().begunBy).toBe('solution');
+  tab.session.exercise.startOver();
+  await perform(tab, 'deliverInExercise');
+  expect((await reload(tab)).session.exercise.ui.getState().begunBy).toBe('student');
 });

@@ -7,7 +7,7 @@ import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSli
 import { usePageSession } from '../../../hooks/useSession';
 import { getCourseSections, getScenarioGroups } from '../../../services/course/catalogueSections';
 import { loadDraftSlides, loadLessonSlides } from '../../../services/course/playlistEditing';
-import { isPlaylistDraft } from '../../../services/drafts/draftStorage';
+import { isPlaylistDraft } from '../../../services/saving/storedWork';
 import { FIRST_LESSON_ID } from '../../../services/url/initialView';
 import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail';
 

@@ -1,11 +1,7 @@
 import type { SnapshotId } from '#simulator/history';
-import type {
-  CaptionedBranch,
-  DraftPosition,
-  DraftQuestion,
-  DraftSlide,
-} from '../../history/captionedBranch';
-import type { Run } from '../../scenario/run';
+import type { Run } from '../scenario/run';
+import type { CaptionedBranch, DraftPosition, DraftQuestion, DraftSlide } from './captionedBranch';
+import type { LessonPosition } from './slides';
 
 export type DraftStop = DraftSlide | DraftQuestion;
 
@@ -62,6 +58,20 @@ export function getDraftSlides(
     )
     .map(({ snapshot: _snapshot, ...slide }) => slide);
   return [...withoutEdited(branch.slides, edits), ...written].sort(comparePositions);
+}
+
+/** The caption that the user's edits give a position of the script's slides. */
+export function getEditedCaption(
+  draft: LessonDraft,
+  branch: CaptionedBranch,
+  { slide, isAtSlideStart }: LessonPosition,
+  eventIndex: number,
+): string | null {
+  const order = (isAtSlideStart ? branch.slides[slide]?.order : undefined) ?? Infinity;
+  const captioned = getDraftSlides(draft, branch).filter(({ text }) => text !== '');
+  return (
+    captioned.findLast((one) => comparePositions(one, { eventIndex, order }) <= 0)?.text ?? null
+  );
 }
 
 /** The script's questions on the current branch, with the user's edits applied. */

@@ -8,7 +8,7 @@ import { readDeviations } from '#engine/scenario/sharing/link/linkBody';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import { isJsonEqual } from '#lib/json';
 
-interface EarlierRun {
+interface BranchBefore {
   readonly path: RunPath;
   readonly cursor: number;
 }
@@ -24,7 +24,7 @@ const storedSchema = v.union([runsSchema, v.object({ beforeEachAction: runsSchem
  * @param latest the run that the history was saved with
  * @throws if the text is damaged
  */
-export function decodeEarlierRuns(text: string, latest: RunPath): CopiedBranches {
+export function decodeReleasedHistory(text: string, latest: RunPath): CopiedBranches {
   const stored = v.parse(storedSchema, JSON.parse(text));
   const runs = Array.isArray(stored)
     ? readRuns(stored).flatMap((run, i, all) => [
@@ -34,7 +34,8 @@ export function decodeEarlierRuns(text: string, latest: RunPath): CopiedBranches
     : readRuns(stored.beforeEachAction);
   return {
     tree: createBranchTree(latest),
-    earlierRuns: runs.map(({ path, cursor }) => ({
+    actions: runs.map(({ path, cursor }) => ({
+      kind: 'copied',
       tree: createBranchTree(path),
       eventIndex: cursor,
       visitFrom: null,
@@ -43,7 +44,7 @@ export function decodeEarlierRuns(text: string, latest: RunPath): CopiedBranches
   };
 }
 
-const readRuns = (stored: v.InferOutput<typeof runsSchema>): readonly EarlierRun[] =>
+const readRuns = (stored: v.InferOutput<typeof runsSchema>): readonly BranchBefore[] =>
   stored.map(({ deviations, events, cursor }) => ({
     path: { deviations: readDeviations(deviations, events), length: events },
     cursor,
@@ -54,7 +55,7 @@ const readRuns = (stored: v.InferOutput<typeof runsSchema>): readonly EarlierRun
  * changed `before`, and made some of its later actions again. Each action after those was made at
  * the end of the run, so cutting `after` there takes it back.
  */
-function listSkippedRuns(before: RunPath, { deviations }: RunPath): readonly EarlierRun[] {
+function listSkippedRuns(before: RunPath, { deviations }: RunPath): readonly BranchBefore[] {
   const fork = deviations.findIndex((one, i) => !isJsonEqual(one, before.deviations[i]));
   if (fork < 0) return [];
   let replaced = before.deviations.slice(fork);

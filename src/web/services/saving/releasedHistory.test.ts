@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { writeDeviations } from '#engine/scenario/sharing/link/linkBody';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { decodeEarlierRuns } from './earlierRuns';
+import { decodeReleasedHistory } from './releasedHistory';
 
 /** A run whose only events are crashes of these servers. */
 function crash(...nodes) {
@@ -18,7 +18,7 @@ const encode = ({ path, cursor }) => ({
 });
 
 const decode = (stored, latest) =>
-  decodeEarlierRuns(JSON.stringify(stored), latest.path).earlierRuns.map(
+  decodeReleasedHistory(JSON.stringify(stored), latest.path).actions.map(
     ({ tree, eventIndex }) => ({
       path: tree.entries[0].path,
       cursor: eventIndex,
@@ -36,7 +36,7 @@ test.each([
   '[{"deviations":[],"events":0,"cursor":-1}]',
   '[{"deviations":[7],"events":1,"cursor":0}]',
 ])('the damaged history %s is refused', (text) => {
-  expect(() => decodeEarlierRuns(text, crash().path)).toThrow();
+  expect(() => decodeReleasedHistory(text, crash().path)).toThrow();
 });
 
 test.each([

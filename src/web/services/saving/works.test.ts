@@ -11,6 +11,9 @@ import {
   reloadSlowly,
 } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
+import { startWorkload } from '../../panels/key-value/workload';
+import { recordMilestone } from '../course/courseProgress';
+import { recordFile } from './saveRecording';
 
 beforeEach(() => localStorage.clear());
 
@@ -154,31 +157,50 @@ describe('with 200 stored runs', () => {
     return openOtherTab('#view=sandbox');
   }
 
-  test('the oldest goes and is named, and only the newest 20 keep their undo histories', async () => {
-    const tab = await storeRuns();
-    await perform(tab, 'put');
-    await tab.rest();
-    const runs = tab.session.sharing.listRuns();
-    expect(runs.map(({ history }) => history !== undefined)).toEqual(range(200).map((i) => i < 20));
-    expect([runs.at(-1).title, tab.state().toast.text]).toEqual([
-      'Run 198',
-      expect.stringContaining('“Run 199”'),
-    ]);
-    expect(localStorage.getItem('paxoscope.draft.mine')).toBe('{}');
-    await perform(tab, 'recentRun', 100);
-    expect([tab.state().length, tab.state().undoable, tab.state().problem]).toEqual([1, 0, null]);
-  });
-
-  test('a full storage removes nothing, and the new run lasts as long as its tab', async () => {
+  test('a new run removes none of them, and none of their undo histories', async () => {
     const tab = await storeRuns();
     const before = { ...localStorage };
+    await perform(tab, 'put');
+    await tab.rest();
+    expect({ ...localStorage }).toMatchObject(before);
+    expect(tab.session.sharing.listRuns()).toHaveLength(201);
+  });
+
+  test('a full storage drops only as many of the oldest undo histories as it must', async () => {
+    const tab = await storeRuns();
     fillStorage();
     await perform(tab, 'put');
     await tab.rest();
-    expect({ ...localStorage }).toEqual(before);
-    expect(tab.state().toast.text).toContain('storage is full');
-    expect(tab.session.sharing.listRuns()[0]).toMatchObject({ isOpen: true, isSaved: false });
+    const runs = tab.session.sharing.listRuns();
+    const kept = runs.findIndex(({ history }) => history === undefined);
+    expect(kept).toBeGreaterThan(180);
+    expect(runs.map(({ history, isSaved }) => [history !== undefined, isSaved])).toEqual(
+      range(201).map((i) => [i < kept, true]),
+    );
+    expect(localStorage.getItem('paxoscope.draft.mine')).toBe('{}');
+    await perform(tab, 'recentRun', 200);
+    expect([tab.state().length, tab.state().undoable, tab.state().problem]).toEqual([1, 0, null]);
   });
+});
+
+test('what a full storage has refused is saved when the user deletes a run', async () => {
+  const tab = await openTab('#view=sandbox');
+  for (const name of ['sendMany', 'put', 'put', 'startOver']) await perform(tab, name);
+  const [{ id, history: _, ...old }] = tab.session.sharing.listRuns();
+  localStorage.setItem(`paxoscope.run.${id}`, JSON.stringify({ ...old, title: 'x'.repeat(2000) }));
+  fillStorage(-1000);
+  await perform(tab, 'put');
+  recordMilestone('started', LESSON);
+  expect([tab.saving.asksOnClosing(), localStorage.getItem('paxoscope.progress')]).toEqual([
+    true,
+    null,
+  ]);
+  expect(tab.session.sharing.listRuns()[0]).toMatchObject({ isOpen: true, isSaved: false });
+  tab.session.sharing.deleteWork([id]);
+  expect([tab.saving.asksOnClosing(), localStorage.getItem('paxoscope.progress')]).toEqual([
+    false,
+    `started:${LESSON}`,
+  ]);
 });
 
 describe('the sandbox run of release 1.4.0', () => {
@@ -216,4 +238,103 @@ describe('the sandbox run of release 1.4.0', () => {
       expect.any(String),
     ]);
   });
+});
+
+test.each(['keepSending', 'sendMany'])(
+  'one fault before 200 requests of %s makes all storage at most three times as large',
+  { tags: ['slow'] },
+  async (how) => {
+    const tab = await openTab('#view=sandbox');
+    const measure = () => Object.entries(localStorage).flat().join('').length;
+    if (how === 'sendMany')
+      startWorkload(tab.session, { clerks: [101], calls: 200, perSecond: 8, keys: 3 });
+    else {
+      tab.session.playback.setSpeed(1000);
+      await perform(tab, 'keepSending');
+      while (tab.state().keepsSending) await perform(tab, 'wait');
+    }
+    for (let i = 0; i < 20; i++) await perform(tab, 'put', i);
+    await perform(tab, 'end');
+    await tab.rest();
+    const before = measure();
+    expect(tab.state().trace.requests.length).toBeGreaterThanOrEqual(200);
+    tab.session.playback.seek(0);
+    crash(tab);
+    await tab.rest();
+    expect(tab.state().branches).toHaveLength(2);
+    expect(measure() / before).toBeLessThanOrEqual(3);
+  },
+);
+
+test('a run is listed once, with another client too, and not once all of it is undone', async () => {
+  let tab = await openTab('#view=sandbox');
+  for (const name of ['put', 'addClient', 'put']) await perform(tab, name);
+  expect(listTitles(tab)).toHaveLength(1);
+  tab = await reload(tab);
+  const clients = [];
+  while (tab.session.layout.getState().canUndo) {
+    await perform(tab, 'undo');
+    clients.push(tab.state().scenario.cluster.clerks);
+  }
+  expect([clients, listTitles(tab)]).toEqual([[2, 1, 1], []]);
+});
+
+test('Start over twice takes one Undo', async () => {
+  const tab = await openTab('#view=sandbox');
+  for (const name of ['put', 'startOver', 'startOver', 'undo']) await perform(tab, name);
+  expect(tab.state().undoable).toBe(1);
+});
+
+test('each of two tabs keeps its own moment and speed of one run', async () => {
+  const first = await openTab('#view=sandbox');
+  for (const name of ['put', 'end', 'stepBack']) await perform(first, name, 3);
+  first.session.playback.setSpeed(0.5);
+  await first.rest();
+  const second = await openOtherTab('');
+  await perform(second, 'stepBack', 5);
+  await second.rest();
+  const { eventIndex } = first.state();
+  expect((await reload(first)).state()).toMatchObject({ eventIndex, speed: 0.5, problem: null });
+});
+
+test('a saved file opens in the chosen picture', async () => {
+  const tab = await openTab('#view=sandbox');
+  await perform(tab, 'put');
+  tab.session.choosePicture('ballots');
+  const { text } = recordFile(tab.session);
+  await tab.session.scenarios.openText(text);
+  expect(tab.state()).toMatchObject({ undoable: 0, picture: 'ballots', problem: null });
+});
+
+test('a deleted draft is in no key, also after it was presented', async () => {
+  const tab = await openTab('#view=sandbox');
+  await perform(tab, 'put');
+  await tab.session.screens.showEditor();
+  for (const name of ['caption', 'notes']) await perform(tab, name, 7);
+  const { openId } = tab.session.drafts.store.getState();
+  tab.session.layout.setState({ view: 'stage' });
+  await perform(tab, 'wait');
+  await tab.rest();
+  expect(tab.session.sharing.listRuns()).toEqual([]);
+  const other = await openOtherTab('#view=home');
+  other.session.sharing.deleteWork([openId]);
+  await other.rest();
+  tab.focus();
+  tab.saving.notify(openId);
+  tab.session.lessonPlayer.next();
+  await tab.rest();
+  expect(JSON.stringify([{ ...localStorage }, { ...sessionStorage }])).not.toContain('Caption 7');
+  expect(JSON.stringify((await reload(tab)).state().scenario)).not.toContain('Caption 7');
+});
+
+test('a tab that began with the same empty run removes nothing of the other’s', async () => {
+  const first = await openTab('#view=sandbox');
+  first.session.sharing.saveNow();
+  const second = await openOtherTab('');
+  first.focus();
+  await perform(first, 'put');
+  second.focus();
+  for (const name of ['newRun', 'undo']) await perform(second, name);
+  second.session.sharing.startNewSession();
+  expect(listTitles(second)).toHaveLength(1);
 });

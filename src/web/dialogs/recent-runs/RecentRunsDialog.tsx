@@ -1,0 +1,128 @@
+import { Trash2 } from 'lucide-react';
+import { type ReactElement, useState } from 'react';
+import { ConfirmButton } from '../../components/buttons/ConfirmButton';
+import { Dialog } from '../../design-system/Dialog';
+import { usePageSession } from '../../hooks/useSession';
+import type { PageSession } from '../../services/pageSession';
+import { getOwnUrl } from '../../services/url/pageUrl';
+import './recentRuns.css';
+
+const ROWS_AT_ONCE = 100;
+
+/** Lists the runs and attempts in which the user has acted, from all tabs, and deletes them. */
+export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement {
+  const { sharing } = usePageSession();
+  const [runs, setRuns] = useState(sharing.listRuns);
+  const [rowCount, setRowCount] = useState(ROWS_AT_ONCE);
+  const [times] = useState(
+    () => new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'medium' }),
+  );
+
+  function deleteAll(): void {
+    sharing.deleteWork(sharing.listRuns().map(({ id }) => id));
+    setRuns([]);
+  }
+
+  function eraseEverything(): void {
+    sharing.eraseEverything();
+    history.replaceState(null, '', getOwnUrl(''));
+    location.reload();
+  }
+
+  return (
+    <Dialog title="Recent runs" className="recent-runs" onClose={onClose}>
+      {runs.length === 0 && (
+        <p>
+          A run is kept here once you send a request, cause a fault or make a move in an exercise.
+        </p>
+      )}
+      <ul>
+        {runs.slice(0, rowCount).map((run) => (
+          <RunRow key={run.id} run={run} time={times.format(run.editedAt)} onOpen={onClose} />
+        ))}
+        {runs.length > rowCount && (
+          <li>
+            <button
+              type="button"
+              className="button"
+              onClick={() => setRowCount(rowCount + ROWS_AT_ONCE)}
+            >
+              Show older runs
+            </button>
+          </li>
+        )}
+      </ul>
+      <footer>
+        {runs.length > 0 && (
+          <ConfirmButton
+            label="Delete all…"
+            question="Delete all runs and attempts for good? Drafts and progress stay."
+            confirmLabel="Delete all runs"
+            onConfirm={deleteAll}
+          />
+        )}
+        <ConfirmButton
+          label="Erase everything…"
+          question="Erase all that Paxoscope keeps in this browser, for good? That is runs, attempts, drafts, playlists, progress, scores and settings."
+          confirmLabel="Erase everything"
+          onConfirm={eraseEverything}
+        />
+      </footer>
+    </Dialog>
+  );
+}
+
+interface RunRowProps {
+  readonly run: ReturnType<PageSession['sharing']['listRuns']>[number];
+  readonly time: string;
+  onOpen(): void;
+}
+
+function RunRow({ run, time, onOpen }: RunRowProps): ReactElement {
+  const { sharing, screens } = usePageSession();
+  const { id, title, events, exercise, isSaved, isOpen } = run;
+  const [deletion, setDeletion] = useState<{ undo(): void } | null>(null);
+
+  function open(): void {
+    onOpen();
+    void screens.showRun(id);
+  }
+
+  function deleteOrUndo(): void {
+    deletion?.undo();
+    setDeletion(deletion ? null : { undo: sharing.deleteWork([id]) });
+  }
+
+  return (
+    <li>
+      {deletion ? (
+        <p role="alert">Deleted.</p>
+      ) : (
+        <button
+          type="button"
+          className="button recent-run"
+          aria-current={isOpen || undefined}
+          onClick={open}
+        >
+          <b translate="no">{title}</b>
+          <span>
+            {isOpen && 'Open now. '}
+            {exercise && 'An attempt. '}
+            {events} {events === 1 ? 'event' : 'events'}, changed {time}
+          </span>
+          {!isSaved && <strong>Not saved: lost when this tab closes.</strong>}
+        </button>
+      )}
+      {/* One button for both, so that it keeps the focus. */}
+      <button
+        type="button"
+        className="button"
+        title={deletion ? undefined : `Delete “${title}”`}
+        onClick={deleteOrUndo}
+      >
+        {!deletion && <Trash2 size={16} aria-hidden="true" />}
+        {deletion ? 'Undo' : 'Delete'}
+      </button>
+    </li>
+  );
+}

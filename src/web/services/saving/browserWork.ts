@@ -1,0 +1,37 @@
+import { randomId } from '../browser';
+import { deviceStorage, KEY_PREFIX, tabStorage } from '../storage';
+import { createWorkStorage, findWorkId, type WorkStorage } from './workStorage';
+
+/** The browser services that saving needs. */
+export interface WorkEnvironment {
+  readonly storage: WorkStorage;
+  newId(): string;
+  now(): number;
+  /** Calls back after the delay; another call replaces the one that is waiting. */
+  debounce(callback: () => void, ms: number): void;
+  /** Calls back with the id of the work that another tab has changed or deleted, or with null if it has cleared the storage. */
+  onStorageChange(callback: (id: string | null) => void): void;
+  /** Calls back when the page is about to close. Returning true asks the user to confirm that. */
+  onClose(callback: () => boolean): void;
+}
+
+export function createBrowserWorkEnvironment(): WorkEnvironment {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  return {
+    storage: createWorkStorage(deviceStorage, tabStorage, randomId),
+    newId: randomId,
+    now: () => Date.now(),
+    debounce(callback, ms) {
+      clearTimeout(timer);
+      timer = setTimeout(callback, ms);
+    },
+    onStorageChange(callback) {
+      addEventListener('storage', ({ key }) => {
+        const id = key?.startsWith(KEY_PREFIX) ? findWorkId(key.slice(KEY_PREFIX.length)) : null;
+        if (id !== null || key === null) callback(id);
+      });
+    },
+    onClose: (callback) =>
+      addEventListener('beforeunload', (event) => callback() && event.preventDefault()),
+  };
+}

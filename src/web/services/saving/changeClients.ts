@@ -1,0 +1,57 @@
+import type { CopiedBranches } from '#engine/history/branchManager';
+import { inheritValueStyles } from '#engine/narration/facts/valueBadges';
+import type { Session } from '#engine/session/session';
+import { getDrawing } from '#engine/session/state/lookBack';
+import type { PageSession } from '../pageSession';
+import { encodeEdits, loadStoredEdits } from './storedEdits';
+
+export type ClientsSession = Session & Partial<Pick<PageSession, 'continueWork'>>;
+
+/**
+ * A cluster's clients are fixed when its run begins. So this replays every branch on a cluster with
+ * another number of them, as the same work and with the same edits.
+ * @returns a function that brings back the run as it was, or null if it is not replaced
+ */
+export async function replayWithClients(
+  session: ClientsSession,
+  clerks: number,
+  branches: CopiedBranches,
+  eventIndex: number,
+): Promise<(() => void) | null> {
+  const { store, record, playback, exercise } = session;
+  const { continueWork = (change) => change() } = session;
+  const { scenario, selection, speed, captionTopic } = store.getState();
+  const [drawing, ui] = [getDrawing(store.getState()), exercise.ui.getState()];
+  const { run, path: shown } = record.getCurrentRun();
+  const path = branches.tree.entries.find(({ id }) => id === branches.tree.current)?.path ?? shown;
+  const resume = playback.suspend();
+  const [edits, kept] = [encodeEdits(session), session.keepRun()];
+  const changed = { ...scenario, cluster: { ...scenario.cluster, clerks } };
+  const replay = continueWork(() =>
+    session.openRunPath(changed, null, path, eventIndex, selection, branches),
+  );
+  inheritValueStyles(record.getCurrentRun().run, run);
+  const stopped = await replay;
+  if (store.getState().scenario !== changed) return null;
+  function bringBack(): void {
+    continueWork(kept);
+    exercise.ui.setState(ui);
+  }
+  if (stopped !== null) {
+    bringBack();
+    const title = 'The run could not be replayed with another number of clients';
+    session.notices.report({ title, reason: stopped });
+    return null;
+  }
+  playback.setSpeed(speed);
+  session.showDrawing(drawing);
+  exercise.ui.setState(ui);
+  // The history has gained or lost the step that changed the clients.
+  const shift = Math.sign(clerks - scenario.cluster.clerks);
+  const steps = edits?.steps.map((step) => ({ ...step, actionsSince: step.actionsSince + shift }));
+  if (edits && steps) loadStoredEdits(session, { ...edits, steps });
+  session.getHistory().noteChange();
+  if (captionTopic === 'newRun') store.setState({ captionTopic });
+  if (shift > 0) resume();
+  return bringBack;
+}

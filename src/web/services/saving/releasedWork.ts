@@ -1,0 +1,213 @@
+/*
+ * Reads what earlier releases stored. Their session is the text of a link, and each further key
+ * counts only if it begins with the end of that text.
+ *
+ *   2.0.0          the rest of a session is in `session.details`; a draft's edits are with its run
+ *   up to 1.4.0    each detail has its own key, and all tabs share `session.sandbox` for the user's run
+ *   before drafts  an edited lesson is only in the session, and an edited playlist only in its tab
+ */
+
+import * as v from 'valibot';
+import { encodeScenario } from '#engine/scenario/format/encode';
+import { decodeScenario } from '#engine/scenario/format/index';
+import { decodePlaylist } from '#engine/scenario/format/playlist';
+import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
+import { writeDeviations } from '#engine/scenario/sharing/link/linkBody';
+import { canonicalJson } from '#lib/json';
+import { keyedHash } from '#lib/random';
+import { findDeckId } from '../course/openDeck';
+import { createDraftFile } from '../drafts/recordDraft';
+import type { PlaylistStorage } from '../pageSession';
+import { deviceStorage, parseStored, RUN_PREFIX, type SafeStorage, tabStorage } from '../storage';
+import type { RunPosition } from '../url/place';
+import { selectionTargetSchema } from '../url/sessionLink';
+import type { WorkEnvironment } from './browserWork';
+import { createRunTitle, nameScenario } from './runTitle';
+import type { StoredSession } from './storedSession';
+import { contentSchema, type DraftFile, type StoredDraft, type WorkContent } from './storedWork';
+import type { WorkStorage } from './workStorage';
+
+/** Stands for the id of a run or history entry that was stored without one. */
+export const UNKNOWN_RUN_ID = 'unknown';
+
+const SANDBOX = 'session.sandbox';
+const SUFFIXES = ['', '.position', '.picture', '.id', '.earlier'];
+const STORAGES = [tabStorage, deviceStorage];
+
+/** The drafts that a run's edits went to in 2.0.0, one for each branch that was written on. */
+const editedDraftsSchema = v.object({
+  edits: v.object({
+    speed: v.number(),
+    drafts: v.array(v.object({ id: v.string(), editedAt: v.nullable(v.number()) })),
+  }),
+});
+
+function readDetail(text: string, suffix: string, storages = STORAGES): string | undefined {
+  const prefix = `${text.slice(-16)} `;
+  return storages
+    .flatMap((storage) => ['session', SANDBOX].map((key) => storage.read(key + suffix)))
+    .find((one) => one?.startsWith(prefix))
+    ?.slice(prefix.length);
+}
+
+function parsePosition(text = ''): RunPosition | null {
+  const [slide, caption, ...rest] = text.split(' ');
+  const resume = rest.join(' ');
+  if (!slide || !Number.isInteger(Number(slide))) return null;
+  const isKnown = caption === 'newRun' || caption === 'outcome' || caption === 'milestone';
+  return { slide: Number(slide), caption: isKnown ? caption : 'event', ...(resume && { resume }) };
+}
+
+/** A run of 1.4.0 or before. Tabs could go on with one id in different ways, and each way gets its own. */
+function readRun(run: string, works: WorkStorage, storages?: SafeStorage[]) {
+  const decoded = decodeRunLink(run, selectionTargetSchema);
+  const { source, path = { deviations: [], length: 0 } } = decoded.ok ? decoded.link : {};
+  const scenario = source && 'scenario' in source ? source.scenario : undefined;
+  const scenarioId = source && 'id' in source ? source.id : '';
+  const [picture = '', round = ''] = readDetail(run, '.picture', storages)?.split(' ') ?? [];
+  const revision = keyedHash(canonicalJson(writeDeviations(path.deviations))).toString(36);
+  const id = readDetail(run, '.id', storages) ?? UNKNOWN_RUN_ID;
+  const isShown = deviceStorage
+    .read('shownSolutions')
+    ?.split(' ')
+    .includes(scenarioId || ' ');
+  const hasActions = path.deviations.length > 0;
+  const content: WorkContent = {
+    run,
+    revision,
+    title: createRunTitle(scenario ? nameScenario(scenario) : scenarioId, path.deviations),
+    events: path.length,
+    editedAt: 0,
+    position: parsePosition(readDetail(run, '.position', storages)),
+    drawing: `picture=${picture}&round=${round}`,
+    history: readDetail(run, '.earlier', storages),
+    ...(hasActions && { begunBy: isShown ? 'solution' : 'student' }),
+  };
+  const isTaken = (works.get(id)?.revision ?? revision) !== revision;
+  const lesson =
+    scenario?.playback?.step === 'beats' ? createDraftFile(scenario, path.length) : null;
+  return {
+    id: isTaken ? `${id}.${revision}` : id,
+    content,
+    hasActions,
+    lesson,
+    isValid: decoded.ok,
+  };
+}
+
+/** Those releases did not store which draft was open, so it is the one with the same file. */
+const findDraft = (works: WorkStorage, lesson: DraftFile | null): StoredDraft | undefined =>
+  works.listDrafts().find(({ title, text }) => {
+    const decoded = title === lesson?.title ? decodeScenario(text) : null;
+    return decoded?.ok && encodeScenario(decoded.scenario) === lesson?.text;
+  });
+
+/** The draft that was edited last, if a run of 2.0.0 has edits and none of their drafts has changed since. */
+function findEditedDraft(works: WorkStorage, run: unknown): StoredDraft | undefined {
+  if (!v.is(editedDraftsSchema, run)) return undefined;
+  const { drafts } = run.edits;
+  if (drafts.some(({ id, editedAt }) => works.get(id)?.editedAt !== editedAt)) return undefined;
+  return works.listDrafts().find(({ id }) => drafts.some((draft) => draft.id === id));
+}
+
+/** The session of 2.0.0 or before, in today's form. */
+export function readReleasedSession(
+  text: string,
+  works: WorkStorage,
+): StoredSession & { readonly isUnstored?: boolean } {
+  const { id, content: bare, hasActions, lesson } = readRun(text, works);
+  const details = Object(parseStored(readDetail(text, '.details') ?? null));
+  const edited = findEditedDraft(works, details);
+  if (edited?.run) return { id: edited.id };
+  const detailed = v.safeParse(contentSchema, { ...bare, ...details, edits: undefined });
+  const content = detailed.success ? detailed.output : bare;
+  const session = { id: String(details.id ?? id), content };
+  const stored = works.get(session.id);
+  if (stored?.revision) return stored.revision === content.revision ? session : { id: session.id };
+  const draft = findDraft(works, lesson);
+  return {
+    id: session.id,
+    content: { ...content, revision: null },
+    ...(draft && { presents: { id: draft.id, revision: draft.revision } }),
+    isUnstored: hasActions && content.revision !== null,
+  };
+}
+
+/** Gives each piece of work one home. What the device refuses stays where it was, for the next visit. */
+export function moveReleasedWork(environment: WorkEnvironment): void {
+  for (const storage of STORAGES) rescueLesson(storage, environment);
+  for (const storage of STORAGES.toReversed()) moveSandboxRun(storage, environment);
+  joinEditsWithDrafts(environment.storage);
+}
+
+/** Such a session cannot be told from one in which a lesson's file was open, so that becomes a draft too. */
+function rescueLesson(storage: SafeStorage, { storage: works, newId, now }: WorkEnvironment): void {
+  const text = storage.read('session');
+  if (!text || parseStored(text) || text.slice(-16) === storage.read('session.migrated')) return;
+  const { lesson } = readRun(text, works);
+  const known = findDraft(works, lesson);
+  const version = { id: known?.id ?? newId(), revision: null };
+  const isSaved =
+    !lesson || known?.isSaved || works.save(version, { ...lesson, editedAt: now() }) === 'device';
+  if (isSaved) storage.write('session.migrated', text.slice(-16));
+}
+
+function moveSandboxRun(storage: SafeStorage, { storage: works, now }: WorkEnvironment): void {
+  const run = storage.read(SANDBOX);
+  if (run === null) return;
+  const { id, content, hasActions, lesson, isValid } = readRun(run, works, [storage]);
+  const isKnown = works.get(id)?.isSaved || (!hasActions && findDraft(works, lesson));
+  const moved = { ...content, editedAt: now() };
+  if (!isValid) return;
+  if (isKnown || works.put(id, moved))
+    for (const suffix of SUFFIXES) storage.write(SANDBOX + suffix, null);
+  else works.putInTab(id, moved);
+}
+
+/** A run without an action has its edits only in a session. Edits whose draft has changed or gone are void. */
+function joinEditsWithDrafts(works: WorkStorage): void {
+  const runKeys = deviceStorage.keys().filter((key) => key.startsWith(RUN_PREFIX));
+  const runs = runKeys.flatMap((key) => {
+    const text = deviceStorage.read(key);
+    const id = key.slice(RUN_PREFIX.length);
+    return text?.includes('"drafts":[') ? [{ ...Object(parseStored(text)), id }] : [];
+  });
+  const sessions = STORAGES.map((storage) => {
+    const run = storage.read('session') ?? '';
+    return { ...Object(parseStored(readDetail(run, '.details') ?? null)), run };
+  });
+  for (const run of [...runs, ...sessions]) {
+    if (!v.is(editedDraftsSchema, run)) continue;
+    const { id } = Object(run);
+    const [draft, stored] = [findEditedDraft(works, run), works.get(id)];
+    if (!draft && stored && runs.includes(run)) works.put(id, { ...stored, edits: undefined });
+    if (!draft || draft.run) continue;
+    const { unfinished: _, ...file } = draft;
+    const joined = v.safeParse(contentSchema, { ...run, speed: run.edits.speed, ...file });
+    if (!joined.success || !works.put(draft.id, joined.output)) continue;
+    works.remove(id);
+    for (const other of works.listRuns().flatMap(({ id }) => works.get(id) ?? []))
+      if (other.replaces?.includes(id))
+        works.put(other.id, {
+          ...other,
+          replaces: other.replaces.map((one) => (one === id ? draft.id : one)),
+        });
+  }
+}
+
+/** Makes a draft of this tab's playlist, unless it is a lesson, ready-made or a draft already. */
+export function rescuePlaylist(
+  playlists: PlaylistStorage,
+  { storage, newId, now }: WorkEnvironment,
+): void {
+  const saved = playlists.isFromEarlierRelease?.() ? playlists.load() : null;
+  if (!saved || saved.draftId || saved.name || findDeckId(saved.file)) return;
+  const decoded = decodePlaylist(saved.file);
+  if (!decoded.ok) return;
+  const { title, beats } = decoded.order;
+  const known = storage.listDrafts().find(({ text }) => text === saved.file);
+  const version = { id: known?.id ?? newId(), revision: null };
+  const content = { title, slides: beats.length, events: 0, editedAt: now(), text: saved.file };
+  if (!known) storage.save(version, content);
+  playlists.save({ ...saved, draftId: version.id });
+}

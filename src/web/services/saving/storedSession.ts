@@ -1,0 +1,62 @@
+/* The session says what a tab shows: which work, and how. It holds a run itself only if that is no work of the user's. */
+
+import * as v from 'valibot';
+import { parseStored } from '../storage';
+import { readReleasedSession } from './releasedWork';
+import { contentSchema, isLessonDraft, type StoredWork, viewEntries } from './storedWork';
+import type { WorkStorage } from './workStorage';
+
+const sessionSchema = v.object({
+  id: v.string(),
+  content: v.optional(contentSchema),
+  /** The draft, a lesson or a playlist, from which that content was made for the presentation. */
+  presents: v.optional(v.object({ id: v.string(), revision: v.nullable(v.string()) })),
+  /** Another tab may have left the same version of the work elsewhere. */
+  view: v.optional(
+    v.object({
+      ...viewEntries,
+      revision: v.nullable(v.string()),
+      moment: v.object({ branch: v.number(), eventIndex: v.number(), length: v.number() }),
+    }),
+  ),
+});
+
+export type StoredSession = v.InferOutput<typeof sessionSchema>;
+
+/** A stored run or draft, and how to open it. */
+export interface WorkToOpen extends StoredWork, Pick<StoredSession, 'presents'> {
+  readonly moment?: NonNullable<StoredSession['view']>['moment'];
+  /** The event to show, if it is not the one at which the work was left. */
+  readonly openAt?: number | undefined;
+  /** It is an attempt at the open exercise, and goes on in that. */
+  readonly keepsScenario?: boolean;
+  /** It has actions that an earlier release kept only in the session. */
+  readonly isUnstored?: boolean;
+}
+
+/** Earlier releases stored the text of a link. Text that is neither is opened as one, which reports the damage. */
+function parseSession(
+  text: string,
+  storage: WorkStorage,
+): StoredSession & { isUnstored?: boolean } {
+  const { success, output } = v.safeParse(sessionSchema, parseStored(text));
+  return success ? output : readReleasedSession(text, storage);
+}
+
+/** The id of a session's work, and then that of the draft which it has a copy of. */
+export function listSessionIds(text: string, storage: WorkStorage): readonly string[] {
+  const { id, presents } = parseSession(text, storage);
+  return presents ? [id, presents.id] : [id];
+}
+
+/** Null if its work has been deleted. */
+export function findSessionWork(text: string, storage: WorkStorage): WorkToOpen | null {
+  const { content, view, presents: draft, ...session } = parseSession(text, storage);
+  const stored = storage.get(draft?.id ?? session.id);
+  if (draft && !stored) return null;
+  const presents = isLessonDraft(stored) ? draft : undefined;
+  const isOutdated = presents !== undefined && presents.revision !== stored?.revision;
+  if (content && !isOutdated)
+    return { ...content, ...session, presents, revision: content.revision ?? null, isSaved: true };
+  return stored ? { ...stored, ...(view?.revision === stored.revision && view) } : null;
+}

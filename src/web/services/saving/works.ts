@@ -1,0 +1,200 @@
+import { isExercise, isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
+import { isNewRun } from '#engine/session/state/isNewRun';
+import { isJsonEqual } from '#lib/json';
+import { isSandboxView } from '../layout';
+import type { PageStores } from '../url/place';
+import type { WorkEnvironment } from './browserWork';
+import type { DraftFile } from './storedWork';
+import type { Version } from './workStorage';
+
+/** How many replaced runs Undo can bring back. */
+const MAX_REPLACED = 10;
+
+/** What the page knows of a run beside its events. Each run gets one when it is opened, and is stored under its id. */
+export interface Work extends Version {
+  /** What is not stored yet: something that the user did, or requests of Keep sending. */
+  change: 'none' | 'sent' | 'acted';
+  /** What Undo brings back when the run's history is used up, oldest first. */
+  replaces: readonly Work[];
+  /** It is a draft even without an edit in its history. */
+  isDraft?: boolean;
+  /** The draft's file, and what `getLessonInputs` was when it was recorded. */
+  file?: { readonly inputs: readonly unknown[]; readonly content: DraftFile };
+  /** The run was made from this draft for the presentation, and is no work of its own. */
+  presents?: Version | undefined;
+  /** It is the sandbox's run, although another screen is shown. */
+  isAdopted?: boolean;
+  /** Not all that is stored has been replayed, so it must not be saved in that one's place. */
+  isPartial?: boolean;
+  isTooLarge?: boolean;
+  /** Once it has been replaced, this spares its replay. */
+  reopen?: (() => void) | undefined;
+}
+
+/** The open work, and those that it has replaced. */
+export interface Works {
+  getOpen(): Work;
+  create(known?: Partial<Work>): Work;
+  /** Runs a change that replaces the run. The new one belongs to this work, which may be the open one. */
+  enter<T>(work: Work, change: () => T): T;
+  /** The work, if it is in memory and no other tab has gone on with it. */
+  findKept(work: Work | string): Work | undefined;
+  isDraft(): boolean;
+  isAttempt(): boolean;
+  /** The Sandbox tab leads to the open run, even if another screen is shown. */
+  isSandboxRun(): boolean;
+  /** The open run has no action on any branch. */
+  isBlank(): boolean;
+  /** Counts the open run as the sandbox's, although the user has not left the sandbox with it. */
+  adopt(): void;
+  /** Without those that have been deleted. */
+  listReplaced(): readonly Work[];
+  setReplaced(works: readonly (Work | string)[]): void;
+  isDeleted(work: Version): boolean;
+  /** What the user has deleted in this page, stored or not. */
+  readonly deletedIds: Set<string>;
+}
+
+/** @param saveLeft stores the open run, which is about to be replaced; `isKept` if Undo will lead to it */
+export function createWorks(
+  { session, layout, order }: Pick<PageStores, 'session' | 'layout' | 'order'>,
+  { storage, newId }: WorkEnvironment,
+  saveLeft: (isKept: boolean) => void,
+): Works {
+  const { store, record, exercise } = session;
+  const create: Works['create'] = (known) => ({
+    id: newId(),
+    revision: null,
+    change: 'none',
+    replaces: [],
+    ...known,
+  });
+  /** The page's first run only stands in for the one that its address opens. */
+  const standIn = create();
+  const deletedIds = new Set<string>();
+  let open = standIn;
+  let entering: Work | null = null;
+
+  const isDeleted = ({ id, revision }: Version): boolean =>
+    deletedIds.has(id) || (revision !== null && !storage.has(id));
+  const listReplaced = (): readonly Work[] => open.replaces.filter((work) => !isDeleted(work));
+  const isDraft = (): boolean =>
+    !open.presents &&
+    (open.isDraft === true || session.getHistory().steps.undo.some(({ kind }) => kind === 'edit'));
+  const isAttempt = (): boolean =>
+    !open.presents &&
+    isExercise(store.getState().scenario) &&
+    exercise.ui.getState().begunBy === 'student';
+  const hasActions = (): boolean => record.getCurrentRun().path.deviations.length > 0;
+
+  function isBlank(): boolean {
+    const state = store.getState();
+    return (
+      state.undoable === 0 && state.branches.length === 1 && (!hasActions() || isNewRun(state))
+    );
+  }
+
+  /** A puzzle is not the user's, nor is a lesson that was only looked at in the sandbox. */
+  function isUsers(): boolean {
+    const { scenario, undoable } = store.getState();
+    if (open.presents || (isPuzzle(scenario) && !isDraft())) return false;
+    return undoable > 0 || hasActions() || isDraft() || scenario.playback?.step !== 'beats';
+  }
+
+  function isSandboxRun(): boolean {
+    if (isSandboxView(layout.getState().view)) return isUsers();
+    const { scenario, undoable } = store.getState();
+    // A lecturer can begin a run, or an experiment, without leaving the presentation.
+    const isMadeInPresent = isOwnRun(scenario) && undoable > 0 && !order.getState();
+    return open.isAdopted === true || (isMadeInPresent && isUsers());
+  }
+
+  function adopt(): void {
+    if (isUsers()) open.isAdopted = true;
+  }
+
+  function setReplaced(works: readonly (Work | string)[], before = open.replaces): void {
+    const found = works.flatMap((work) => {
+      if (typeof work !== 'string') return [work];
+      const stored = storage.get(work);
+      return stored ? [create({ id: work, revision: stored.revision })] : [];
+    });
+    const isLast = ({ id }: Work, i: number) => found.findLastIndex((one) => one.id === id) === i;
+    open.replaces = found
+      .filter((one, i) => one.id !== open.id && isLast(one, i))
+      .slice(-MAX_REPLACED);
+    // A run without an action is stored only as long as Undo can reach it.
+    for (const { id, revision } of before)
+      if (revision === null && !open.replaces.some((one) => one.id === id)) storage.removeFromTab(id);
+    store.setState({ hasReplacedRun: listReplaced().length > 0 });
+  }
+
+  function enter<T>(work: Work, change: () => T): T {
+    entering = work;
+    try {
+      return change();
+    } finally {
+      entering = null;
+    }
+  }
+
+  session.onReplace((scenario) => {
+    const left = open;
+    // A presented draft's run begins anew for its solution, or to take back a what-if.
+    const presents = scenario === store.getState().scenario ? left.presents : undefined;
+    const next = entering ?? create({ presents });
+    entering = null;
+    const isStartedAgain =
+      isBlank() && !isDraft() && isJsonEqual(scenario, store.getState().scenario);
+    const isNothing = isStartedAgain || (left === standIn && isBlank()) || deletedIds.has(left.id);
+    const isKept = left !== next && isSandboxRun() && !isNothing;
+    saveLeft(isKept);
+    if (left === next) return;
+    const [reopen, ui] = [session.keepRun(), exercise.ui.getState()];
+    const isInStorage = left.revision !== null && (left.isPartial || session.isPartlyLoaded());
+    left.reopen = isInStorage
+      ? undefined
+      : () => {
+          enter(left, reopen);
+          exercise.ui.setState(ui);
+        };
+    const earlier = left.replaces;
+    left.replaces = [];
+    open = next;
+    setReplaced([...next.replaces, ...earlier, ...(isKept ? [left] : [])], earlier);
+  });
+  session.onChange(() => {
+    // The user has made a run of their own of the part that was replayed.
+    if (open.isPartial) Object.assign(open, { id: newId(), revision: null, isPartial: false });
+    deletedIds.delete(open.id);
+    open.change = 'acted';
+  });
+  store.subscribe(({ keepsSending, length }, before) => {
+    if (keepsSending && length > before.length && open.change === 'none') open.change = 'sent';
+  });
+  layout.subscribe(({ view }, before) => {
+    if (isSandboxView(before.view) && !isSandboxView(view)) adopt();
+  });
+
+  return {
+    getOpen: () => open,
+    create,
+    enter,
+    findKept(wanted) {
+      const known = [open, ...open.replaces];
+      const work = typeof wanted === 'string' ? known.find(({ id }) => id === wanted) : wanted;
+      if (!work || isDeleted(work) || (work !== open && !work.reopen)) return undefined;
+      const isCurrent = work.revision === null || work.revision === storage.get(work.id)?.revision;
+      return isCurrent ? work : undefined;
+    },
+    isDraft,
+    isAttempt,
+    isSandboxRun,
+    isBlank,
+    adopt,
+    listReplaced,
+    setReplaced,
+    isDeleted,
+    deletedIds,
+  };
+}

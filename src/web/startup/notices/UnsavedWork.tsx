@@ -1,0 +1,57 @@
+import { type ReactElement, useState } from 'react';
+import { useStore } from 'zustand';
+import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton';
+import { useDownload } from '../../hooks/useDownload';
+import { useSessionPart } from '../../hooks/useSession';
+import { isStoredDraft } from '../../services/saving/storedWork';
+import { hasUnsavedWork, type SavingState } from '../../services/saving/workSaver';
+import { unsavedTexts } from '../../services/storage';
+import './notices.css';
+
+const loadRecentRuns = () => import('../../dialogs/recent-runs/RecentRunsDialog');
+
+/** Marks every screen for as long as any work, progress or score is not stored. */
+export function UnsavedWork(): ReactElement {
+  const saving = useStore(useSessionPart('sharing').saving);
+  const isUnsaved = hasUnsavedWork(saving, useStore(unsavedTexts));
+  const [showsRuns, setShowsRuns] = useState(false);
+  const close = (): void => setShowsRuns(false);
+  const runs = useDownload(showsRuns ? loadRecentRuns : null, close);
+  const draft = saving.unsaved.find(isStoredDraft);
+  const [title, advice] = describeUnsaved(saving);
+  return (
+    <>
+      {isUnsaved && (
+        <div className="problem">
+          <div>
+            <div role="alert">
+              <strong>{title}</strong>
+              <p className="problem-message">{advice}</p>
+            </div>
+            <div className="problem-actions">
+              {draft && <DownloadDraftButton draft={draft} />}
+              <button type="button" className="button" onClick={() => setShowsRuns(true)}>
+                Recent runs…
+              </button>
+            </div>
+          </div>
+        </div>
+      )}
+      {runs && <runs.RecentRunsDialog onClose={close} />}
+    </>
+  );
+}
+
+function describeUnsaved({ unsaved, isTooLarge }: SavingState): [title: string, advice: string] {
+  if (isTooLarge) return ['A run is not saved', 'It is too large. Share saves it as a file.'];
+  const work = unsaved.find(isStoredDraft) ?? unsaved[0];
+  const name = isStoredDraft(work)
+    ? `“${work.title}”`
+    : work?.exercise
+      ? 'Your attempt'
+      : 'Your run';
+  return [
+    work ? `${name} is not saved` : 'Your progress and scores are not saved',
+    'The browser’s storage is full or blocked. Deleting runs may make room.',
+  ];
+}
