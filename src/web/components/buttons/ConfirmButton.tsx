@@ -9,6 +9,10 @@ interface ConfirmButtonProps {
   onConfirm(): void;
 }
 
+function reveal(button: HTMLElement | null): void {
+  button?.scrollIntoView({ block: 'nearest' });
+}
+
 /** A button for what cannot be undone, which asks first. */
 export function ConfirmButton(props: ConfirmButtonProps): ReactElement {
   const { label, question, confirmLabel, onConfirm } = props;
@@ -25,7 +29,7 @@ export function ConfirmButton(props: ConfirmButtonProps): ReactElement {
         {isAsking ? 'Cancel' : label}
       </button>
       {isAsking && (
-        <button type="button" className="button confirm-yes" onClick={confirm}>
+        <button ref={reveal} type="button" className="button confirm-yes" onClick={confirm}>
           {confirmLabel}
         </button>
       )}

@@ -22,7 +22,7 @@ export function UnsavedWork(): ReactElement {
   return (
     <>
       {isUnsaved && (
-        <div className="problem">
+        <div className="problem problem-lasting">
           <div>
             <div role="alert">
               <strong>{title}</strong>
