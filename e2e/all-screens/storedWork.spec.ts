@@ -48,7 +48,7 @@ test('a deleted run comes back by Undo, and no other tab writes it back', async 
   await button(page, 'Crash server S2').click();
   const other = await openTab(context, '');
   const dialog = await openRecentRuns(page);
-  await dialog.getByRole('button', { name: 'Delete', exact: true }).click();
+  await dialog.getByRole('button', { name: /^Delete “/ }).click();
   expect((await axe(page).include('dialog').analyze()).violations).toEqual([]);
   await dialog.getByRole('button', { name: 'Undo' }).click();
   await expect(dialog.getByRole('listitem')).toHaveText([/crash S2/]);

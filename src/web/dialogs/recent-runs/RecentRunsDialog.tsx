@@ -117,7 +117,7 @@ function RunRow({ run, time, onOpen }: RunRowProps): ReactElement {
       <button
         type="button"
         className="button"
-        title={deletion ? undefined : `Delete “${title}”`}
+        aria-label={deletion ? undefined : `Delete “${title}”`}
         onClick={deleteOrUndo}
       >
         {!deletion && <Trash2 size={16} aria-hidden="true" />}
