@@ -51,7 +51,8 @@ export function canViolate({ cluster, script, challenge }: Scenario): boolean {
     cluster.storage === 'volatile' ||
     challenge?.allow.includes('broken') ||
     script.some(
-      ({ verb, arg }) => verb === 'broken' || ('storage' in arg && arg.storage === 'lost'),
+      ({ verb, arg }) =>
+        verb === 'broken' || ((verb === 'kill' || verb === 'restart') && arg.storage === 'lost'),
     )
   );
 }

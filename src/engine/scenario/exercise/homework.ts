@@ -33,7 +33,7 @@ function withoutSolution(challenge: Challenge): Challenge {
 }
 
 function withoutNotes(step: Step): Step {
-  if (step.verb === 'note') return step.arg.text ? { ...step, arg: { text: '' } } : step;
+  if (step.verb === 'note') return step.arg ? { ...step, arg: '' } : step;
   if (step.verb !== 'say') return step;
   const { notes, ...arg } = step.arg;
   return notes ? { ...step, arg } : step;

@@ -32,9 +32,7 @@ export function parseSteps(
 
 /** A script may name a bug by any alias, but runs use its id. */
 function withBugIds(step: Step, { protocol }: ClusterSettings): Step {
-  return step.verb === 'broken'
-    ? { ...step, arg: { rules: resolveBugIds(protocol, step.arg.rules) } }
-    : step;
+  return step.verb === 'broken' ? { ...step, arg: resolveBugIds(protocol, step.arg) } : step;
 }
 
 function parseStep(

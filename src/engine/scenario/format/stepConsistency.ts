@@ -19,7 +19,7 @@ function findProblem(step: Step): Problem | null {
     case 'workload':
       return first(step.arg.calls.map((call, i) => findCallProblem(call, `/calls/${i}`)));
     case 'partition':
-      return findDuplicate(step.arg.groups.flat());
+      return findDuplicate(step.arg.flat());
     case 'reconfigure':
       return findDuplicate(step.arg.peers);
     case 'cut':

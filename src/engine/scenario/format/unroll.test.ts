@@ -23,7 +23,7 @@ function times(n: unknown, script: unknown[], as = 'i') {
 }
 
 const notes = (script: unknown[]) =>
-  steps(script).map((step) => (step.verb === 'note' ? step.arg.text : step.verb));
+  steps(script).map((step) => (step.verb === 'note' ? step.arg : step.verb));
 
 describe('a repeat is expanded', () => {
   test('with its counter as a number, inside a text and in an expression', () => {
@@ -71,7 +71,7 @@ describe('a repeat is expanded', () => {
   test('after advancing to its time', () => {
     expect(steps([{ at: 50, ...times(1, [{ note: 'x' }]) }])).toEqual([
       { verb: 'run', at: 50, arg: { ms: 0 } },
-      { verb: 'note', arg: { text: 'x' } },
+      { verb: 'note', arg: 'x' },
     ]);
   });
 

@@ -115,7 +115,7 @@ function rememberVote(script: ScriptBuilder): void {
   script.say('S2 crashes and restarts. Its vote for **A** is still on its disk.');
   script.add('run', DELAY);
   if (getProtocol(script.cluster.protocol).hasLeader) {
-    script.add('partition', { groups: [['S1'], ['S2', 'S3']] });
+    script.add('partition', [['S1'], ['S2', 'S3']]);
     // A follower starts an election after two checks without a heartbeat.
     script.add('fire', { peer: 'S3', timer: 'heartbeatCheck' });
     script.add('fire', { peer: 'S3', timer: 'heartbeatCheck' });
@@ -155,7 +155,7 @@ function logRead(script: ScriptBuilder): void {
   script.say('S3 cannot get the read chosen, so C2 waits.', {
     waiting: { clerk: 'C2', value: true },
   });
-  script.add('heal', {});
+  script.add('heal', true);
   script.waitForAnswers();
   script.say(
     'Without the bug, S3 answers only after the repair, once the read is in the log. C2 gets **2**, the current value.',

@@ -147,7 +147,7 @@ describe('a bundled scenario', () => {
   test('that has changed since is detected, along with whether that matters', async () => {
     const lecture = playInteractiveRun(own, turns);
     const link = await linkOf(await textOf(toSharedRun(lecture, 50, origin)));
-    const edited = { ...own, title: 'New', script: [{ verb: 'note', arg: { text: '' } } as const] };
+    const edited = { ...own, title: 'New', script: [{ verb: 'note', arg: '' } as const] };
     expect(opened(link, { ...own, title: 'New', summary: 'New' }).changed).toBe(false);
     expect(opened(link, edited).changed).toBe(true);
     const { snapshot } = runGeneratorToEnd(

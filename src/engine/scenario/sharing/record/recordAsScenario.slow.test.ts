@@ -141,7 +141,7 @@ describe('a recording contains', () => {
   });
 
   test.each([
-    [{ type: 'heal' }, 20_000, { verb: 'heal', arg: {}, at: 30 }],
+    [{ type: 'heal' }, 20_000, { verb: 'heal', arg: true, at: 30 }],
     [{ type: 'wait' }, 10_000, { verb: 'run', arg: { ms: 0 }, at: 20 }],
   ])('"first" for %j, which comes before events that are due', (action, late, step) => {
     const { lines, text } = recordingOf(
@@ -218,13 +218,13 @@ describe('a recording contains', () => {
     expect(lines).toEqual([
       { verb: 'say', arg: { text: 'begin' } },
       { verb: 'start', at: 0, arg: { peer: 'S1', seq: 0, value: 'x' } },
-      { verb: 'note', arg: { text: 'for authors' } },
+      { verb: 'note', arg: 'for authors' },
       { verb: 'run', arg: { events: 2 } },
       { verb: 'say', arg: { text: 'promised' } },
       { verb: 'ask', arg: ask },
       { verb: 'run', at: 13, arg: { ms: 0 } },
       { verb: 'kill', at: 13, arg: { peer: 'S3' } },
-      { verb: 'heal', at: 20, arg: {} },
+      { verb: 'heal', at: 20, arg: true },
     ]);
   });
 
