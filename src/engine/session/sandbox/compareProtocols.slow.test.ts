@@ -16,6 +16,7 @@ import {
   type ComparisonInput,
   type ComparisonResult,
   getClientWaitStats,
+  listComparedTimeouts,
   MAX_EVENTS,
   startOriginalRun,
   startVariantRun,
@@ -318,6 +319,33 @@ describe('the computation', () => {
     expect(longestWait).toBeLessThanOrEqual(until);
     expect(runVariantToEnd(input, PAUSES).until).toBe(input.until);
   });
+});
+
+test('another protocol keeps its own retry timeout, and takes the client’s', () => {
+  const run = openRun({ protocol: 'basic' });
+  const pmmc = COMPARED_VARIANTS.find(({ protocol }) => protocol === 'pmmc');
+  function compare() {
+    const { scenario, snapshot } = run.state();
+    const input = {
+      scenario,
+      actions: run.session.record.externalEvents(),
+      until: snapshot.world.now,
+    };
+    const { measured } = runVariantToEnd(input, pmmc);
+    const { world } = runGeneratorToEnd(
+      replayRunPath(createRun(measured.scenario), measured.path),
+    ).snapshot;
+    const note = listComparedTimeouts(scenario, snapshot.world.timerMs).at(-1);
+    return { timers: world.timerMs, note: note.replaceAll('\u00a0', ' ') };
+  }
+  run.act({ type: 'timeouts', timerMs: { retry: 8, retryMax: 8, retryCap: 8 } });
+  expect(compare().timers).toMatchObject({ retry: 50, clerkRetry: 200 });
+  expect(compare().note).toMatch(/roles: .*a server retries after 50 ms/);
+  run.act({ type: 'timeouts', timerMs: { retry: 9, clerkRetry: 300 } });
+  expect(compare().timers).toMatchObject({ retry: 50, clerkRetry: 300 });
+  expect(compare().note).toMatch(
+    /after your changes: .*after 50 ms; a client retries after 300 ms/,
+  );
 });
 
 function runVariantToEnd(input: ComparisonInput, variant: ComparedVariant): ComparisonResult {

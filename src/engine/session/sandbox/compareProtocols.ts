@@ -17,7 +17,7 @@ import { type Deviation, findDeviation } from '../../scenario/sharing/deviations
 import type { RunPath } from '../../scenario/sharing/replay';
 import { getTimeouts } from '../../snapshot/timeouts';
 import { simulateFirstElection } from '../playback/firstElection';
-import { withProtocol } from './switchProtocol';
+import { canRunWithProtocol, scaleToNetwork, withProtocol } from './switchProtocol';
 import { translateEventToProtocol } from './translateEvent';
 import { createReplay, type Replay, type ReplayPosition } from './uncheckedReplay';
 
@@ -43,13 +43,52 @@ export function usesVariant(
   return isOnlyOne || preemption === variant.preemption;
 }
 
+/** These names time something else in each protocol: `retry` is a round in one, and a resend in another. */
+const UNSHARED_TIMERS: readonly string[] = ['retry', 'retryMax', 'retryCap', 'heartbeat'];
+
+/** A script that can be played under another protocol has chosen its timers for that one too. */
+const keepsAllTimers = (scenario: Scenario, protocol: ProtocolName): boolean =>
+  protocol === scenario.cluster.protocol ||
+  (scenario.script.length > 0 && canRunWithProtocol(scenario, protocol));
+
+/** Those of a run's timers that apply to its comparison with `protocol`. */
+function carryTimers(timers: TimerMs, scenario: Scenario, protocol: ProtocolName): TimerMs {
+  if (keepsAllTimers(scenario, protocol)) return timers;
+  return Object.fromEntries(
+    Object.entries(timers).filter(([name]) => !UNSHARED_TIMERS.includes(name)),
+  );
+}
+
+/** The run's cluster under a variant, without a script. Timers that do not carry over are the protocol's usual ones. */
+function createVariantScenario(
+  scenario: Scenario,
+  variant: Pick<ClusterSettings, 'protocol' | 'preemption'>,
+): Scenario {
+  const { cluster } = scenario;
+  const { retry } = keepsAllTimers(scenario, variant.protocol)
+    ? {}
+    : getTimeouts(variant.protocol, {});
+  const timers = {
+    ...carryTimers(cluster.timers, scenario, variant.protocol),
+    ...(retry && { retry: scaleToNetwork(retry, cluster) }),
+  };
+  return withProtocol(
+    { ...scenario, cluster: { ...cluster, timers }, script: [], origin: [] },
+    variant,
+  );
+}
+
 /** A sentence for each protocol with the timeouts that its variants have at the cursor, where the run has `timers`. */
 export const listComparedTimeouts = (scenario: Scenario, timers: TimerMs): readonly string[] =>
   PROTOCOL_NAMES.map((protocol) => {
-    const { cluster } = withProtocol(scenario, { ...scenario.cluster, protocol });
-    const settings = listSettings(getTimeouts(protocol, { ...cluster.timers, ...timers }));
-    const hasChanged = !isJsonEqual(timers, scenario.cluster.timers);
-    return `Timeouts in ${getProtocol(protocol).label}${hasChanged ? ', after your changes' : ''}: ${settings.join('; ')}.`;
+    const { cluster } = createVariantScenario(scenario, { ...scenario.cluster, protocol });
+    const first = getTimeouts(protocol, cluster.timers);
+    const latest = getTimeouts(protocol, {
+      ...cluster.timers,
+      ...carryTimers(timers, scenario, protocol),
+    });
+    const when = isJsonEqual(first, latest) ? '' : ', after your changes';
+    return `Timeouts in ${getProtocol(protocol).label}${when}: ${listSettings(latest).join('; ')}.`;
   });
 
 /** The current run up to the cursor. */
@@ -138,7 +177,7 @@ export function startVariantRun(
   maxEvents = MAX_EVENTS,
 ): VariantRun {
   const { scenario, actions, until } = input;
-  const run = createBareRun(withProtocol({ ...scenario, script: [], origin: [] }, variant));
+  const run = createBareRun(createVariantScenario(scenario, variant));
   const replay = createReplay(run);
   const servers = run.initial.world.nodes.map(({ address }) => address);
   const election = stagesElection(input) ? [] : simulateFirstElection(run);
@@ -153,13 +192,15 @@ export function startVariantRun(
     if (deviation) deviations.push(deviation);
   }
 
+  function translate(action: ClusterEvent): ClusterEvent | null {
+    if (action.type !== 'timeouts')
+      return translateEventToProtocol(action, scenario.cluster.protocol, variant.protocol, servers);
+    const timerMs = carryTimers(action.timerMs, scenario, variant.protocol);
+    return Object.keys(timerMs).length > 0 ? { ...action, timerMs } : null;
+  }
+
   function attempt(action: ClusterEvent): void {
-    const translated = translateEventToProtocol(
-      action,
-      scenario.cluster.protocol,
-      variant.protocol,
-      servers,
-    );
+    const translated = translate(action);
     if (!translated || !succeeds(() => apply(translated))) skippedActions++;
   }
 
