@@ -1,30 +1,45 @@
+import type { Scenario } from '#engine/scenario/format/index';
 import { getRoute } from '#engine/session/state/requestOptions';
 import type { OperationKind } from '#protocols/shared/kv/index';
 import type { Address } from '#simulator/address';
 import { createKeptState } from '../../hooks/createKeptState';
-import { usePageSession } from '../../hooks/useSession';
-import { listRequestValues, submitClerkCall } from './clerkCalls';
+import { usePageSession, useSession } from '../../hooks/useSession';
+import { findRequestError, listRequestValues, submitClerkCall } from './clerkCalls';
 
 interface RequestFields {
   readonly key: string;
   /** Null until the user has typed one. */
   readonly value: string | null;
-  /** Why the latest request could not be sent. */
-  readonly error: string | null;
+}
+
+interface KeptFields extends RequestFields {
+  /** The run in which these fields were refused, until they are mended. */
+  readonly refusedIn: Scenario | null;
 }
 
 interface RequestForm extends RequestFields {
+  /** Why the request could not be sent. */
+  readonly error: string | null;
   change(fields: Partial<RequestFields>): void;
   /** Sends the request from each of these clients, which all write values of their own. */
   send(op: OperationKind, clients: readonly Address[]): void;
 }
 
-const useFields = createKeptState<RequestFields>({ key: 'a', value: null, error: null });
+const useFields = createKeptState<KeptFields>({ key: 'a', value: null, refusedIn: null });
+
+const findError = ({ key, value }: RequestFields): string | null =>
+  findRequestError(key, value ?? '');
 
 /** The request that has been typed, which the form and the clients' menu share. */
 export function useRequestForm(): RequestForm {
   const session = usePageSession();
-  const [fields, change] = useFields(session.store);
+  const [fields, setFields] = useFields(session.store);
+  const isRefused = useSession(({ scenario }) => scenario === fields.refusedIn);
+
+  function change(typed: Partial<RequestFields>): void {
+    const isMended = findError({ ...fields, ...typed }) === null;
+    setFields({ ...typed, ...(isMended && { refusedIn: null }) });
+  }
 
   function send(op: OperationKind, clients: readonly Address[]): void {
     // The value's field may be a few frames behind the run.
@@ -39,8 +54,8 @@ export function useRequestForm(): RequestForm {
       value: values[index % values.length] as string,
       autoplay: requestOptions.autoplay,
     }));
-    change({ error: submitClerkCall(session, ...calls) });
+    if (submitClerkCall(session, ...calls) !== null) setFields({ refusedIn: state.scenario });
   }
 
-  return { ...fields, change, send };
+  return { ...fields, error: isRefused ? findError(fields) : null, change, send };
 }
