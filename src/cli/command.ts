@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
+import { describeAmbiguity, parseDecimalNumber, parseWholeNumber } from '#lib/typedNumber';
 import { expandWildcards } from '../../bin/expandWildcards.mjs';
 import { escapeControls } from './escapeControls';
 
@@ -139,9 +140,10 @@ function readArguments({ flags, textOperand }: CommandHelp, args: string[]): Arg
 }
 
 function numberOf(text: string, flag: string, { min = 0, fractions }: NumberFlag): number {
-  const number = text.trim() === '' ? Number.NaN : Number(text);
-  if (number >= min && (fractions || Number.isInteger(number))) return number;
-  throw new Error(`--${flag}: expected a ${fractions ? '' : 'whole '}number from ${min}`);
+  const number = fractions ? parseDecimalNumber(text) : parseWholeNumber(text);
+  if (number >= min) return number;
+  const expected = `expected a ${fractions ? '' : 'whole '}number from ${min}`;
+  throw new Error(`--${flag}: ${(fractions && describeAmbiguity(text)) || expected}`);
 }
 
 /**

@@ -22,7 +22,38 @@ export function toAsciiDigits(text: string): string {
     .replace(OTHER_COMMAS, ',');
 }
 
-/** Reads a number that a user has typed, in any script and with a decimal point or comma. NaN if there is none. */
-export function parseTypedNumber(text: string): number {
-  return text.trim() === '' ? Number.NaN : Number(toAsciiDigits(text).replace(',', '.'));
+/** Digits in groups of three, with the same separator between all groups, as in 10,000 or 10.000. */
+const THOUSANDS = /^[1-9]\d{0,2}([,.'’٬])\d{3}(\1\d{3})*$/;
+const DECIMAL = /^(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
+/** Spaces between thousands, as the page writes them. */
+const THOUSANDS_SPACE = /(?<=\d)\s(?=\d{3}(?!\d))/g;
+/** 1,500 is one and a half in some countries. 0,125 has only one reading. */
+const AMBIGUOUS_COMMA = /(?<!^0),\d{3}(?!\d)/;
+
+const normalize = (text: string): string => toAsciiDigits(text).trim().replace(THOUSANDS_SPACE, '');
+
+/** Reads a field of whole numbers, in which 10,000 and 10.000 are both 10000. NaN for anything else. */
+export function parseWholeNumber(text: string): number {
+  const typed = normalize(text);
+  if (THOUSANDS.test(typed)) return Number(typed.replace(/\D/g, ''));
+  const number = parseDecimalNumber(typed);
+  // 10.00 is more likely a mistyped 10.000 than 10.
+  const endsInFraction = /[.,]\d+$/.test(typed);
+  return Number.isInteger(number) && !endsInFraction ? number : Number.NaN;
+}
+
+/** Reads a field that takes fractions, with a decimal point or comma. NaN if it is no number from 0 up, or ambiguous. */
+export function parseDecimalNumber(text: string): number {
+  const typed = normalize(text).replace(',', '.');
+  return DECIMAL.test(typed) && describeAmbiguity(text) === null ? Number(typed) : Number.NaN;
+}
+
+/** Why `parseDecimalNumber` refuses a text such as 1,500, and what to type instead. Null if it has no such comma. */
+export function describeAmbiguity(text: string): string | null {
+  const typed = normalize(text);
+  if (!/^[\d,.]+$/.test(typed) || !AMBIGUOUS_COMMA.test(typed)) return null;
+  const [thousands, fraction] = [typed.replaceAll(',', ''), typed.replace(',', '.')];
+  return DECIMAL.test(fraction)
+    ? `“${typed}” is ambiguous. Type ${Number(thousands)} or ${Number(fraction)}.`
+    : `Type “${typed}” without separators between thousands.`;
 }

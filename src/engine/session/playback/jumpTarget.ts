@@ -1,19 +1,20 @@
-import { toAsciiDigits } from '#lib/typedNumber';
+import { describeAmbiguity, parseDecimalNumber, parseWholeNumber } from '#lib/typedNumber';
 import { type Micros, msToMicros } from '#simulator/time';
 import type { RunGoal } from './runGoal';
 
-/** "318" is an event and "1 240 ms" a time. Returns null for anything else. */
+const MAX_NUMBER = 1_000_000_000;
+const UNIT = /ms\s*$/i;
+
+/** "318" is an event and "1 240 ms" a time. Returns a message for anything else. */
 export function parseJumpTarget(
   text: string,
-): Extract<RunGoal, { event: number } | { time: Micros }> | null {
-  const typed = toAsciiDigits(text)
-    .toLowerCase()
-    .replaceAll(/[\s\u00a0]/g, '');
-  const match = /^(\d+(?:\.\d+)?)(ms)?$/.exec(typed);
-  const number = Number(match?.[1]);
-  if (!match || number > MAX_NUMBER) return null;
-  if (match[2]) return { time: msToMicros(number) };
-  return Number.isInteger(number) ? { event: number } : null;
+): Extract<RunGoal, { event: number } | { time: Micros }> | string {
+  const typed = text.replace(UNIT, '');
+  const isTime = typed !== text;
+  const number = isTime ? parseDecimalNumber(typed) : parseWholeNumber(typed);
+  if (number <= MAX_NUMBER) return isTime ? { time: msToMicros(number) } : { event: number };
+  return (
+    (isTime ? describeAmbiguity(typed) : null) ??
+    'A whole number is an event, like 318; with ms it is a time, like 1 240 ms.'
+  );
 }
-
-const MAX_NUMBER = 1_000_000_000;

@@ -1,4 +1,5 @@
-import type { FormEvent, ReactNode } from 'react';
+import { type FormEvent, type ReactNode, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { Dialog } from '../../design-system/Dialog';
 import { useSessionPart } from '../../hooks/useSession';
 
@@ -6,12 +7,16 @@ interface ActionFormDialogProps {
   readonly title: string;
   readonly submitLabel: string;
   readonly children: ReactNode;
-  /**
-   * Performs the action and returns null, or returns an error message, which keeps the dialog open.
-   */
+  /** What is wrong with the fields, if anything. From the first submission on, it is shown until it is mended. */
+  findError?(data: FormData): string | null;
+  /** Performs the action and returns null, or returns a refusal, which is shown until a field changes. */
   submit(data: FormData): string | null;
-  readonly error: string | null;
-  setError(error: string | null): void;
+}
+
+/** The fields of a form that has been submitted in vain, as they are now. */
+interface FailedAttempt {
+  readonly data: FormData;
+  readonly refusal: string | null;
 }
 
 /** A dialog with a small form that performs one action. */
@@ -19,24 +24,39 @@ export function ActionFormDialog({
   title,
   submitLabel,
   children,
+  findError = () => null,
   submit,
-  error,
-  setError,
 }: ActionFormDialogProps) {
   const openForm = useSessionPart('openForm');
+  const [attempt, setAttempt] = useState<FailedAttempt | null>(null);
+  const errorLine = useRef<HTMLParagraphElement>(null);
+  const error = attempt && (findError(attempt.data) ?? attempt.refusal);
   const close = () => openForm(null);
-  function onSubmit(event: FormEvent<HTMLFormElement>) {
+
+  function onSubmit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
-    const message = submit(new FormData(event.currentTarget));
-    if (message === null) close();
-    else setError(message);
+    const data = new FormData(event.currentTarget);
+    const isValid = findError(data) === null;
+    const refusal = isValid ? submit(data) : null;
+    if (isValid && refusal === null) close();
+    else showFailure({ data, refusal });
   }
+
+  function showFailure(failed: FailedAttempt): void {
+    flushSync(() => setAttempt(failed));
+    errorLine.current?.scrollIntoView({ block: 'center' });
+  }
+
+  function onChange({ currentTarget }: FormEvent<HTMLFormElement>): void {
+    if (attempt) setAttempt({ data: new FormData(currentTarget), refusal: null });
+  }
+
   return (
     <Dialog title={title} onClose={close}>
-      <form className="form" onSubmit={onSubmit}>
+      <form className="form" onSubmit={onSubmit} onChange={onChange}>
         {children}
         {error && (
-          <p className="form-error" role="alert">
+          <p ref={errorLine} className="form-error" role="alert">
             {error}
           </p>
         )}

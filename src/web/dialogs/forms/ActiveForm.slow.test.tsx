@@ -64,6 +64,8 @@ test('each field of the network form sets, and later shows, its own condition', 
 test.each([
   ['Minimum delay', '99', 'above the maximum'],
   ['Maximum delay', '', 'A delay is a number'],
+  ['Maximum delay', '1,000', 'Type 1000 or 1.'],
+  ['Minimum delay', '0.0001', 'at most three decimals'],
   ['Replies lost', '101', 'A rate is a number'],
 ])('the network form refuses %s = "%s"', async (label, value, reason) => {
   const { field, state, open, submit } = await renderForms();
@@ -72,6 +74,16 @@ test.each([
   await submit();
   expect(document.querySelector('[role=alert]')?.textContent).toContain(reason);
   expect(state().eventIndex).toBe(0);
+});
+
+test('the network form keeps the conditions that were not touched', async () => {
+  const network = { delay: [8, 70_000], loss: 1 / 3, replyLoss: 0.0025, duplicate: 0 };
+  const { field, state, open, submit } = await renderForms({ network });
+  await open({ kind: 'networkConditions' });
+  expect(field('Replies lost').value).toBe('0.25');
+  field('Messages that arrive twice').value = '7';
+  await submit();
+  expect(state().snapshot.world.weather).toEqual({ ...network, duplicate: 0.07 });
 });
 
 test('a second proposal joins the undecided instance with another value', async () => {

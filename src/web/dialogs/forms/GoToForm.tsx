@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { parseJumpTarget } from '#engine/session/playback/jumpTarget';
 import { useSession, useSessionPart } from '../../hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
@@ -8,17 +7,13 @@ export function GoToForm() {
   const { jumpTo } = useSessionPart('playback');
   const eventIndex = useSession((state) => state.eventIndex);
   const length = useSession((state) => state.length);
-  const [error, setError] = useState<string | null>(null);
   return (
     <ActionFormDialog
       title="Go to event"
       submitLabel="Go"
-      error={error}
-      setError={setError}
       submit={(data) => {
         const jump = parseJumpTarget(String(data.get('place')));
-        if (!jump)
-          return 'A whole number is an event, like 318; with ms it is a time, like 1 240 ms.';
+        if (typeof jump === 'string') return jump;
         jumpTo(jump);
         return null;
       }}

@@ -18,7 +18,6 @@ export function LinkForm(): ReactElement {
   // It opens on a link that it would cut, so that a second use does not heal the first.
   const whole = links.find(({ from, to }) => from !== to && !isLinkCut(cuts, from, to));
   const [link, setLink] = useState<DirectedLink>(whole ?? { from: 1, to: 2 });
-  const [error, setError] = useState<string | null>(null);
   const isCut = isLinkCut(cuts, link.from, link.to);
   const command = getCommand(LINK_COMMANDS, isCut ? 'mend' : 'cut');
 
@@ -29,13 +28,7 @@ export function LinkForm(): ReactElement {
   }
 
   return (
-    <ActionFormDialog
-      title="Cut or heal one link"
-      submitLabel={command.label}
-      error={error}
-      setError={setError}
-      submit={submit}
-    >
+    <ActionFormDialog title="Cut or heal one link" submitLabel={command.label} submit={submit}>
       <p>{isCut ? 'This direction is cut.' : 'Only messages in this direction will be dropped.'}</p>
       {ENDS.map((end) => (
         <label key={end}>

@@ -1,41 +1,45 @@
-import { useState } from 'react';
-import { usePageSession, useSession } from '../../hooks/useSession';
+import { type ReactElement, useState } from 'react';
+import { usePageSession } from '../../hooks/useSession';
 import { ActionFormDialog } from './ActionFormDialog';
 import { NumberField } from './NumberField';
-import { submitNetworkConditions } from './submitNetworkConditions';
+import {
+  NETWORK_FIELDS,
+  type NetworkField,
+  readNetworkFields,
+  toNetworkFields,
+} from './networkFields';
 
-const percent = (ratio: number) => Math.round(ratio * 1000) / 10;
+const LABELS: Readonly<Record<NetworkField, string>> = {
+  least: 'Minimum delay, ms',
+  most: 'Maximum delay, ms',
+  loss: 'Requests lost (such as prepare), %',
+  replyLoss: 'Replies lost (such as promise), %',
+  duplicate: 'Messages that arrive twice, %',
+};
 
 /** Sets delay, loss and duplication from the cursor onwards. */
-export function NetworkConditionsForm() {
+export function NetworkConditionsForm(): ReactElement {
   const session = usePageSession();
-  const networkConditions = useSession((state) => state.snapshot.world.weather);
-  const [error, setError] = useState<string | null>(null);
+  const [current] = useState(() => session.store.getState().snapshot.world.weather);
+  const fields = toNetworkFields(current);
+
+  function findError(data: FormData): string | null {
+    const weather = readNetworkFields(data, current);
+    return typeof weather === 'string' ? weather : null;
+  }
+
+  function submit(data: FormData): string | null {
+    const weather = readNetworkFields(data, current);
+    if (typeof weather === 'string') return weather;
+    session.actions.perform({ type: 'weather', weather }, 'Changed the network conditions.');
+    return null;
+  }
+
   return (
-    <ActionFormDialog
-      title="Network conditions"
-      submitLabel="Change"
-      error={error}
-      setError={setError}
-      submit={(data) => submitNetworkConditions(session, (name) => String(data.get(name)))}
-    >
-      <NumberField name="least" label="Minimum delay, ms" value={networkConditions.delay[0]} />
-      <NumberField name="most" label="Maximum delay, ms" value={networkConditions.delay[1]} />
-      <NumberField
-        name="loss"
-        label="Requests lost (such as prepare), %"
-        value={percent(networkConditions.loss)}
-      />
-      <NumberField
-        name="replyLoss"
-        label="Replies lost (such as promise), %"
-        value={percent(networkConditions.replyLoss)}
-      />
-      <NumberField
-        name="duplicate"
-        label="Messages that arrive twice, %"
-        value={percent(networkConditions.duplicate)}
-      />
+    <ActionFormDialog title="Network conditions" submitLabel="Change" {...{ findError, submit }}>
+      {NETWORK_FIELDS.map((name) => (
+        <NumberField key={name} name={name} label={LABELS[name]} value={fields[name]} />
+      ))}
     </ActionFormDialog>
   );
 }

@@ -17,7 +17,6 @@ export function PartitionForm(): ReactElement {
   const session = usePageSession();
   const [world] = useState(() => session.store.getState().snapshot.world);
   const sides = suggestPartitionSides(world);
-  const [error, setError] = useState<string | null>(null);
 
   function submit(data: FormData): string | null {
     const getSide = ({ address }: { readonly address: Address }): number =>
@@ -31,13 +30,7 @@ export function PartitionForm(): ReactElement {
   }
 
   return (
-    <ActionFormDialog
-      title="Partition the network"
-      submitLabel="Partition"
-      error={error}
-      setError={setError}
-      submit={submit}
-    >
+    <ActionFormDialog title="Partition the network" submitLabel="Partition" submit={submit}>
       <p>Servers can reach only their own side. Messages already in flight still arrive.</p>
       <div className="form-sides">
         {world.nodes.map(({ address }, i) => (

@@ -1,8 +1,11 @@
-import { useState } from 'react';
-import { parseTypedNumber } from '#lib/typedNumber';
+import { describeAmbiguity, parseDecimalNumber, parseWholeNumber } from '#lib/typedNumber';
 import { formatAddress } from '#simulator/address';
 import { usePageSession, useSession } from '../../hooks/useSession';
-import { startWorkload } from '../../panels/key-value/workload';
+import {
+  type ClerkWorkload,
+  findWorkloadError,
+  startWorkload,
+} from '../../panels/key-value/workload';
 import { ActionFormDialog } from './ActionFormDialog';
 import { NumberField } from './NumberField';
 
@@ -12,22 +15,25 @@ const ALL_CLERKS = 0;
 export function WorkloadForm() {
   const session = usePageSession();
   const clerks = useSession((state) => state.snapshot.world.clerks);
-  const [error, setError] = useState<string | null>(null);
+  function read(data: FormData): ClerkWorkload {
+    const chosen = Number(data.get('clerk'));
+    return {
+      clerks: clerks
+        .map(({ address }) => address)
+        .filter((address) => chosen === ALL_CLERKS || address === chosen),
+      calls: parseWholeNumber(String(data.get('calls'))),
+      perSecond: parseDecimalNumber(String(data.get('rate'))),
+      keys: parseWholeNumber(String(data.get('keys'))),
+    };
+  }
   return (
     <ActionFormDialog
       title="Send many requests"
       submitLabel="Send"
-      error={error}
-      setError={setError}
-      submit={(data) => {
-        const number = (name: string) => parseTypedNumber(String(data.get(name)));
-        const chosen = number('clerk');
-        const selectedClerks = clerks
-          .map(({ address }) => address)
-          .filter((address) => chosen === ALL_CLERKS || address === chosen);
-        const load = { calls: number('calls'), perSecond: number('rate'), keys: number('keys') };
-        return startWorkload(session, { clerks: selectedClerks, ...load });
-      }}
+      findError={(data) =>
+        describeAmbiguity(String(data.get('rate'))) ?? findWorkloadError(read(data))
+      }
+      submit={(data) => startWorkload(session, read(data))}
     >
       <p>Gets, puts and appends in mixed order. Each request waits for the previous reply.</p>
       <label>

@@ -1,7 +1,7 @@
 import type { Snapshot } from '#engine/scenario/run';
 import type { Session } from '#engine/session/session';
 import { getHighestSlot } from '#engine/snapshot/logCells';
-import { toAsciiDigits } from '#lib/typedNumber';
+import { parseWholeNumber } from '#lib/typedNumber';
 import type { MembershipConfiguration } from '#protocols/api/protocol';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getSlotStatus, isProposingInSlot } from '#protocols/registry/serverQueries';
@@ -15,9 +15,8 @@ const MAX_VALUE_LENGTH = 200;
 
 /** Returns null for invalid input. */
 export function parseInstanceNumber(text: string): number | null {
-  const digits = toAsciiDigits(text);
-  const seq = Number(digits);
-  return /^\s*\d+\s*$/.test(digits) && seq <= MAX_INSTANCE_NUMBER ? seq : null;
+  const seq = parseWholeNumber(text);
+  return seq <= MAX_INSTANCE_NUMBER ? seq : null;
 }
 
 /** The newest instance while it is undecided, so that a second proposer races the first. */
@@ -42,6 +41,9 @@ export function suggestValue(actions: readonly ClusterEvent[]): string {
 
 const SEQ_REASON = 'The instance must be a whole number, 0 or more.';
 
+export const findStartError = (seqText: string, valueText: string): string | null =>
+  parseInstanceNumber(seqText) === null ? SEQ_REASON : validateValue(valueText.trim());
+
 /** Returns an error message, or null on success. */
 export function callStart(
   session: Session,
@@ -51,7 +53,7 @@ export function callStart(
 ): string | null {
   const seq = parseInstanceNumber(seqText);
   const value = valueText.trim();
-  const error = seq === null ? SEQ_REASON : validateValue(value);
+  const error = findStartError(seqText, valueText);
   if (seq === null || error !== null) return error;
   const call = { type: 'call', node: server, request: { type: 'start', seq, value } } as const;
   return propose(

@@ -1,5 +1,5 @@
 import type { FormEvent, KeyboardEvent } from 'react';
-import { parseTypedNumber } from '#lib/typedNumber';
+import { parseWholeNumber } from '#lib/typedNumber';
 import { useSessionPart } from '../../../hooks/useSession';
 import { useSlideProgress } from '../hooks/useSlideProgress';
 
@@ -17,9 +17,9 @@ export function GoToSlideForm({ typed, onClose }: GoToSlideFormProps) {
 
   function onSubmit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
-    const wanted = parseTypedNumber(String(new FormData(event.currentTarget).get('slide')));
+    const wanted = parseWholeNumber(String(new FormData(event.currentTarget).get('slide')));
     onClose();
-    if (Number.isInteger(wanted) && wanted >= 1 && wanted <= slides) goToSlide(wanted - 1);
+    if (wanted >= 1 && wanted <= slides) goToSlide(wanted - 1);
     else showToast(`The slides have the numbers 1 to ${slides}.`);
   }
 

@@ -1,40 +1,72 @@
 import { type ReactElement, useState } from 'react';
+import { parseWholeNumber } from '#lib/typedNumber';
 import { MAX_SLIDES, type SlideRange } from './slideRange';
 import './rangeFields.css';
 
 /** Asks which slides of a long run to take. The browser refuses to submit an impossible range. */
 export function RangeFields({ slideCount }: { readonly slideCount: number }): ReactElement {
-  const [from, setFrom] = useState(1);
-  const last = Math.min(slideCount, from + MAX_SLIDES - 1);
+  const [from, setFrom] = useState('1');
+  const [typedTo, setTo] = useState<string | null>(null);
+  const first = parseWholeNumber(from) || 1;
+  const last = Math.min(slideCount, first + MAX_SLIDES - 1);
   return (
     <div className="range-fields">
       <span role="status">
         This run has {slideCount} slides. Choose up to {MAX_SLIDES}.
       </span>
-      <label>
-        From slide
-        <input
-          // biome-ignore lint/a11y/noAutofocus: the fields answer a press, and on a phone they may be out of view
-          autoFocus
-          name="from"
-          type="number"
-          required
-          min={1}
-          max={slideCount}
-          defaultValue={1}
-          onChange={({ target }) => setFrom(target.valueAsNumber || 1)}
-        />
-      </label>
-      <label>
-        to slide
-        <input name="to" type="number" required min={from} max={last} defaultValue={last} />
-      </label>
+      <SlideField
+        label="From slide"
+        name="from"
+        text={from}
+        onChange={setFrom}
+        min={1}
+        max={slideCount}
+      />
+      <SlideField
+        label="to slide"
+        name="to"
+        text={typedTo ?? String(last)}
+        onChange={setTo}
+        min={first}
+        max={last}
+      />
     </div>
+  );
+}
+
+interface SlideFieldProps {
+  readonly label: string;
+  readonly name: keyof SlideRange;
+  readonly text: string;
+  readonly min: number;
+  readonly max: number;
+  onChange(text: string): void;
+}
+
+/** A text field, because the browser's field for numbers reads 1.000 as 1. */
+function SlideField({ label, name, text, min, max, onChange }: SlideFieldProps): ReactElement {
+  const slide = parseWholeNumber(text);
+  const error = slide >= min && slide <= max ? '' : `Type a number from ${min} to ${max}.`;
+  return (
+    <label>
+      {label}
+      <input
+        ref={(input) => input?.setCustomValidity(error)}
+        // biome-ignore lint/a11y/noAutofocus: the fields answer a press, and on a phone they may be out of view
+        autoFocus={name === 'from'}
+        name={name}
+        inputMode="numeric"
+        autoComplete="off"
+        value={text}
+        onChange={({ target }) => onChange(target.value)}
+      />
+    </label>
   );
 }
 
 /** Null if the form does not have the fields. */
 export function readRange(form: HTMLFormElement): SlideRange | null {
   const data = new FormData(form);
-  return data.has('from') ? { from: Number(data.get('from')), to: Number(data.get('to')) } : null;
+  const read = (name: keyof SlideRange): number => parseWholeNumber(String(data.get(name)));
+  return data.has('from') ? { from: read('from'), to: read('to') } : null;
 }

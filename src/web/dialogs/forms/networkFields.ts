@@ -1,0 +1,53 @@
+/* The fields of *Network conditions*: delays in milliseconds, and rates in percent. */
+
+import { describeAmbiguity, parseDecimalNumber } from '#lib/typedNumber';
+import type { NetworkSettings } from '#protocols/api/settings';
+import { microsToMs, msToMicros } from '#simulator/time';
+
+const MAX_DELAY_MS = 60_000;
+
+export const NETWORK_FIELDS = ['least', 'most', 'loss', 'replyLoss', 'duplicate'] as const;
+export type NetworkField = (typeof NETWORK_FIELDS)[number];
+
+/** Leaves out the noise of binary fractions: 0.07 × 100 is 7.000000000000001. */
+const trimNoise = (number: number): number => Number(number.toPrecision(12));
+
+export function toNetworkFields(network: NetworkSettings): Readonly<Record<NetworkField, number>> {
+  return {
+    least: network.delay[0],
+    most: network.delay[1],
+    loss: trimNoise(network.loss * 100),
+    replyLoss: trimNoise(network.replyLoss * 100),
+    duplicate: trimNoise(network.duplicate * 100),
+  };
+}
+
+/** The `current` conditions with the fields that were changed, or what is wrong with those fields. */
+export function readNetworkFields(
+  data: FormData,
+  current: NetworkSettings,
+): NetworkSettings | string {
+  const shown = toNetworkFields(current);
+  const { delay, ...rates } = current;
+  const values = { least: delay[0], most: delay[1], ...rates };
+  for (const field of NETWORK_FIELDS) {
+    const text = String(data.get(field));
+    const number = parseDecimalNumber(text);
+    if (number === shown[field]) continue;
+    const isDelay = field === 'least' || field === 'most';
+    const error = describeAmbiguity(text) ?? (isDelay ? findDelayError : findRateError)(number);
+    if (error !== null) return error;
+    values[field] = isDelay ? number : trimNoise(number / 100);
+  }
+  const { least, most, ...newRates } = values;
+  if (least > most) return 'The minimum delay is above the maximum.';
+  return { delay: [least, most], ...newRates };
+}
+
+function findDelayError(ms: number): string | null {
+  if (!(ms <= MAX_DELAY_MS)) return `A delay is a number from 0 to ${MAX_DELAY_MS} ms.`;
+  return microsToMs(msToMicros(ms)) === ms ? null : 'A delay has at most three decimals.';
+}
+
+const findRateError = (percent: number): string | null =>
+  percent <= 100 ? null : 'A rate is a number from 0 to 100 %.';
