@@ -19,7 +19,7 @@ import { scenarioToJson } from '#engine/scenario/format/encode';
 import type { Scenario } from '#engine/scenario/format/index';
 import { createRun, type Snapshot } from '#engine/scenario/run';
 import { recordAsScenario } from '#engine/scenario/sharing/record/recordAsScenario';
-import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
+import { MAX_RUN_EVENTS, runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import type { ClusterEvent } from '#protocols/api/world';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { type FlagValues, runCommand } from './command';
@@ -31,7 +31,6 @@ import { readScenarioFile } from './readScenarioFile';
  */
 const DEFAULTS = { seconds: 60, timeouts: 2 } as const satisfies SearchBounds;
 /** Cuts off an endless script before the search starts. */
-const MAX_EVENTS = 1_000_000;
 const SLICE_MS = 200;
 
 interface ResultLine {
@@ -67,7 +66,7 @@ interface PlayedScript {
 }
 
 /** Plays the script until it ends, violates a property or reaches `max` events. */
-function playScript(scenario: Scenario, max = MAX_EVENTS): PlayedScript {
+function playScript(scenario: Scenario, max = MAX_RUN_EVENTS): PlayedScript {
   const run = createRun(scenario);
   const events: ClusterEvent[] = [];
   let snapshot = run.initial;

@@ -2,9 +2,11 @@ import { type Digest, digestToHex, EMPTY_DIGEST, updateDigest } from '#lib/diges
 import { canonicalJson } from '#lib/json';
 import type { ClusterEvent, ClusterMessage, ClusterOutcome } from '#protocols/api/world';
 import { getProtocolOf } from '#protocols/registry/protocols';
+import { formatThousands } from '#protocols/shared/ruleText';
 import { microsToMs } from '#simulator/time';
 import type { Scenario } from './format';
 import { createRun, type Snapshot } from './run';
+import { MAX_RUN_EVENTS } from './sharing/replay';
 
 export interface ScenarioVerdict {
   readonly verdict: 'pass' | 'fail';
@@ -17,19 +19,18 @@ export interface ScenarioVerdict {
   readonly hash: string;
 }
 
-const MAX_EVENTS = 5_000_000;
-
 /** Runs a scenario to the end of its script. `watch` sees every snapshot, including the first. */
 export function runToVerdict(
   scenario: Scenario,
   watch?: (snapshot: Snapshot) => void,
+  maxEvents = MAX_RUN_EVENTS,
 ): ScenarioVerdict {
   const run = createRun(scenario);
   let snapshot = run.initial;
   let digest = EMPTY_DIGEST;
   let events = 0;
   watch?.(snapshot);
-  while (!run.isFinished(snapshot) && events < MAX_EVENTS) {
+  while (!run.isFinished(snapshot) && events < maxEvents) {
     const event = run.next(snapshot);
     if (event === null) break;
     const { state, record } = run.step(snapshot, event);
@@ -43,17 +44,21 @@ export function runToVerdict(
     virtualMs: Math.round(microsToMs(snapshot.world.now)),
     hash: digestToHex(digest),
   };
-  const failure = failureOf(snapshot, run.isFinished(snapshot));
+  const failure = failureOf(snapshot, run.isFinished(snapshot), maxEvents);
   return failure ? { verdict: 'fail', ...failure, ...stats } : { verdict: 'pass', ...stats };
 }
 
 function failureOf(
   { cue }: Snapshot,
   isFinished: boolean,
+  maxEvents: number,
 ): { step?: number; message: string } | null {
   if (cue.failure) return cue.failure;
   if (!isFinished)
-    return { step: cue.step, message: `the script did not end within ${MAX_EVENTS} events` };
+    return {
+      step: cue.step,
+      message: `the script did not end within ${formatThousands(maxEvents)} events, the most that a run may have`,
+    };
   return null;
 }
 
