@@ -92,7 +92,7 @@ function explain(run: CheckedRun): Explanation | null {
 
 const getPatternAdvice = (patterns: string | null): string =>
   patterns === null
-    ? 'describe its lines with --patterns FILE, which the page helps you write'
+    ? 'describe its lines with --patterns FILE, which the page helps you write, or log events with a trace writer such as trace.go'
     : 'the patterns match no line either';
 
 function readPatterns(file: string): string {

@@ -35,6 +35,33 @@ describe('an imported trace', () => {
     expect(open('hello')).toMatchObject({ type: 'invalid' });
   });
 
+  const goOutput = `=== RUN   TestCrowd
+2024/03/01 12:00:00 rpc.Register: method "Done" has 2 input parameters; needs exactly three
+Test: A crowd of proposers ...
+unexpected EOF
+write unix ->/var/tmp/824-1000/px-77-crowd-0: write: broken pipe
+    paxos_test.go:52: wrong number decided; seq=6 ndecided=2 wanted=3
+--- FAIL: TestCrowd (9.12s)
+FAIL\tpaxos\t9.540s
+`;
+  const dslabsOutput = `TEST 20: Single client, simple operations [SEARCH] (20pts)
+Starting breadth-first search...
+\tExplored: 1200, Depth: 5 (0.41s, 2.93K states/s)
+...PASS (1.2s)
+`;
+
+  it.each([
+    ['go test -v', goOutput, 'trace.go'],
+    ['go test', 'Test: One value ...\n  ... Passed\nPASS\nok  \tpaxos\t0.4s\n', 'trace.go'],
+    ['DSLabs', dslabsOutput, 'FINEST'],
+  ])(
+    'with only the output of %s gets advice on logging, unless patterns may help',
+    (_, text, advice) => {
+      expect(open(text)).toEqual({ type: 'invalid', reason: expect.stringContaining(advice) });
+      expect(open(`${text}peer 2 says yes to 3\n`).type).toBe('unrecognized');
+    },
+  );
+
   it('is rechecked when the user corrects the acceptors', () => {
     const decided = ['promise', 'accepted'].flatMap((kind) =>
       [1, 2].map((peer) => ({ kind, peer, ballot: 1, value: 'x', vote: null })),

@@ -2,6 +2,7 @@ import { importTraceFiles } from './importTrace';
 import { LINE_RULE_PRESETS } from './lines/lineRulePresets';
 import { parseLineRules } from './lines/lineRules';
 import { mayHoldJson, type TextFile } from './lines/logEntries';
+import { adviseOnTestOutput } from './lines/onlyTestOutput';
 import { type PatternGuard, probePatterns } from './lines/patternGuard';
 import { parseEntriesWithRules } from './lines/readLines';
 import { findSuspectLines } from './lines/suspectLines';
@@ -81,6 +82,8 @@ function checkAsWritten(
   const { result, patterns } = parseFiles(files, options, acceptors, guard);
   if (!result.ok) {
     const { line, reason, isLog } = result;
+    const advice = isLog && adviseOnTestOutput(files);
+    if (advice) return { type: 'invalid', reason: advice };
     return {
       type: isLog ? 'unrecognized' : 'invalid',
       reason: line === 0 ? reason : `line ${line}: ${reason}`,

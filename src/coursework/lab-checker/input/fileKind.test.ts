@@ -16,6 +16,8 @@ test.each([
   ['scenario', '{"script":[]}'],
   ['playlist', '{"format":"paxoscope-order/1"}'],
   ['states', '{"#meta":{},"vars":["msgs"],"states":[]}'],
+  ['history', '({:type :invoke, :process 0, :f :read, :value nil})'],
+  ['tlc-text', '---- MODULE Synod_TTrace_1700000000 ----\nEXTENDS Sequences, TLC, Synod'],
   [null, 'peer 2 says yes to 3'],
 ])('%s: %s', (kind, text) => {
   expect(detectFileKind(text)).toBe(kind);

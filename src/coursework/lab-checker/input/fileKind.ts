@@ -8,7 +8,7 @@ export type FileKind =
   | 'trace'
   /** A model checker's states in JSON. */
   | 'states'
-  /** The states that TLC prints on the terminal. */
+  /** The states that TLC prints on the terminal, or writes as a TLA+ module. */
   | 'tlc-text';
 
 /** How much of a file's beginning determines its kind. */
@@ -16,6 +16,10 @@ export const FILE_HEAD_LENGTH = 65_536;
 
 /** "1 -> 0 PrepareReply {", as in Go, or "MessageSend(", as in DSLabs. */
 const PRINTED_MESSAGE = /\w (?:->|<-) \w+:? [*&\w.]+ ?&?\{|\bMessage(?:Send|Receive)?\(\w/;
+
+const TLC_STATE = /^State \d+: .*\r?\n\/\\ /m;
+/** The first line of a trace module, such as Paxos_TTrace_1700000000.tla, or of the Toolbox's. */
+const TLC_MODULE = /^-{4,} *MODULE +(\w+_(TTrace_\d+|TETrace)|SpecTE|TE)\b/m;
 
 /** Returns null for anything else, such as a log that needs patterns. */
 export function detectFileKind(text: string): FileKind | null {
@@ -30,6 +34,6 @@ export function detectFileKind(text: string): FileKind | null {
   if (/"#meta"\s*:|"vars"\s*:|"maxVBal"\s*:/.test(head)) return 'states';
   if (/"format"\s*:\s*"paxoscope|^\s*\{[\s\S]*"script"\s*:\s*\[/.test(head)) return 'scenario';
   if (looksLikeEdn(head) || looksLikeJepsenTable(head)) return 'history';
-  if (/^State \d+: .*\r?\n\/\\ /m.test(head)) return 'tlc-text';
+  if (TLC_STATE.test(head) || TLC_MODULE.test(head)) return 'tlc-text';
   return PRINTED_MESSAGE.test(head) ? 'trace' : null;
 }

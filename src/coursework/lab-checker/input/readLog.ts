@@ -181,7 +181,7 @@ function detectFormat(head: string, name: string): TextFormat {
 }
 
 const TLC_ADVICE =
-  'this is the text that TLC prints: run TLC with "-dumpTrace json trace.json" and open that file';
+  'this is TLC’s trace as text: run TLC with "-dumpTrace json trace.json" and open that file';
 
 /** Without its line break, only a JSON object shows that it is complete. */
 function isCompleteLine(line: string): boolean {
