@@ -103,6 +103,8 @@ test('an EDN history is drawn with the call that cannot be linearized', async ({
   await scope.openPaused();
   const history = `{:type :invoke, :process 0, :f :write, :value 1}
 {:type :ok, :process 0, :f :write, :value 1}
+{:type :invoke, :process 0, :f :write, :value 2}
+{:type :fail, :process 0, :f :write, :value 2}
 {:type :invoke, :process 1, :f :read, :value nil}
 {:type :ok, :process 1, :f :read, :value 2}
 `;
@@ -110,6 +112,7 @@ test('an EDN history is drawn with the call that cannot be linearized', async ({
     .locator(files)
     .setInputFiles({ name: 'history.edn', mimeType: 'text/plain', buffer: Buffer.from(history) });
   await expect(scope.panel('Verdict')).toContainText('This history is not linearizable.');
+  await expect(scope.panel('Verdict')).toContainText('P0’s write of "2" is logged as failed');
   await expect(page.getByRole('button', { name: /it cannot be linearized/ })).toBeVisible();
 });
 

@@ -47,6 +47,26 @@ test('numbers, strings, key/value histories and files of other kinds', async () 
   );
 });
 
+test('the reason names processes as the file does, and a failed write whose value was read', async () => {
+  const write = (value, end) => call(2, 'write', `:value ${value}`, `:value ${value}`, end);
+  const failedSwap = call(2, 'cas', ':value [9 60]', ':value [9 60]', 'fail');
+  const read = call(1, 'read', ':value nil', ':value 60');
+  const cases = [
+    [write(50) + write(60, 'fail') + read, true],
+    [write(60) + write(50) + write(60, 'fail') + read, true],
+    [write(50) + failedSwap + read, true],
+    [write(50) + write(70, 'fail') + read, false],
+    [write(50) + read + write(60, 'fail'), false],
+    [write(60, 'fail') + write(60) + write(50) + read, false],
+    [write(60) + write(50) + failedSwap + read, false],
+  ];
+  const { lines } = await linearizable(...cases.map(([text]) => text));
+  for (const { message } of lines) expect(message).toMatch(/^P1 get "" → "60"/);
+  expect(
+    lines.map(({ message }) => message.includes('P2’s write of "60" is logged as failed')),
+  ).toEqual(cases.map(([, isNamed]) => isNamed));
+});
+
 test('client ids may be any 64-bit numbers', async () => {
   const history = 'src/coursework/lab-checker/fixtures/history-int64-client.jsonl';
   expect(await runCliJson('linearizable', history)).toMatchObject({

@@ -1,4 +1,8 @@
-import { parseHistory } from '#coursework/lab-checker/histories/parseHistory';
+import { describeFailedWrite } from '#coursework/lab-checker/histories/failedWrite';
+import {
+  type HistoryParseResult,
+  parseHistory,
+} from '#coursework/lab-checker/histories/parseHistory';
 import {
   checkLinearizability,
   type LinearizabilityResult,
@@ -25,26 +29,25 @@ function secondsSince(start: bigint): number {
   return Number(process.hrtime.bigint() - start) / 1e9;
 }
 
-function load(file: string): readonly HistoryOperation[] | string {
+function load(file: string): HistoryParseResult {
   const decoded = readText(file, 'history');
-  if (!decoded.ok) return decoded.reason;
-  const read = parseHistory(decoded.text);
-  return read.ok ? read.operations : read.reason;
+  return decoded.ok ? parseHistory(decoded.text) : decoded;
 }
 
 function checkFile(file: string, seconds: number): ResultLine {
   const start = process.hrtime.bigint();
-  const history = load(file);
-  if (typeof history === 'string') {
+  const read = load(file);
+  if (!read.ok) {
     const verdict = 'invalid';
     return {
       file,
       verdict,
       operations: 0,
       seconds: rounded(secondsSince(start)),
-      message: history,
+      message: read.reason,
     };
   }
+  const { operations: history, failedWrites } = read;
   const isOutOfTime = () => secondsSince(start) >= seconds;
   const answer = checkLinearizability(history, { steps: Number.POSITIVE_INFINITY, isOutOfTime });
   const spent = rounded(secondsSince(start));
@@ -53,7 +56,7 @@ function checkFile(file: string, seconds: number): ResultLine {
     verdict: answer.verdict,
     operations: history.length,
     seconds: spent,
-    ...explainVerdict(answer, history),
+    ...explainVerdict(answer, history, failedWrites),
   };
 }
 
@@ -64,14 +67,17 @@ function rounded(seconds: number): number {
 function explainVerdict(
   answer: LinearizabilityResult,
   history: readonly HistoryOperation[],
+  failedWrites: readonly HistoryOperation[] | undefined,
 ): { key?: string; message?: string } {
   switch (answer.verdict) {
     case 'linearizable':
       return history.length === 0 ? { message: NO_EFFECTIVE_CALLS } : {};
     case 'not linearizable': {
-      const stuck = formatHistoryOperation(history[answer.stuck] as HistoryOperation);
+      const stuck = history[answer.stuck] as HistoryOperation;
       const rest = `before it ${answer.prefix.length} can be, which leave ${quoteValue(answer.holds)}`;
-      return { key: answer.key, message: `${stuck}: cannot be placed; ${rest}` };
+      const reason = `${formatHistoryOperation(stuck)}: cannot be placed; ${rest}`;
+      const failed = describeFailedWrite(stuck, history, failedWrites);
+      return { key: answer.key, message: failed ? `${reason}. ${failed}` : reason };
     }
     case 'unknown':
       return { key: answer.key, message: `ran out of ${answer.ranOutOf}` };

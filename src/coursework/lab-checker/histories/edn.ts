@@ -1,33 +1,58 @@
 import { ParseError } from '#engine/scenario/format/parseError';
+import { countNewlines } from '../lines/logEntries';
 
 /** The text ends inside a form, as happens when a process is killed. */
 class TruncatedError extends ParseError {}
 
 const MAX_DEPTH = 32;
 
+export interface EdnForm {
+  readonly value: unknown;
+  /** The line on which it starts, from 1. */
+  readonly line: number;
+}
+
 /**
- * Parses a sequence of EDN forms, or one vector of them, into plain data. Maps become objects;
+ * Parses a sequence of EDN forms, or one vector or list of them, into plain data. Maps become objects;
  * lists, vectors and sets become arrays; keywords become strings. A truncated last form is ignored.
- * @throws ParseError
+ * @throws ParseError, whose reason begins with the line
  */
-export function parseEdn(text: string): unknown[] {
+export function parseEdn(text: string): EdnForm[] {
   const reader = { text, at: 0 };
-  const forms: unknown[] = [];
-  skip(reader);
-  const isList = text[reader.at] === '[';
-  if (isList) reader.at++;
+  const forms: EdnForm[] = [];
+  let [start, line] = [0, 1];
+  function goToNextForm(): void {
+    skip(reader);
+    line += countNewlines(text.slice(start, reader.at));
+    start = reader.at;
+  }
+
   try {
-    for (
-      skip(reader);
-      reader.at < text.length && !(isList && text[reader.at] === ']');
-      skip(reader)
-    )
-      forms.push(formOf(reader, 0));
+    goToNextForm();
+    const open = text[start];
+    const end = open === '[' || open === '(' ? CLOSING[open] : undefined;
+    if (end) reader.at++;
+    for (goToNextForm(); start < text.length && text[start] !== end; goToNextForm())
+      forms.push({ value: formOf(reader, 0), line });
+    reader.at++;
+    goToNextForm();
+    if (start < text.length)
+      throw new ParseError(
+        '',
+        `expected nothing after the closing ${end}: put all events inside it`,
+      );
   } catch (error) {
-    if (!(error instanceof TruncatedError) || forms.length === 0) throw error;
+    if (!(error instanceof ParseError)) throw error;
+    // A bracket or quote that is missing earlier in the text also runs to its end.
+    const isLastForm = forms.length > 0 && CUT_MAP.test(text.slice(start));
+    if (!(error instanceof TruncatedError && isLastForm))
+      throw new ParseError('', `line ${line}: ${error.reason}`);
   }
   return forms;
 }
+
+/** The beginning of one map, perhaps after a type tag, with no other map in it. */
+const CUT_MAP = /^(#[\w.]*\s*)?(\{[^{]*)?$/;
 
 interface Reader {
   readonly text: string;
@@ -54,18 +79,20 @@ function formOf(reader: Reader, depth: number): unknown {
   const { text, at } = reader;
   if (depth > MAX_DEPTH)
     throw new ParseError('', `expected at most ${MAX_DEPTH} levels of nesting`);
-  if (at >= text.length) throw new TruncatedError('', 'not EDN: it ends too early');
+  if (at >= text.length) throw new TruncatedError('', 'not EDN: a bracket is not closed');
   const open = text.startsWith('#{', at) ? '#{' : (text[at] as string);
   if (Object.hasOwn(CLOSING, open)) {
     reader.at += open.length;
     const items = itemsOf(reader, CLOSING[open as keyof typeof CLOSING], depth + 1);
+    // Deeper maps, such as a printed exception, need not be proper EDN.
+    if (open === '{' && depth === 0 && items.length % 2 === 1)
+      throw new ParseError('', 'not EDN: a key in a map has no value');
     return open === '{' ? objectOf(items) : items;
   }
   if (open === '"') return textOf(reader);
   ATOM.lastIndex = at;
   const [atom] = ATOM.exec(text) ?? [];
-  if (atom === undefined)
-    throw new ParseError('', `not EDN: found ${open} (line ${lineOf(text, at)})`);
+  if (atom === undefined) throw new ParseError('', `not EDN: found ${open}`);
   reader.at += atom.length;
   // Ignores type tags such as #jepsen.history.Op.
   return atom.startsWith('#') ? formOf(reader, depth) : atomOf(atom);
@@ -101,7 +128,7 @@ function textOf(reader: Reader): string {
     // EDN strings may contain literal line breaks.
     return JSON.parse(`"${inner.replace(/[\n\r\t]/g, (it) => JSON.stringify(it).slice(1, -1))}"`);
   } catch {
-    throw new ParseError('', `not EDN: a text with an unknown escape (line ${lineOf(text, at)})`);
+    throw new ParseError('', 'not EDN: a text with an unknown escape');
   }
 }
 
@@ -119,5 +146,3 @@ function atomOf(atom: string): unknown {
   if (digits !== undefined) return Number.isSafeInteger(Number(digits)) ? Number(digits) : digits;
   return /^[+-]?\d/.test(atom) && Number.isFinite(Number(atom)) ? Number(atom) : atom;
 }
-
-const lineOf = (text: string, at: number) => text.slice(0, at).split('\n').length;

@@ -2,7 +2,7 @@ import { parseJepsenEvents } from '#engine/export/jepsen/read';
 import { formatParseError, ParseError } from '#engine/scenario/format/parseError';
 import { exceedsSizeLimit } from '#engine/scenario/format/safeJson';
 import type { HistoryOperation } from '#protocols/api/callHistory';
-import { type LogEntry, parseLogEntries } from '../lines/logEntries';
+import { type LogEntry, parseLogEntries, readJsonItems } from '../lines/logEntries';
 import { parseEdn } from './edn';
 import { parseCalls } from './parseCalls';
 
@@ -10,7 +10,8 @@ export type HistoryParseResult =
   | {
       readonly ok: true;
       readonly operations: readonly HistoryOperation[];
-      readonly isJepsen?: true;
+      /** The writes that a Jepsen history logs as failed, which are not among the operations. */
+      readonly failedWrites?: readonly HistoryOperation[];
     }
   | { readonly ok: false; readonly reason: string };
 
@@ -30,6 +31,11 @@ export function parseHistory(text: string): HistoryParseResult {
   const isTruncated = bad?.isTruncated === true && bad.line > (entries.at(-1)?.line ?? 0);
   // A truncated reply can be treated as never received, but a truncated call may have taken effect.
   if (bad && !(isJepsen && isTruncated)) return toFailure(`line ${bad.line}: ${bad.reason}`);
+  const skipped = findSkippedCall(text);
+  if (skipped !== null)
+    return toFailure(
+      `line ${skipped}: cannot read this call: expected one JSON list, or one JSON object on each line`,
+    );
   if (text.trim() === '') return toFailure('the file is empty');
   if (entries.length === 0) return toFailure('no line holds a call: expected {"client":…} in it');
   return isJepsen ? parseJepsenHistory(entries) : parseCalls(entries);
@@ -37,8 +43,20 @@ export function parseHistory(text: string): HistoryParseResult {
 
 const toFailure = (reason: string): HistoryParseResult => ({ ok: false, reason });
 
+/** The key that every call has, in JSON or EDN. */
+const CALLER_KEY = /"(process|client)"\s*:|[{,\s]:process\s/i;
+
+/** The first line that has part of a call, but would be skipped as other output. */
+function findSkippedCall(text: string): number | null {
+  const lines = text.split('\n');
+  for (const { type, line } of readJsonItems(text))
+    if (type !== 'events' && type !== 'invalid' && CALLER_KEY.test(lines[line - 1] ?? ''))
+      return line;
+  return null;
+}
+
 /** An EDN map starts with a keyword. Comments and type tags may precede it. */
-const EDN = /^\s*(?:;[^\n]*\s+)*(?:\[\s*)?(?:#[\w.]+\s*)?\{\s*:[a-z]/i;
+const EDN = /^\s*(?:;[^\n]*\s+)*(?:[[(]\s*(?:;[^\n]*\s+)*)?(?:#[\w.]+\s*)?\{\s*:[a-z]/i;
 
 export const looksLikeEdn = (text: string): boolean => EDN.test(text.slice(0, 20_000));
 
@@ -48,7 +66,9 @@ export const looksLikeJepsenTable = (text: string): boolean =>
 
 function parseEdnHistory(text: string): HistoryParseResult {
   try {
-    return withLineNumber(parseJepsenEvents(parseEdn(text)), () => null);
+    const forms = parseEdn(text);
+    const read = parseJepsenEvents(forms.map(({ value }) => value));
+    return withLineNumber(read, forms);
   } catch (error) {
     if (error instanceof ParseError) return toFailure(error.reason);
     throw error;
@@ -56,19 +76,17 @@ function parseEdnHistory(text: string): HistoryParseResult {
 }
 
 function parseJepsenHistory(entries: readonly LogEntry[]): HistoryParseResult {
-  const isOnLines = entries.length > 1 && entries[0]?.line !== entries[1]?.line;
   const events = entries.map(({ fields }) => Object.fromEntries(fields));
-  return withLineNumber(parseJepsenEvents(events), (i) =>
-    isOnLines ? (entries[i]?.line ?? null) : null,
-  );
+  return withLineNumber(parseJepsenEvents(events), entries);
 }
 
 /** "line 12: /11/type: expected …" */
 function withLineNumber(
   read: ReturnType<typeof parseJepsenEvents>,
-  lineOf: (index: number) => number | null,
+  events: readonly { readonly line: number }[],
 ): HistoryParseResult {
-  if (read.ok) return { ...read, isJepsen: true };
-  const line = lineOf(Number(read.pointer.split('/')[1]));
+  if (read.ok) return read;
+  const isOnLines = events.length > 1 && events[0]?.line !== events[1]?.line;
+  const line = (isOnLines && events[Number(read.pointer.split('/')[1])]?.line) || null;
   return toFailure(`${line === null ? '' : `line ${line}: `}${formatParseError(read)}`);
 }

@@ -3,19 +3,25 @@ import { appendPointer, describeJsonValue, ParseError } from '../../scenario/for
 import { isObject } from '../../scenario/format/primitiveSchemas';
 import type { JepsenFunction } from './events';
 
+interface JepsenHistory {
+  readonly operations: readonly HistoryOperation[];
+  /** They had no effect, so they are not among the operations. */
+  readonly failedWrites: readonly HistoryOperation[];
+}
+
 export type JepsenParseResult =
-  | { readonly ok: true; readonly operations: readonly HistoryOperation[] }
+  | ({ readonly ok: true } & JepsenHistory)
   | { readonly ok: false; readonly pointer: string; readonly reason: string };
 
 const MAX_EVENTS = 100_000;
 
 /**
  * Parses untrusted Jepsen events on registers, ignoring the nemesis. Never throws. List positions
- * serve as times; recorded timestamps are ignored.
+ * serve as times; recorded timestamps are ignored. Process 0 becomes the client P0.
  */
 export function parseJepsenEvents(events: readonly unknown[]): JepsenParseResult {
   try {
-    return { ok: true, operations: operationsIn(events) };
+    return { ok: true, ...historyIn(events) };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     return { ok: false, pointer: error.pointer, reason: error.reason };
@@ -35,7 +41,7 @@ interface Entry {
   readonly result: unknown;
 }
 
-function operationsIn(events: readonly unknown[]): HistoryOperation[] {
+function historyIn(events: readonly unknown[]): JepsenHistory {
   if (events.length > MAX_EVENTS)
     throw new ParseError('', `expected at most ${MAX_EVENTS} entries`);
   const entries = events.flatMap((raw, i) => entryOf(raw, i) ?? []);
@@ -141,7 +147,8 @@ function textOrNull(given: unknown, pointer: string): string | null {
   return given === null || given === undefined ? null : textOf(given, pointer);
 }
 
-function pairCallsWithReturns(entries: readonly Entry[]): HistoryOperation[] {
+function pairCallsWithReturns(entries: readonly Entry[]): JepsenHistory {
+  const failedWrites: HistoryOperation[] = [];
   const open = new Map<number, { readonly call: Entry; readonly place: number }>();
   const operations: (HistoryOperation | null)[] = [];
   for (const entry of entries) {
@@ -159,8 +166,10 @@ function pairCallsWithReturns(entries: readonly Entry[]): HistoryOperation[] {
     }
     open.delete(entry.process);
     operations[begun.place] = ended(begun.call, entry);
+    if (entry.type === 'fail' && entry.f !== 'read')
+      failedWrites.push(operationOf(begun.call, null));
   }
-  return operations.filter((operation) => operation !== null);
+  return { operations: operations.filter((operation) => operation !== null), failedWrites };
 }
 
 /**
@@ -178,7 +187,7 @@ function operationOf(call: Entry, end: Entry | null): HistoryOperation {
   const { process, key, argument, f } = call;
   const place = appendPointer(call.pointer, 'value');
   const timed = {
-    client: `C${process + 1}`,
+    client: `P${process}`,
     key,
     call: call.at,
     return: end?.at ?? null,

@@ -1,3 +1,4 @@
+import { describeFailedWrite } from '#coursework/lab-checker/histories/failedWrite';
 import { parseHistory } from '#coursework/lab-checker/histories/parseHistory';
 import {
   checkLinearizability,
@@ -25,26 +26,26 @@ const MAX_SEARCH_STEPS = 1_000_000;
 export function openHistory(text: string): OpenHistoryResult {
   const read = parseHistory(text);
   if (!read.ok) return { problem: { title: 'This history cannot be opened', reason: read.reason } };
-  const operations = read.isJepsen ? read.operations.map(byProcess) : read.operations;
+  const { operations, failedWrites } = read;
   const answer = checkLinearizability(operations, { steps: MAX_SEARCH_STEPS });
   const stuck = answer.verdict === 'not linearizable' ? answer.stuck : null;
   const diagram = buildCallDiagram(operations, stuck, orderOf(answer));
   const { verdict } = answer;
   return {
-    history: { type: 'history', verdict, ...describeVerdict(answer, operations), ...diagram },
+    history: {
+      type: 'history',
+      verdict,
+      ...describeVerdict(answer, operations, failedWrites),
+      ...diagram,
+    },
   };
 }
 
-/**
- * Clerks are numbered from 1 and Jepsen's processes from 0. Show the number that appears in the
- * file.
- */
-const byProcess = (operation: HistoryOperation): HistoryOperation => ({
-  ...operation,
-  client: operation.client.replace(/^C(\d+)$/, (_, number) => `P${number - 1}`),
-});
-
-function describeVerdict(answer: LinearizabilityResult, operations: readonly HistoryOperation[]) {
+function describeVerdict(
+  answer: LinearizabilityResult,
+  operations: readonly HistoryOperation[],
+  failedWrites: readonly HistoryOperation[] | undefined,
+) {
   const isOne = operations.length === 1;
   const calls = isOne ? '1 call' : `${formatThousands(operations.length)} calls`;
   const were = isOne ? 'was' : 'were';
@@ -64,9 +65,10 @@ function describeVerdict(answer: LinearizabilityResult, operations: readonly His
     case 'not linearizable': {
       const stuck = operations[answer.stuck];
       const holds = answer.holds === null ? 'nothing' : JSON.stringify(answer.holds);
+      const failed = stuck && describeFailedWrite(stuck, operations, failedWrites);
       return {
         title: 'This history is not linearizable',
-        reason: `${stuck ? `${formatCall(stuck)} by client ${stuck.client}` : 'A call'} cannot be linearized: before it, the key held ${holds}. ${calls} ${were} read.`,
+        reason: `${stuck ? `${formatCall(stuck)} by client ${stuck.client}` : 'A call'} cannot be linearized: before it, the key held ${holds}. ${failed ? `${failed}. ` : ''}${calls} ${were} read.`,
       };
     }
   }
