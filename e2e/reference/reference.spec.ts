@@ -66,7 +66,9 @@ for (const algorithm of Object.keys(LABELS)) {
         execFileSync('pdftotext', [...options, '-', '-'], { input, encoding: 'utf8' });
       const [code, glossary] = read().split('\f');
       expect(code, format).toContain('Left out:');
-      expect(glossary, format).toMatch(/^Glossary/);
+      expect(glossary, format).toMatch(
+        algorithm === 'basic' ? /^The MIT lab’s layers[\s\S]*Glossary/ : /^Glossary/,
+      );
       // The browser shrinks a page that is too wide, so the size comes from a word in the PDF.
       const [, left, right] = /xMin="([\d.]+)" \S+ xMax="([\d.]+)" \S+>atomically,</.exec(
         read('-bbox'),
@@ -142,4 +144,17 @@ test('the sandbox’s run survives a visit and a reload', async ({ page }) => {
 test('an unknown algorithm opens basic Paxos', async ({ page }) => {
   await page.goto('./#view=reference&algorithm=raft');
   await expect(heading(page, LABELS.basic)).toBeVisible();
+});
+
+test('Search leads to the lab’s layers from any protocol, also after a reload', async ({
+  page,
+}) => {
+  await open(page, 'multi');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('dialog').getByRole('combobox').fill('architecture');
+  await page.getByRole('dialog').getByText('The MIT lab’s layers').click();
+  const figure = page.getByRole('img', { name: /^A client sends Put/ });
+  await expect(figure).toBeInViewport({ ratio: 0.99 });
+  await page.reload();
+  await expect(figure).toBeInViewport({ ratio: 0.99 });
 });

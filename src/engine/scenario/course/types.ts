@@ -22,12 +22,13 @@ export const FIGURE_NAMES = [
   'raft-same-history',
   'raft-same-election',
   'byzantine-quorums',
+  'lab-layers',
 ] as const;
 
 export type FigureName = (typeof FIGURE_NAMES)[number];
 
 /** The figures that are only models of the shared diagrams. */
-export type FixedFigureName = Exclude<FigureName, `proof-${string}`>;
+export type FixedFigureName = Exclude<FigureName, `proof-${string}` | 'lab-layers'>;
 
 /** A slide without a run, in the Markdown subset of a playlist's text slides. */
 export interface SlideText {

@@ -62,6 +62,8 @@ test.each([
   ['replace a node', /PMMC and reconfiguration/i],
   ['raft vs paxos', /Paxos and its neighbours/i],
   ['persistence', /The highest ballot|disk|algorithm on one page/i],
+  ['architecture', /MIT lab’s layers/],
+  ['API', /MIT lab’s layers/],
   ['exam questions', /Practice/i],
   ['lagging server catch up', /Holes and no-ops|Garbage collection with a leader|catch/i],
 ])('"%s" is answered in the first three rows', (query, answer) => {

@@ -4,7 +4,11 @@ import { GLOSSARY } from '#engine/scenario/course/glossary';
 import { PROTOCOLS } from '#protocols/registry/protocols';
 import type { SearchQuery } from '../../services/course/searchQuery';
 import type { PageSession } from '../../services/pageSession';
-import { REFERENCE_TITLE, type ReferencePosition } from '../../services/url/referenceLink';
+import {
+  LAYERS_TITLE,
+  REFERENCE_TITLE,
+  type ReferencePosition,
+} from '../../services/url/referenceLink';
 import { showsRun } from '../../services/url/urlOptions';
 import type { FoundCommand } from './foundCommand';
 
@@ -32,6 +36,13 @@ export function listScreenCommands(
       keywords: 'terms terminology definitions vocabulary',
       icon: BookOpen,
       perform: () => screens.showReference({ algorithm, part: 'glossary' }),
+    },
+    {
+      label: LAYERS_TITLE,
+      hint: 'A figure of the client, the key/value servers and their Paxos peers, with the calls between them',
+      keywords: 'architecture API interface structure design library kvpaxos',
+      icon: BookOpen,
+      perform: () => screens.showReference({ algorithm: null, part: 'layers' }),
     },
     {
       label: 'Practice',

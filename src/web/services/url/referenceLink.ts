@@ -2,13 +2,14 @@ import type { ProtocolName } from '#protocols/api/settings';
 import { createHash } from './urlOptions';
 
 export const REFERENCE_TITLE = 'The algorithm on one page';
+export const LAYERS_TITLE = 'The MIT lab’s layers';
 
 /** What the reference page shows. */
 export interface ReferencePosition {
   /** Null for basic Paxos. The URL option `protocol` would ask for a new run. */
   readonly algorithm: ProtocolName | null;
-  /** Null for the top of the page. */
-  readonly part: 'glossary' | null;
+  /** Null for the top of the page. Only basic Paxos has the layers. */
+  readonly part: 'layers' | 'glossary' | null;
 }
 
 export const getReferenceUrlOptions = ({ algorithm, part }: ReferencePosition): string[] => [

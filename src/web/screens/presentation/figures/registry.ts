@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import type { FigureName } from '#engine/scenario/course/types';
+import { LabLayers } from '../../../diagrams/layers/view/LabLayers';
 import type { FigureProps } from './figureProps';
 import { FIXED_FIGURES } from './fixed/fixedFigures';
 import { ArgumentFigure } from './proof/ArgumentFigure';
@@ -14,4 +15,5 @@ export const FIGURES: Readonly<Record<FigureName, ComponentType<FigureProps>>> =
   'proof-induction': InductionFigure,
   'proof-not-chosen': NotChosenFigure,
   'proof-argument': ArgumentFigure,
+  'lab-layers': LabLayers,
 };
