@@ -45,3 +45,23 @@ for (const viewport of [
           await expect(page.locator('.fixed-figure'), name).toContainText(text);
       }
     });
+
+test('the lab’s layers fit their slide, with every call', async ({ page }) => {
+  await page.goto('./#playlist=replicated-store-3&slide=2');
+  const figure = page.getByRole('img', { name: /^A client sends Put/ });
+  for (const [width, height] of [
+    [1280, 650],
+    [1920, 1080],
+    [1024, 768],
+    [390, 664],
+  ]) {
+    await page.setViewportSize({ width, height });
+    for (const text of [
+      'Put, Append, Get',
+      'duplicate table',
+      'Start, Status, Done, Min, Max',
+      'prepare, accept, decided',
+    ])
+      await expect(figure.getByText(text).first(), `${width} px`).toBeInViewport({ ratio: 0.99 });
+  }
+});

@@ -3,7 +3,7 @@ import type { CoursePart } from './types';
 export const REPLICATED_STORE: CoursePart = {
   title: 'A replicated store',
   lab: 'MIT 6.824',
-  playlist: 'replicated-store-2',
+  playlist: 'replicated-store-3',
   lessons: [
     {
       title: 'From one value to a log',

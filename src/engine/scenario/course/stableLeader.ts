@@ -56,7 +56,7 @@ const PMMC_AND_DSLABS: SlideText = {
 export const STABLE_LEADER: CoursePart = {
   title: 'A stable leader',
   lab: 'CS 505, DSLabs',
-  playlist: 'stable-leader-2',
+  playlist: 'stable-leader-3',
   lessons: [
     {
       title: 'A stable leader skips phase 1',
