@@ -1,6 +1,8 @@
 /* Queries on a trace, which take logarithmic time. A range includes its first and last event. */
 
 import { bisector } from 'd3-array';
+import { getMainHarm } from '../safety/mainViolation';
+import type { Lapse } from '../scenario/lapse';
 import type { Snapshot } from '../scenario/run';
 import type { RunTrace, TracedMessage } from './runTrace';
 import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace';
@@ -30,6 +32,12 @@ export const countRequests = ({ requests }: RunTrace, eventIndex: number): numbe
 /** How many of the messages have been sent by this event. */
 export const countSent = (messages: readonly TracedMessage[], eventIndex: number): number =>
   BY_SENDING.right(messages, eventIndex);
+
+/** The cause of the main harm at the cursor. Null if there is no harm, or its cause was not found. */
+export function getLapse({ trace, snapshot }: Pick<Position, 'trace' | 'snapshot'>): Lapse | null {
+  const step = getMainHarm(snapshot.violations)?.step;
+  return trace.lapses.find(({ harm }) => harm.step === step) ?? null;
+}
 
 export const getStanding = (
   { trace }: Pick<Position, 'trace'>,

@@ -1,17 +1,20 @@
 import type { Violation } from '#protocols/api/properties/property';
 import type { RunTrace } from '../../history/runTrace';
-import type { StatusEvent } from '../../history/slotTrace';
-import { findPropertyById, propertyHasName } from '../../safety/properties/lookup';
+import type { SlotEvent, StatusEvent } from '../../history/slotTrace';
+import { assumesClocks } from '../../safety/properties/lookup';
 import { type BugCard, findBug } from '../../scenario/bugCatalogue';
+import type { Lapse } from '../../scenario/lapse';
 import type { Snapshot } from '../../scenario/run';
 
 /** How a run has departed from what Paxos assumes. */
 export interface RunChanges {
-  /** The bugs that are known to break a violated property or, if there are none, all bugs. */
+  /** The bugs of the harm's lapse or, without one, all bugs. */
   readonly bugs: readonly BugCard[];
   readonly otherBugs: readonly BugCard[];
   /** Each server's first restart with an empty disk. */
   readonly lostDisks: readonly StatusEvent[];
+  /** Each server's first suspension, if a property that assumes right clocks is violated. */
+  readonly suspensions: readonly StatusEvent[];
 }
 
 /** The changes up to the last of these violations. A bug counts even if it has been disabled again. */
@@ -19,25 +22,24 @@ export function findRunChanges(
   protocol: Snapshot['protocol'],
   violations: readonly Violation[],
   { rules, slotEvents }: Pick<RunTrace, 'rules' | 'slotEvents'>,
+  lapse: Lapse | null,
 ): RunChanges {
   const until = violations.at(-1)?.step ?? 0;
   const toggles = rules.filter(({ eventIndex }) => eventIndex <= until);
   const ids = new Set(toggles.flatMap(({ broken }) => broken));
   const enabled = [...ids].flatMap((id) => findBug(protocol, id) ?? []);
-  const isSuspect = ({ breaks }: BugCard): boolean =>
-    breaks !== null &&
-    violations.some(({ property }) => propertyHasName(findPropertyById(property), breaks));
-  const suspects = enabled.filter(isSuspect);
-  const bugs = suspects.length > 0 ? suspects : enabled;
-  const losses = slotEvents.filter(
-    (one): one is StatusEvent =>
-      one.kind === 'restart' && one.hasLostDisk === true && one.eventIndex <= until,
-  );
+  const bugs = enabled.filter(({ id }) => lapse?.bugs.includes(id) ?? true);
+  function listFirst(matches: (event: SlotEvent) => boolean): readonly StatusEvent[] {
+    const all = slotEvents.filter(
+      (one) => one.eventIndex <= until && matches(one),
+    ) as StatusEvent[];
+    return all.filter((one) => one === all.find(({ server }) => server === one.server));
+  }
+  const needsClocks = violations.some(({ property }) => assumesClocks(property));
   return {
     bugs,
     otherBugs: enabled.filter((bug) => !bugs.includes(bug)),
-    lostDisks: losses.filter(
-      (loss) => loss === losses.find(({ server }) => server === loss.server),
-    ),
+    lostDisks: listFirst((one) => one.kind === 'restart' && one.hasLostDisk === true),
+    suspensions: listFirst(({ kind }) => needsClocks && kind === 'pause'),
   };
 }

@@ -6,7 +6,8 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
 import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
-import { getFirstViolationAndHarm } from '../../safety/mainViolation';
+import { getLapse } from '../../history/traceQueries';
+import { getFirstViolation, getMainHarm } from '../../safety/mainViolation';
 import { getAvailableBugs } from '../../scenario/bugCatalogue';
 import { findRunChanges } from './runChanges';
 import { getProofView } from './violationProof';
@@ -30,7 +31,7 @@ const playLostDisk = () =>
   }));
 
 function getLines({ snapshot, trace, snapshotAt }, question: 'first' | 'harm') {
-  const violation = getFirstViolationAndHarm(snapshot.violations)[question];
+  const violation = (question === 'first' ? getFirstViolation : getMainHarm)(snapshot.violations);
   return getProofView(violation, trace, snapshotAt).lines;
 }
 
@@ -126,10 +127,10 @@ test.each(PROTOCOL_NAMES)(
 
 describe('the changes of a run', () => {
   const getChanges = ({ snapshot, trace }) =>
-    findRunChanges(snapshot.protocol, snapshot.violations, trace);
+    findRunChanges(snapshot.protocol, snapshot.violations, trace, getLapse({ snapshot, trace }));
   const toIds = (bugs) => bugs.map(({ id }) => id);
 
-  test('set the bug whose property is violated apart from the others', () => {
+  test('set the bug of the lapse apart from the others', () => {
     const { bugs, otherBugs } = getChanges(
       playBug('hides-vote', ({ cluster, script }) => ({
         cluster: { ...cluster, broken: ['gives-up', 'hides-vote', 'done-not-monotone'] },

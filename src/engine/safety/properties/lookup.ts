@@ -7,3 +7,5 @@ export const findPropertyById = (id: string): PropertyInfo | undefined =>
 /** Matches the id or any alias. */
 export const propertyHasName = (property: PropertyInfo | undefined, name: string): boolean =>
   property?.id === name || (property?.alsoKnownAs ?? []).includes(name);
+
+export const assumesClocks = (id: string): boolean => findPropertyById(id)?.assumesClocks ?? false;

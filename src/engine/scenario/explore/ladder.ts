@@ -32,11 +32,7 @@ export function createLadder(
   const small = SMALL_SEARCHES[protocol](cluster)
     .filter((search) => !needsClients || search.cluster?.clerks)
     .map((search) => prepareSmallSearch(cluster, search));
-  const searches = own ? [prepareOwnSearch(own), ...small] : small;
-  // Timers in any order are wrong clocks, which break even a correct lease.
-  return cluster.improvements.includes('lease')
-    ? searches.map((search) => ({ ...search, bounds: { ...search.bounds, timeouts: 0 } }))
-    : searches;
+  return own ? [prepareOwnSearch(own), ...small] : small;
 }
 
 const SMALL_CLUSTER = {

@@ -92,46 +92,51 @@ test.each([
   [
     'basic',
     'count-replies',
-    'S1 counted S2’s promise twice, so S1 decided A, but B was chosen in instance 0.',
+    'S1 decided A, but B was chosen in instance 0, because of the bug “Duplicate replies are counted twice” at S1.',
   ],
   [
     'basic',
     'keep-own-value',
-    'S3 proposed B instead of adopting A, so both A and B were chosen in instance 0.',
+    'Both A and B were chosen in instance 0, because of the bug “The proposer keeps its own value” at S3.',
   ],
   [
     'basic',
     'small-quorum',
-    'S1 went ahead with only the promises of S1 and S2, so S5 decided B, but S1 decided A in instance 0.',
+    'S5 decided B, but S1 decided A in instance 0, because of the bug “The quorum is one server too small” at S5.',
   ],
   [
     'basic',
     'append-twice',
-    'S2 did not skip the second copy of C1’s k+=x, so S2 has “xx” for key k instead of “x”.',
+    'S2 has “xx” for key k instead of “x”, because of the bug “No duplicate detection” at S2.',
   ],
   [
     'basic',
     'apply-over-holes',
-    'S2 did not apply the log in order, so S2 has “y” for key k instead of “xy”.',
+    'S2 has “y” for key k instead of “xy”, because of the bug “Holes are skipped” at S2.',
   ],
   [
     'multi',
     'late-rejections',
-    'S1 counted a vote for ballot 2.S1 that S2 never gave, so S1 decided A, but B was chosen in slot 1.',
+    'S1 decided A, but B was chosen in slot 1, because of the bug “Late rejections count” at S1.',
   ],
   [
     'multi',
     'new-ballot-wipes-votes',
-    'S2’s slot 1 went from accepted back to empty, so both A and B were chosen in slot 1.',
+    'Both A and B were chosen in slot 1, because of the bug “A new ballot erases accepted values” at S2.',
   ],
   [
     'multi',
     'answers-early',
-    'S1 answered C1’s k=1 before applying it from the log, so C2’s “get k” returned nothing instead of “1”.',
+    'C2’s “get k” returned nothing instead of “1”, because of the bug “The leader replies before the command is chosen” at S1.',
   ],
 ])('the lesson of %s %s is told by its cause and its harm', async (protocol, id, text) => {
   const answer = await getFirstAnswer(getSandboxCluster(protocol, { broken: [id] }));
   expect(replay(answer, [id])).toBe(text);
+});
+
+test('a harm whose bug has acted before the first event names no server', async () => {
+  const answer = await askIsItSafe(getSandboxCluster('pmmc', { broken: ['scout-needs-one'] }));
+  expect(replay(answer, ['scout-needs-one'])).toMatch(/, with the bug “[^”]+” enabled\.$/);
 });
 
 test('an unsafe bug stays unsafe if its lesson cannot be loaded', async () => {

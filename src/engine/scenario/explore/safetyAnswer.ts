@@ -1,7 +1,11 @@
 import type { BugHarm } from '#protocols/shared/bug';
+import { getMainHarm } from '../../safety/mainViolation';
+import { assumesClocks } from '../../safety/properties/lookup';
 import { type BugCard, findBug, lacksSetting } from '../bugCatalogue';
 import { getBugLessonId } from '../bugLesson';
 import type { ClusterSettings, Scenario } from '../format';
+import { findLapse, type Lapse } from '../lapse';
+import { type ReplayedEvent, replayRunPath } from '../sharing/replay';
 import { createLadder, type LadderSearch } from './ladder';
 import { advance, hasHarm, playUntilHarm, type RunPoint } from './runPoint';
 import type { ExploreRequest, SearchResult, SearchTarget } from './types';
@@ -10,6 +14,14 @@ import type { ExploreRequest, SearchResult, SearchTarget } from './types';
 export interface Counterexample extends RunPoint {
   /** The search that found it; null for a bug's lesson. */
   readonly search: LadderSearch | null;
+  readonly lapse: Lapse | null;
+}
+
+function toCounterexample(point: RunPoint, search: LadderSearch | null): Counterexample {
+  const harm = getMainHarm(point.snapshot.violations);
+  const steps = harm ? [...replayRunPath(point.run, point.path)] : [];
+  const lapse = harm && findLapse(point.run, (step) => steps[step - 1] as ReplayedEvent, harm);
+  return { ...point, search, lapse };
 }
 
 export interface FinishedSearch {
@@ -99,10 +111,8 @@ async function playLessons(
   const lessons = await Promise.all(
     violating.map(({ id }) => loadLesson(getBugLessonId(protocol, id))),
   );
-  const play = (lesson: Scenario): Counterexample => ({
-    ...playUntilHarm({ ...lesson, cluster: { ...lesson.cluster, broken } }),
-    search: null,
-  });
+  const play = (lesson: Scenario): Counterexample =>
+    toCounterexample(playUntilHarm({ ...lesson, cluster: { ...lesson.cluster, broken } }), null);
   return chooseBest(lessons.map((lesson) => lesson && play(lesson)));
 }
 
@@ -113,10 +123,14 @@ function isWorthSearching(own: RunPoint, bugs: readonly BugCard[]): boolean {
   return violated.length === 0 || (isByBug && !hasHarm(own));
 }
 
-/** Two lease holders that no bug accounts for. The user's run may have let a grant expire early. */
+/**
+ * Whether a property that assumes right clocks is violated, and no bug accounts for that. A search
+ * fires timers in any order, and the user's run may have fired one early.
+ */
 const needsWrongClock = ({ snapshot }: RunPoint, bugs: readonly BugCard[]): boolean =>
-  snapshot.violations.some(({ property }) => property === 'PM-one-lease') &&
-  !bugs.some(({ needs }) => needs === 'lease');
+  snapshot.violations.some(
+    ({ property }) => assumesClocks(property) && !bugs.some(({ breaks }) => breaks === property),
+  );
 
 /** Looks for any violation until one is known, and from then on only for harm. */
 async function runSearch(
@@ -125,7 +139,8 @@ async function runSearch(
   { explore }: SafetyTools,
 ): Promise<FinishedSearch & { readonly found: Counterexample | null }> {
   const { from, bounds, walks } = search;
-  if (hasHarm(from)) return { search, states: 1, ending: 'harm', found: { ...from, search } };
+  if (hasHarm(from))
+    return { search, states: 1, ending: 'harm', found: toCounterexample(from, search) };
 
   async function searchFor(aim: SearchTarget) {
     const start = { scenario: from.run.scenario, snapshot: from.snapshot };
@@ -138,7 +153,7 @@ async function runSearch(
   const isSettled = first !== null && (!first.run || hasHarm(first.end));
   const last = isSettled ? first : await searchFor({ kind: 'violation', harmOnly: true });
   const end = last.run ? last.end : (first?.end ?? from);
-  const found = needsWrongClock(end, bugs) ? null : { ...end, search };
+  const found = needsWrongClock(end, bugs) ? null : toCounterexample(end, search);
   const harmless = last.verdict === 'exhausted' ? 'exhausted' : 'cutOff';
   return {
     search,

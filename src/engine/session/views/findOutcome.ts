@@ -84,7 +84,7 @@ export function findOutcome(state: SessionState): Outcome | null {
   const isWrongAnswer = harm !== null && isAtAnswer;
   if (!isKnownToEnd && !isWrongAnswer && !endsStory(state, isAtAnswer)) return null;
   // What the servers did afterwards is beside the point.
-  if (harm) return cite(describeHarm(harm, snapshot), { slot: harm.proof.position });
+  if (harm) return cite(describeHarm(harm, state), { slot: harm.proof.position });
   const source = { ...explanation, trace, records, eventIndex, snapshot };
   const ignored = findIgnoredProposal(source);
   if (ignored) {

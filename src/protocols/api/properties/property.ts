@@ -25,6 +25,8 @@ export interface PropertyInfo {
   readonly alsoKnownAs?: readonly string[];
   /** Applies to the key/value service, so it can be exercised only with clerks. */
   readonly needsClerks?: true;
+  /** Correct servers keep it only if no timer fires early and no server is suspended. */
+  readonly assumesClocks?: true;
   /**
    * `server`: the check reads only the acting node before and after, the event, the outcome, the
    * facts and the number of servers. `cluster`: it also reads other servers. Neither reads messages

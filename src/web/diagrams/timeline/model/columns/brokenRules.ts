@@ -1,5 +1,6 @@
-/* Marks the step at which a server first departed from the protocol, and says what harm came of it. */
+/* Marks the cause of a harm or, while there is no harm, the first broken rule. */
 
+import { getLapse } from '#engine/history/traceQueries';
 import type { Contest } from '#engine/narration/facts/ballots/contest';
 import {
   type BallotPhase,
@@ -7,12 +8,14 @@ import {
   isVote,
   listPhases,
 } from '#engine/narration/facts/ballots/phases';
-import { getMainViolationPerStep } from '#engine/safety/mainViolation';
+import { getNamedServer } from '#engine/narration/sentences/violationSummaries';
+import { getMainHarm, getMainViolation } from '#engine/safety/mainViolation';
+import { findBug } from '#engine/scenario/bugCatalogue';
 import { getComparison } from '#protocols/api/properties/comparedValues';
 import { VIOLATION_TITLES, type Violation } from '#protocols/api/properties/property';
-import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { pluralize } from '#protocols/shared/ruleText';
-import { formatAddress } from '#simulator/address';
+import { type Address, formatAddress } from '#simulator/address';
 import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
 import type { Label } from '../../types/marks';
 import { type ColumnSource, getChip } from './columnParts';
@@ -25,17 +28,24 @@ interface Breach {
   isIn(column: Column): boolean;
 }
 
+/** An event at which a server departed from the protocol. */
+interface Departure {
+  readonly step: number;
+  readonly server: Address;
+  readonly slot: number | null;
+  readonly property: string;
+  /** Null if the checker has kept only an earlier breach of the property. */
+  readonly violation: Violation | null;
+}
+
 export function markBrokenRule(
   source: ColumnSource,
   contest: Contest,
   model: ColumnsModel,
 ): ColumnsModel {
-  // Later violations follow from the first, so the servers that commit them are not to blame.
-  const [first] = getMainViolationPerStep(
-    source.snapshot.violations.filter(({ kind }) => kind === 'rule'),
-  );
-  const isInSlot = first !== undefined && (first.proof.position ?? contest.slot) === contest.slot;
-  const breaches = isInSlot ? listBreaches(source, contest, first) : [];
+  const departure = findDeparture(source);
+  const isInSlot = departure !== null && (departure.slot ?? contest.slot) === contest.slot;
+  const breaches = isInSlot ? listBreaches(source, contest, departure) : [];
   const violation = describeHarm(source, contest);
   if (breaches.length === 0) return { ...model, violation };
   const columns = model.columns.map((column) => {
@@ -46,21 +56,49 @@ export function markBrokenRule(
   return { ...model, columns, violation };
 }
 
+function findDeparture(source: ColumnSource): Departure | null {
+  const { violations, protocol } = source.snapshot;
+  const toDeparture = (violation: Violation): Departure => ({
+    step: violation.step,
+    server: Number(violation.because.server),
+    slot: violation.proof.position,
+    property: violation.property,
+    violation,
+  });
+  if (!getMainHarm(violations)) {
+    const first = getMainViolation(violations);
+    return first && toDeparture(first);
+  }
+  const lapse = getLapse(source);
+  if (!lapse) return null;
+  const { step, server, bugs, harm } = lapse;
+  // What a crash has lost shows only at the restart.
+  const isCrash = source.records.eventAt(step)?.type === 'crash';
+  const isOfLapse = (one: Violation): boolean =>
+    one.kind === 'rule' &&
+    getNamedServer(one) === server &&
+    (isCrash ? one.event.type === 'restart' && one.step > step : one.step === step);
+  const own = getMainViolation(violations.filter(isOfLapse));
+  const slot = harm.proof.position;
+  if (own) return { ...toDeparture(own), server, slot };
+  const property = findBug(protocol, bugs[0] ?? '')?.breaks ?? '';
+  return { step, server, slot, property, violation: null };
+}
+
 function listBreaches(
   source: ColumnSource,
   contest: Contest,
-  violation: Violation,
+  { step, server: lane, property, violation }: Departure,
 ): readonly Breach[] {
-  const { property, step, event } = violation;
   const phases = listPhases(source, contest);
-  const lane = Number(violation.because.server);
+  const ownPhases = phases.filter(({ ballot }) => ballot.proposer === lane);
   if (property.endsWith('accept-guard')) {
     const isVoteAtStep = ({ kind, request, own }: ColumnMark): boolean =>
       kind === 'accepted' && (own?.step ?? request?.end.step) === step;
     const isIn = ({ marks }: Column): boolean => marks.some(isVoteAtStep);
     return [{ lane, deed: source.terms.accepted, duty: 'should reject', isIn }];
   }
-  if (event.type === 'restart' && property === 'SD-promise-monotone') {
+  if (violation?.event.type === 'restart' && property === 'SD-promise-monotone') {
     const voted = phases.findLast(({ responses }) =>
       responses.some((one) => one.acceptor === lane && isVote(one) && one.eventIndex < step),
     )?.ballot.proposal;
@@ -68,16 +106,16 @@ function listBreaches(
     const deed = `forgot ${hasLostVote ? getChip(source, voted.value).text : 'its ballot'}`;
     return [{ lane, deed, duty: 'should keep it', isIn: ({ key }) => key === `restart ${step}` }];
   }
-  if (property === 'SD-number-unique' || property === 'MP-ballot-own') {
-    const deed = `uses ${formatBallot(violation.because.ballot as Ballot)}`;
+  if (property === 'SD-number-unique' || property === 'MP-ballot-own')
     return phases
       .filter(({ kind, startedAt }) => kind === 'prepare' && startedAt === step)
-      .map((phase) => ({ lane, deed, duty: 'should be new', isIn: isColumnOf(phase) }));
-  }
-  const miscounts = phases.flatMap((phase) => findMiscount(phase, violation) ?? []);
-  // The checker reports only the first ballot that goes on too soon, which may not be the harmful one.
+      .map((phase) => {
+        const deed = `uses ${formatBallot(phase.ballot.ballot)}`;
+        return { lane, deed, duty: 'should be new', isIn: isColumnOf(phase) };
+      });
+  const miscounts = phases.flatMap((phase) => (violation && findMiscount(phase, violation)) ?? []);
   if (property === 'MP-quorum' || property === 'SD-quorum-distinct')
-    return [...phases.flatMap((phase) => findShortQuorum(phase, step) ?? []), ...miscounts];
+    return [...ownPhases.flatMap((phase) => findShortQuorum(phase, step) ?? []), ...miscounts];
   return [...phases.flatMap((phase) => findIgnoredVote(source, phase, step) ?? []), ...miscounts];
 }
 
