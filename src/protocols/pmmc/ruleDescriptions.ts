@@ -29,7 +29,10 @@ type SentenceFor<Rule extends PmmcRuleId> = Sentence<PmmcRuleFacts[Rule]>;
 
 // ---- descriptions with several cases ----
 
-const sendScouts: SentenceFor<'leader.sendScouts'> = ({ ballot, preemptedBy }, me) => {
+const sendScouts: SentenceFor<'leader.sendScouts'> = (because, me) => {
+  const { ballot, preemptedBy, isRivalSilent } = because;
+  if (preemptedBy && isRivalSilent)
+    return phrase`${me}’s leader has timed out on ${formatServer(preemptedBy.server)}, and spawns a scout for ${formatBallot(ballot)}.`;
   const why = preemptedBy ? phrase`, above ${formatBallot(preemptedBy)}, which preempted it` : '';
   return phrase`${me}’s leader spawns a scout for ${formatBallot(ballot)}${why}.`;
 };

@@ -36,6 +36,13 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
     [
       ['{me}’s leader spawns a scout for {ballot}.', (seen, { ballot }) => isOwn(seen, ballot)],
       [
+        '{me}’s leader has timed out on {to}, and spawns a scout for {ballot}.',
+        (seen, { ballot, to }) =>
+          seen.event.type === 'fire' &&
+          isOwn(seen, ballot) &&
+          `S${leaderOf(seen).preemptedBy.server}` === to,
+      ],
+      [
         '{me}’s leader spawns a scout for {ballot}, above {held}, which preempted it.',
         (seen, { ballot, held }) => isOwn(seen, ballot) && isBallotNameHigher(ballot, held),
       ],

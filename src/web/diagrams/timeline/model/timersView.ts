@@ -25,6 +25,9 @@ const MAX_REQUEST_TIMERS = 6;
 /** The axis grows by up to this factor to show when a heartbeat is due. */
 const MAX_STRETCH = 2;
 
+/** More heartbeats than this, one after another, read as a hatch. */
+export const MAX_BEATS = 20;
+
 /** Where heartbeats are too slow, the leaders' timers for their next ones show by how much. */
 export function listDueHeartbeats(source: TimelineSource): readonly PendingTimer[] {
   if (getTimerStory(source).flaw?.limit !== 'heartbeat') return [];
@@ -36,6 +39,8 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
   const { now, weather, timerMs } = snapshot.world;
   const { doomed, firstStep } = getTimerStory(source);
   const timers = listTimers(source);
+  const { heartbeat = Infinity, electionMax = 0 } = getTimeouts(snapshot.protocol, timerMs);
+  const hatchSpan = msToMicros(MAX_BEATS * heartbeat);
   const delay = msToMicros(weather.delay[1]);
 
   /** @param delays how many messages in a row may follow a timeout */
@@ -47,7 +52,10 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
       status === 'running' && isCut ? now : Math.min(dueAt, endedAt) + delays * delay,
       isCut ? now : dueAt,
     ]);
-    const last = Math.max(now + delay, max(ends) ?? 0);
+    const end = max(ends) ?? now;
+    // Long after the timers, the axis stays with them rather than fill up with heartbeats.
+    const isLongOver = now - end > Math.max(hatchSpan / 2, end - from);
+    const last = isLongOver ? end : Math.max(now + delay, end);
     const beats = listDueHeartbeats(source).filter(
       ({ at }) => at - from < MAX_STRETCH * (last - from),
     );
@@ -67,8 +75,7 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
   }
 
   // The axis turns by pages, so that the bars hold still and "now" moves.
-  const { electionMax = 0 } = getTimeouts(snapshot.protocol, timerMs);
-  const longest = Math.max(msToMicros(electionMax), 4 * delay);
+  const longest = Math.max(Math.min(msToMicros(electionMax), hatchSpan), 4 * delay);
   const page = longest / 2;
   const from = Math.max(0, (Math.floor(now / page) - 0.6) * page);
   const latest = groups(checks, ({ node }) => node).flatMap(([, own]) => own.at(-1) ?? []);
