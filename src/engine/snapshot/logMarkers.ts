@@ -2,9 +2,11 @@ import { getPresenter } from '#protocols/registry/presenters';
 import { getProtocolOf } from '#protocols/registry/protocols';
 import {
   getFirstRetainedVote,
+  getLastExecutedSlot,
   getLastKnownSlot,
   getNodeKvState,
   getServerData,
+  isDecidedIn,
   getProposalWindow as windowIn,
 } from '#protocols/registry/serverQueries';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
@@ -36,6 +38,19 @@ export function getLogProgress({ world, protocol }: Snapshot, server: Address): 
     ),
     done: begun(getPresenter(protocol).log.getDone?.(serverData, server)),
   };
+}
+
+/** Whether a running server has decided the slot after the last one that it has applied. */
+export const hasSlotToApply = ({ world }: Snapshot): boolean =>
+  world.nodes.some(({ state, status }) => {
+    const applied = state && status === 'up' ? getLastExecutedSlot(state) : null;
+    return state !== null && applied !== null && isDecidedIn(state, applied + 1);
+  });
+
+/** Whether a server that executes the log has yet to apply this slot. */
+export function hasYetToApply({ world }: Snapshot, server: Address, slot: number): boolean {
+  const state = findServer(world, server)?.state;
+  return ((state && getLastExecutedSlot(state)) ?? Infinity) < slot;
 }
 
 /**

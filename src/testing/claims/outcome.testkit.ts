@@ -687,6 +687,9 @@ const RECOVERY_CLAIMS = {
         answered(run, name, client),
       ) &&
       (!rounds || listSlots(slots).every((slot) => ranOwnRound(run, name, slot))),
+  'NODE has decided SLOTS, but has not yet applied all that it missed': (run, name, slots) =>
+    inOrder(caughtUp(run, name, listSlots(slots))) &&
+    (getLogProgress(run.snapshot, toAddresses(name)[0]).applied ?? -1) < listSlots(slots).at(-1),
   'NODES HAS caught up on SLOTS': (run, names, slots) =>
     forAll(names, (one) => inOrder(caughtUp(run, `S${one}`, listSlots(slots)))),
   'NODE has caught up on SLOTS: it learned (?:the values|VALUE) from NODE': (

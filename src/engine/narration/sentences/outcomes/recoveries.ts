@@ -13,6 +13,7 @@ import type { NotableEvent } from '../../../history/runTrace';
 import { getStanding, MAX_SLOT_EVENTS, sliceBetween } from '../../../history/traceQueries';
 import type { Snapshot } from '../../../scenario/run';
 import { listConnected, listServers } from '../../../snapshot/connectedServers';
+import { hasYetToApply } from '../../../snapshot/logMarkers';
 import { isUp } from '../../../snapshot/obstacles';
 import { getLeaders } from '../../../snapshot/requestOutlook';
 import { findConnectedLeader } from '../../facts/busyRunQueries';
@@ -170,6 +171,14 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
     citations: report,
     state: 'cells',
   };
+  const behind = catchUps.find((one) =>
+    hasYetToApply(snapshot, one.server, one.missed.at(-1) as number),
+  );
+  if (behind)
+    return cite(
+      phrase`${formatAddress(behind.server)} has decided ${nameSlots(scope, ...behind.missed)}, but has not yet applied all that it missed`,
+      { server: behind.server, slot: behind.missed.at(-1) ?? null, state: 'cells' },
+    );
   if (catchUps.length === 1 && hasProposedNoOps(scope, first)) {
     const promises = source.server ? `${formatAddress(source.server)}’s promises` : 'the promises';
     return cite(
