@@ -38,6 +38,8 @@ describe('a query', () => {
     expect(asked('Kind:P2A pear slot:3 peer:s2 ballot:1.S3 server:C1 two')).toEqual({
       kinds: ['p2a'],
       peers: [2, 101],
+      senders: [],
+      receivers: [],
       slots: [3],
       ballots: ['1.s3'],
       words: ['pear', 'two'],
@@ -86,6 +88,50 @@ describe('finding events', () => {
     ['and not where one part fails', 'kind:p2a peer:S2 slot:2', []],
   ])('%s', (_how, text, depths) => {
     expect(found(branch, text)).toEqual(depths);
+  });
+});
+
+describe('the filters of a query', () => {
+  const branch = playToEnd(LED);
+
+  test.each([
+    ['kind:p1a peer:S3', [2]],
+    ['kind:p1b peer:S3', []],
+    ['kind:p1b from:S2', [3, 4]],
+    ['kind:p1b from:S1', []],
+    ['kind:p2a to:S3', [5, 7]],
+    ['kind:timeout', [2]],
+  ])('all match one message or the event itself: %s', (text, depths) => {
+    expect(found(branch, text)).toEqual(depths);
+  });
+
+  test('give a hint if the run has no such kind', () => {
+    const getHint = (text) => {
+      const finder = createEventSearcher(asked(text));
+      finder.goOn(branch, branch.length);
+      return finder.matches().hint;
+    };
+    expect(getHint('kind:nonsense')).toMatch(/accept, .*timeout/);
+    expect(getHint('kind:crash peer:S1')).toBeUndefined();
+  });
+});
+
+describe('the words of a query', () => {
+  const branch = playToEnd([...LED, { restart: 'S3' }]);
+
+  test.each([
+    ['restart', [10]],
+    ['restarted S3', [10]],
+    ['"timed out"', [2]],
+    ['“now chosen”', [6]],
+    ['"chosen now"', []],
+  ])('may be those of the picture, or a phrase: %s', (text, depths) => {
+    expect(found(branch, text)).toEqual(depths);
+  });
+
+  test('may have a typed apostrophe', () => {
+    const beat = [{ fire: { peer: 'S1', timer: 'heartbeat' } }, { deliver: { to: 'S2' } }];
+    expect(found(playToEnd([...LED.slice(0, 4), ...beat]), "S1's")).toEqual([6]);
   });
 });
 

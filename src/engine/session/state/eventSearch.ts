@@ -1,31 +1,34 @@
-import { bisector, bisectRight } from 'd3-array';
+import { bisector, bisectRight, sort } from 'd3-array';
 import type { ClusterEvent } from '#protocols/api/world';
 import {
   getMessageBallot,
   getMessageCategory,
   isMessageAboutSlot,
 } from '#protocols/registry/messages';
-import { formatBallot } from '#protocols/shared/ballot';
+import { type Ballot, formatBallot } from '#protocols/shared/ballot';
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, parseAddress } from '#simulator/address';
 import type { BranchRecords } from '../../history/branchRecords';
 import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace';
+import type { TracedWait } from '../../history/waitTrace';
 import { listMessagesSentAt } from '../../narration/facts/traceSelections';
 import type { EventSummary } from '../../narration/sentences/eventSummary';
 import { getEventSummary } from '../../narration/sentences/eventSummary';
 import { narrateSummary } from '../../narration/sentences/narrator';
 
-/** An event must match all filters. */
+/** One message of an event, or the event itself, must match all filters. */
 export interface EventQuery {
   /** Lowercase names of message kinds, event types, calls, timers or timeline notable events. */
   readonly kinds: readonly string[];
   readonly peers: readonly Address[];
+  readonly senders: readonly Address[];
+  readonly receivers: readonly Address[];
   /** Instances or slots. */
   readonly slots: readonly number[];
   /** Lowercase, such as "1.s3". */
   readonly ballots: readonly string[];
-  /** Lowercase words to find in the event's description. */
+  /** Lowercase words and quoted phrases to find in the event's description. */
   readonly words: readonly string[];
 }
 
@@ -40,32 +43,36 @@ type FilterParser = (value: string) => Partial<EventQuery> | string;
 const kind: FilterParser = (value) => ({ kinds: [value] });
 const ballot: FilterParser = (value) =>
   /^\d+\.s\d+$/.test(value) ? { ballots: [value] } : 'A ballot looks like 1.S3.';
-const peer: FilterParser = (value) => {
-  const address = parseAddress(value.toUpperCase());
-  return address === null
-    ? 'A peer is a server like S2 or a client like C1.'
-    : { peers: [address] };
-};
+const peerIn =
+  (role: 'peers' | 'senders' | 'receivers'): FilterParser =>
+  (value) => {
+    const address = parseAddress(value.toUpperCase());
+    return address === null
+      ? 'A peer is a server like S2 or a client like C1.'
+      : { [role]: [address] };
+  };
 const slot: FilterParser = (value) =>
   /^\d{1,10}$/.test(value) ? { slots: [Number(value)] } : 'An instance or slot is a whole number.';
 
 const FILTER_PARSERS: Readonly<Record<string, FilterParser>> = {
   kind,
   ballot,
-  peer,
-  server: peer,
+  peer: peerIn('peers'),
+  server: peerIn('peers'),
+  from: peerIn('senders'),
+  to: peerIn('receivers'),
   slot,
   instance: slot,
 };
 
 /**
- * Parses `kind:p2a peer:S2 slot:3 ballot:1.S3` and plain words, in any order. A filter without a
- * value is ignored. The query is null if it is empty.
+ * Parses `kind:p2a from:S2 slot:3 ballot:1.S3`, plain words and quoted phrases, in any order. A
+ * filter without a value is ignored. The query is null if it is empty.
  */
 export function parseEventQuery(text: string): EventQueryParseResult {
   const read: Partial<EventQuery>[] = [];
-  for (const token of text.toLowerCase().split(/\s+/).filter(Boolean)) {
-    const part = readToken(token);
+  for (const [token, quoted] of normalize(text).matchAll(/"([^"]*)"?|\S+/g)) {
+    const part = quoted === undefined ? readToken(token) : { words: quoted ? [quoted] : [] };
     if (typeof part === 'string') return { query: null, problem: part };
     read.push(part);
   }
@@ -74,10 +81,16 @@ export function parseEventQuery(text: string): EventQueryParseResult {
   return { query: hasFilters ? query : null, problem: null };
 }
 
+/** Lowercase, with the quotation marks and spaces that a keyboard has. */
+const normalize = (text: string): string =>
+  text.toLowerCase().replace(/[‘’]/g, "'").replace(/[“”]/g, '"').replaceAll('\u00a0', ' ');
+
 function allOf(parts: readonly Partial<EventQuery>[]): EventQuery {
   return {
     kinds: parts.flatMap(({ kinds = [] }) => kinds),
     peers: parts.flatMap(({ peers = [] }) => peers),
+    senders: parts.flatMap(({ senders = [] }) => senders),
+    receivers: parts.flatMap(({ receivers = [] }) => receivers),
     slots: parts.flatMap(({ slots = [] }) => slots),
     ballots: parts.flatMap(({ ballots = [] }) => ballots),
     words: parts.flatMap(({ words = [] }) => words),
@@ -93,37 +106,84 @@ function readToken(token: string): Partial<EventQuery> | string {
   return value === '' ? {} : part(value);
 }
 
-export interface SearchableEvent {
+interface SearchableEvent {
   readonly eventIndex: number;
   readonly event: ClusterEvent;
   readonly trace: RunTrace;
   readonly summary: EventSummary | undefined;
 }
 
-/** @param vocabulary the vocabulary in which descriptions are matched */
-export function matchesEventQuery(
-  query: EventQuery,
-  candidate: SearchableEvent,
-  vocabulary: VocabularyName = 'papers',
-): boolean {
-  const { event, trace, eventIndex } = candidate;
-  const handled = 'wire' in event ? trace.messages.slice(event.wire - 1, event.wire) : [];
-  const messages = [...handled, ...listMessagesSentAt(trace, eventIndex)];
-  const subject = { event, messages, notables: notablesAt(trace.notables, eventIndex) };
+/** What one query's filters are compared with: a message that an event received or sent, or the event itself. */
+interface Subject {
+  readonly kinds: readonly string[];
+  readonly peers: readonly Address[];
+  readonly message?: TracedMessage;
+  readonly ballots: readonly (Ballot | null | undefined)[];
+  isAboutSlot(slot: number): boolean;
+}
+
+function matchesFilters(query: EventQuery, subject: Subject): boolean {
+  const { kinds, peers, message, ballots, isAboutSlot } = subject;
+  const hasBallot = (wanted: string): boolean =>
+    ballots.some((one) => one && formatBallot(one).toLowerCase() === wanted);
   return (
-    query.kinds.every((wanted) => kindsOf(subject).includes(wanted)) &&
-    query.peers.every((wanted) => peersOf(subject).includes(wanted)) &&
-    query.slots.every((wanted) => isAboutSlot(subject, wanted)) &&
-    query.ballots.every((wanted) => ballotsOf(subject).includes(wanted)) &&
-    (query.words.length === 0 || hasWords(query.words, candidate.summary, vocabulary))
+    query.kinds.every((wanted) => kinds.includes(wanted)) &&
+    query.peers.every((wanted) => peers.includes(wanted)) &&
+    query.senders.every((wanted) => wanted === message?.from) &&
+    query.receivers.every((wanted) => wanted === message?.to) &&
+    query.slots.every(isAboutSlot) &&
+    query.ballots.every(hasBallot)
   );
 }
 
-interface Subject {
-  readonly event: ClusterEvent;
-  /** The message that the event received or acted on, and those that it sent. */
-  readonly messages: readonly TracedMessage[];
-  readonly notables: readonly NotableEvent[];
+function listSubjects(candidate: SearchableEvent): readonly Subject[] {
+  const { event, trace, eventIndex } = candidate;
+  const handled = 'wire' in event ? trace.messages.slice(event.wire - 1, event.wire) : [];
+  const notables = notablesAt(trace.notables, eventIndex);
+  const eventKinds = listEventKinds(candidate);
+  const call = event.type === 'call' ? event.request : null;
+  const own: Subject = {
+    kinds: [...eventKinds, ...notables.map(({ kind }) => kind.toLowerCase())],
+    peers: [...listNamedPeers(event), ...notables.map(({ server }) => server)],
+    ballots: notables.map((notable) => notable.ballot),
+    isAboutSlot: (slot) =>
+      ((call?.type === 'start' || call?.type === 'done') && call.seq === slot) ||
+      notables.some(({ seq }) => seq === slot),
+  };
+  const messages = [...handled, ...listMessagesSentAt(trace, eventIndex)];
+  return [own, ...messages.map((one) => toSubject(one, eventKinds))];
+}
+
+/** A message matches its name in either vocabulary and its category, so `accept` also finds a P2A. */
+function toSubject(traced: TracedMessage, eventKinds: readonly string[]): Subject {
+  const { from, to, message } = traced;
+  const { kind } = message;
+  const names = [kind, translateVocabulary(kind, 'dslabs'), getMessageCategory(message)];
+  return {
+    kinds: [...eventKinds, ...names.map((name) => name.toLowerCase())],
+    peers: [from, to],
+    message: traced,
+    // A reply also names the ballot that its acceptor has promised.
+    ballots: [getMessageBallot(message), 'promised' in message ? message.promised : null],
+    isAboutSlot: (slot) => isMessageAboutSlot(message, slot),
+  };
+}
+
+function listEventKinds({ event, trace, eventIndex }: SearchableEvent): readonly string[] {
+  if (event.type === 'call') return [event.type, event.request.type.toLowerCase()];
+  if (event.type !== 'fire') return [event.type];
+  const [timer = ''] = event.timer.toLowerCase().split(' ');
+  return [event.type, timer, ...(isTimeoutAt(trace.waits, eventIndex) ? ['timeout'] : [])];
+}
+
+/** The most waits that may have begun during one that runs out. */
+const MAX_LATER_WAITS = 600;
+
+function isTimeoutAt(waits: RunTrace['waits'], eventIndex: number): boolean {
+  const count = bisector((wait: TracedWait) => wait.setEventIndex).left(waits, eventIndex);
+  return waits
+    .slice(Math.max(0, count - MAX_LATER_WAITS), count)
+    .some(({ ending, endEventIndex }) => ending === 'expired' && endEventIndex === eventIndex);
 }
 
 /** Marks are sorted by event index. */
@@ -137,25 +197,6 @@ function notablesAt(
   return notables.slice(from, to);
 }
 
-/**
- * A message matches its name in either vocabulary and its category, so `accept` also finds a P2A.
- */
-function kindsOf({ event, messages, notables }: Subject): readonly string[] {
-  const kinds: string[] = [event.type, ...notables.map((notable) => notable.kind)];
-  for (const { message } of messages) {
-    const { kind } = message;
-    kinds.push(kind, translateVocabulary(kind, 'dslabs'), getMessageCategory(message));
-  }
-  if (event.type === 'fire') kinds.push(...event.timer.split(' ').slice(0, 1));
-  if (event.type === 'call') kinds.push(event.request.type);
-  return kinds.map((one) => one.toLowerCase());
-}
-
-const peersOf = ({ event, messages }: Subject): readonly Address[] => [
-  ...listNamedPeers(event),
-  ...messages.flatMap(({ from, to }) => [from, to]),
-];
-
 function listNamedPeers(event: ClusterEvent): readonly Address[] {
   if ('node' in event) return [event.node];
   if ('nodes' in event) return event.nodes;
@@ -163,34 +204,38 @@ function listNamedPeers(event: ClusterEvent): readonly Address[] {
   return 'groups' in event ? event.groups.flat() : [];
 }
 
-function isAboutSlot({ event, messages, notables }: Subject, wanted: number): boolean {
-  if (messages.some(({ message }) => isMessageAboutSlot(message, wanted))) return true;
-  const call = event.type === 'call' ? event.request : null;
-  if ((call?.type === 'start' || call?.type === 'done') && call.seq === wanted) return true;
-  return notables.some(({ seq }) => seq === wanted);
-}
+/** By kind, the words with which the timeline labels an event whose sentence may have others. */
+const PICTURE_WORDS: ReadonlyMap<string, string> = new Map([
+  ['crash', 'crashed'],
+  ['restart', 'restarted'],
+  ['pause', 'suspended'],
+  ['resume', 'resumed'],
+  ['partition', 'partition, split, cut off'],
+  ['heal', 'healed'],
+  ['mend', 'healed'],
+  ['drop', 'dropped'],
+  ['timeout', 'timeout, timed out'],
+  ['elect', 'election'],
+  ['stepdown', 'preempted'],
+  ['missedheartbeat', 'no heartbeat'],
+  ['retry', 'tries again'],
+]);
 
-/** For a reply, includes the ballot that the acceptor has promised. */
-function ballotsOf({ messages, notables }: Subject): readonly string[] {
-  const ballots = [
-    ...messages.map(({ message }) => getMessageBallot(message)),
-    ...messages.map(({ message }) => ('promised' in message ? message.promised : null)),
-    ...notables.map((notable) => notable.ballot),
-  ];
-  return ballots.flatMap((one) => (one ? [formatBallot(one).toLowerCase()] : []));
-}
-
-function hasWords(
-  words: readonly string[],
-  summary: EventSummary | undefined,
+/** The text in which words are looked up: the event's sentences, and what the timeline calls it and the messages that it sends. */
+function getSearchedText(
+  { summary, eventIndex }: SearchableEvent,
+  subjects: readonly Subject[],
   vocabulary: VocabularyName,
-): boolean {
-  if (!summary) return false;
+): string {
+  if (!summary) return '';
   const { headline, details, chosen } = narrateSummary(summary, vocabulary);
-  const text = [headline, ...details.map(({ text }) => text), chosen ?? '']
-    .join('\n')
-    .toLowerCase();
-  return words.every((word) => text.includes(word));
+  const labels = subjects.flatMap(({ kinds, message }) => {
+    if (!message) return kinds.flatMap((kind) => PICTURE_WORDS.get(kind) ?? []);
+    const isSent = message.sentEventIndex === eventIndex;
+    return isSent ? translateVocabulary(getMessageCategory(message.message), vocabulary) : [];
+  });
+  const sentences = [headline, ...details.map(({ text }) => text), chosen ?? ''];
+  return normalize([...sentences, ...labels].join('\n'));
 }
 
 export interface SearchableBranch extends BranchRecords {
@@ -204,6 +249,8 @@ export interface EventMatches {
   readonly eventIndexes: readonly number[];
   /** The number of events searched. */
   readonly searched: number;
+  /** What to ask instead, if no event so far has a kind that the query names. */
+  readonly hint?: string;
 }
 
 export const NO_MATCHES: EventMatches = { eventIndexes: [], searched: 0 };
@@ -212,8 +259,27 @@ export const NO_MATCHES: EventMatches = { eventIndexes: [], searched: 0 };
 export function createEventSearcher(query: EventQuery, vocabulary: VocabularyName = 'papers') {
   let eventIndexes: number[] = [];
   let searched = 0;
+  const seenKinds = new Set<string>();
   // Detects a branch switch: a branch appends to its own message array, and a fork gets a new one.
   let branch: RunTrace['messages'] | null = null;
+
+  function matches(candidate: SearchableEvent): boolean {
+    const subjects = listSubjects(candidate);
+    for (const kind of subjects.flatMap(({ kinds }) => kinds)) seenKinds.add(kind);
+    if (!subjects.some((subject) => matchesFilters(query, subject))) return false;
+    const text = getSearchedText(candidate, subjects, vocabulary);
+    return query.words.every((word) => text.includes(word));
+  }
+
+  function getMatches(): EventMatches {
+    const isKnown = seenKinds.size === 0 || query.kinds.every((kind) => seenKinds.has(kind));
+    if (isKnown) return { eventIndexes, searched };
+    return {
+      eventIndexes,
+      searched,
+      hint: `The kinds in this run: ${sort(seenKinds).join(', ')}.`,
+    };
+  }
 
   /** Searches at most `max` more events. Returns true when all have been searched. */
   function searchMore(within: SearchableBranch, max: number): boolean {
@@ -222,6 +288,7 @@ export function createEventSearcher(query: EventQuery, vocabulary: VocabularyNam
       branch = trace.messages;
       eventIndexes = [];
       searched = 0;
+      seenKinds.clear();
     }
     const until = Math.min(length, searched + max);
     while (searched < until) {
@@ -229,13 +296,12 @@ export function createEventSearcher(query: EventQuery, vocabulary: VocabularyNam
       const event = within.eventAt(eventIndex);
       // Summaries may have to be recomputed, so they are fetched only when needed.
       const summary = query.words.length > 0 ? getEventSummary(within, eventIndex) : undefined;
-      if (event && matchesEventQuery(query, { eventIndex, event, trace, summary }, vocabulary))
-        eventIndexes.push(eventIndex);
+      if (event && matches({ eventIndex, event, trace, summary })) eventIndexes.push(eventIndex);
     }
     return searched === length;
   }
 
-  return { goOn: searchMore, matches: (): EventMatches => ({ eventIndexes, searched }) };
+  return { goOn: searchMore, matches: getMatches };
 }
 
 /** The nearest match before or after the cursor. */
