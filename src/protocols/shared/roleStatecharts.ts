@@ -31,6 +31,8 @@ export interface RoleSummary {
   readonly usualPath?: readonly string[];
   /** What the server does, by the name of the action. An acceptor's verb is followed by the ballot. */
   readonly verbs?: Readonly<Record<string, string>>;
+  /** What is true of a server in each state, if the states' names do not say that. */
+  readonly meanings?: Readonly<Record<string, string>>;
   readonly reasons: TransitionReasons;
   /** These transitions only keep the books, so they must not hide the others. */
   readonly routineReasons: TransitionReasons;

@@ -1,7 +1,7 @@
 import type { ClusterSettings } from '#protocols/api/settings';
 import { getPresenter } from '#protocols/registry/presenters';
 import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
-import type { LineValueKind } from '#protocols/shared/pseudocode';
+import type { LineValueKind, RuleBranch } from '#protocols/shared/pseudocode';
 import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
@@ -45,8 +45,8 @@ export interface LineContext {
   readonly settings: ClusterSettings;
   /** A bug has changed what the line does with its operands, so no result is claimed. */
   readonly hasOnlyOperands: boolean;
-  /** The majority had done its work before this reply, so the rest of the line's condition fails. */
-  readonly isLate: boolean;
+  /** Which way the line's rule went. */
+  readonly branches: readonly RuleBranch[];
 }
 
 type Describe = (facts: LineFacts, context: LineContext) => LineValue | null;
@@ -88,12 +88,22 @@ function describeHigherBallot(
 
 function describeMajority(
   { count, majority }: LineFacts,
-  { hasOnlyOperands, isLate }: LineContext,
+  { hasOnlyOperands, branches }: LineContext,
 ): LineValue | null {
   if (count === undefined || majority === undefined) return null;
   if (hasOnlyOperands) return { text: `has ${count}, needs ${majority}` };
-  if (isLate) return { text: `${count} ≥ ${majority}, but late`, holds: false };
+  // The majority had done its work before this reply, so the rest of the line's condition fails.
+  if (branches.includes('late')) return { text: `${count} ≥ ${majority}, but late`, holds: false };
   return { text: `${count} ≥ ${majority}`, holds: count >= majority };
+}
+
+function describeRejection(
+  { from, promised }: LineFacts,
+  { branches }: LineContext,
+): LineValue | null {
+  if (!from || !promised) return null;
+  const text = `${formatAddress(from)} has ${formatBallot(promised)}`;
+  return { text, holds: !branches.includes('too few') };
 }
 
 function describeMin(
@@ -130,8 +140,7 @@ const DESCRIPTIONS: Readonly<Record<LineValueKind, Describe>> = {
   'adopted vote': ({ highest, reported, value }) =>
     describeVote(highest?.ballot ?? reported, value),
   'reported vote': ({ vote }) => describeVote(vote?.ballot, vote?.value) ?? { text: 'no vote' },
-  rejection: ({ from, promised }) =>
-    from && promised ? { text: `${formatAddress(from)} has ${formatBallot(promised)}` } : null,
+  rejection: describeRejection,
   ballot: ({ ballot }, { hasOnlyOperands }) =>
     ballot && !hasOnlyOperands ? { text: formatBallot(ballot) } : null,
   value: ({ value }) => (typeof value === 'string' ? { text: '', value } : null),

@@ -86,8 +86,10 @@ const CHECKS = {
       text === (reports[0] ? name(reports[0].ballot) : 'no vote')
     );
   },
-  rejection: ({ text }, { incoming, from }) =>
-    incoming?.higherBallot ? text === `S${from} has ${name(incoming.higherBallot)}` : undefined,
+  rejection: ({ text, holds }, { incoming, from, next }) =>
+    incoming?.higherBallot
+      ? text === `S${from} has ${name(incoming.higherBallot)}` && holds === next.hasRun
+      : undefined,
   ballot: ({ text }, { role, is, sent }) =>
     role === 'acceptor'
       ? text === name(is.promised)

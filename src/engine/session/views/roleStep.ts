@@ -14,13 +14,8 @@ import {
 import type { Explanation } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import type { BranchRecords } from '../../history/branchRecords';
-import {
-  getFiredRules,
-  getRoleInstance,
-  getRuleRole,
-  getScopeExplanations,
-} from '../../history/branchRecords';
-import { findLastRoleEvent, hasOnlyLearned } from './actingRoles';
+import { getRoleInstance, getRuleRole, getScopeExplanations } from '../../history/branchRecords';
+import { findLastRoleEvent, getListedOutcome, hasOnlyLearned } from './actingRoles';
 import type { LineFacts, LineValue } from './lineValues';
 import { getLineValue } from './lineValues';
 import { listBranches, listEffects } from './stepEffects';
@@ -65,7 +60,8 @@ export function listActingRoles(
   { protocol }: ClusterSettings,
 ): readonly string[] {
   const scope = { server: subject.server, seq: getRoleInstance(protocol, subject.seq) };
-  return getFiredRules(scope, getSubjectEvent(subject), records).map(getRuleRole);
+  const outcome = getListedOutcome(records, getSubjectEvent(subject), protocol);
+  return getScopeExplanations(scope, outcome).map(({ rule }) => getRuleRole(rule));
 }
 
 /** The subject's server if it has played the role in this slot, or else the server that did so last. */
@@ -106,7 +102,8 @@ export function getRoleStep(
   const after = records.snapshotAt(eventIndex ?? subjectEvent);
   if (!after) return null;
 
-  const outcome = eventIndex === null ? undefined : records.recordAt(eventIndex);
+  const outcome =
+    eventIndex === null ? undefined : getListedOutcome(records, eventIndex, settings.protocol);
   const fired = getScopeExplanations(scope, outcome).filter(
     ({ rule }) => getRuleRole(rule) === role,
   );
@@ -133,7 +130,7 @@ export function getRoleStep(
       after,
       settings,
       hasOnlyOperands: line.isChanged === true,
-      isLate: shown !== undefined && listBranches(shown).includes('late'),
+      branches: shown ? listBranches(shown) : [],
     };
     // Beside a correct line, a hidden bug's values would read as that line's result.
     const value =

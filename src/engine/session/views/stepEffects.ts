@@ -23,6 +23,8 @@ export function listBranches({ rule, because }: Explanation): readonly RuleBranc
     case 'leader.countPromise':
     case 'leader.countVote':
       return Number(because.count) >= Number(because.majority) ? ['late'] : [];
+    case 'proposer.noteRejection':
+      return ['too few'];
     case 'leader.elect':
       if (because.why === 'preempted') return ['no timeout', 'preempted'];
       return because.why === 'silence' ? [] : ['no timeout'];

@@ -12,7 +12,12 @@ import { getFollowedProposer } from '../../snapshot/followedProposer';
 import { getHighestSlot } from '../../snapshot/logCells';
 import { isAutoplayOn } from '../state/playerMachine';
 import type { SessionState } from '../state/state';
-import { findEventRole, findLastActiveRole, getForgettingRole } from './actingRoles';
+import {
+  findEventRole,
+  findLastActiveRole,
+  getForgettingRole,
+  getListedOutcome,
+} from './actingRoles';
 import { getCitedSlot, isScriptCaption, resolveCaption } from './caption';
 import { type CaptionEvidence, getEventEvidence } from './captionEvidence';
 import { findActor, getEventServer } from './eventServer';
@@ -67,7 +72,7 @@ function findSelectedSubject(state: SessionState, followed: Subject): Subject | 
     ...pinned,
     server: getEventServer(at, trace, records) ?? followed.server,
     describedEvent: at,
-    role: findEventRole(records.recordAt(at)),
+    role: findEventRole(getListedOutcome(records, at, snapshot.protocol)),
   });
   if (selection?.kind === 'event')
     return records.eventAt(selection.depth) ? atEvent(selection.depth) : null;
@@ -97,7 +102,9 @@ export function getCaptionSubject(state: SessionState): Subject {
     lastEvent: eventIndex,
     describedEvent: evidence.eventIndex ?? null,
     isPinned: false,
-    role: stepped ? findEventRole(records.recordAt(eventIndex)) : findRole(state, evidence, server),
+    role: stepped
+      ? findEventRole(getListedOutcome(records, eventIndex, snapshot.protocol))
+      : findRole(state, evidence, server),
   };
 }
 
@@ -131,7 +138,9 @@ function findRole(
   // A client has no pseudo-code, and the server has yet to receive its request.
   const isSending = kind === 'request' || kind === 'action';
   if (isSending && actor !== null && isClerk(actor)) return null;
-  return server === actor ? findEventRole(records.recordAt(eventIndex), kind) : proposingRole;
+  return server === actor
+    ? findEventRole(getListedOutcome(records, eventIndex, protocol), kind)
+    : proposingRole;
 }
 
 /** The selected server, or that of the selected cell. A selected client does not count. */

@@ -48,6 +48,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   },
   acceptor: LOG_ACCEPTOR_SUMMARY,
   learner: {
+    meanings: { 'in order': 'has no hole in its log', hole: 'has a hole in its log' },
     reasons: {
       'leaves no hole': 'told of a decision',
       'learn and execute': 'an earlier slot is missing',
