@@ -15,10 +15,13 @@ import type { NotableKind } from '#protocols/shared/presenter';
 import type { Value } from '#protocols/shared/value';
 import type { ServerStatus } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
+import { isLinkCut } from '#simulator/links';
+import type { CutLink } from '#simulator/world';
 import type { EventStep, Snapshot } from '../scenario/run';
 import { getCutOffByPartition } from '../snapshot/cutOff';
 import { getHighestMin } from '../snapshot/logMarkers';
 import { findMinStanding } from '../snapshot/minStanding';
+import { getPartitionGroups } from '../snapshot/partitionGroups';
 
 /**
  * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds
@@ -71,6 +74,8 @@ export interface StatusEvent extends BaseEvent {
 
 export interface NetworkEvent extends BaseEvent {
   readonly kind: 'network';
+  /** The cut links that a partition has replaced with its own. */
+  readonly replacedCuts?: readonly CutLink[];
 }
 
 /** Only the standing has changed, as when Min moves or a leader steps down. */
@@ -149,7 +154,9 @@ export function findSlotEvents(
   };
 
   const happenings: Happening[] = [...ignored];
-  if (changesNetwork) happenings.push({ kind: 'network' });
+  const replacedCuts = event.type === 'partition' ? listMendedLinks(step) : [];
+  if (changesNetwork)
+    happenings.push({ kind: 'network', ...(replacedCuts.length > 0 && { replacedCuts }) });
   const status = STATUS_KINDS.find((kind) => kind === event.type);
   if (status && 'node' in event)
     happenings.push({ kind: status, server: event.node, hasLostDisk: hasLostDisk(step) });
@@ -163,6 +170,26 @@ export function findSlotEvents(
   if (happenings.length === 0 && !isJsonEqual(standing, previous))
     happenings.push({ kind: 'quiet' });
   return happenings.map((happening) => ({ ...happening, eventIndex, after: standing }));
+}
+
+const listMendedLinks = ({ before, after }: EventStep): readonly CutLink[] =>
+  before.world.cuts.filter(({ from, to }) => !isLinkCut(after.world.cuts, from, to));
+
+/**
+ * Whether a step only cuts a link again that the partition just before it has replaced. The user
+ * has kept that cut, so it is no new fault, unless it divides a side.
+ */
+export function keepsCut(
+  { event, eventIndex, before, after }: Omit<MarkedStep, 'notables' | 'changesNetwork'>,
+  latest: SlotEvent,
+): boolean {
+  if (event.type !== 'cut' || latest.kind !== 'network') return false;
+  const { replacedCuts = [] } = latest;
+  return (
+    eventIndex - latest.eventIndex <= replacedCuts.length &&
+    isLinkCut(replacedCuts, event.link.from, event.link.to) &&
+    getPartitionGroups(before.world)?.length === getPartitionGroups(after.world)?.length
+  );
 }
 
 const isAbsent = (server: ServerStanding | undefined): boolean =>

@@ -3,23 +3,23 @@ import type { Address } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
 
 /**
- * The groups of servers that can reach each other in both directions. Null if there is no
- * partition, or if the cut links do not form a clean one.
+ * The sides of a partition: groups of servers between which every link is cut in both directions.
+ * Further links may be cut within a side. Null if there is only one side.
  */
 export function getPartitionGroups(world: ClusterWorld): readonly (readonly Address[])[] | null {
-  if (world.cuts.length === 0) return null;
+  const { cuts, nodes } = world;
+  if (cuts.length === 0) return null;
+  const areLinked = (a: Address, b: Address): boolean =>
+    !isLinkCut(cuts, a, b) || !isLinkCut(cuts, b, a);
+  const unplaced = new Set(nodes.map(({ address }) => address));
   const groups: Address[][] = [];
-  for (const { address } of world.nodes) {
-    const home = groups.find(
-      ([first]) => first !== undefined && !isLinkCut(world.cuts, first, address),
-    );
-    if (home) home.push(address);
-    else groups.push([address]);
+  for (const first of unplaced) {
+    const group = new Set([first]);
+    for (const member of group) {
+      unplaced.delete(member);
+      for (const other of unplaced) if (areLinked(member, other)) group.add(other);
+    }
+    groups.push([...group].sort((a, b) => a - b));
   }
-  const apart = (a: Address, b: Address) =>
-    groups.find((group) => group.includes(a)) !== groups.find((g) => g.includes(b));
-  const clean = world.nodes.every(({ address: a }) =>
-    world.nodes.every(({ address: b }) => a === b || isLinkCut(world.cuts, a, b) === apart(a, b)),
-  );
-  return clean && groups.length > 1 ? groups : null;
+  return groups.length > 1 ? groups : null;
 }
