@@ -53,6 +53,8 @@ export function explainMessage(
   if (fate === null) return null;
   const title = renderPhrase(getMessageTitleWithRoute(message), vocabulary);
   if (fate === 'underWay' && sentEventIndex === 0) return `Sent as the run began: ${title}.`;
+  // A reply is sent by a step that is about something else, such as applying the request.
+  if (fate === 'underWay' && message.message.kind === 'reply') return `In flight: ${title}.`;
   if (fate === 'underWay') return narrateAt(records, sentEventIndex, vocabulary);
   const endsAtOwnEvent = endEventIndex !== null && endEventIndex !== sentEventIndex;
   if (!endsAtOwnEvent) return `Lost as it was sent: ${title}.`;

@@ -1,6 +1,7 @@
 import { type ReactElement, useMemo, useState } from 'react';
 import { getSlotVotes } from '#engine/narration/facts/ballots/slotVotes';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
+import type { SessionState } from '#engine/session/state/state';
 import { formatBallot } from '#protocols/shared/ballot';
 import { ValueChip } from '../../design-system/ValueChip';
 import { buildSlotVotesModel } from '../../diagrams/votes/model/slotVotesModel';
@@ -11,11 +12,15 @@ import './slotVotesView.css';
 
 const FIRST_BALLOTS_SHOWN = 5;
 
+/** A visit to a slot ends at its first decision, but later ballots may have had to adopt its value. */
+const getLastKnown = (state: SessionState): Pick<SessionState, 'snapshot' | 'eventIndex'> =>
+  (state.lookBack.round && state.visitOrigin) ?? state;
+
 /** A slot's votes diagram, with a sentence for each ballot in it. */
 export function SlotVotesView({ slot }: { readonly slot: number }): ReactElement {
-  const snapshot = useSession((state) => state.snapshot);
+  const snapshot = useSession((state) => getLastKnown(state).snapshot);
   const trace = useSession((state) => state.trace);
-  const eventIndex = useSession((state) => state.eventIndex);
+  const eventIndex = useSession((state) => getLastKnown(state).eventIndex);
   const scenario = useSession((state) => state.scenario);
   const { words, observer } = useSession((state) => state.preferences);
   const { snapshotAt } = useSessionPart('record');

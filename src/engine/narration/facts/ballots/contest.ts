@@ -251,6 +251,28 @@ export function findContestWithElections(source: RunSource, slot: number): Conte
   return { slot, lastEvent: source.eventIndex, choices: [], ...contest, firstEvent, ballots };
 }
 
+/** So many ballots are more than the picture has room for. */
+const MAX_OPEN_ELECTIONS = 8;
+
+/**
+ * The latest leader elections, as the contest for a slot in which nothing has been proposed. Null
+ * after a reconfiguration, since the acceptors then depend on the slot.
+ */
+export function findOpenElections(source: RunSource, slot: number): Contest | null {
+  const { eventIndex, snapshot } = source;
+  if (listRequests(source, slot).length > 0 || getConfigurations(snapshot.world).length > 1)
+    return null;
+  const recent = listRequests(source, 'all').filter(
+    ({ sentEventIndex }) => eventIndex - sentEventIndex <= MAX_CONTEST_EVENTS,
+  );
+  const byBallot = group(recent, (request) => getBallotKey(source, request));
+  const requests = [...byBallot.values()].slice(-MAX_OPEN_ELECTIONS).flat();
+  const ballots = explainBallots(source, slot, requests);
+  const firstEvent = ballots[0]?.startedAt;
+  if (firstEvent === undefined) return null;
+  return { slot, firstEvent, lastEvent: eventIndex, ballots, choices: [] };
+}
+
 function explainBallots(
   source: RunSource,
   slot: number,

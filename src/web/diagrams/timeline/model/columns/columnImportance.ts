@@ -20,12 +20,10 @@ type Rank = Pick<Column, 'importance' | 'noise'>;
 const ORDINARY: Rank = { importance: undefined };
 const KEPT: Rank = { importance: 'kept' };
 
-/** @param isBusy under Keep sending, folds that come and go between the columns would keep them all moving */
 export function rankEntry(
   source: ColumnSource,
   entry: HistoryEntry,
   entries: readonly HistoryEntry[],
-  isBusy: boolean,
 ): Rank {
   switch (entry.kind) {
     case 'decided':
@@ -35,8 +33,8 @@ export function rankEntry(
       return isEndedNoOp ? { importance: 'minor' } : KEPT;
     }
     case 'catchUp':
-      if (!isMerelyLate(source, entry)) return KEPT;
-      return isBusy ? ORDINARY : { importance: 'minor', noise: 'message' };
+      // Without a late decision's column, its server would seem to lack the slot.
+      return isMerelyLate(source, entry) ? ORDINARY : KEPT;
     case 'status':
       return entry.event.kind === 'lead' ? rankElection(entry, entries) : KEPT;
     case 'refused':

@@ -2,6 +2,7 @@ import type { SlotEvent } from '#engine/history/slotTrace';
 import {
   findContest,
   findContestWithElections,
+  findOpenElections,
   listDecisions,
 } from '#engine/narration/facts/ballots/contest';
 import { findRoundEnd } from '#engine/narration/facts/openRound';
@@ -52,7 +53,7 @@ interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
   readonly citedIds?: readonly number[];
 }
 
-/** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */
+/** *Ballots*: the phases of one slot. Until something is proposed there, the whole story has the latest elections. */
 export function buildBallotsTimeline(
   source: TimelineSource,
   slot: number,
@@ -70,7 +71,8 @@ export function buildBallotsTimeline(
   const ownContest = options.showsElections
     ? findContestWithElections(seen, shownSlot)
     : (recent ?? findContest(seen, slot, 1));
-  const contest = addCitedElections(seen, shownSlot, ownContest, options.citedIds ?? []);
+  const drawn = ownContest ?? (options.isWholeStory ? findOpenElections(seen, shownSlot) : null);
+  const contest = addCitedElections(seen, shownSlot, drawn, options.citedIds ?? []);
   const namesSlot = options.isWholeStory || getHighestSlot(source.snapshot) > seen.terms.first;
   if (!contest) return toTimeline(source, undefined);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });

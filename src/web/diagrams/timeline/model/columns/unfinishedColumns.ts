@@ -11,11 +11,14 @@ import {
   listPhases,
 } from '#engine/narration/facts/ballots/phases';
 import { listChoices } from '#engine/narration/facts/bands/bandResult';
+import { findSlotDecision } from '#engine/narration/facts/slots/firstDecisions';
 import type { RefusedEntry, UnfinishedEntry } from '#engine/narration/facts/slots/slotHistory';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
+import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { isLeading, isProposingInSlot } from '#protocols/registry/serverQueries';
+import { isSameBallot } from '#protocols/shared/ballot';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Column, ColumnMark } from '../../types/columns';
 import type { Label, LabelPart } from '../../types/marks';
@@ -184,6 +187,15 @@ function cutPhase(
 const listResponses = (phase: BallotPhase | undefined): readonly AcceptorResponse[] =>
   phase?.responses.filter(({ keptValue }) => keptValue === undefined) ?? [];
 
+/** Whether a round whose column ends at another server's decision went on to get its value chosen too. */
+const outlivesDecision = (
+  { trace, snapshot }: ColumnSource,
+  { proposal: { slot }, overtakenAt }: UnfinishedEntry,
+  { ballot }: BallotPhase,
+): boolean =>
+  findSlotDecision(trace, slot)?.eventIndex === overtakenAt &&
+  getSlotFacts(snapshot.facts, slot).chosen.some((one) => isSameBallot(one.ballot, ballot.ballot));
+
 function getPieceColumn(
   source: ColumnSource,
   entry: UnfinishedEntry,
@@ -213,7 +225,9 @@ function getPieceColumn(
   const wasChosen = listChoices(source.trace, slot).some(
     (choice) => choice.value === value && choice.eventIndex < firstStep,
   );
-  const cutShort = wasChosen ? `already ${terms.chosen}` : 'unfinished';
+  const goesOn = isLast && phase !== undefined && outlivesDecision(source, entry, phase);
+  const interruption = goesOn ? 'finished later' : 'unfinished';
+  const cutShort = wasChosen ? `already ${terms.chosen}` : interruption;
   const ending = wasRejected ? 'preempted' : cutShort;
   const state = isChosen ? terms.chosen : isRunning ? 'in progress' : ending;
   const about = `${terms.Position} ${slot}, ${state}: ${hidesValue ? 'phase 1' : formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
