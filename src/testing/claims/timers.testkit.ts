@@ -1,12 +1,11 @@
-/* What an outcome says of timers. `timersTimeline.test.ts` compares each number with the trace. */
+/* What an outcome says of timers. `timerClaims.slow.test.ts` also changes the timeouts, and compares each number with its bar. */
 
-import { getFlaw, getTimeouts } from '#engine/snapshot/timeouts';
+import { getTimeouts } from '#engine/snapshot/timeouts';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocolOf } from '#protocols/registry/protocols';
 import { parseAddress } from '#simulator/address';
 
 const MS = '([\\d.]+)\\sms';
-const RANGE = '([\\d.]+)(?: to [\\d.]+)?\\sms';
 
 const toSnapshot = ({ world }) => ({
   world,
@@ -31,11 +30,6 @@ function isElectionTimeout(run, ms): boolean {
   return Number(ms) >= election && Number(ms) <= electionMax;
 }
 
-function isFlaw(run, ms, limitMs): boolean {
-  const flaw = getFlaw(toSnapshot(run));
-  return flaw?.ms[0] === Number(ms) && flaw.limitMs[0] === Number(limitMs);
-}
-
 export const TIMER_CLAIMS = {
   [`NODE timed out after ${MS}`]: (run, name, ms) =>
     haveCampaigned(run, name) && isElectionTimeout(run, ms),
@@ -49,12 +43,4 @@ export const TIMER_CLAIMS = {
   ) => haveCampaigned(run, name) && isElectionTimeout(run, other) && Number(other) <= Number(ms),
   'NODES timed out (?:almost together|together, after [\\d.]+\\sms)(?:, and the highe(?:r|st) ballot won)?':
     haveCampaigned,
-  [`NODE timed out (?:once|twice|\\d+ times), until its timeout had grown from ${MS} to ${MS}`]: (
-    run,
-    name,
-    first,
-    last,
-  ) => haveCampaigned(run, name) && Number(first) < Number(last),
-  [`(?:one election follows another: |no ballot can ever finish: )?the \\S+ timeout \\(${RANGE}\\) (?:is|can be) shorter than [a-z ]+ \\(${RANGE}\\)`]:
-    isFlaw,
 };

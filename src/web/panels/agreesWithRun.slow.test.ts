@@ -79,7 +79,7 @@ test.each(['basic', 'multi', 'pmmc'])(
     session.actions.perform({ type: 'cut', link: { from: 4, to: 2 } }, '');
     isolateServer(session, 3);
     expect(caption()).toContain('S3');
-    for (const again of [() => {}, () => session.actions.undo() && session.actions.redo()]) {
+    for (const again of [() => {}, () => [session.actions.undo(), session.actions.redo()]]) {
       again();
       const types = state().trace.actions.map((step) => session.record.eventAt(step).type);
       expect(types).toEqual(['cut', 'cut', 'partition']);
@@ -174,27 +174,29 @@ test.each(sampleCases([0, 3, 6, 8, 9, 10, 11, 12, 13, 15]))(
     session.playback.pause();
     for (let count = 0; count < offset; count++) session.playback.step();
     act({ type: 'restart', node: 3 });
-    session.playback.setKeepSending(true);
-    playRequests(2);
-    session.playback.setKeepSending(false);
+    const restartedAt = state().eventIndex;
+    session.playback.autoplay();
+    const bundles = new Map();
+    playRequests(2, () => {
+      const model = buildSandboxTimeline(session, 'messages');
+      const arrows = [model, ...(model.story?.closed ?? [])].flatMap((one) => one.arrows);
+      for (const arrow of arrows) {
+        const count = /^(\d+) decisions/.exec(arrow.lines[0]?.[0]?.text ?? '')?.[1];
+        if (count) bundles.set(`${arrow.id} ${count}`, { ...arrow, count: Number(count) });
+      }
+    });
     session.playback.pause();
 
-    const decisions = state().trace.slotEvents.filter(({ kind }) => kind === 'decision');
-    const model = buildSandboxTimeline(session, 'messages');
-    const arrows = [...model.arrows, ...(model.story?.closed ?? []).flatMap((one) => one.arrows)];
-    const bundles = arrows.filter(({ isBundle, category }) => isBundle && category === 'decided');
-    expect(bundles).not.toEqual([]);
-    for (const { from, to, sent, lines } of bundles) {
-      const told = decisions
-        .filter(
-          ({ server, causeId }) =>
-            server === to && state().trace.messages[causeId - 1].from === from,
-        )
-        .filter(({ slot }) => slot >= 6)
-        .slice(0, Number.parseInt(lines[0][0].text, 10));
-      const firsts = decisions.filter(
-        ({ isFirst, slot }) => isFirst && told.some((one) => one.slot === slot),
-      );
+    const { slotEvents, messages } = state().trace;
+    const decisions = slotEvents.filter(({ kind }) => kind === 'decision');
+    expect(bundles.size).toBeGreaterThan(0);
+    for (const { from, to, sent, count } of bundles.values()) {
+      const slots = decisions
+        .filter((one) => one.eventIndex > restartedAt && one.server === to)
+        .filter(({ causeId }) => messages[causeId - 1].from === from)
+        .slice(0, count)
+        .map(({ slot }) => slot);
+      const firsts = decisions.filter(({ isFirst, slot }) => isFirst && slots.includes(slot));
       expect(sent.step).toBeGreaterThanOrEqual(Math.max(...firsts.map((one) => one.eventIndex)));
     }
 

@@ -1,3 +1,4 @@
+import type { Violation } from '#protocols/api/properties/property';
 import type { ProtocolName } from '#protocols/api/settings';
 import { findHeadlineRule } from '#protocols/registry/describeRule';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
@@ -20,15 +21,26 @@ export function nameLapse({ server, bugs }: Lapse, protocol: ProtocolName): Phra
 export const nameBugs = (bugs: readonly string[], protocol: ProtocolName): PhraseOrString =>
   phrase`the bug${bugs.length > 1 ? 's' : ''} ${formatQuotedBugTitles(protocol, bugs)}`;
 
+/** The rule that a lapse has broken. Null if it broke none, or the checker has kept only an earlier breach. */
+export function findOwnBreach(
+  { step, server }: Lapse,
+  violations: readonly Violation[],
+  records: BranchRecords,
+): Violation | null {
+  // What a crash has lost shows only at the restart.
+  const isCrash = records.eventAt(step)?.type === 'crash';
+  const isOfLapse = (one: Violation): boolean =>
+    one.kind === 'rule' &&
+    getNamedServer(one) === server &&
+    (isCrash ? one.event.type === 'restart' && one.step > step : one.step === step);
+  return getMainViolation(violations.filter(isOfLapse));
+}
+
 /** What the server did in its lapse, as one of the sentences that *Events* has for that event. */
-export function describeDeed({ step, server }: Lapse, records: BranchRecords): PhraseOrString {
-  const summary = getEventSummary(records, step) as EventSummary;
-  const { violations } = records.snapshotAt(step) as Snapshot;
-  const broken = getMainViolation(
-    violations.filter(
-      (one) => one.step === step && one.kind === 'rule' && getNamedServer(one) === server,
-    ),
-  );
+export function describeDeed(lapse: Lapse, records: BranchRecords): PhraseOrString {
+  const summary = getEventSummary(records, lapse.step) as EventSummary;
+  const { violations } = records.snapshotAt(lapse.step) as Snapshot;
+  const broken = findOwnBreach(lapse, violations, records);
   // The event's own headline may be the harm, or a value that it has made chosen.
   const rule = broken?.property ?? findHeadlineRule(summary.details.map((item) => item.rule));
   const deed = summary.details.find((item) => item.rule === rule);

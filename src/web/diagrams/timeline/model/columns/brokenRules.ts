@@ -8,7 +8,7 @@ import {
   isVote,
   listPhases,
 } from '#engine/narration/facts/ballots/phases';
-import { getNamedServer } from '#engine/narration/sentences/violationSummaries';
+import { findOwnBreach } from '#engine/narration/sentences/describeLapse';
 import { getMainHarm, getMainViolation } from '#engine/safety/mainViolation';
 import { findBug } from '#engine/scenario/bugCatalogue';
 import { getComparison } from '#protocols/api/properties/comparedValues';
@@ -72,13 +72,7 @@ function findDeparture(source: ColumnSource): Departure | null {
   const lapse = getLapse(source);
   if (!lapse) return null;
   const { step, server, bugs, harm } = lapse;
-  // What a crash has lost shows only at the restart.
-  const isCrash = source.records.eventAt(step)?.type === 'crash';
-  const isOfLapse = (one: Violation): boolean =>
-    one.kind === 'rule' &&
-    getNamedServer(one) === server &&
-    (isCrash ? one.event.type === 'restart' && one.step > step : one.step === step);
-  const own = getMainViolation(violations.filter(isOfLapse));
+  const own = findOwnBreach(lapse, violations, source.records);
   const slot = harm.proof.position;
   if (own) return { ...toDeparture(own), server, slot };
   const property = findBug(protocol, bugs[0] ?? '')?.breaks ?? '';

@@ -1,0 +1,37 @@
+import { getLapse } from '#engine/history/traceQueries';
+import { describeDeed, findOwnBreach } from '#engine/narration/sentences/describeLapse';
+import { getMainHarm } from '#engine/safety/mainViolation';
+import { renderPhrase } from '#protocols/shared/phrase';
+import { formatAddress } from '#simulator/address';
+import type { Moment, TimelineMarker } from '../../types/marks';
+import type { TimelineSource } from './timelineSource';
+
+/**
+ * The markers of the violations, in which only the lapse stands for a broken rule once there is
+ * harm. Another server's breach would be taken for the cause, although it may have been harmless.
+ */
+export function markLapse(
+  source: TimelineSource,
+  violations: readonly TimelineMarker[],
+  getMoment: (step: number) => Moment,
+): readonly TimelineMarker[] {
+  const { snapshot, records, vocabulary } = source;
+  if (!getMainHarm(snapshot.violations)) return violations;
+  const harms = violations.filter(({ kind }) => kind === 'violation');
+  const lapse = getLapse(source);
+  if (!lapse) return harms;
+  const breach = findOwnBreach(lapse, snapshot.violations, records);
+  const { step } = breach ?? lapse;
+  if (harms.some(({ at }) => at.step === step)) return harms;
+  const server = formatAddress(lapse.server);
+  const reported = breach && violations.find(({ at }) => at.step === step);
+  const marker: TimelineMarker = reported ?? {
+    kind: 'rule',
+    at: getMoment(step),
+    lane: lapse.server,
+    label: '',
+    detail: lapse.bugs.length > 0 ? `the bug acts at ${server}` : `${server} loses its disk`,
+    tooltip: renderPhrase(describeDeed(lapse, records), vocabulary),
+  };
+  return [marker, ...harms];
+}
