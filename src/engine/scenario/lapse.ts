@@ -20,6 +20,8 @@ export interface Lapse {
   readonly server: Address;
   /** The bugs that changed this event. Empty if it lost a disk instead. */
   readonly bugs: readonly string[];
+  /** The rules that this event breaks, also if the checker has kept only their earlier breaches. */
+  readonly breaches: readonly Violation[];
   readonly harm: Violation;
 }
 
@@ -84,7 +86,9 @@ export function findLapse(
       const acting = enabled.filter((bug) => differs(recorded, [bug]));
       // Two bugs with the same effect hide each other.
       const bugs = differs(recorded, [], withDisk) ? [] : acting.length > 0 ? acting : enabled;
-      return { step, server: getActor(recorded), bugs, harm };
+      const { violations } = run.step({ ...recorded.before, violations: [] }, recorded.event).state;
+      const breaches = violations.filter(({ kind }) => kind === 'rule');
+      return { step, server: getActor(recorded), bugs, breaches, harm };
     }
     return null;
   }

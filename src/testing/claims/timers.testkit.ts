@@ -43,4 +43,17 @@ export const TIMER_CLAIMS = {
   ) => haveCampaigned(run, name) && isElectionTimeout(run, other) && Number(other) <= Number(ms),
   'NODES timed out (?:almost together|together, after [\\d.]+\\sms)(?:, and the highe(?:r|st) ballot won)?':
     haveCampaigned,
+  [`NODE timed out after ${MS}, and its last timeout was ${MS}`]: (run, name, first, last) =>
+    haveCampaigned(run, name) && first !== last,
+  [`NODE timed out after ${MS}, and a (round trip|request) takes (?:[\\d.]+ to )?${MS}`]: (
+    run,
+    _name,
+    ms,
+    what,
+    limit,
+  ) =>
+    Number(ms) <= Number(limit) &&
+    (what === 'request' ? [2, 4, 6] : [2]).includes(Number(limit) / run.world.weather.delay[1]),
+  [`no ballot can ever finish: the retry timeout \\((?:[\\d.]+ to )?${MS}\\) is shorter than a round trip \\(.+\\)`]:
+    (run, ms) => Number(ms) < 2 * run.world.weather.delay[0],
 };

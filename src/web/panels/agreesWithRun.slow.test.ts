@@ -190,14 +190,20 @@ test.each(sampleCases([0, 3, 6, 8, 9, 10, 11, 12, 13, 15]))(
     const { slotEvents, messages } = state().trace;
     const decisions = slotEvents.filter(({ kind }) => kind === 'decision');
     expect(bundles.size).toBeGreaterThan(0);
-    for (const { from, to, sent, count } of bundles.values()) {
-      const slots = decisions
-        .filter((one) => one.eventIndex > restartedAt && one.server === to)
-        .filter(({ causeId }) => messages[causeId - 1].from === from)
-        .slice(0, count)
-        .map(({ slot }) => slot);
-      const firsts = decisions.filter(({ isFirst, slot }) => isFirst && slots.includes(slot));
+    const lastMissed = decisions.findLast((one) => one.isFirst && one.eventIndex < restartedAt);
+    const causes = decisions
+      .filter((one) => one.eventIndex > restartedAt && one.server === 3)
+      .filter(({ slot }) => slot <= lastMissed.slot)
+      .map(({ slot, causeId }) => ({ slot, ...messages[causeId - 1] }));
+    for (const { from, sent, count } of bundles.values()) {
+      const own = causes.filter((one) => one.from === from).slice(0, count);
+      const firsts = decisions.filter(
+        (one) => one.isFirst && own.some(({ slot }) => slot === one.slot),
+      );
       expect(sent.step).toBeGreaterThanOrEqual(Math.max(...firsts.map((one) => one.eventIndex)));
+      // The rounds before the restart are one narrow block, in which an arrow has no true place.
+      if (own.some(({ sentEventIndex }) => sentEventIndex > restartedAt))
+        expect(sent.step).toBeGreaterThan(restartedAt);
     }
 
     const { columns } = buildSandboxTimeline(session, 'instances').columns;

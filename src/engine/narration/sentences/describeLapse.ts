@@ -21,19 +21,20 @@ export function nameLapse({ server, bugs }: Lapse, protocol: ProtocolName): Phra
 export const nameBugs = (bugs: readonly string[], protocol: ProtocolName): PhraseOrString =>
   phrase`the bug${bugs.length > 1 ? 's' : ''} ${formatQuotedBugTitles(protocol, bugs)}`;
 
-/** The rule that a lapse has broken. Null if it broke none, or the checker has kept only an earlier breach. */
+/** The rule that a lapse's server has broken by it, if any. */
 export function findOwnBreach(
-  { step, server }: Lapse,
+  { step, server, breaches }: Lapse,
   violations: readonly Violation[],
   records: BranchRecords,
 ): Violation | null {
   // What a crash has lost shows only at the restart.
   const isCrash = records.eventAt(step)?.type === 'crash';
-  const isOfLapse = (one: Violation): boolean =>
-    one.kind === 'rule' &&
-    getNamedServer(one) === server &&
-    (isCrash ? one.event.type === 'restart' && one.step > step : one.step === step);
-  return getMainViolation(violations.filter(isOfLapse));
+  const atRestart = violations.filter(
+    (one) => isCrash && one.kind === 'rule' && one.event.type === 'restart' && one.step > step,
+  );
+  return getMainViolation(
+    [...breaches, ...atRestart].filter((one) => getNamedServer(one) === server),
+  );
 }
 
 /** What the server did in its lapse, as one of the sentences that *Events* has for that event. */
@@ -42,7 +43,9 @@ export function describeDeed(lapse: Lapse, records: BranchRecords): PhraseOrStri
   const { violations } = records.snapshotAt(lapse.step) as Snapshot;
   const broken = findOwnBreach(lapse, violations, records);
   // The event's own headline may be the harm, or a value that it has made chosen.
-  const rule = broken?.property ?? findHeadlineRule(summary.details.map((item) => item.rule));
+  const rules = summary.details.map((item) => item.rule);
+  const rule =
+    broken && rules.includes(broken.property) ? broken.property : findHeadlineRule(rules);
   const deed = summary.details.find((item) => item.rule === rule);
   return deed ? describeSummaryItem(deed) : describeHeadline(summary);
 }

@@ -1,5 +1,6 @@
 import { getLapse } from '#engine/history/traceQueries';
 import { describeDeed, findOwnBreach } from '#engine/narration/sentences/describeLapse';
+import { summarizeViolation } from '#engine/narration/sentences/violationSummaries';
 import { getMainHarm } from '#engine/safety/mainViolation';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
@@ -24,14 +25,15 @@ export function markLapse(
   const { step } = breach ?? lapse;
   if (harms.some(({ at }) => at.step === step)) return harms;
   const server = formatAddress(lapse.server);
-  const reported = breach && violations.find(({ at }) => at.step === step);
-  const marker: TimelineMarker = reported ?? {
+  const deed = lapse.bugs.length > 0 ? `the bug acts at ${server}` : `${server} loses its disk`;
+  const marker: TimelineMarker = {
     kind: 'rule',
     at: getMoment(step),
     lane: lapse.server,
     label: '',
-    detail: lapse.bugs.length > 0 ? `the bug acts at ${server}` : `${server} loses its disk`,
     tooltip: renderPhrase(describeDeed(lapse, records), vocabulary),
+    ...violations.find(({ at }) => at.step === step),
+    detail: renderPhrase(breach ? summarizeViolation(breach) : deed, vocabulary),
   };
   return [marker, ...harms];
 }

@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { divideIntoBands } from '#engine/narration/facts/bands/divideIntoBands';
 import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
+import { hasSlotToApply } from '#engine/snapshot/logMarkers';
 import { segmentCrossesBox } from '#lib/geometry';
 import { OUTAGES, openBareRun, PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { listBandNames } from '#testing/engine/narration/clicks.testkit';
@@ -53,6 +54,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     run.put(5);
     run.act({ type: 'restart', node });
     run.wait(2000, () => run.branch.trace.lags[0].closedAt === null);
+    run.wait(2000, () => hasSlotToApply(run.branch.snapshot));
     const layout = await draw(run);
     expect(choosePicture(run.branch).picture).toBe('messages');
     expect(listBandNames(layout).join()).toContain(`s ${slots}: decided without S${node}`);

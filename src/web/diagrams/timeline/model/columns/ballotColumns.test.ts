@@ -240,8 +240,8 @@ test.each([
   ['multi-amnesia-vote', ['S2 ⚠ forgot A should keep it']],
   ['no-promise-check', ['S2 ⚠ accepted should reject']],
   ['lower-ballot-accepted', ['S2 ⚠ accepted should reject']],
-  ['scout-needs-one', ['S1 ⚠ 1 promise should await 2', 'S2 ⚠ 1 promise should await 2']],
-])('with the bug %s, only a server that breaks the first rule is blamed', (id, expected) => {
+  ['scout-needs-one', ['S2 ⚠ 1 promise should await 2']],
+])('with the bug %s, only the server of the lapse is blamed', (id, expected) => {
   const { session, state } = createTestSession(loadBundled(`bugs/${id}`));
   session.lesson.goToSlide(state().lesson.slides - 1);
   const source = { ...state(), records: session.record, vocabulary: state().preferences.words };

@@ -11,6 +11,7 @@ import {
 import { findOwnBreach } from '#engine/narration/sentences/describeLapse';
 import { getMainHarm, getMainViolation } from '#engine/safety/mainViolation';
 import { findBug } from '#engine/scenario/bugCatalogue';
+import type { Lapse } from '#engine/scenario/lapse';
 import { getComparison } from '#protocols/api/properties/comparedValues';
 import { VIOLATION_TITLES, type Violation } from '#protocols/api/properties/property';
 import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
@@ -34,7 +35,7 @@ interface Departure {
   readonly server: Address;
   readonly slot: number | null;
   readonly property: string;
-  /** Null if the checker has kept only an earlier breach of the property. */
+  /** Null for a lapse that breaks no rule by itself. */
   readonly violation: Violation | null;
 }
 
@@ -47,7 +48,11 @@ export function markBrokenRule(
   const isInSlot = departure !== null && (departure.slot ?? contest.slot) === contest.slot;
   const breaches = isInSlot ? listBreaches(source, contest, departure) : [];
   const violation = describeHarm(source, contest);
-  if (breaches.length === 0) return { ...model, violation };
+  if (breaches.length === 0) {
+    const lapse = isInSlot ? getLapse(source) : null;
+    const columns = lapse ? model.columns.map((one) => markBug(one, lapse)) : model.columns;
+    return { ...model, columns, violation };
+  }
   const columns = model.columns.map((column) => {
     const own = breaches.filter((one) => one.isIn(column));
     // A broken rule may have ignored any of the promises.
@@ -154,6 +159,25 @@ function findIgnoredVote(source: ColumnSource, phase: BallotPhase, step: number)
     duty: `should adopt ${getChip(source, proposal.highest.value).text}`,
     isIn: isColumnOf(phase),
   };
+}
+
+/** Marks an acceptor's lapse for which there are no words of its own. */
+function markBug(column: Column, { step, server, bugs }: Lapse): Column {
+  const lapsed = column.marks.find(
+    ({ lane, own, request }) => lane === server && (own?.step ?? request?.end.step) === step,
+  );
+  if (!lapsed || bugs.length === 0) return column;
+  const warning: Label = [{ text: '⚠ the bug acts', tone: 'warning' }];
+  const marked: ColumnMark = {
+    ...lapsed,
+    fullLabel: [...(lapsed.fullLabel ?? []).slice(0, 1), warning],
+    label: warning,
+    narrowLabel: undefined,
+    briefLabel: undefined,
+    brokenRule: 'The bug acts here',
+  };
+  const marks = column.marks.map((mark) => (mark === lapsed ? marked : mark));
+  return { ...column, marks, importance: 'pointed' };
 }
 
 /** A proposer that is no acceptor has no mark until it is blamed. */

@@ -133,10 +133,15 @@ test.each([
   ['count-replies', 0, 2, 'counted twice, but should count once'],
   ['multi-count-replies', 1, 2, 'counted twice, but should count once'],
   ['stale-vote', 0, 1, 'counts S2, but should ignore it'],
-  ['same-ballots', 0, 3, 'uses 1.S1, but should be new'],
 ])('in %s, the mark of the broken rule says what happened', (bug, slot, lane, text) => {
   const timeline = buildBallotsTimeline(playLesson(`bugs/${bug}`), slot, { isWholeStory: true });
   expect(timeline.columns.columns.flatMap(({ marks }) => marks)).toContainEqual(
     expect.objectContaining({ lane, brokenRule: `Rule broken: ${text}` }),
   );
+});
+
+test('a lapse that breaks no rule by itself is marked instead of the first broken rule', () => {
+  const timeline = buildBallotsTimeline(playLesson('bugs/same-ballots'), 0, { isWholeStory: true });
+  const marks = timeline.columns.columns.flatMap(({ marks }) => marks);
+  expect(marks.filter(({ brokenRule }) => brokenRule)).toMatchObject([{ lane: 2 }]);
 });
