@@ -28,6 +28,18 @@ for (const [width, height] of [
   });
 }
 
+test('a visit to an adopted slot keeps the ballot that had to adopt its value', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox&protocol=multi');
+  await page.getByRole('button', { name: /^Crash the leader/ }).click();
+  await scope.toEnd();
+  await page.getByRole('columnheader', { name: /^Slot 1/ }).press('Enter');
+  await scope.button('Why this value?').click();
+  await expect(page.getByRole('list', { name: 'Ballots' })).toContainText('was forced');
+});
+
 test('“Why this value?” does not pin the panels after a new request', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox');
