@@ -1,5 +1,6 @@
-/* Marks the step at which a server first departed from the protocol, and says what harm came of it. */
+/* Marks the cause of a harm or, while there is no harm, the first broken rule. */
 
+import { getLapse } from '#engine/history/traceQueries';
 import type { Contest } from '#engine/narration/facts/ballots/contest';
 import {
   type BallotPhase,
@@ -7,12 +8,15 @@ import {
   isVote,
   listPhases,
 } from '#engine/narration/facts/ballots/phases';
-import { getMainViolationPerStep } from '#engine/safety/mainViolation';
+import { findOwnBreach } from '#engine/narration/sentences/describeLapse';
+import { getMainHarm, getMainViolation } from '#engine/safety/mainViolation';
+import { findBug } from '#engine/scenario/bugCatalogue';
+import type { Lapse } from '#engine/scenario/lapse';
 import { getComparison } from '#protocols/api/properties/comparedValues';
 import { VIOLATION_TITLES, type Violation } from '#protocols/api/properties/property';
-import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { pluralize } from '#protocols/shared/ruleText';
-import { formatAddress } from '#simulator/address';
+import { type Address, formatAddress } from '#simulator/address';
 import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
 import type { Label } from '../../types/marks';
 import { type ColumnSource, getChip } from './columnParts';
@@ -25,19 +29,30 @@ interface Breach {
   isIn(column: Column): boolean;
 }
 
+/** An event at which a server departed from the protocol. */
+interface Departure {
+  readonly step: number;
+  readonly server: Address;
+  readonly slot: number | null;
+  readonly property: string;
+  /** Null for a lapse that breaks no rule by itself. */
+  readonly violation: Violation | null;
+}
+
 export function markBrokenRule(
   source: ColumnSource,
   contest: Contest,
   model: ColumnsModel,
 ): ColumnsModel {
-  // Later violations follow from the first, so the servers that commit them are not to blame.
-  const [first] = getMainViolationPerStep(
-    source.snapshot.violations.filter(({ kind }) => kind === 'rule'),
-  );
-  const isInSlot = first !== undefined && (first.proof.position ?? contest.slot) === contest.slot;
-  const breaches = isInSlot ? listBreaches(source, contest, first) : [];
+  const departure = findDeparture(source);
+  const isInSlot = departure !== null && (departure.slot ?? contest.slot) === contest.slot;
+  const breaches = isInSlot ? listBreaches(source, contest, departure) : [];
   const violation = describeHarm(source, contest);
-  if (breaches.length === 0) return { ...model, violation };
+  if (breaches.length === 0) {
+    const lapse = isInSlot ? getLapse(source) : null;
+    const columns = lapse ? model.columns.map((one) => markBug(one, lapse)) : model.columns;
+    return { ...model, columns, violation };
+  }
   const columns = model.columns.map((column) => {
     const own = breaches.filter((one) => one.isIn(column));
     // A broken rule may have ignored any of the promises.
@@ -46,21 +61,43 @@ export function markBrokenRule(
   return { ...model, columns, violation };
 }
 
+function findDeparture(source: ColumnSource): Departure | null {
+  const { violations, protocol } = source.snapshot;
+  const toDeparture = (violation: Violation): Departure => ({
+    step: violation.step,
+    server: Number(violation.because.server),
+    slot: violation.proof.position,
+    property: violation.property,
+    violation,
+  });
+  if (!getMainHarm(violations)) {
+    const first = getMainViolation(violations);
+    return first && toDeparture(first);
+  }
+  const lapse = getLapse(source);
+  if (!lapse) return null;
+  const { step, server, bugs, harm } = lapse;
+  const own = findOwnBreach(lapse, violations, source.records);
+  const slot = harm.proof.position;
+  if (own) return { ...toDeparture(own), server, slot };
+  const property = findBug(protocol, bugs[0] ?? '')?.breaks ?? '';
+  return { step, server, slot, property, violation: null };
+}
+
 function listBreaches(
   source: ColumnSource,
   contest: Contest,
-  violation: Violation,
+  { step, server: lane, property, violation }: Departure,
 ): readonly Breach[] {
-  const { property, step, event } = violation;
   const phases = listPhases(source, contest);
-  const lane = Number(violation.because.server);
+  const ownPhases = phases.filter(({ ballot }) => ballot.proposer === lane);
   if (property.endsWith('accept-guard')) {
     const isVoteAtStep = ({ kind, request, own }: ColumnMark): boolean =>
       kind === 'accepted' && (own?.step ?? request?.end.step) === step;
     const isIn = ({ marks }: Column): boolean => marks.some(isVoteAtStep);
     return [{ lane, deed: source.terms.accepted, duty: 'should reject', isIn }];
   }
-  if (event.type === 'restart' && property === 'SD-promise-monotone') {
+  if (violation?.event.type === 'restart' && property === 'SD-promise-monotone') {
     const voted = phases.findLast(({ responses }) =>
       responses.some((one) => one.acceptor === lane && isVote(one) && one.eventIndex < step),
     )?.ballot.proposal;
@@ -68,16 +105,16 @@ function listBreaches(
     const deed = `forgot ${hasLostVote ? getChip(source, voted.value).text : 'its ballot'}`;
     return [{ lane, deed, duty: 'should keep it', isIn: ({ key }) => key === `restart ${step}` }];
   }
-  if (property === 'SD-number-unique' || property === 'MP-ballot-own') {
-    const deed = `uses ${formatBallot(violation.because.ballot as Ballot)}`;
+  if (property === 'SD-number-unique' || property === 'MP-ballot-own')
     return phases
       .filter(({ kind, startedAt }) => kind === 'prepare' && startedAt === step)
-      .map((phase) => ({ lane, deed, duty: 'should be new', isIn: isColumnOf(phase) }));
-  }
-  const miscounts = phases.flatMap((phase) => findMiscount(phase, violation) ?? []);
-  // The checker reports only the first ballot that goes on too soon, which may not be the harmful one.
+      .map((phase) => {
+        const deed = `uses ${formatBallot(phase.ballot.ballot)}`;
+        return { lane, deed, duty: 'should be new', isIn: isColumnOf(phase) };
+      });
+  const miscounts = phases.flatMap((phase) => (violation && findMiscount(phase, violation)) ?? []);
   if (property === 'MP-quorum' || property === 'SD-quorum-distinct')
-    return [...phases.flatMap((phase) => findShortQuorum(phase, step) ?? []), ...miscounts];
+    return [...ownPhases.flatMap((phase) => findShortQuorum(phase, step) ?? []), ...miscounts];
   return [...phases.flatMap((phase) => findIgnoredVote(source, phase, step) ?? []), ...miscounts];
 }
 
@@ -122,6 +159,25 @@ function findIgnoredVote(source: ColumnSource, phase: BallotPhase, step: number)
     duty: `should adopt ${getChip(source, proposal.highest.value).text}`,
     isIn: isColumnOf(phase),
   };
+}
+
+/** Marks an acceptor's lapse for which there are no words of its own. */
+function markBug(column: Column, { step, server, bugs }: Lapse): Column {
+  const lapsed = column.marks.find(
+    ({ lane, own, request }) => lane === server && (own?.step ?? request?.end.step) === step,
+  );
+  if (!lapsed || bugs.length === 0) return column;
+  const warning: Label = [{ text: '⚠ the bug acts', tone: 'warning' }];
+  const marked: ColumnMark = {
+    ...lapsed,
+    fullLabel: [...(lapsed.fullLabel ?? []).slice(0, 1), warning],
+    label: warning,
+    narrowLabel: undefined,
+    briefLabel: undefined,
+    brokenRule: 'The bug acts here',
+  };
+  const marks = column.marks.map((mark) => (mark === lapsed ? marked : mark));
+  return { ...column, marks, importance: 'pointed' };
 }
 
 /** A proposer that is no acceptor has no mark until it is blamed. */
