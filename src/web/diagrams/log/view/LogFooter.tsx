@@ -4,13 +4,9 @@ import { ValueChip } from '../../../design-system/ValueChip';
 import type { Footer } from '../layout/layoutLog';
 
 /** The notes under the log. Those without room are there only for screen readers. */
-export function LogFooter({ notes, texts, reach, buttonRoom }: Footer): ReactNode {
+export function LogFooter({ notes, texts, reach }: Footer): ReactNode {
   return (
-    <div
-      className="log-footer"
-      data-reach={reach}
-      style={buttonRoom ? { paddingRight: `${buttonRoom}em` } : undefined}
-    >
+    <div className="log-footer" data-reach={reach}>
       {notes.map(({ kind, value, text, isEmphasized }, i) => (
         <p
           key={text}

@@ -1,0 +1,104 @@
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import type { Size } from '#lib/geometry';
+import { type Anchor, createAnchor, type LogView } from '../layout/columnWindow';
+import { type LogOptions, type LogPicture, layoutLog } from '../layout/layoutLog';
+import { openChip } from '../layout/selectChips';
+import { hasColumn } from '../layout/selectColumns';
+import type { LogGridModel } from '../types';
+
+/** Browsers limit the width of an element. */
+const MAX_SCROLL_WIDTH = 8_000_000;
+const PIXELS_PER_COLUMN = 80;
+
+export interface LogViewOptions extends Omit<LogOptions, 'view'> {
+  /** A column to open as a cell once. */
+  readonly revealColumn?: number | null;
+}
+
+interface LogViewControls {
+  readonly scroller: RefObject<HTMLDivElement | null>;
+  /** The width to add to the scroller's content, in pixels. */
+  readonly range: number;
+  onScroll(): void;
+  /** Makes a column a cell. One that is out of view brings the whole log with it. */
+  show(column: number): void;
+  /** Widens a chip to a cell at its place. */
+  openChip(column: number): void;
+  /** Shows the whole log, or follows the run again if it is shown. */
+  toggleWholeLog(): void;
+}
+
+/**
+ * Lays the log out with the columns that the user has opened or scrolled to, and maps a native
+ * scrollbar to whole columns.
+ */
+export function useLogView(
+  model: LogGridModel,
+  box: Size,
+  options: LogViewOptions,
+): readonly [LogPicture, LogViewControls] {
+  const { focusColumn: focus = null, revealColumn: reveal = null } = options;
+  const scroller = useRef<HTMLDivElement>(null);
+  const [view, setView] = useState<LogView>({});
+  const picture = layoutLog(model, box, { ...options, view });
+  const { window, scale, layout } = picture;
+  const step = Math.min(PIXELS_PER_COLUMN, MAX_SCROLL_WIDTH / Math.max(1, window.lastStart));
+  const namedColumn = options.namedColumns?.[0];
+
+  // Another run would otherwise get the anchor's columns once its log is as long.
+  if (view.anchor && !window.isAnchored && focus === null) setView({ ...view, anchor: undefined });
+
+  function show(column: number): void {
+    if (hasColumn(window.tracks, column)) return;
+    const isForgotten = column < (model.forgottenCount ?? 0);
+    setView({ openedColumn: column, showsWholeLog: view.showsWholeLog || isForgotten });
+  }
+  function onScroll(): void {
+    const column = Math.round((scroller.current?.scrollLeft ?? 0) / step);
+    if (column !== scale.start && window.lastStart > 0)
+      setView(column === window.defaultStart ? {} : { scrolledStart: column });
+  }
+
+  const drawn = useRef({ window, model, namedColumn });
+  const [previous, setPrevious] = useState({ focus, reveal });
+  /** The columns as they were before this render, if that one was a cell among them. */
+  function anchorAt(column: number | null): Anchor | undefined {
+    const before = drawn.current;
+    const wasCell = column !== null && hasColumn(before.window.tracks, column);
+    return wasCell
+      ? createAnchor(column, before.window, before.model, before.namedColumn)
+      : undefined;
+  }
+  if (previous.focus !== focus || previous.reveal !== reveal) {
+    setPrevious({ focus, reveal });
+    const revealed = anchorAt(reveal);
+    if (previous.focus !== focus || reveal === null) setView({ anchor: anchorAt(focus) });
+    else if (revealed) setView({ ...view, openedColumn: reveal, anchor: revealed });
+    else show(reveal);
+  }
+  useLayoutEffect(() => {
+    drawn.current = { window, model, namedColumn };
+  });
+  const start = window.lastStart > 0 ? scale.start : 0;
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (element && Math.round(element.scrollLeft / step) !== start)
+      element.scrollLeft = start * step;
+  }, [start, step]);
+
+  return [
+    picture,
+    {
+      scroller,
+      range: window.lastStart * step,
+      onScroll,
+      show,
+      openChip(column) {
+        const columns = openChip(column, window, model, layout);
+        const anchor = createAnchor(column, columns, model, namedColumn);
+        setView({ ...view, openedColumn: column, anchor });
+      },
+      toggleWholeLog: () => setView({ showsWholeLog: scale.start > 0 }),
+    },
+  ];
+}
