@@ -192,13 +192,13 @@ test('the timeline is read in the order of time, under its headings', async ({ p
     - heading "Timeline" [level=2]
     - group /^Space-time diagram/:
       - group:
-        - heading /^instance 0 tried/ [level=3]
-        - button /^request C1.1, C1 to S1/
+        - heading /^instance 2 tried/ [level=3]
+        - button /^request C1.3, C1 to S1/
         - button /^prepare 1.S1, S1 to S2/
         - 'img "S1: crashed"'
-        - heading /^instance 1/ [level=3]
-        - heading /^instance 0 again/ [level=3]
-        - button /^reply C1.1/
+        - heading /^instance 3/ [level=3]
+        - heading /^instance 2 again/ [level=3]
+        - button /^reply C1.3/
   `);
 });
 

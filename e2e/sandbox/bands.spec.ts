@@ -23,27 +23,27 @@ test.describe('bands', { tag: '@ci' }, () => {
   test('Make a hole ends on three, and a drop in the second changes the run', async ({ page }) => {
     const user = await makeHole(page);
     expect(await listBands(page)).toEqual([
-      'instance 0 tried a=x: unfinished',
-      'instance 1 a=x: ★ chosen, waits for 0',
-      'instance 0 again no-op: ★ fills the hole',
+      'instance 2 tried a=x: unfinished',
+      'instance 3 a=x: ★ chosen, waits for 2',
+      'instance 2 again no-op: ★ fills the hole',
     ]);
     await expect(page.locator('.column-body')).toHaveCount(0);
 
-    await user.pointAtArrow(/^accept 1\.S2, S2 to S3, instance 1/);
+    await user.pointAtArrow(/^accept 1\.S2, S2 to S3, instance 3/);
     await page.mouse.down();
     await page.mouse.up();
-    await user.playUntil(user.onTimeline(/^accept 1\.S2, S2 to S3, instance 1, dropped/));
+    await user.playUntil(user.onTimeline(/^accept 1\.S2, S2 to S3, instance 3, dropped/));
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.1');
-    await user.playUntil(user.button('instance 1 tried a=x: unfinished'));
+    await user.playUntil(user.button('instance 3 tried a=x: unfinished'));
   });
 
   test('a click on a title opens that band, and leaves a way back', async ({ page }) => {
     const user = await makeHole(page);
-    await user.button('instance 1 a=x: ★ chosen, waits for 0').click();
-    await user.playUntil(user.cell(/^S2, instance 0, .*hole/));
-    await expect(page.locator('.timeline-band[data-open]')).toContainText('instance 1');
+    await user.button('instance 3 a=x: ★ chosen, waits for 2').click();
+    await user.playUntil(user.cell(/^S2, instance 2, .*hole/));
+    await expect(page.locator('.timeline-band[data-open]')).toContainText('instance 3');
     await user.button('Back to the latest').click();
-    await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
+    await user.playUntil(user.cell(/^S2, instance 2, decided: no-op/));
     await expect(page.locator('.timeline-band')).toHaveCount(3);
   });
 

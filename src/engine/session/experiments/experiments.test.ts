@@ -324,9 +324,10 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
   test('the hole is drawn before the no-op', { tags: ['slow'] }, () => {
     const { state, playOn } = start(create('Make a hole'));
     const seen = new Set<string>();
+    const slot = getProtocol(protocol).hasLeader ? 1 : 2;
     playOn(() => {
       for (const server of [1, 2, 3]) {
-        const cell = getLogCell(state().snapshot, server, getProtocol(protocol).first);
+        const cell = getLogCell(state().snapshot, server, slot);
         if (cell.hole) seen.add('hole');
         if (cell.state === 'decided') seen.add(cell.value ?? '');
       }

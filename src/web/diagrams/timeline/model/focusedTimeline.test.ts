@@ -243,7 +243,7 @@ test('without a slide, a race has its rejected round and a hole the round that f
   expect(labels).toMatchInlineSnapshot(`
     [
       "waiting | prepare dropped | waiting | request b=y | dropped | accept 1.S1 a=x | promise 1.S3 | ★ b=y chosen by S1, S3 | accept 1.S3 b=y | accepted 1.S3",
-      "crashed | timed out | retry a=x | ★ a=x chosen by S2, S3 | accept 1.S2 a=x inst. 1 | timed out | prepare inst. 0 | promise no vote | ★ no-op chosen by S2, S3 | accept 1.S2 no-op | reply ok",
+      "crashed | timed out | retry a=x | ★ a=x chosen by S2, S3 | accept 1.S2 a=x inst. 3 | timed out | prepare inst. 2 | promise no vote | ★ no-op chosen by S2, S3 | accept 1.S2 no-op | reply ok",
       "leader 1.S3 | healed | request b=y | preempted | dropped | ★ b=y chosen by S1, S3 | accept b=y slot 1 | reply ok | decided b=y | retry a=x | ★ a=x chosen by S1, S3 | reply ok",
       "dropped | accept dropped | request b=y | crashed | timed out | prepare 1.S3 | promise 1.S3 accepted 1.S2 b=y slot 2 | leader 1.S3 | accept 1.S3 no-op slot 1 b=y slot 2 | ★ no-op chosen by S1, S3 | retry b=y | already applied | reply ok | ★ a=x chosen by S1, S3 | reply ok",
       "leader 0.S3 | request b=y | propose b=y slot 1 | ★ b=y chosen by S1, S3 | accept b=y | reply ok | propose a=x slot 2 | ★ a=x chosen by S1, S3 | accept a=x | reply ok",
