@@ -4,7 +4,7 @@ import { getProtocolLabels } from '../../snapshot/protocolLabels';
 import { cite, type Statement } from '../facts/evidence';
 import type { RunSource } from '../facts/recentEvents';
 import { type CatchUp, listCatchUps } from '../facts/slots/catchUps';
-import type { Backlog } from '../stops/followLags';
+import type { MissedSlots } from '../stops/followLags';
 import type { MilestonePart } from '../stops/milestoneParts';
 import type { Milestone } from '../stops/milestones';
 import { describeLostSlot } from './describeLostSlot';
@@ -43,7 +43,7 @@ export function describeFold({ parts }: Milestone, source: RunSource): Statement
 function listShortLags(
   parts: readonly MilestonePart[],
   catchUps: readonly CatchUp[],
-): readonly Backlog[] {
+): readonly MissedSlots[] {
   const isPartOf = ({ server, missed }: CatchUp, { kind, step, slot }: MilestonePart): boolean =>
     kind === 'catchUp' && step.outcome.node === server && missed.includes(slot ?? -1);
   const told = catchUps.filter(
@@ -65,7 +65,7 @@ function describeSubject(servers: readonly Address[], leader: Address | null): s
 }
 
 /** The number of slots that a server has missed, without those that were proposed after its return. */
-function countMissed({ server, missing }: Backlog, catchUps: readonly CatchUp[]): number {
+function countMissed({ server, missing }: MissedSlots, catchUps: readonly CatchUp[]): number {
   const own = catchUps.find(
     (one) => one.server === server && one.missed.includes(missing[0] ?? -1),
   );

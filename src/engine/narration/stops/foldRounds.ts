@@ -8,14 +8,14 @@ import { getNotableKind } from '../../history/visibleChanges';
 import { isMissing } from '../../snapshot/missingSlots';
 import { getLeaders } from '../../snapshot/requestOutlook';
 import { isLongCatchUp } from '../facts/slots/catchUps';
-import type { Backlog } from './followLags';
+import type { MissedSlots } from './followLags';
 import type { MilestoneKind, MilestonePart } from './milestoneParts';
 
 type Parts = readonly MilestonePart[];
 
 interface OpenFold {
   readonly firstEvent: number;
-  lags: readonly Backlog[];
+  lags: readonly MissedSlots[];
   /** The time at which a server last learned one of the missed slots. */
   advancedAt: Micros;
   /**
@@ -128,10 +128,10 @@ const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
  * The servers that have missed many slots, with those slots, if the server that takes `step` is
  * among them. Empty otherwise. One caption covers all their catch-ups.
  */
-function listLongLags({ backlogs = [], step }: MilestonePart): readonly Backlog[] {
-  const long = backlogs.filter(({ missing }) => isLongCatchUp(missing.length));
+function listLongLags({ missedByServer = [], step }: MilestonePart): readonly MissedSlots[] {
+  const long = missedByServer.filter(({ missing }) => isLongCatchUp(missing.length));
   return long.some(({ server }) => server === step.outcome.node) ? long : [];
 }
 
-const countMissing = (lags: readonly Backlog[]): number =>
+const countMissing = (lags: readonly MissedSlots[]): number =>
   sum(lags, ({ missing }) => missing.length);

@@ -18,7 +18,7 @@ import { listConnected } from '../../snapshot/connectedServers';
 import { findLostSlot } from '../../snapshot/missingSlots';
 
 /** The slots that a server has missed and has yet to learn, in ascending order. */
-export interface Backlog {
+export interface MissedSlots {
   readonly server: Address;
   readonly missing: readonly number[];
 }
@@ -27,7 +27,7 @@ export interface Backlog {
 export interface StepLags {
   lacks(server: Address, slot: number): boolean;
   /** The missed slots of each connected server that can still learn them. */
-  listBacklogs(): readonly Backlog[];
+  listMissedSlots(): readonly MissedSlots[];
 }
 
 /** How many earlier messages and slot events are read. Only a recent one can still leave a server behind. */
@@ -76,7 +76,7 @@ export function followLags(trace: RunTrace): LagFollower {
     const { getLacking } = tracer;
     return {
       lacks: (server, slot) => getLacking(server).has(slot),
-      listBacklogs: () =>
+      listMissedSlots: () =>
         listConnected(step.before)
           .filter(
             (server) => getLacking(server).size > 0 && findLostSlot(step.before, server) === null,

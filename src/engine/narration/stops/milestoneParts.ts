@@ -22,7 +22,7 @@ import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers';
 import { isHeartbeat } from '../../snapshot/messageTitles';
 import { getLeaders } from '../../snapshot/requestOutlook';
 import type { CopiedReply } from './copiedReplies';
-import type { Backlog, StepLags } from './followLags';
+import type { MissedSlots, StepLags } from './followLags';
 
 /** The kinds of event that get a caption, most important first. A long caption omits the later ones. */
 export const MILESTONE_KINDS = [
@@ -56,14 +56,14 @@ export interface MilestonePart {
   /** The message that was sent, if the part is a request, a prepare, an accept or a reply. */
   readonly sent?: Envelope<ClusterMessage> | undefined;
   /** The servers that are behind just before this part, if it learns or asks for a missed slot. */
-  readonly backlogs?: readonly Backlog[];
+  readonly missedByServer?: readonly MissedSlots[];
   /** For a part that completes a phase: a reply that it has counted, and the network's copy of it. */
   readonly copiedReply?: CopiedReply;
   /**
    * Set if this event begins a long catch-up whose further events get no captions of their own
    * (`foldRounds.ts`). `lags` are the servers that catch up, with the slots that they lack.
    */
-  readonly fold?: { readonly kind: 'catchUp'; readonly lags: readonly Backlog[] };
+  readonly fold?: { readonly kind: 'catchUp'; readonly lags: readonly MissedSlots[] };
 }
 
 /**
@@ -86,7 +86,9 @@ export function findParts(step: BranchStep, lags: StepLags): readonly MilestoneP
   const isInMissedSlot = ({ kind, slot = -1 }: Omit<MilestonePart, 'step'>): boolean =>
     (kind === 'catchUp' || kind === 'prepare') && lags.lacks(outcome.node ?? 0, slot);
   return parts.map((part) =>
-    isInMissedSlot(part) ? { ...part, step, backlogs: lags.listBacklogs() } : { ...part, step },
+    isInMissedSlot(part)
+      ? { ...part, step, missedByServer: lags.listMissedSlots() }
+      : { ...part, step },
   );
 }
 
