@@ -1,3 +1,4 @@
+import { useMemo } from 'react';
 import {
   getImportedCellKey,
   getImportedLogCells,
@@ -5,10 +6,11 @@ import {
 } from '#coursework/lab-checker/verdict/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
-import type { LogCell, LogGridModel } from '../../../diagrams/log/types';
+import type { LogCell, LogGridModel, LogRow } from '../../../diagrams/log/types';
 import { LogGrid } from '../../../diagrams/log/view/LogGrid';
 import { getTextWidth } from '../../../diagrams/textWidth';
 import { useSession } from '../../../hooks/useSession';
+import { followFirstKept } from '../model/firstKept';
 import type { ShortNames } from '../model/shortNames';
 import type { StepIndex } from '../model/stepFilters';
 import '../../../panels/log/logPanel.css';
@@ -21,14 +23,23 @@ interface TraceLogProps {
 
 /**
  * What each peer had promised, accepted and decided at the selected line. A trace may leave out
- * events, so an empty cell is never called a hole.
+ * events, so an empty cell is never called a hole. It logs neither Done nor Min, so a row has no
+ * bar, and its notch stands after the slots that the peer has deleted.
  */
-export function TraceLog({ index: { trace, slots, bySlot }, names, selectedStep }: TraceLogProps) {
+export function TraceLog({ index, names, selectedStep }: TraceLogProps) {
+  const { trace, slots, bySlot } = index;
   const labels = useSession(({ preferences }) =>
     getProtocolLabels(trace.protocol, preferences.words),
   );
   const selectedSlot = trace.steps[selectedStep]?.position ?? null;
+  const findFirstKept = useMemo(() => followFirstKept(index), [index]);
+  function getBoundary(peer: number): LogRow['boundary'] {
+    if (!findFirstKept) return undefined;
+    const column = findFirstKept(peer, selectedStep);
+    return { column, slot: slots[column] ?? (slots.at(-1) ?? 0) + 1 };
+  }
   const model: LogGridModel = {
+    boundaryName: findFirstKept ? 'First kept' : undefined,
     slotTerm: labels.position,
     chosenHeading: null,
     fields: [],
@@ -37,12 +48,13 @@ export function TraceLog({ index: { trace, slots, bySlot }, names, selectedStep 
       name: names.peer(i + 1),
       accessibleName: name,
       detail: '',
+      boundary: getBoundary(i + 1),
       values: [],
     })),
     columnCount: slots.length,
     isOpenEnded: false,
-    getColumn(index) {
-      const slot = slots[index] as number;
+    getColumn(column) {
+      const slot = slots[column] as number;
       const steps = (bySlot.get(slot) ?? []).flatMap((step) =>
         step <= selectedStep ? (trace.steps[step] ?? []) : [],
       );
