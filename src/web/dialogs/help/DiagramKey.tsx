@@ -23,7 +23,7 @@ import './diagramKey.css';
 const LABELS = {
   Messages:
     'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A band is a round, an election or a catch-up.',
-  Log: 'A row for each server. Done is the last instance that it has finished with. Min is the lowest Done that it has heard, plus one. It forgets everything before Min.',
+  Log: 'A row for each server. Its bar ends at Done, the last instance that it has finished with. Its notch is Min: the lowest Done that it has heard, plus one. It forgets everything before Min.',
   Ballots:
     'One instance, with a column for each phase and each server’s answer. Ballot 1.S1 is round 1 of S1.',
   Instances:
