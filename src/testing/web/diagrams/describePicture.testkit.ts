@@ -9,8 +9,6 @@ import { formatAddress } from '#simulator/address';
 import { toPlainText } from '../../../web/diagrams/cluster/types';
 import { fitCell } from '../../../web/diagrams/log/layout/fitCell';
 import { formatDone } from '../../../web/diagrams/log/layout/fitMinSum';
-import { placeRanges } from '../../../web/diagrams/log/layout/placeBacklog';
-import { isBacklog } from '../../../web/diagrams/log/layout/selectColumns';
 import { placeStubLabel } from '../../../web/diagrams/timeline/layout/placeStubLabel';
 import { getPointOnRoute, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens';
 import { formatTimelineKey } from '../../../web/diagrams/timeline/layout/timelineKey';
@@ -107,8 +105,8 @@ export function describeLog(picture) {
   const { model, tracks, scale, labels, footer } = picture;
   function describeTrack(track) {
     const { chosen, slot } = track.column;
-    const listRanges = () => placeRanges(picture, track).map(({ text }) => text);
-    return isBacklog(track) ? listRanges().join(' ') : `${chosen?.values.length ? '★' : ''}${slot}`;
+    if (track.isStrip) return `${model.getColumn(track.first).slot}–${slot}`;
+    return `${chosen?.values.length ? '★' : ''}${slot}`;
   }
   const earlier = scale.start > 0 ? [`${scale.start} earlier`] : [];
   return [
@@ -127,7 +125,7 @@ function describeSum({ model: { minSum }, sumForm }) {
   return [`sum: ${sumForm.lead} ${terms.join(', ')} / ${result}`];
 }
 
-function describeRow({ model, cells, backlogs, labels, layout }, index) {
+function describeRow({ model, cells, strips, labels, layout }, index) {
   const { name, values } = model.rows[index];
   const fields = layout.fields.map(({ id, heading }) => {
     const entries = values[model.fields.findIndex((field) => field.id === id)]?.entries ?? [];
@@ -136,7 +134,7 @@ function describeRow({ model, cells, backlogs, labels, layout }, index) {
     return `${heading}: ${texts.join(' ') || 'empty'}`;
   });
   const columns = cells[index].map((placed, i) =>
-    placed ? describeCell(placed) : describeBacklog(backlogs[index][i]),
+    placed ? describeCell(placed) : describeStrip(strips[index][i]),
   );
   return [
     `${name}: ${columns.join(' | ')}`,
@@ -151,8 +149,18 @@ function describeCell(placed) {
   return placed.cell.kind === 'forgotten' ? `(${text})` : text;
 }
 
-const describeBacklog = ({ boxes }) =>
-  boxes.map(({ kind, text }) => `[${text.replace('\n', ' ') || kind}]`).join('');
+const CHIP_SIGNS = {
+  decided: '#',
+  waiting: '=',
+  accepted: 'o',
+  hole: '!',
+  empty: '_',
+  forgotten: '/',
+  'no-op': 'n',
+};
+
+const describeStrip = ({ chips, isBand }) =>
+  `${isBand ? 'band ' : ''}[${chips.map(({ kind }) => CHIP_SIGNS[kind]).join('')}]`;
 
 export function describeCluster({ model, scene }) {
   const describeServer = ({ name, status, rows }) =>

@@ -77,7 +77,7 @@ describe('the log', () => {
       ['ArrowDown', 'S2, instance 1, untouched'],
       ['Home', 'S2'],
       ['End', 'S2, Min 0'],
-      ['ArrowLeft', 'S2, Done none'],
+      ['ArrowLeft', 'S2, nothing applied'],
       ['ArrowLeft', 'S2, Max none'],
       ['ArrowUp', 'S1, Max 1'],
       ['Home', 'S1'],
@@ -115,7 +115,6 @@ describe('the log', () => {
     await act(() => pressKey('Home'));
     await act(() => pressKey('ArrowRight'));
     expect(active()).toBe('S1, instance 0, untouched');
-    await act(() => page.querySelector<HTMLElement>('.log-newest')?.click());
     getByAccessibleName(page, 'S1, instance 9999, promised 1.S1');
   });
 
@@ -193,7 +192,7 @@ describe('the log of a stable leader', () => {
     await go(elected.length + 1);
     expect(row('S1')).toEqual([
       'S1, last non-empty 1',
-      'S1, applied none',
+      'S1, nothing applied',
       'S1, first non-cleared 1',
       'S1, slot 1, accepted 1.S1: x',
     ]);
@@ -237,7 +236,7 @@ describe('the log of a stable leader', () => {
     await act(() => stepTimes(session, elected.length + 4));
     expect(rowOf(page, 'S1', 2)).toEqual([
       'S1, last non-empty 2',
-      'S1, applied none',
+      'S1, nothing applied',
       'S1, first non-cleared 1',
       'S1, slot 1, accepted 1.S1: x, hole',
       'S1, slot 2, decided: y',

@@ -24,13 +24,13 @@ function describeForm(known, logWidth, height) {
 }
 
 test.each([
-  [[3, 2, 0], 26, 4, 'box: S1 knows Done … / Min = lowest + 1 = 1, so it forgets only 0'],
-  [[3, 2, 0], 26, 3, 'S1 knows Done … / Min = lowest + 1 = 1, so it forgets only 0'],
-  [[3, 2, 0], 19.5, 3, 'S1 knows Done … / Min = lowest + 1 = 1'],
-  [[3, 2, 0], 17, 3, 'S1 knows … / Min = lowest Done + 1 = 1'],
-  [[3, 2, 0], 32, 1.5, 'S1 knows Done … Min = lowest + 1 = 1'],
-  [[3, 2, null], 26, 3, 'S1 knows Done … / Min stays 0: no Done from S3'],
-  [[3, 2, null], 19, 3, 'S1 knows … / Min stays 0: no Done from S3'],
+  [[3, 2, 0], 26, 4, 'box: S1 last heard Done … / Min = lowest + 1 = 1, so it forgets only 0'],
+  [[3, 2, 0], 26, 3, 'S1 last heard Done … / Min = lowest + 1 = 1, so it forgets only 0'],
+  [[3, 2, 0], 19.5, 3, 'S1 last heard Done … / Min = lowest + 1 = 1'],
+  [[3, 2, 0], 17, 3, 'S1 last heard … / Min = lowest Done + 1 = 1'],
+  [[3, 2, 0], 32, 1.5, 'S1 last heard Done … Min = lowest + 1 = 1'],
+  [[3, 2, null], 26, 3, 'S1 last heard Done … / Min stays 0: no Done from S3'],
+  [[3, 2, null], 19, 3, 'S1 last heard … / Min stays 0: no Done from S3'],
   [[3, 2, 0, 2, 2], 18, 3, 'none'],
   [[3, 2, 0], 9, 4, 'none'],
   [[3, 2, 0], 40, 1, 'none'],
@@ -39,9 +39,9 @@ test.each([
 });
 
 test.each([
-  [[3, 3, 0], 'S1 knows Done 3 for S1 and S2, 0 for S3, so Min = lowest + 1 = 1.'],
-  [[0, 0, 0], 'S1 knows Done 0 for all, so Min = lowest + 1 = 1.'],
-  [[1, 0, null], 'S1 knows Done 1 for S1, 0 for S2, none for S3, so Min stays 0.'],
+  [[3, 3, 0], 'S1 last heard Done 3 for S1 and S2, 0 for S3, so Min = lowest + 1 = 1.'],
+  [[0, 0, 0], 'S1 last heard Done 0 for all, so Min = lowest + 1 = 1.'],
+  [[1, 0, null], 'S1 last heard Done 1 for S1, 0 for S2, none for S3, so Min stays 0.'],
 ])('as a sentence, the sum of %j names each server', (known, text) => {
   expect(toSumNote(createSum(known)).text).toBe(text);
 });
@@ -56,9 +56,9 @@ const withLeader = (known) => ({
 test.each([
   [
     [4, 4, 1],
-    'S1 knows that S1 and S2 have applied up to 4 and S3 up to 1, so its first kept slot is 2.',
+    'S1 last heard that S1 and S2 have applied up to 4 and S3 up to 1, so its first kept slot is 2.',
   ],
-  [[1, 1, 1], 'S1 knows that all have applied up to 1, so its first kept slot is 2.'],
+  [[1, 1, 1], 'S1 last heard that all have applied up to 1, so its first kept slot is 2.'],
   [[1, null, null], 'S1 has no report from S2 and S3, so its first kept slot is 0.'],
 ])('with a leader, the sentence on %j uses no label as a noun', (known, text) => {
   expect(toSumNote(withLeader(known)).text).toBe(text);

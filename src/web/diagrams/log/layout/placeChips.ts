@@ -50,8 +50,10 @@ export const placeInStrip = (track: Track, span: Span): Place => ({
 /** The column at a share of a strip's width. */
 export function findColumnInStrip(source: LabelSource, track: Track, share: number): number {
   const offset = clamp(Math.floor(share * countColumns(track)), 0, countColumns(track) - 1);
-  // Fewer slots than fill a gap could not stay a strip once the slot after them is opened.
-  return offset * getPitch(source, track) < source.layout.gap ? track.first : track.first + offset;
+  // Fewer slots than fill a gap could not stay a strip once their neighbour is opened.
+  const fewest = source.layout.gap / getPitch(source, track);
+  if (countColumns(track) - 1 - offset < fewest) return track.last;
+  return offset < fewest ? track.first : track.first + offset;
 }
 
 /** The columns of a span whose slots' numbers are multiples of `step`. */

@@ -8,9 +8,11 @@
  */
 
 import { pairs, sort, sum } from 'd3-array';
+import { clamp } from '#lib/geometry';
 import { getLeastCellWidth, NARROW_CELL_WIDTH } from '../sizes';
 import type { LogGridModel, LogOutline, Span } from '../types';
 import type { LogLayout } from './layout';
+import { hasRoomForMins, listEndRooms, measureMinLabels } from './placeMarks';
 import {
   addEmptyColumns,
   type Columns,
@@ -27,7 +29,7 @@ const PITCH = { full: 1.1, most: 1.65, stub: 0.6 };
 const STUB_COUNT = 3;
 /** The least width of a strip with its gap, in em, so that it can be seen between two cells. */
 const LEAST_STRIP_WIDTH = 0.6;
-/** The share of the width that the chips keep from all cells but the first. */
+/** The share of the width that the chips keep from all cells but the most important. */
 const CHIP_SHARE = 0.25;
 /** The width that the chips keep from the empty last column, in em. */
 const WIDTH_BEFORE_SPARE = 9;
@@ -36,8 +38,6 @@ export interface ChipOptions {
   /** The columns that the user has opened or the caption names, the most important first. */
   readonly named: readonly number[];
   readonly showsWholeLog: boolean;
-  /** The width that the rows' labels need after the last entry, in em. */
-  readonly labelRoom: number;
 }
 
 /** The columns that should be cells, the most important first. */
@@ -52,7 +52,7 @@ const listWanted = (outline: LogOutline, named: readonly number[]): readonly num
 
 const toStrip = (span: Span, widthWithGap: number, gap: number): Track => ({
   ...span,
-  width: widthWithGap - gap,
+  width: Math.max(0, widthWithGap - gap),
   isStrip: true,
 });
 
@@ -73,7 +73,9 @@ function divideSpan(
   }
   for (const column of wanted) {
     const forStrips = (cells.size + 2) * LEAST_STRIP_WIDTH;
-    addCell(column, Math.max(forStrips, cells.size > 0 ? CHIP_SHARE * width : 0));
+    // A hole or a violation may stand beside the caption's slot even in the narrowest log.
+    const isEssential = cells.size < (column < span.last ? 2 : 1);
+    addCell(column, Math.max(forStrips, isEssential ? 0 : CHIP_SHARE * width));
   }
   let newest = span.last;
   while (addCell(newest, Infinity)) newest--;
@@ -87,7 +89,10 @@ function divideSpan(
   // A short strip may need more than its share, which the longer ones then make up for.
   for (const strip of sort(strips, countColumns)) {
     const pitch = Math.min(PITCH.most, widthLeft / chipsLeft);
-    const stripWidth = Math.max(LEAST_STRIP_WIDTH, countColumns(strip) * pitch);
+    const stripWidth = Math.max(
+      Math.min(LEAST_STRIP_WIDTH, widthLeft),
+      countColumns(strip) * pitch,
+    );
     widths.set(strip, stripWidth);
     widthLeft -= stripWidth;
     chipsLeft -= countColumns(strip);
@@ -103,9 +108,9 @@ export function selectChips(
   model: LogGridModel,
   outline: LogOutline,
   layout: LogLayout,
-  { named, showsWholeLog, labelRoom }: ChipOptions,
+  { named, showsWholeLog }: ChipOptions,
 ): Columns {
-  const { columnCount, forgottenCount = 0, valueWidth } = model;
+  const { columnCount, forgottenCount = 0 } = model;
   const { gap, slotsWidth } = layout;
   const held = { first: showsWholeLog ? 0 : forgottenCount, last: columnCount - 1 };
   const stub = { first: Math.max(0, held.first - STUB_COUNT), last: held.first - 1 };
@@ -117,14 +122,21 @@ export function selectChips(
   const chipWidth = Math.min(WIDTH_BEFORE_SPARE, (countColumns(held) - wantedCount) * PITCH.full);
   const freeWidth = slotsWidth - stubWidth - wantedCount * (usualWidth + gap) - chipWidth;
   const hasSpare = freeWidth >= getSpareRoom(layout);
-  const narrowWidth = Math.min(usualWidth, Math.max(NARROW_CELL_WIDTH, valueWidth));
-  const room = { ...layout, cellWidth: freeWidth < 0 ? narrowWidth : usualWidth };
+  const room = {
+    ...layout,
+    cellWidth: freeWidth < 0 ? Math.min(usualWidth, NARROW_CELL_WIDTH) : usualWidth,
+  };
 
-  const width = slotsWidth - stubWidth - Math.max(labelRoom, hasSpare ? getSpareRoom(layout) : 0);
-  const tracks = [
+  const listTracks = (endRoom: number): readonly Track[] => [
     ...(stubWidth > 0 ? [toStrip(stub, stubWidth, gap)] : []),
-    ...divideSpan(held, width, wanted, room),
+    ...divideSpan(held, slotsWidth - stubWidth - endRoom, wanted, room),
   ];
+  const usual = listTracks(
+    hasSpare ? Math.max(getSpareRoom(layout), ...listEndRooms(model, room)) : 0,
+  );
+  const tracks = hasRoomForMins(model, room, usual)
+    ? usual
+    : listTracks(measureMinLabels(model, room));
   return { tracks: addEmptyColumns(tracks, columnCount, room), cellWidth: room.cellWidth };
 }
 
@@ -141,13 +153,23 @@ export function openChip(
   if (!strip?.isStrip || !outline) return { tracks, cellWidth };
   const pitch = (strip.width + gap) / countColumns(strip);
   const widthBefore = (column - strip.first) * pitch;
-  const narrowing = Math.min(cellWidth - pitch, widthBefore - gap) / 2;
+  const earlier = tracks.filter(({ last }) => last < column);
+  const stripLeft = getUsedWidth(earlier, room);
+  const centred =
+    stripLeft + widthBefore - clamp((widthBefore - gap) / 2, 0, (cellWidth - pitch) / 2);
+  const roomAfter = column < columnCount - 1 ? gap : 0;
+  const left = Math.min(centred, layout.slotsWidth - cellWidth - gap - roomAfter);
   const chipsBefore = { first: strip.first, last: column - 1 };
-  const opened = [
-    ...tracks.filter(({ last }) => last < column),
-    ...(column > strip.first ? [toStrip(chipsBefore, widthBefore - narrowing, gap)] : []),
-    toTrack(column, cellWidth),
-  ];
+  function listBefore(): readonly Track[] {
+    const first = tracks[0]?.first ?? 0;
+    if (column > chipsBefore.first && left >= stripLeft + gap)
+      return [...earlier, toStrip(chipsBefore, left - stripLeft, gap)];
+    // Near the log's end, the cell may need the room of earlier columns.
+    return left < centred && column > first
+      ? [toStrip({ first, last: column - 1 }, left, gap)]
+      : earlier;
+  }
+  const opened = [...listBefore(), toTrack(column, cellWidth)];
   const rest = { first: column + 1, last: columnCount - 1 };
   const widthAfter = layout.slotsWidth - getUsedWidth(opened, room);
   const all = [...opened, ...divideSpan(rest, widthAfter, listWanted(outline, []), room)];

@@ -130,7 +130,7 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
     );
 
   test(
-    'stays wide through an outage under Keep sending, and shows four slots beside its backlog',
+    'stays wide through an outage under Keep sending, and shows three cells beside its chips',
     SLOW,
     () => {
       const run = openBusySandbox({ protocol });
@@ -139,9 +139,9 @@ describe.each(PROTOCOL_NAMES)('the log’s edge in %s', (protocol) => {
       crash(run, 3);
       run.playRequests(7, expectWide);
       const { model, tracks } = layOutSandboxLog(run.session, PICTURE_BOXES['1280×720']);
-      const slots = tracks.filter(({ parts, first }) => !parts && first < model.columnCount);
-      expect(slots.length).toBeGreaterThanOrEqual(4);
-      expect(tracks.filter(({ parts }) => parts)).toHaveLength(1);
+      const slots = tracks.filter(({ isStrip, first }) => !isStrip && first < model.columnCount);
+      expect(slots.length).toBeGreaterThanOrEqual(3);
+      expect(tracks.some(({ isStrip }) => isStrip)).toBe(true);
       run.act({ type: 'restart', node: 3 });
       run.playRequests(3, expectWide);
     },

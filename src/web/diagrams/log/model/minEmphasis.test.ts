@@ -8,10 +8,10 @@ import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPi
 function readMin({ session }) {
   const { model, labels, cells } = layOutSandboxLog(session, PICTURE_BOXES['1280×720']);
   const all = [labels.head, ...labels.rows].flat().filter(({ kind }) => kind === 'boundary');
-  const flags = all.filter(({ isAside }) => model.isMinInFocus && !isAside);
+  const strong = model.isMinInFocus ? model.rows.filter(({ id }) => id === model.minSubject) : [];
   return {
     labels: all.map(({ text }) => text),
-    flags: flags.map(({ text }) => text),
+    strong: strong.map(({ name }) => name),
     sumOf: model.minSum?.server,
     holders: model.rows.filter(({ holdUp }) => holdUp).map(({ name }) => name),
     notes: model.notes.filter(({ kind }) => kind === 'gc').map(({ text }) => text),
@@ -26,7 +26,7 @@ function put(run, values) {
   }
 }
 
-test('a Get at a leader that is cut off has no stop on garbage collection, and no dark flag', {
+test('a Get at a leader that is cut off has no stop on garbage collection, and no strong label', {
   tags: ['slow'],
 }, () => {
   const run = openRun({ protocol: 'multi', clerks: 2 });
@@ -38,8 +38,7 @@ test('a Get at a leader that is cut off has no stop on garbage collection, and n
       const { text, evidence } = resolveCaption(run.state());
       const { labels, ...loud } = readMin(run);
       expect(evidence.state, text).not.toBe('min');
-      expect(loud, text).toMatchObject({ flags: [], holders: [], notes: [] });
-      expect(labels.length, text).toBeLessThanOrEqual(1);
+      expect(loud, text).toMatchObject({ strong: [], holders: [], notes: [] });
       labelsAtStops.push(...labels);
     }
   }
@@ -64,7 +63,7 @@ test('a Get at a leader that is cut off has no stop on garbage collection, and n
   playToEnd();
 
   expect(run.state().snapshot.facts.calls.at(-1).result).toBe('y');
-  expect(labelsAtStops).toContain(`S${leader}’s First kept 2`);
+  expect(labelsAtStops).toContain('First kept 2');
 });
 
 test.each([
@@ -77,8 +76,8 @@ test.each([
     const run = openRun({ protocol });
     put(run, 'xyz');
     expect(readMin(run)).toEqual({
-      labels: [label],
-      flags: [],
+      labels: [label, label, label],
+      strong: [],
       sumOf,
       holders: [],
       notes: [],
@@ -87,16 +86,20 @@ test.each([
   },
 );
 
-test('after a crash, pointing at a server brings its sum and the red label, but no flag', {
+test('after a crash, pointing at a server brings its sum and the red label', {
   tags: ['slow'],
 }, () => {
   const run = openRun({ protocol: 'basic' });
   put(run, 'xyz');
   run.act({ type: 'crash', node: 3 });
   run.goByPhase();
-  expect(readMin(run)).toMatchObject({ labels: ['Min 2'], sumOf: undefined, holders: [] });
+  expect(readMin(run)).toMatchObject({
+    labels: Array(3).fill('Min 2'),
+    sumOf: undefined,
+    holders: [],
+  });
   run.session.hover({ kind: 'server', server: 2 });
-  expect(readMin(run)).toMatchObject({ flags: [], sumOf: 'S2', holders: ['S3'], notes: [] });
+  expect(readMin(run)).toMatchObject({ strong: [], sumOf: 'S2', holders: ['S3'], notes: [] });
 });
 
 test.each(['basic', 'multi'])(
@@ -113,7 +116,7 @@ test.each(['basic', 'multi'])(
     while (run.state().snapshot.facts.calls.length < 7) run.session.playback.nextPhase();
     expect(run.caption()).toContain('S3 is holding up garbage collection');
     expect(readMin(run)).toMatchObject({
-      flags: [expect.any(String)],
+      strong: [expect.any(String)],
       sumOf: expect.any(String),
       holders: ['S3'],
       notes: [expect.stringMatching(/^S\d keeps .* S3\.$/)],
