@@ -95,7 +95,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await expect(user.cell(/^S2, instance 0, .*hole/)).toBeVisible();
     await expect(store(user, 'S2', 'empty')).toBeVisible();
 
-    await stepUntil(user, user.cell('S2, instance 0, decided: no-op'));
+    await stepUntil(user, user.cell('S2, instance 2, decided: no-op'));
     await user.button('Play').click();
     await user.playUntil(user.request('a=x ok'));
     await user.playUntil(store(user, 'S2', 'a: x'));
@@ -174,7 +174,7 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await user.send('Put', 'a=y ok');
   await expect(store(user, 'S3', 'a: x')).toBeVisible();
   const sum = (name) => user.panel('Log').getByRole('img', { name });
-  await user.playUntil(sum(/knows Done .*none for .*S3, so Min stays 0/));
+  await user.playUntil(sum(/last heard Done .*none for .*S3, so Min stays 0/));
   await control('Restart server S3').click();
   await user.playUntil(store(user, 'S3', 'a: y'));
   await user.send('Put', 'a=z ok');
@@ -182,7 +182,7 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await user.playUntil(user.cell(/^S1, instance 1, forgotten/));
 
   await control('Make a hole').click();
-  await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
+  await user.playUntil(user.cell(/^S2, instance 2, decided: no-op/));
   await user.button('Details').click();
   await user.playUntil(user.panel('Inspector'));
   await expect(control('Make a hole')).toHaveCount(0);
@@ -245,7 +245,7 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
   await test.step('7. Make a hole', async () => {
     await user.button('Details').click();
     await user.button('Make a hole').click();
-    await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
+    await user.playUntil(user.cell(/^S2, instance 2, decided: no-op/));
   });
 
   await test.step('8. Present the run', async () => {

@@ -62,7 +62,7 @@ async function expectLogFields(page: Page, entry: string, hasForgotten = false):
   const headings = expect.arrayContaining([...minLabels, 'Store', key]);
   expect.soft(await readTexts(page, '.log-head')).toEqual(headings);
   expect.soft(await readTexts(page, '[data-field="done"] b')).toHaveLength(3);
-  await expect.soft(page.locator('.log-server .log-boundary')).toHaveCount(hasForgotten ? 3 : 0);
+  await expect.soft(page.locator('.log-server .log-notch')).toHaveCount(hasForgotten ? 3 : 0);
   const values = await readTexts(page, '[data-field="store"] b');
   expect.soft(values.filter((text) => text === value)).toHaveLength(3);
 }
@@ -502,15 +502,15 @@ test('on a phone, a hole looks empty beside the decision that it blocks', async 
     expect(await hole.isVisible()).toBe(true);
   }).toPass({ intervals: [0] });
   await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
-  await expect(scope.cell(/^S2, instance 1, decided/)).toBeInViewport({ ratio: 1 });
+  await expect(scope.cell(/^S2, instance 3, decided/)).toBeInViewport({ ratio: 1 });
   const fill = await page
     .locator('.picture-card')
     .evaluate((one) => getComputedStyle(one).backgroundColor);
   await expect(hole).toHaveCSS('background-color', fill);
 
   await scope.toEnd();
-  await expect(scope.cell(/^S2, instance 0/)).toContainText('no-op');
-  const chip = scope.cell(/^S2, instance 0/).locator('.log-value');
+  await expect(scope.cell(/^S2, instance 2/)).toContainText('no-op');
+  const chip = scope.cell(/^S2, instance 2/).locator('.log-value');
   expect(await chip.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   expect(await findDamagedTexts(page, '.log')).toEqual([]);
 });

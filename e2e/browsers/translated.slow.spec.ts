@@ -115,7 +115,7 @@ test('the log’s title and Min’s sum are translated, apart from their names',
     await scope.button('Put').click();
     await scope.toEnd();
   }
-  await expect(page.locator('.log-sum')).toContainText('S1 knows Done');
+  await expect(page.locator('.log-sum')).toContainText('S1 last heard');
   const translatable = await page.locator('.log-header').evaluate((header) => {
     const walker = document.createTreeWalker(header, NodeFilter.SHOW_TEXT);
     let text = '';

@@ -127,7 +127,10 @@ test('each of four clicks takes the whole screen to an instance of an outage, an
     }).toPass();
     await target.click({ force: true });
   }
-  const earlier = log.getByRole('button', { name: /earlier instances/ });
+  async function clickInLog(target) {
+    await sandbox.showInstance(7);
+    await target.click({ force: true });
+  }
   // Only a wide slider has a label for each of twenty requests.
   async function openByLabel() {
     const viewport = page.viewportSize();
@@ -136,8 +139,8 @@ test('each of four clicks takes the whole screen to an instance of an outage, an
     await page.setViewportSize(viewport);
   }
   const ways = [
-    () => clickEarlier(log.getByRole('columnheader', { name: /^Instance 7\b/ }), earlier),
-    () => clickEarlier(getCell(/^S2, instance 7,/), earlier),
+    () => clickInLog(log.getByRole('columnheader', { name: /^Instance 7\b/ })),
+    () => clickInLog(getCell(/^S2, instance 7,/)),
     openByLabel,
     async () => {
       await sandbox.pictureChoice('Instances').click();
@@ -389,9 +392,11 @@ test.describe('on a phone', () => {
       says.wasChosen({ value: 'a=p', place: 'instance 6' }),
     );
 
-    // The label of this number lies where the log names its Min.
-    await sandbox.button('4 earlier instances').tap();
-    await page.getByRole('columnheader', { name: /^Instance 3\b/ }).tap();
+    await sandbox
+      .panel('Log')
+      .getByRole('button', { name: /earlier instances/ })
+      .tap();
+    await page.locator('.log-strip[data-server="2"] > i').nth(3).tap({ force: true });
     await expect(sandbox.button('Newest')).toBeVisible();
     await page.getByText('go there').tap();
     await expect(sandbox.narration).toContainText(says.wasChosen({ place: 'instance 3' }));

@@ -34,7 +34,7 @@ async function seekAndStep(scope: Paxoscope, eventIndex: number): Promise<void> 
 
 const countElements = (page: Page) => page.locator('body *').count();
 
-test('a log of 10,000 slots can be scrolled, sought and stepped', { tag: '@soak' }, async ({
+test('a log of 10,000 slots can be opened anywhere, sought and stepped', { tag: '@soak' }, async ({
   page,
 }) => {
   test.slow();
@@ -51,23 +51,20 @@ test('a log of 10,000 slots can be scrolled, sought and stepped', { tag: '@soak'
   await expect(scope.cell(/^S3, slot 10000, decided/)).toBeVisible();
   expect(await countElements(page)).toBeLessThan(MAX_ELEMENTS);
 
-  await scope
-    .panel('Log')
-    .locator('.log-scroller')
-    .evaluate((scroller) => {
-      scroller.scrollLeft = scroller.scrollWidth / 2;
-    });
-  await expect(scope.cell(/^S3, slot 50[01]\d, decided/).first()).toBeVisible();
+  await page
+    .locator('.log-strip[data-server="3"]')
+    .first()
+    .click({ modifiers: ['Shift'] });
+  await expect(scope.cell(/^S3, slot (49|50)\d\d, decided/)).toBeVisible();
   await scope.firstInstances();
   await expect(scope.cell(/^S3, slot 1, decided/)).toBeVisible();
-  await scope.button('Newest').click();
   await expect(scope.cell(/^S3, slot 10000,/)).toBeVisible();
 
   await seekAndStep(scope, Math.floor(length / 2));
   await expect(scope.cell(/^S3, slot 10000,/)).toHaveCount(0);
 });
 
-test('nine servers and 30 clients can be scrolled, sought and stepped', async ({ page }) => {
+test('nine servers and 30 clients can be opened anywhere, sought and stepped', async ({ page }) => {
   const scope = new Paxoscope(page);
   const clerks = Array.from({ length: 30 }, (_, i) => `C${i + 1}`);
   const length = await openAtEnd(scope, 30, { protocol: 'multi', peers: 9, clerks: 30 }, [

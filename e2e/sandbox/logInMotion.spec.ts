@@ -1,8 +1,7 @@
-import { readLogFrame, stepFrame, stopAnimations } from '../support/logFrames';
+import { findLogBlemishes, stepFrame, stopAnimations } from '../support/logFrames';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
-/** Short enough for four looks at each slide of the log. */
 const FRAME_MS = 100;
 const MAX_FRAMES = 600;
 
@@ -17,7 +16,6 @@ for (const [protocol, viewport] of [
     test.slow();
     const scope = new Paxoscope(page);
     const blemishes = new Set<string>();
-    let slidingFrames = 0;
 
     async function watchUntilSlot(slot: number): Promise<void> {
       const decided = page.locator(
@@ -25,9 +23,7 @@ for (const [protocol, viewport] of [
       );
       for (let count = 0; count < MAX_FRAMES && !(await decided.isVisible()); count++) {
         await stepFrame(page, FRAME_MS);
-        const frame = await readLogFrame(page);
-        for (const blemish of frame.blemishes) blemishes.add(blemish);
-        if (frame.isSliding) slidingFrames++;
+        for (const blemish of await findLogBlemishes(page)) blemishes.add(blemish);
       }
       await expect(decided).toBeVisible();
     }
@@ -42,13 +38,13 @@ for (const [protocol, viewport] of [
     await watchUntilSlot(6);
     await scope.lane('S3').press('Enter');
     await watchUntilSlot(13);
-    await expect(page.locator('.log-backlog').first()).toContainText('kept');
+    await expect(page.locator('.log-strip').first()).toBeVisible();
+    await expect(page.locator('.log')).toContainText(/\d+ missed/);
     await scope.lane('S3', 'restart').press('Enter');
     await watchUntilSlot(16);
-    await expect(page.locator('.log-backlog')).toHaveCount(0);
+    await expect(page.locator('.log-strip')).toHaveCount(0);
 
     expect([...blemishes]).toEqual([]);
-    expect(slidingFrames).toBeGreaterThan(0);
   });
 
 test('the clock stands while the mouse is over a lane, and the playback bar says why', async ({

@@ -15,7 +15,7 @@ async function send(scope: Paxoscope, request: string): Promise<void> {
   await scope.button(value ? write : 'Get').click();
 }
 
-/** What a row draws. The bar and the line are read from where they end among the cells. */
+/** What a row draws. The bar and the notch are read from where they end among the cells. */
 function readRow({ page }: Paxoscope, server: number) {
   return page
     .locator('.log-server')
@@ -36,7 +36,7 @@ function readRow({ page }: Paxoscope, server: number) {
         waiting: read('[data-state="decided"] .log-value'),
         holes: read('[data-hole]').length,
         done: findCell('.log-bar', 'right'),
-        min: findCell('.log-boundary', 'left'),
+        min: findCell('.log-notch', 'left'),
         // Without the key that only a screen reader gets.
         store: read('[data-field="store"] b').map((text) => text.replace(/^\w+: /, '')),
       };
@@ -130,7 +130,7 @@ test.describe('at rest', () => {
         [1460, 650, 6],
         [1920, 1080, protocol === 'pmmc' ? 3 : 6],
         [1024, 768, protocol === 'pmmc' ? 2 : 3],
-        // A second cell would leave the bar less than a third.
+        // A second cell would leave the chips too little.
         [390, 664, protocol === 'pmmc' ? 1 : 2],
       ]) {
         await page.setViewportSize({ width, height });
@@ -191,27 +191,80 @@ test.describe('at rest', () => {
     await expectLegible(scope);
   });
 
-  test('a long log has a bar, which says its entries and scrolls to them', async ({ page }) => {
-    const scope = new Paxoscope(page);
-    await page.goto('./#view=sandbox');
-    await scope.lane('S3').click();
+  /** Opens a log of twelve entries, of which S3 has none, and returns the place of S1's fourth chip. */
+  async function openLongLog(scope: Paxoscope) {
+    await scope.page.goto('./#view=sandbox');
+    await scope.lane('S3').press('Enter');
     await sendAll(
       scope,
-      [...'123456789'].map((value) => `a=${value}`),
+      [...'abcdefghijkl'].map((value) => `a=${value}`),
     );
-    await scope.widenLog();
-    const values = page.locator('.log-cell[data-server="1"] .log-value');
-    const bar = scope.cell(/^S1, instances 0 to 3: 4 kept$/);
-    await expect(values).toHaveText(['a=5', 'a=6', 'a=7', 'a=8', 'a=9']);
-    await expect(scope.cell(/^S3, instances 0 to 3/)).toHaveText(/^9\smissed$/);
     await expectLegible(scope);
-    const position = { x: 12, y: 10 };
-    await bar.hover({ position });
-    await expect(page.locator('.reason-card')).toContainText('S1 knows that instance 0 holds a=1');
-    await bar.click({ position });
-    await expect(values.first()).toHaveText('a=1');
-    await scope.button('Newest').click();
-    await expect(bar).toBeVisible();
+    const chip = await scope.page.locator('.log-strip[data-server="1"] > i').nth(3).boundingBox();
+    return { x: chip.x + chip.width / 2, y: chip.y + chip.height / 2 };
+  }
+
+  const findSlotAt = ({ page }: Paxoscope, point: { x: number; y: number }) =>
+    page.evaluate(
+      ({ x, y }) => document.elementFromPoint(x, y).closest<HTMLElement>('.log-cell')?.dataset.seq,
+      point,
+    );
+
+  test('a long log has chips, which say their entries and stay under the pointer when clicked', async ({
+    page,
+  }) => {
+    const scope = new Paxoscope(page);
+    const point = await openLongLog(scope);
+    await expect(page.locator('.log')).toContainText('12 kept');
+    await expect(page.locator('.log')).toContainText('12 missed');
+    await page.mouse.move(point.x, point.y);
+    await expect(page.locator('.reason-card')).toContainText('S1 knows that instance 3 holds a=d');
+    await expect(page.locator('.log .click-label')).toHaveText('go there');
+    await page.mouse.click(point.x, point.y);
+    await expect(scope.cell(/^S1, instance 11,.*decided/)).toHaveCount(0);
+    await expect(page.locator('.log-column[data-focus]')).toContainText('3');
+    expect(await findSlotAt(scope, point)).toBe('3');
+  });
+
+  test('the arrow keys open each chip as a cell', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await openLongLog(scope);
+    await scope.cell(/^S1, instance 11,/).focus();
+    for (let slot = 10; slot >= 0; slot--) {
+      await page.keyboard.press('ArrowLeft');
+      await expect(scope.cell(new RegExp(`^S1, instance ${slot}, decided`))).toBeFocused();
+    }
+  });
+
+  test('Earlier shows the whole log, and Newest returns to the cells', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await sendAll(
+      scope,
+      [...'abcdefghijkl'].map((value) => `a=${value}`),
+    );
+    await expect(page.locator('.log-strip')).toHaveCount(0);
+    await page.getByRole('button', { name: /earlier instances$/ }).press('Enter');
+    await expect(scope.cell(/^S1, instances 0 to \d+: \d+ forgotten$/)).toBeVisible();
+    await expect(scope.button('Newest')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.log-strip')).toHaveCount(0);
+  });
+
+  test.describe('by touch', () => {
+    test.use({ hasTouch: true });
+
+    test('a tap opens a chip under the finger, and a second tap goes there', async ({ page }) => {
+      const scope = new Paxoscope(page);
+      const point = await openLongLog(scope);
+      await page.touchscreen.tap(point.x, point.y);
+      await expect(scope.cell(/^S1, instance 3, decided/)).toBeFocused();
+      await expect(scope.cell(/^S1, instances? .*11/)).toHaveCount(1);
+      expect(await findSlotAt(scope, point)).toBe('3');
+      await scope.cell(/^S1, instance 3, decided/).tap();
+      await expect(scope.cell(/^S1, instance 11,.*decided/)).toHaveCount(0);
+      expect(await findSlotAt(scope, point)).toBe('3');
+    });
   });
 });
 

@@ -126,11 +126,11 @@ export async function pressNext(): Promise<Step> {
   );
   const hidesSlot = all('.log-grid').some((grid) => {
     // The log may move on past slots that every server has forgotten.
-    const firstCells = [...grid.querySelectorAll('.log-server')].map((row) =>
-      row.querySelector('.log-cell'),
-    );
-    const isRestForgotten = firstCells.every((cell) =>
-      cell?.matches('[data-boundary], [data-state="forgotten"]'),
+    const rows = [...grid.querySelectorAll('.log-server')];
+    const firstCells = rows.map((row) => row.querySelector('.log-cell'));
+    const isRestForgotten = rows.every(
+      (row, i) =>
+        row.querySelector('.log-notch') || firstCells[i]?.matches('[data-state="forgotten"]'),
     );
     const passed = isRestForgotten ? Number(firstCells[0]?.ariaColIndex) - 2 : 0;
     return grid.querySelectorAll('[role=columnheader]').length + passed < Number(grid.ariaColCount);

@@ -210,7 +210,7 @@ const FORMER_DRAWN: readonly Drawn[] = [
   {
     chapter: 5,
     labels: [/crashed/, /decided a=y/],
-    rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done none|(Done )?–)/],
+    rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (nothing applied|(Done )?–)/],
   },
   {
     chapter: 5,
