@@ -6,7 +6,7 @@ import { createExperimentScenario, getExperiments } from '../experiments/experim
 import { fillHole, type Hole, planHoleFill } from './holeFilling';
 
 describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
-  const slot = getProtocol(protocol).first;
+  const slot = getProtocol(protocol).hasLeader ? 1 : 2;
 
   /** Stops the experiment where its hole first appears, without the rest of its script. */
   function makeHole() {
