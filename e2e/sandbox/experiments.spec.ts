@@ -34,13 +34,13 @@ for (const [size, input, viewport] of [
       const user = await openSandbox(page, input);
       const slider = await user.position.boundingBox();
       await start(user, 'Make a hole');
-      await user.playUntil(user.cell(/^S2, instance 0, .*hole/));
-      await user.playUntil(caption(user, 'Instance 0 is a hole'));
+      await user.playUntil(user.cell(/^S2, instance 2, .*hole/));
+      await user.playUntil(caption(user, 'Instance 2 is a hole'));
       expect(await user.position.boundingBox()).toEqual(slider);
       await expect(user.panel('Log')).toBeInViewport({ ratio: 0.99 });
       await expect(page.locator('.experiment-cards')).toHaveCount(0);
       await user.playUntil(caption(user, 'a no-op filled the hole'));
-      await user.playUntil(user.cell('S2, instance 0, decided: no-op'));
+      await user.playUntil(user.cell('S2, instance 2, decided: no-op'));
       await user.playUntil(user.request('a=x ok'));
     });
 
