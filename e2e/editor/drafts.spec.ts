@@ -93,10 +93,7 @@ test('Recent runs opens the run of a closed tab', async ({ page, context }) => {
   const runs = later.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(runs).toHaveText([/crash S3Open now/, /3 servers: crash S2/]);
   expect((await axe(later).include('dialog').analyze()).violations).toEqual([]);
-  await runs
-    .last()
-    .getByRole('button', { name: /crash S2/ })
-    .click();
+  await runs.last().getByRole('button').first().click();
   await expect(scope.button('Restart server S2')).toBeVisible();
   await expect(scope.button('Crash server S3')).toBeVisible();
 });
