@@ -1,3 +1,4 @@
+import { ChevronLast } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { useSession } from '../hooks/useSession';
 import { PositionSlider } from './PositionSlider';
@@ -20,6 +21,16 @@ interface DockProps {
   readonly slides?: ReactNode;
   /** The less common controls. */
   readonly extras: ReactNode;
+}
+
+/** The content of the button `toEnd`. It is the shortest way to a run's result, so it has words wherever they fit. */
+export function GoToEndLabel(): ReactElement {
+  return (
+    <>
+      <span className="dock-end-words">Go to end</span>
+      <ChevronLast />
+    </>
+  );
 }
 
 /** The playback bar. In Present and in a compact sandbox, it also holds the requests. */
