@@ -22,14 +22,14 @@ export function ClusterTitle({
   width,
 }: ClusterTitleProps): ReactElement {
   const verdict = violation && VIOLATION_TITLES[violation.kind];
-  const verdictWidth = verdict ? getTextWidth(verdict) + ICON_WIDTH + 2 * GAP : 0;
-  let room = width - 2 * GAP - getTextWidth(slotLabel ?? '') - verdictWidth;
+  let room = width - 2 * GAP - getTextWidth(slotLabel ?? '') - (verdict ? ICON_WIDTH + GAP : 0);
   function takeRoom(needed: number): boolean {
     const fits = needed + GAP <= room;
     if (fits) room -= needed + GAP;
     return fits;
   }
   const hasDetail = violation !== null && takeRoom(getLineWidth([{ text: violation.detail }]));
+  if (verdict && !hasDetail) room -= getTextWidth(verdict) + GAP;
   // Naming only one of two chosen values would hide the harm.
   const hasChosen = takeRoom(getLineWidth(chosen.flatMap(({ label }) => label)) + GAP);
   const lines = chosen.map(({ label, remark }) =>
@@ -49,8 +49,11 @@ export function ClusterTitle({
       {violation && (
         <span className="cluster-violation" data-kind={violation.kind}>
           <TriangleAlert aria-hidden />
-          <b>{verdict}</b>
-          {hasDetail && <TextWithValues text={violation.detail} values={violation.values} />}
+          {hasDetail ? (
+            <TextWithValues text={violation.detail} values={violation.values} />
+          ) : (
+            <b>{verdict}</b>
+          )}
         </span>
       )}
     </div>

@@ -72,13 +72,8 @@ export function buildWholeRunTimeline(
       noteKinds: ['chosen', 'proposal', 'crash', 'status'],
     },
   });
-  // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
-  const harm = model.markers
-    .filter(({ kind }) => kind !== 'rule')
-    .map(
-      (marker): TimelineMarker =>
-        marker.kind === 'violation' ? { ...marker, importance: 'evidence' } : marker,
-    );
+  // The puzzle states its bug, so only the harm is marked.
+  const harm = model.markers.filter(({ kind }) => kind !== 'rule');
   const arrows = model.arrows
     .map(shortenReport)
     .map((arrow) => (bugMessages.includes(arrow.id) ? { ...arrow, isCited: true } : arrow));

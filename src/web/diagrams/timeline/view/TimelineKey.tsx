@@ -15,7 +15,7 @@ interface TimelineKeyProps {
 /** The legend under the timeline. It is HTML beside the SVG, so that a browser translates it. */
 export function TimelineKey(props: TimelineKeyProps): ReactNode {
   const { layout, box, fontSize, width, nameWidth } = props;
-  const { text, x, y, isAtEnd, isLong } = placeTimelineKey(layout, nameWidth);
+  const { parts, x, y, isAtEnd } = placeTimelineKey(layout, nameWidth);
   const place = {
     '--em': `${fontSize}px`,
     '--box-width': box.width / fontSize,
@@ -29,9 +29,12 @@ export function TimelineKey(props: TimelineKeyProps): ReactNode {
       className="timeline-axis timeline-key"
       style={place as CSSProperties}
       data-at-end={isAtEnd || undefined}
-      data-long={isLong || undefined}
     >
-      {text}
+      {parts.map(({ text, ring, isLong }) => (
+        <span key={text} data-ring={ring} data-long={isLong || undefined}>
+          {text}
+        </span>
+      ))}
     </p>
   );
 }

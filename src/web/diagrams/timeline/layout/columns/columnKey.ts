@@ -81,7 +81,9 @@ export function placeKey(
     ...model.key.slice(1),
     ...(columns.some(({ dots }) => dots) ? ['● said yes'] : []),
   ];
-  const axis = columns.length > 1 && !clients ? ['time →'] : [];
+  // Steady columns change places to keep each lane true, so across lanes they are not in the order of time.
+  const axisName = model.isSteady ? 'each row in order →' : 'time →';
+  const axis = columns.length > 1 && !clients ? [axisName] : [];
   const left = clients ? clients.box.width + CLIENTS_GAP : 0;
   const fits = (label: Label): boolean => getLabelWidth(label) <= width - left;
   const lead = model.keyLead?.map((sign) => getText([fits([sign]) ? [sign] : shorten([sign])]));

@@ -21,6 +21,8 @@ interface PlacedRound {
 
 /** The radius of the star's disc, in em. */
 export const STAR_RADIUS = 0.68;
+/** The radius of a violation's ring, which surrounds a star at the same event. */
+export const RING_RADIUS = 0.92;
 
 export function placeStars({ model, phases, lanes, xOf }: PlacedRound): readonly PlacedStar[] {
   const drawn = phases.map(({ phase }) => phase);
@@ -31,9 +33,16 @@ export function placeStars({ model, phases, lanes, xOf }: PlacedRound): readonly
   });
 }
 
-export const getStarBox = ({ x, y }: PlacedStar): Box => ({
-  x: x - STAR_RADIUS,
-  y: y - STAR_RADIUS,
-  width: 2 * STAR_RADIUS,
-  height: 2 * STAR_RADIUS,
+const getBoxAround = ({ x, y }: Point, radius: number): Box => ({
+  x: x - radius,
+  y: y - radius,
+  width: 2 * radius,
+  height: 2 * radius,
 });
+
+export const getStarBox = (star: PlacedStar): Box => getBoxAround(star, STAR_RADIUS);
+
+export const getRingBoxes = ({ model, lanes, xOf }: Omit<PlacedRound, 'phases'>): Box[] =>
+  model.markers.flatMap(({ at, lane }) =>
+    lane === undefined ? [] : getBoxAround({ x: xOf(at.step), y: lanes.yOf(lane) }, RING_RADIUS),
+  );
