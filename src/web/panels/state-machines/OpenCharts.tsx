@@ -1,0 +1,128 @@
+import { sum } from 'd3-array';
+import { ChevronsDown } from 'lucide-react';
+import type { CSSProperties, ReactElement } from 'react';
+import { formatAddress } from '#simulator/address';
+import { POPUP } from '../../design-system/popups';
+import { useSizeInEm } from '../../design-system/useSizeInEm';
+import { useWindowKeys } from '../../design-system/useWindowKeys';
+import { ChartSource, Statechart } from '../inspector/roles/Statechart';
+import { formatRole } from '../inspector/roles/statechartLabels';
+import { layoutStatechart } from '../inspector/roles/statechartLayout';
+import { useChartText } from '../inspector/roles/useChartText';
+import { LiveChart } from './LiveChart';
+import { MachinesTitle } from './MachinesTitle';
+import { useChartRoles } from './useChartRoles';
+import { usePinnableSubject } from './usePinnableSubject';
+import { useShowRole } from './useShowRole';
+
+/** In em. The narrowest chart still needs room for its role's name and sentence. */
+const MIN_CHART_WIDTH = 13.5;
+const CHART_PADDING = 1.7;
+/** In em: the list of roles and the tools, which stand on either side of a single chart. */
+const SIDE_WIDTHS = { roles: 13, tools: 17 };
+
+interface OpenChartsProps {
+  /** Its chart is always drawn, and the others are if all fit. */
+  readonly openRole: string;
+  onOpen(role: string): void;
+  onFold(): void;
+}
+
+/** The full statecharts, in the strip's place. */
+export function OpenCharts({ openRole, onOpen, onFold }: OpenChartsProps): ReactElement {
+  const { subject, onPick } = usePinnableSubject();
+  const { server } = subject;
+  const showRole = useShowRole();
+  const text = useChartText();
+  const [strip, room] = useSizeInEm<HTMLElement>();
+  const charts = useChartRoles(subject).map((view) => {
+    const { width, height } = layoutStatechart(view.machine, 'across');
+    const { role } = view.machine.chart;
+    return { view, role, height, width: Math.max(MIN_CHART_WIDTH, width) + CHART_PADDING };
+  });
+  const open = charts.find(({ role }) => role === openRole);
+  const isSingle = sum(charts, ({ width }) => width) > room.width;
+  const drawn = charts.filter((chart) => !isSingle || chart === open);
+  const widths = drawn.map(({ width }) => width);
+  const rowSize = {
+    '--row-width': sum(widths) + (isSingle ? SIDE_WIDTHS.roles + SIDE_WIDTHS.tools : 0),
+    '--row-height': Math.max(0, ...drawn.map(({ height }) => height)),
+    '--roles-width': `${SIDE_WIDTHS.roles}em`,
+    '--tools-width': `${SIDE_WIDTHS.tools}em`,
+  };
+
+  function foldOnEscape(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || document.querySelector(POPUP)) return;
+    event.stopPropagation();
+    onFold();
+  }
+  useWindowKeys(foldOnEscape, { capture: true, ignoreIn: 'dialog' });
+
+  function renderName(role: string): ReactElement {
+    const isDrawn = !isSingle || role === openRole;
+    return (
+      <button
+        type="button"
+        className="state-row-name"
+        translate="no"
+        value={role}
+        aria-expanded={isDrawn}
+        onClick={() => (isDrawn ? onFold() : onOpen(role))}
+      >
+        {formatRole(role)}
+      </button>
+    );
+  }
+
+  const renderInspectorButton = (label: string, as: 'code' | 'chart'): ReactElement => (
+    <button
+      type="button"
+      className="machine-strip-button"
+      title={`Show ${formatAddress(server)}’s ${openRole} in the Inspector`}
+      onClick={() => showRole({ server, role: openRole }, as)}
+    >
+      {label}
+    </button>
+  );
+
+  return (
+    <section ref={strip} className="machine-strip open-charts" aria-label="State machines">
+      <div className="open-charts-room" data-one={isSingle} style={rowSize as CSSProperties}>
+        {isSingle && (
+          <ul className="open-charts-list">
+            {charts.map(({ role, view: { state } }) => (
+              <li key={role}>
+                {renderName(role)} <span translate="no">{state && text(state)}</span>
+              </li>
+            ))}
+          </ul>
+        )}
+        <div
+          className="open-charts-roles"
+          style={{ gridTemplateColumns: widths.map((width) => `${width}fr`).join(' ') }}
+        >
+          {drawn.map(({ view, role }) => (
+            <LiveChart key={role} {...{ view, subject }} heading={!isSingle && renderName(role)}>
+              <Statechart view={view} direction="across" subject={subject} onPick={onPick} />
+            </LiveChart>
+          ))}
+        </div>
+        <div className="open-charts-tools">
+          <p className="machine-strip-server">
+            <MachinesTitle subject={subject} />
+          </p>
+          {isSingle && open ? (
+            <ChartSource view={open.view} />
+          ) : (
+            <p className="chart-source">These are the XState machines that run the roles.</p>
+          )}
+          {renderInspectorButton('List the transitions', 'chart')}
+          {renderInspectorButton('Pseudo-code', 'code')}
+          <button type="button" className="machine-strip-button" onClick={onFold}>
+            Fold <ChevronsDown size={16} aria-hidden="true" />
+          </button>
+        </div>
+      </div>
+    </section>
+  );
+}
