@@ -5,6 +5,7 @@ import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
 import { isSameTarget } from '#engine/snapshot/selectionTarget';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
+import { awaitSecondClick } from '../../design-system/doubleClick';
 import { isFocusedByPointer } from '../../design-system/focusTracking';
 import { isTouch } from '../../design-system/isTouch';
 import { usePressOutside } from '../../design-system/usePressOutside';
@@ -67,6 +68,7 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
       (isByKey && currentTarget.matches(':focus-visible'));
     preview(!wasPreviewed);
     if (wasPreviewed) action.perform(session);
+    else awaitSecondClick();
   }
 
   return (

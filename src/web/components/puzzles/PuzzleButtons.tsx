@@ -1,4 +1,4 @@
-import { type MouseEvent, type ReactElement, useRef } from 'react';
+import type { ReactElement } from 'react';
 import { usePageSession } from '../../hooks/useSession';
 import type { PuzzleStatus, PuzzleStep } from '../../services/puzzles/puzzleStatus';
 
@@ -17,14 +17,6 @@ interface PuzzleButtonsProps {
 export function PuzzleButtons({ status, hasFaults }: PuzzleButtonsProps): ReactElement {
   const { puzzleGame, scenarios, layout } = usePageSession();
   const { step, isOver, mayGiveUp } = status;
-  const firstClicked = useRef('');
-
-  /** The first click of a double click may put another button under the pointer, such as the one that gives the solution away. */
-  const onClickOf = (label: string, act: () => void) => (event: MouseEvent) => {
-    const isRepeat = event.detail > 1;
-    if (!isRepeat) firstClicked.current = label;
-    if (label === firstClicked.current) act();
-  };
 
   function take(next: PuzzleStep): void {
     if (next.kind === 'next') void scenarios.openInView(next.id, layout.getState().view);
@@ -38,12 +30,12 @@ export function PuzzleButtons({ status, hasFaults }: PuzzleButtonsProps): ReactE
         type="button"
         className="button"
         aria-disabled={!hasFaults}
-        onClick={onClickOf('Try again', () => hasFaults && puzzleGame.tryAgain())}
+        onClick={() => hasFaults && puzzleGame.tryAgain()}
       >
         Try again
       </button>
       {mayGiveUp && (
-        <button type="button" className="button" onClick={onClickOf('Give up', puzzleGame.giveUp)}>
+        <button type="button" className="button" onClick={puzzleGame.giveUp}>
           Give up
         </button>
       )}
@@ -52,7 +44,7 @@ export function PuzzleButtons({ status, hasFaults }: PuzzleButtonsProps): ReactE
         <button
           type="button"
           className={isOver ? 'button button-primary' : 'button'}
-          onClick={onClickOf(STEP_LABELS[step.kind], () => take(step))}
+          onClick={() => take(step)}
         >
           {STEP_LABELS[step.kind]}
         </button>

@@ -15,10 +15,9 @@ export function getButtonProps(
   target: ClusterTarget,
 ): ButtonHTMLAttributes<HTMLElement> {
   return {
-    onClick({ shiftKey, detail }) {
+    onClick({ shiftKey }) {
       if (shiftKey) session.select(target);
-      // The second click of a double click would restart the server that the first one crashed.
-      else if (detail < 2) activate(session, target);
+      else activate(session, target);
     },
     onKeyDown(event) {
       if (target.kind === 'message' && ['Enter', 'Space'].includes(normalizeKeyPress(event) ?? ''))

@@ -2,6 +2,7 @@ import type { FocusEvent, KeyboardEvent, MouseEvent, PointerEvent, SyntheticEven
 import { useRef, useState } from 'react';
 import { createStore } from 'zustand';
 import { isJsonEqual } from '#lib/json';
+import { awaitSecondClick } from '../../../design-system/doubleClick';
 import { isTouch } from '../../../design-system/isTouch';
 import { useWindowKeys } from '../../../design-system/useWindowKeys';
 import { findTappedLane, findTarget } from '../layout/findTarget';
@@ -118,11 +119,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     const shown = aim.getState();
     const target = findTargetAt(pointer);
     if (confirms(shown, pointer, target)) activate(resolve(shown), event);
-    else if (target && !event.shiftKey && props.getAction?.(target))
-      point(
-        press.current.isTouch ? { by: 'tap', at: pointer, target } : { by: 'mouse', at: pointer },
-      );
-    else {
+    else if (target && !event.shiftKey && props.getAction?.(target)) {
+      point(isByTouch ? { by: 'tap', at: pointer, target } : { by: 'mouse', at: pointer });
+      awaitSecondClick();
+    } else {
       point(null);
       activate(target, event);
     }
