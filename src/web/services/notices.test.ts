@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { openNewRun } from '#engine/session/sandbox/newRun';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { offerExperiments } from './commands/offeredExperiments';
@@ -62,5 +63,28 @@ test.each(PROTOCOL_NAMES)(
     });
     session.actions.undo();
     expect(state().scenario.cluster.protocol).toBe(protocol);
+  },
+);
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'an experiment in %s says that it sets the user’s timeouts and network aside, and Undo brings them back',
+  async (protocol) => {
+    const { session, state } = await openTestPage(`view=sandbox&protocol=${protocol}`);
+    const play = () => offerExperiments(session, state().scenario.cluster)[0].play();
+    openNewRun(session, {}, { clerkRetry: 77 });
+    play();
+    expect(state().toast).toMatchObject({
+      text: 'The experiment runs without your timeouts.',
+      undo: true,
+    });
+    await session.actions.undo();
+    await expect.poll(() => state().snapshot.world.timerMs.clerkRetry).toBe(77);
+
+    const weather = { ...state().snapshot.world.weather, loss: 0.3 };
+    session.actions.perform({ type: 'weather', weather }, 'Changed the network conditions.');
+    play();
+    expect(state().toast.text).toBe(
+      'The experiment has replaced your run, and runs without your timeouts and network conditions.',
+    );
   },
 );

@@ -1,9 +1,9 @@
 import { BE_THE_NETWORK_TITLE } from '#engine/scenario/beTheNetwork';
 import {
   createExperimentScenario,
+  describeReplacement,
   type ExperimentId,
   getExperiments,
-  hasUsersWork,
   playExperiment,
 } from '#engine/session/experiments/experiments';
 import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
@@ -45,14 +45,14 @@ export function offerExperiments(
 }
 
 function openBeTheNetwork(session: PageSession, peers: number): void {
-  const replacesWork = hasUsersWork(session);
   const scenario = createNetworkScenario(peers);
+  const replacement = describeReplacement(session, scenario.cluster);
   const { protocol } = session.store.getState().scenario.cluster;
   const changesProtocol = protocol !== scenario.cluster.protocol;
   session.playback.pause();
   session.open(scenario, null);
   const notes = [
-    ...(replacesWork ? ['The experiment has replaced your run.'] : []),
+    ...(replacement ? [replacement] : []),
     ...(changesProtocol ? [`${BE_THE_NETWORK_TITLE} plays basic Paxos, without a leader.`] : []),
   ];
   if (notes.length > 0) session.notices.showToast(notes.join(' '), true);
