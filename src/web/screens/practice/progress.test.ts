@@ -1,11 +1,12 @@
 // @vitest-environment happy-dom
 import { group, range } from 'd3-array';
 import { beforeEach, expect, test } from 'vitest';
-import { findProblem } from '#coursework/practice/problems';
+import { findProblem, getFirstProblemId } from '#coursework/practice/problems';
 import { keyedHash } from '#lib/random';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import {
   getChangesByResult,
+  getShownScore,
   loadProgress,
   recordAnswer,
   recordProof,
@@ -109,4 +110,15 @@ testSeeds('a score counts the first answers and first proofs since Start over', 
       expect([right, total], `${name}, step ${step}`).toEqual([earned.length, byProblem.length]);
     }
   }
+});
+
+test('a right answer to a table shows in the score only with its proof, or on another problem', () => {
+  const table = findProblem(getFirstProblemId('table', 1));
+  recordAnswer(table, true);
+  expect(getShownScore(loadProgress(), 'table', table)).toBeUndefined();
+  expect(getShownScore(loadProgress(), 'table', findProblem(table.nextId))).toEqual({
+    right: 0,
+    total: 1,
+  });
+  expect(getShownScore(recordProof(table, true), 'table', table)).toEqual({ right: 1, total: 1 });
 });

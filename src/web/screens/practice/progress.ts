@@ -78,6 +78,17 @@ export const recordProof = ({ id }: Problem, isRight: boolean): Progress =>
     return { scores: { ...scores, table }, unproved: unproved.filter((one) => one !== key) };
   });
 
+/** The score of a problem's kind. A right answer without its point would look wrong, so it waits for that problem's proof. */
+export function getShownScore(
+  { scores, unproved }: Progress,
+  kind: ProblemKind,
+  problem: Problem | null,
+): Progress['scores'][ProblemKind] {
+  const score = scores[kind];
+  if (!score || !problem || !unproved.includes(getProblemKey(problem.id))) return score;
+  return score.total > 1 ? { ...score, total: score.total - 1 } : undefined;
+}
+
 /** `results`, with those of one kind replaced by the ones in `source`. */
 function replaceKind(results: Results, kind: ProblemKind, source: Results): Results {
   const isOfKind = (id: string): boolean => id.startsWith(kind);

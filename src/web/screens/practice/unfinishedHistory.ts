@@ -33,6 +33,8 @@ const storedSchema = v.pipe(
 
 export type UnfinishedHistory = v.InferOutput<typeof schema>;
 
+export const NEW_HISTORY: UnfinishedHistory = { history: [], draft: { promisers: [] } };
+
 /** Null if the student has not begun one for this table. */
 export function loadUnfinishedHistory(table: VoteTable): UnfinishedHistory | null {
   const { success, output } = v.safeParse(storedSchema, tabStorage.read(KEY));

@@ -27,12 +27,13 @@ export function getSlideAddress({ lesson, slide, version }: CoursePlace): {
 const getDeckId = (word: string | undefined): string | undefined => word?.split(':')[1];
 
 /**
- * The slide on which the reader stopped or, after a recap, the next unfinished lesson. Null before
+ * The slide on which the reader stopped or, in a finished lesson, the next unfinished lesson. Null before
  * the course and after it. Progress without a slide continues from its latest milestone.
  */
 export function findPlaceToContinue(saved = parseProgress()): CoursePlace | null {
   const wasInTour = isTourScenario(getDeckId(saved.findLast(isPlace)));
-  const tourPlace = wasInTour && findPlaceInTour(saved);
+  const isTourFinished = getLessonProgress({ versions: TOUR_VERSIONS }, saved).finished;
+  const tourPlace = wasInTour && !isTourFinished && findPlaceInTour(saved);
   if (tourPlace) return tourPlace;
 
   const inCourse = saved.filter((word) => !isTourScenario(getDeckId(word)));
@@ -40,12 +41,18 @@ export function findPlaceToContinue(saved = parseProgress()): CoursePlace | null
   const lesson = findLesson(getDeckId(last));
   if (!last || !lesson) return null;
   const isUnfinished = (one: NumberedLesson): boolean => !getLessonProgress(one, saved).finished;
-  const isUnderWay = isPlace(last) ? !last.endsWith(':end') : isUnfinished(lesson);
+  const isUnderWay = isUnfinished(lesson)
+    ? !last.endsWith(':end')
+    : isInLastSection(lesson, findPlaceInLesson(lesson, saved));
   const following = [...COURSE_LESSONS.slice(lesson.number), ...COURSE_LESSONS];
   const next = isUnderWay ? lesson : following.find(isUnfinished);
   if (!next) return null;
   return findPlaceInLesson(next, saved) ?? { lesson: next, slide: 0 };
 }
+
+/** A lesson is finished before its closing exercise. Any earlier place in it is a second reading. */
+const isInLastSection = ({ sections }: NumberedLesson, place: CoursePlace | null): boolean =>
+  place !== null && place.slide + 1 >= (sections.at(-1)?.slide ?? 0);
 
 /** Where the reader left this lesson. Null if that was on its recap, or never. */
 export function findPlaceInLesson(

@@ -31,12 +31,18 @@ export interface OpenPuzzle {
 const KNOWN = new WeakMap<RunTrace, OpenPuzzle | null>();
 
 /** Null for any other run, and for a puzzle that Details or a forbidden action has made an ordinary one. */
-export function getOpenPuzzle(
-  { store, record }: Pick<Session, 'store' | 'record'>,
+export const getOpenPuzzle = (
+  session: Pick<Session, 'store' | 'record'>,
   layout: PageLayout,
-): OpenPuzzle | null {
+): OpenPuzzle | null => (showsPuzzles(layout) ? judgeOpenRun(session) : null);
+
+/** How the open run stands as a puzzle, even while Details hides that. */
+export function judgeOpenRun({
+  store,
+  record,
+}: Pick<Session, 'store' | 'record'>): OpenPuzzle | null {
   const { scenario, scenarioId } = store.getState();
-  if (!isPuzzle(scenario) || !showsPuzzles(layout)) return null;
+  if (!isPuzzle(scenario)) return null;
   // While another run is being opened, the state still has the last one's scenario.
   if (scenario !== record.getCurrentRun().run.scenario) return null;
   const trace = record.getTrace();

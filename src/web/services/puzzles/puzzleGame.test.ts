@@ -66,6 +66,14 @@ test('a shown solution earns no tick, nor does adding to it, Undo or Redo', () =
   expect(getTicks()).toBe('');
 });
 
+test('a move with Details open earns the tick too', () => {
+  const { click, layout, puzzle } = openPuzzle('ask-twice');
+  layout.setState({ view: 'bench' });
+  expect(puzzle()).toBeNull();
+  click(SOLUTION);
+  expect(getTicks()).toBe('puzzles/ask-twice');
+});
+
 test('Break Paxos is ticked after six different tries, and repeating one counts once', () => {
   const { game, click, frames } = openPuzzle('break-paxos');
   const tries = ['prepare', 'accept', 'decided'].flatMap((kind) =>
@@ -78,4 +86,20 @@ test('Break Paxos is ticked after six different tries, and repeating one counts 
     game.tryAgain();
   }
   expect(getTicks()).toBe('puzzles/break-paxos');
+});
+
+test('taking a drop off a shown solution and putting it back earns no tick, but starting again does', () => {
+  const { game, click, frames, puzzle } = openPuzzle('pear');
+  const { faults } = puzzle();
+  const play = (moves) => {
+    for (const fault of moves) click(fault);
+    frames(REPLAY_FRAMES);
+    expect(puzzle().isSolved).toBe(true);
+  };
+  game.showPreparedRun();
+  play([faults.at(-1), faults.at(-1)]);
+  expect(getTicks()).toBe('');
+  game.tryAgain();
+  play(faults);
+  expect(getTicks()).toBe('puzzles/pear');
 });

@@ -3,7 +3,7 @@ import type { Scenario } from '#engine/scenario/format/index';
 import type { PerformAction, UserActions } from '#engine/session/playback/userActions';
 import type { Session } from '#engine/session/session';
 import type { LayoutStore } from '../layout';
-import { getOpenPuzzle, isAllowed, type OpenPuzzle } from './openPuzzle';
+import { getOpenPuzzle, isAllowed, judgeOpenRun, type OpenPuzzle } from './openPuzzle';
 import { isRevealed, NO_HELP, type PuzzleHelp } from './puzzleStatus';
 import { markSolved } from './solvedPuzzles';
 
@@ -44,6 +44,9 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
   let isMoving = false;
   /** What the latest move earns once the picture has shown it. */
   let afterReplay: (() => void) | null = null;
+
+  /** The puzzles whose faults stem from a solution that was shown or came in a link, until none is left. */
+  const borrowed = new WeakSet<Scenario>();
 
   function endReplay(): void {
     const earn = afterReplay;
@@ -91,11 +94,14 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
     store.setState({ help });
   }
 
-  /** Only a move that completes the goal is the player's solution. One more drop in somebody else's is not. */
+  /** A solution is the player's unless it was made from somebody else's. */
   function judgeOwnMove(before: OpenPuzzle, after: OpenPuzzle): () => void {
+    if (before.isSolved) borrowed.add(before.scenario);
+    if (before.faultCount === 0) borrowed.delete(before.scenario);
+    const isOwnSolution = after.isSolved && !borrowed.has(after.scenario);
     const faults = JSON.stringify(record.getCurrentRun().path.deviations);
     return () => {
-      if (after.id && after.isSolved && !before.isSolved) markSolved(after.id);
+      if (after.id && isOwnSolution) markSolved(after.id);
       const { tries } = store.getState().help;
       const isNewTry = after.faultCount > 0 && !tries.includes(faults);
       const isStillOpen = session.store.getState().scenario === after.scenario;
@@ -112,7 +118,10 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
       }, judgeOwnMove);
       return isPerformed;
     }
+    const hidden = puzzle ? null : judgeOpenRun(session);
     isPerformed = actions.perform(action, description, eventIndex);
+    const after = hidden && judgeOpenRun(session);
+    if (hidden && after) judgeOwnMove(hidden, after)();
     if (puzzle && !findPuzzle())
       notices.showToast(
         'That is no move of the puzzle, so this is an ordinary run until you undo it.',
