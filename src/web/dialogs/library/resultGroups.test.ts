@@ -5,7 +5,7 @@ import { GLOSSARY } from '#engine/scenario/course/glossary';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { offerExperiments } from '../../services/commands/offeredExperiments';
-import { EXPERIMENT_TOPICS, PUZZLE_TOPICS } from '../../services/course/searchTopics';
+import { EXPERIMENT_TOPICS, LAB_NAMES, PUZZLE_TOPICS } from '../../services/course/searchTopics';
 import { isCommand, searchEverything } from './resultGroups';
 import * as commands from './searchCommands';
 
@@ -33,6 +33,10 @@ test.each([
   ['kill', ['Crash server S1']],
   ['crash s2', ['Crash server S2']],
   ['make a hole', ['Make a hole']],
+  ['PutAppend()', ['lesson 5']],
+  ['AMOApplication', ['lesson 7']],
+  ['what happens to missing entries when the leader changes?', ['lesson 10']],
+  ['what if a new leader finds empty slots', ['lesson 10']],
   ['dark', ['Use the dark theme']],
   ['share', ['Share']],
 ])('"%s" begins with %j', (query, first) => {
@@ -51,6 +55,11 @@ test.each([
 test('a glossary term leads to the lesson that teaches it', { tags: ['slow'] }, () => {
   for (const { term, synonyms = [], lesson } of GLOSSARY)
     for (const name of [term, ...synonyms]) expect(search(name)[0], name).toBe(`lesson ${lesson}`);
+});
+
+test('each of the labs’ names finds its lesson', { tags: ['slow'] }, () => {
+  for (const [lesson, names] of Object.entries(LAB_NAMES))
+    for (const name of names.split(' ')) expect(search(name), name).toContain(`lesson ${lesson}`);
 });
 
 test('the groups go from lessons to lab tests', () => {
