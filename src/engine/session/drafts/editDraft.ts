@@ -82,6 +82,17 @@ export function getQuestionsOfSlide(
   });
 }
 
+/** Removes a slide with its questions, which would otherwise pass to the slide before it. */
+export const deleteDraftSlide = (
+  draft: LessonDraft | null,
+  branch: CaptionedBranch,
+  slide: DraftSlide,
+): LessonDraft =>
+  getQuestionsOfSlide(draft, branch, slide).reduce(
+    (rest, question) => removeDraftQuestion(rest, branch, question),
+    removeDraftSlide(draft, branch, slide),
+  );
+
 export const removeDraftSlide = (
   draft: LessonDraft | null,
   branch: CaptionedBranch,

@@ -2,8 +2,21 @@ import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import type { DraftSlide } from '../../history/captionedBranch';
-import { createEmptySlide, moveDraftSlide, removeDraftSlide, setDraftSlide } from './editDraft';
-import { getDraftSlides, hasDraftEdits, type LessonDraft } from './lessonDraft';
+import {
+  createEmptySlide,
+  deleteDraftSlide,
+  moveDraftSlide,
+  removeDraftSlide,
+  setDraftQuestion,
+  setDraftSlide,
+} from './editDraft';
+import {
+  getDraftNarration,
+  getDraftQuestions,
+  getDraftSlides,
+  hasDraftEdits,
+  type LessonDraft,
+} from './lessonDraft';
 
 const ask = { question: 'Q', options: ['a', 'b'], answer: 0, because: 'So.' };
 
@@ -105,4 +118,23 @@ describe('a lesson draft', () => {
     expect(getDraftSlides(page.draft(), other.told())).toEqual(other.lesson());
     expect(hasDraftEdits(page.draft(), other.told())).toBe(false);
   });
+});
+
+test('a deleted slide takes its question along', () => {
+  const { told, lesson } = written();
+  const [one, two] = lesson();
+  expect(getDraftQuestions(deleteDraftSlide(null, told(), one), told())).toEqual([]);
+  expect(getDraftQuestions(deleteDraftSlide(null, told(), two), told())).toHaveLength(1);
+});
+
+test('a question is asked without its blank options, and not with only one', () => {
+  const { told } = written();
+  const [question] = getDraftQuestions(null, told());
+  const listAsked = (options, answer) =>
+    getDraftNarration(
+      setDraftQuestion(null, told(), { ...question, options, answer }),
+      told(),
+    ).filter((stop) => 'options' in stop);
+  expect(listAsked(['a', '', 'c', ''], 2)).toMatchObject([{ options: ['a', 'c'], answer: 1 }]);
+  expect(listAsked(['a', ''], 0)).toEqual([]);
 });

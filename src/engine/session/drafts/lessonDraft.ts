@@ -85,13 +85,26 @@ export function getDraftNarration(
 ): readonly DraftStop[] {
   return [
     ...getDraftSlides(draft, branch).filter(({ text }) => text !== ''),
-    ...getDraftQuestions(draft, branch).filter(canBeAsked),
+    ...getDraftQuestions(draft, branch).filter(canBeAsked).map(withoutBlankOptions),
   ].sort(comparePositions);
 }
 
-/** A question is unfinished until it and its right option have their words. */
+/** A question is unfinished until it, its right option and another have their words. */
 export const canBeAsked = ({ question, options, answer }: DraftQuestion): boolean =>
-  question !== '' && options[answer] !== '';
+  question !== '' && options[answer] !== '' && options.filter(Boolean).length > 1;
+
+/** Leaves out the options of which nothing has been written. */
+function withoutBlankOptions(question: DraftQuestion): DraftQuestion {
+  const { options, reasons, answer } = question;
+  const isWritten = (_: string, i: number): boolean => Boolean(options[i] || reasons?.[i]);
+  if (options.every(isWritten)) return question;
+  return {
+    ...question,
+    options: options.filter(isWritten),
+    ...(reasons && { reasons: reasons.filter(isWritten) }),
+    answer: options.slice(0, answer).filter(isWritten).length,
+  };
+}
 
 const isOnBranch = ({ eventIndex, snapshot }: Edit<DraftPosition>, branch: CaptionedBranch) =>
   branch.idAt(eventIndex) === snapshot;

@@ -190,7 +190,7 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
         type="button"
         className="button"
         aria-label="Delete slide"
-        title="Delete this slide"
+        title="Delete this slide and its questions"
         disabled={!isSaved}
         onClick={() => erase(slide)}
       >
