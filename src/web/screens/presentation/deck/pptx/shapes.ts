@@ -24,6 +24,9 @@ function writeGeometry({ x, y, width, height }: Box, outline: string | null = nu
   return `<p:spPr><a:xfrm>${offset}${extent}</a:xfrm>${form}${line}</p:spPr>`;
 }
 
+/** Text that is pasted from PowerPoint has a vertical tab for a line break, which XML cannot hold. */
+const LINE_BREAK = /[\n\v]/;
+
 function writeRun({ text, size, isBold, isItalic, isCode, colour, highlight }: TextRun): string {
   const font = `sz="${toTextUnits(size)}" b="${Number(isBold)}" i="${Number(isItalic)}"`;
   const marking = highlight ? `<a:highlight>${writeColour(highlight)}</a:highlight>` : '';
@@ -31,7 +34,7 @@ function writeRun({ text, size, isBold, isItalic, isCode, colour, highlight }: T
   const typeface = `<a:latin typeface="${isCode ? 'Courier New' : '+mn-lt'}"/>`;
   const properties = `<a:rPr ${font}>${writeFill(colour)}${marking}${typeface}</a:rPr>`;
   return text
-    .split('\n')
+    .split(LINE_BREAK)
     .map((line) => `<a:r>${properties}<a:t>${escapeXml(line)}</a:t></a:r>`)
     .join(`<a:br>${properties}</a:br>`);
 }
@@ -85,7 +88,7 @@ export function writeSlideImage(box: Box): string {
 
 export function writeNotes(box: Box, notes: string): string {
   const lines = notes
-    .split('\n')
+    .split(LINE_BREAK)
     .map((line) => `<a:p><a:r><a:t>${escapeXml(line)}</a:t></a:r></a:p>`);
   return writePlaceholder('notes', box, lines.join(''));
 }
