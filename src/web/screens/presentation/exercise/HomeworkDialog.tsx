@@ -1,5 +1,6 @@
+import { range } from 'd3-array';
 import { useMemo, useRef, useState } from 'react';
-import { isSolved } from '#engine/scenario/exercise/attempt';
+import { isSolved, judgeAttempt } from '#engine/scenario/exercise/attempt';
 import {
   encodeHomeworkLink,
   recordAttempt,
@@ -32,14 +33,20 @@ export function HomeworkDialog({ attempt, title, onClose }: HomeworkDialogProps)
     const { path } = record.getCurrentRun();
     return [truncatePath(path, store.getState().eventIndex), truncatePath(path, setup.length)];
   }, [record, store, setup]);
+  // Under automatic delivery, an attempt runs on before it is graded.
+  const solves = useMemo(() => {
+    const indexes = range(setup.length + 1, store.getState().eventIndex + 1);
+    const events = indexes.flatMap((index) => record.eventAt(index) ?? []);
+    return events.length > 0 && isSolved(judgeAttempt(attempt.exercise, events));
+  }, [record, store, setup, attempt.exercise]);
   const [saved, setSaved] = useState('');
   const save = () => setSaved(downloadScenario(recordAttempt(run.scenario, attemptPath)));
   return (
     <Dialog title={title} className="homework" onClose={onClose}>
       {title === 'Homework' && <h3>Hand in your attempt</h3>}
       <p>
-        {isSolved(attempt) ? 'It solves the exercise.' : 'It does not solve the exercise yet.'} Send
-        your instructor the link or the file.
+        {solves ? 'It solves the exercise.' : 'It does not solve the exercise yet.'} Send your
+        instructor the link or the file.
       </p>
       <CopyLink name="attempt" scenario={run.scenario} path={attemptPath} />
       <div className="homework-row">
