@@ -42,7 +42,7 @@ export interface LessonPlayer
   returnToLesson(): void;
   /** Goes to a slide of the playlist or, without one, of the run. Also ends a what-if. */
   goToSlide(slide: number): void;
-  /** Goes to a question that follows a slide of the playlist. */
+  /** Goes to a question that follows a slide of the playlist, and asks it afresh. */
   goToQuestion(slide: number, question: QuizQuestion): void;
   /** Calls back on each Next in a playlist, before it moves. */
   onNext(listener: NextListener): void;
@@ -252,6 +252,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     },
     goToQuestion(slide, question) {
       cursor.goTo(slide);
+      updateAnswer(question, NO_ANSWER);
       lesson.goToQuestion(question);
     },
     onNext: (listener) => void nextListeners.push(listener),
