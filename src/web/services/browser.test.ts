@@ -66,7 +66,7 @@ describe('a bundled file', () => {
 
   test('reports why it failed to load', async () => {
     answers(new Error('cut off'), new Error('no connection'));
-    await expect(fetchText('a.json')).rejects.toThrow('a.json: no connection');
+    await expect(fetchText('a.json')).rejects.toThrow('The server cannot be reached.');
   });
 });
 

@@ -31,9 +31,8 @@ export async function fetchText(path: string, tries = 2): Promise<string> {
   if (answer instanceof Response && answer.ok && !isPage(answer)) return answer.text();
   if (tries > 1 && !(answer instanceof Response && answer.status < 500))
     return fetchText(path, tries - 1);
-  throw new Error(
-    `${path}: ${answer instanceof Response ? describeStatus(answer) : answer.message}`,
-  );
+  if (answer instanceof Response) throw new Error(`${path}: ${describeStatus(answer)}`);
+  throw new Error('The server cannot be reached. Check your connection, and try again.');
 }
 
 const describeStatus = ({ status }: Response) =>
