@@ -31,6 +31,8 @@ export function afterLeaving({ puzzle, ...slides }: WayBack, place: LivePlace): 
 /** The presentation of an experiment is part of an excursion, and does not count. */
 function afterLeavingSlide(wayBack: WayBack, place: LivePlace): WayBack {
   const { view, deck, imported, lesson, scenario } = place;
+  // Whoever has gone Home has left the lesson.
+  if (view === 'home') return { slide: null, deck: null };
   if (view !== 'stage' || imported) return wayBack;
   if (deck) return { slide: place, deck: place };
   return lesson.slides > 0 && !isOwnRun(scenario) ? { ...wayBack, slide: place } : wayBack;
