@@ -7,10 +7,11 @@ import { usePageSession, useSession } from '../../../hooks/useSession';
 /** Leads from a featured bug's run to the same run with correct servers. */
 export function RunWithoutBugButton(): ReactNode {
   const session = usePageSession();
-  const lessonId = useSession(({ scenario }) =>
-    isExperiment(scenario) ? findFeaturedLesson(scenario) : null,
-  );
-  if (lessonId === null) return null;
+  const scenario = useSession((state) => state.scenario);
+  const lessonId = isExperiment(scenario) ? findFeaturedLesson(scenario) : null;
+  const lesson = session.scenarios.catalogue.find(({ id }) => id === lessonId);
+  // A run that a search has found has the same bug, but not the lesson's schedule.
+  if (lesson?.title !== scenario.title) return null;
 
   // The open run may come from a link with another script, so the lesson is loaded afresh.
   async function play(id: string): Promise<void> {
@@ -20,7 +21,7 @@ export function RunWithoutBugButton(): ReactNode {
   }
 
   return (
-    <button type="button" className="active-bugs-all" onClick={() => void play(lessonId)}>
+    <button type="button" className="active-bugs-all" onClick={() => void play(lesson.id)}>
       Run without the bug
     </button>
   );
