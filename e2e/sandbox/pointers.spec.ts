@@ -90,8 +90,8 @@ for (const pointerType of ['touch', 'pen'])
   });
 
 for (const [hasTouch, arrowHint, networkHint] of [
-  [false, 'Click an arrow to drop it', 'Leave it, or click its ✕'],
-  [true, 'Tap an arrow to drop it', 'Leave it undelivered'],
+  [false, 'Click an arrow to drop it', 'Click ✕ on a waiting box'],
+  [true, 'Tap an arrow to drop it', 'Leave one undelivered'],
 ])
   test.describe(hasTouch ? 'on a tablet' : 'with a mouse', () => {
     test.use({ hasTouch, viewport: { width: 1366, height: 1024 } });

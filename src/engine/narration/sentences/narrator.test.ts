@@ -302,7 +302,7 @@ describe('network faults', () => {
   });
 
   test('time passing', () => {
-    expect(headlines({ run: 1000 })).toEqual(['Time advances to 1\u00a0000\u00a0ms.']);
+    expect(headlines({ run: 1000 })).toEqual(['Time advances.']);
   });
 
   test('details say which messages were lost when sent, and why', () => {
