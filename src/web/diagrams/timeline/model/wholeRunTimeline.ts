@@ -4,7 +4,7 @@ import { isPuzzle } from '#engine/scenario/runKinds';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import type { TimelineArrow, TimelineMarker } from '../types/marks';
+import type { TimelineArrow } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
 import type { TimelineSource } from './arrows/timelineSource';

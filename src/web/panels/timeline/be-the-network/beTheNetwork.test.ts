@@ -298,13 +298,22 @@ describe('the picture', () => {
     }
   });
 
+  it('keeps a cross where a message was delivered to a crashed server', () => {
+    const run = openNetwork();
+    run.click(ROUND[0]);
+    run.session.actions.perform({ type: 'crash', node: 3 }, 'Crashed S3.');
+    run.click('prepare 1.S1, S1 to S3');
+    const [prepare] = checkPicture(run, PRESENTED).model.columns.columns;
+    expect(prepare.marks.find(({ lane }) => lane === 3)).toMatchObject({ kind: 'lost' });
+  });
+
   it('frames two majorities for one click, and names the server that they share', () => {
     const run = openNetwork();
     run.click(...ROUND.slice(0, 4), ...SECOND_BALLOT);
     checkPicture(run, PRESENTED);
     expect(getKey(run)).toMatch(/^framed: .* S2/);
     run.click('accept 1.S3, S3 to S2');
-    expect(getKey(run)).toMatch(/^time →/);
+    expect(getKey(run)).toMatch(/^each row in order →/);
   });
 
   it('frames only the votes that made the majority', () => {

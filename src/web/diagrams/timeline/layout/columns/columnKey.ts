@@ -51,7 +51,6 @@ export function placeKey(
 ): PlacedText[] {
   if (keyTop === null) return [];
   const lacksBar = model.namesSlots === true && slotsTop === null;
-  if (lacksBar && model.violation) return [];
   // A cited message's column may be about another slot than the ballots are.
   const named = model.columns.filter((column) => column.slotName);
   const slotName = (named.find(({ group }) => group !== undefined) ?? named[0])?.slotName;

@@ -1,6 +1,5 @@
 /* The bars above the columns, which name the slots. */
 
-import { greatest } from 'd3-array';
 import type { Box } from '#lib/geometry';
 import type { Column, ColumnsModel } from '../../types/columns';
 import { getText, type Label } from '../../types/marks';
@@ -13,7 +12,6 @@ import { centreText, type Extent, type PlacedText } from './placeTexts';
 export interface PlacedBar {
   readonly box: Box;
   readonly texts: readonly PlacedText[];
-  readonly isViolation?: boolean;
 }
 
 interface SlotSpan extends Extent {
@@ -21,39 +19,18 @@ interface SlotSpan extends Extent {
 }
 
 export function placeBars(
-  { violation, columns }: ColumnsModel,
+  { columns }: ColumnsModel,
   places: readonly (ShownColumn & Extent)[],
-  rows: Rows,
+  { slotsTop, barHeight: height }: Rows,
   width: number,
 ): PlacedBar[] {
-  const { slotsTop, barHeight: height } = rows;
-  if (slotsTop === null) return placeViolationBelow(violation, rows, width);
-
-  const spans = listSlotSpans(columns, places, width);
-  const widest = greatest(spans, ({ x1, x2 }) => x2 - x1);
+  if (slotsTop === null) return [];
   const y = slotsTop + (height - LINE_HEIGHT) / 2;
-  function placeSpan(span: SlotSpan): PlacedBar {
-    const { x1, x2, name } = span;
-    const box = { x: x1, y: slotsTop ?? 0, width: x2 - x1, height };
-    const verdict = span === widest ? violation : undefined;
-    const [title = []] = chooseWording([[verdict ?? name]], box.width);
-    const isViolation = verdict !== undefined;
-    return { box, isViolation, texts: [centreText('slot', title, (x1 + x2) / 2, y)] };
-  }
-  return spans.map(placeSpan);
-}
-
-/** Places the text of a safety violation on the legend's line, for a picture with no bar above its columns. */
-function placeViolationBelow(
-  violation: Label | undefined,
-  { keyTop }: Rows,
-  width: number,
-): PlacedBar[] {
-  if (!violation || keyTop === null) return [];
-  const texts = chooseWording([[violation]], width).map((label) =>
-    centreText('slot', label, width / 2, keyTop),
-  );
-  return [{ box: { x: 0, y: keyTop, width, height: LINE_HEIGHT }, texts, isViolation: true }];
+  return listSlotSpans(columns, places, width).map(({ x1, x2, name }) => {
+    const box = { x: x1, y: slotsTop, width: x2 - x1, height };
+    const [title = []] = chooseWording([[name]], box.width);
+    return { box, texts: [centreText('slot', title, (x1 + x2) / 2, y)] };
+  });
 }
 
 /**

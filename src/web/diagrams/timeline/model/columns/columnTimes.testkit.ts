@@ -191,9 +191,9 @@ export function checkBars(model, { bars, folds, columns }) {
       contents: model.columns.slice(Math.max(0, first), last + 1),
     })),
   ];
-  for (const { box, texts, isViolation } of bars) {
+  for (const { box, texts } of bars) {
     const [named] = /\d+$/.exec(getText(texts.map(({ label }) => label))) ?? [];
-    if (isViolation || !named) continue;
+    if (!named) continue;
     const strangers = places
       .filter(({ x1, x2 }) => x1 < box.x + box.width && box.x < x2)
       .flatMap(({ contents }) => contents)
