@@ -113,7 +113,7 @@ printReport(
     await stepping('sandbox', benchmarks.stepInSandbox),
     await stepping('presentation', benchmarks.stepInPresentation),
     ...(await frames('sandbox at 1/10 speed', () => benchmarks.playInSandbox('opening', 0.1))),
-    ...(await frames('sandbox at 20× speed', () => benchmarks.playInSandbox(BUSY_SCENARIO, 20))),
+    ...(await frames('sandbox in real time', () => benchmarks.playInSandbox(BUSY_SCENARIO, 1))),
     ...(await frames('sandbox at rest', () => benchmarks.playInSandbox('opening', 0))),
     ...(await frames('presentation, a lesson', () => benchmarks.playLesson('introduction'))),
     ...(await frames('presentation, a busy lesson', () =>

@@ -71,7 +71,7 @@ test('a violation stops the run; its proof is shown, highlighted and closed', as
   const scope = new Safety(page);
   await scope.openPaused('life-of-an-append');
   await scope.paste(OLD_ANSWER);
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('1');
   await scope.button('Play').click();
   const alert = page.locator('.problem').filter({ hasText: 'Rule broken' });
   await expect(alert).toContainText('S3’s reply does not come from the log. What must hold: “');

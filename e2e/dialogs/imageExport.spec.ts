@@ -248,7 +248,7 @@ test('the image of an opened column has the screen’s caption and text widths',
 test('an exported log cuts a long value where the screen does', async ({ page, context }) => {
   const scope = new Paxoscope(page);
   await page.goto('./#view=sandbox');
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '20× speed' });
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: 'Real time' });
   await page.getByRole('textbox', { name: 'Value' }).fill('W'.repeat(200));
   await scope.button('Put').click();
   await expect(page.getByRole('gridcell', { name: /instance 0, decided/ })).toHaveCount(3);

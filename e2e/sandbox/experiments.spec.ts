@@ -75,13 +75,13 @@ test('Servers and Protocol keep the client and the speed, and a leader can be cr
 }) => {
   const user = await openSandbox(page, 'mouse');
   const list = (name: string): Locator => page.getByRole('combobox', { name, exact: true });
-  await list('Speed').selectOption('0.02');
+  await list('Speed').selectOption('0.05');
   await list('Servers').selectOption('5');
   await expect(user.button('Crash the leader')).toHaveCount(0);
   await list('Protocol').selectOption('multi');
   await user.playUntil(user.lane('S5'));
   await expect(user.button('Put')).toBeVisible();
-  await expect(list('Speed')).toHaveValue('0.02');
+  await expect(list('Speed')).toHaveValue('0.05');
   await user.activate(user.button('Crash the leader'));
   await user.playUntil(caption(user, /S\d is now the stable leader/));
   await expect(list('Servers')).toHaveValue('5');

@@ -28,7 +28,7 @@ function readField(scope: Paxoscope, field: string): Promise<string[]> {
 
 /** At a higher speed, a caption may pass between two renders. */
 async function restartAndCatchUp(scope: Paxoscope): Promise<void> {
-  await scope.select('Speed', '0.02');
+  await scope.select('Speed', '0.05');
   await scope.lane('S3', 'restart').press('Enter');
   await scope.playUntil(scope.narration.getByText(inOrder('S3 ', says.caughtUp())));
   await scope.select('Speed', '0.1');

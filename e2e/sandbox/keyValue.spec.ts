@@ -53,7 +53,7 @@ test('put, append and get through different servers', async ({ page }) => {
   await scope.toEnd();
   const service = new KeyValue(scope);
   await service.turnOffAutoplay();
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('1');
   await service.call('C1', 'put', 'm', 'one', 'S1');
   await scope.button('Play').click();
   await expect(service.panel.getByText('m=one ok')).toBeVisible();
@@ -100,7 +100,7 @@ test('a server in a minority does not answer a get until it is healed', async ({
   await scope.step(40);
   await expect(answers).toHaveCount(1);
   await scope.choose('Network', 'Heal the network');
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('1');
   await scope.button('Play').click();
   await expect(answers).toHaveCount(2);
 });

@@ -104,9 +104,7 @@ test('the Inspector keeps the chosen role while stepping and when maximized', as
   await expectWhollyVisible(chart(page, 'proposer, now preparing'));
 });
 
-test('on a phone, the states and the chart fit the width, and Close stays in view', async ({
-  page,
-}) => {
+test('on a phone, the states fit the width, and the chart opens in a dialog', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const scope = await openWithPut(page, 0, 'sandbox');
   const strip = scope.panel('State machines');
@@ -114,7 +112,7 @@ test('on a phone, the states and the chart fit the width, and Close stays in vie
   await expectWhollyVisible(strip.getByRole('listitem'));
   await strip.getByRole('button', { name: 'Proposer' }).click();
   await expectWhollyVisible(chart(page, 'proposer'));
-  await expectWhollyVisible(scope.button('Close the statechart'));
+  await expectWhollyVisible(page.getByRole('dialog').getByRole('button', { name: 'Close' }));
 });
 
 test('without Details, the strip follows the server that acts until one is chosen', {
@@ -139,13 +137,13 @@ test('without Details, the strip follows the server that acts until one is chose
 const chart = (page: Page, name: string): Locator =>
   page.getByRole('group', { name: `Statechart of the ${name}` });
 
-test('on a laptop, a role’s chart opens beside the log and follows the run', async ({ page }) => {
+test('on a laptop, a role’s chart opens in the row and follows the run', async ({ page }) => {
   const scope = await openWithPut(page, 0, 'sandbox');
   await scope.step();
   await scope.button('Proposer').click();
   await expectWhollyVisible(chart(page, 'proposer, now preparing'));
   await expect(scope.cell(/^S1, instance 0/)).toBeInViewport();
-  await expectAxeToFindNothing(page, '.side-chart');
+  await expectAxeToFindNothing(page, '.open-charts');
   await scope.toEnd();
   await expect(
     chart(page, 'proposer, now decided').locator('.machine-label[data-taken]'),
@@ -158,32 +156,88 @@ test('on a laptop, a role’s chart opens beside the log and follows the run', a
   await page.keyboard.press('Escape');
 
   await scope.lane('S1').click();
-  await expect(scope.panel('S1’s proposer')).toContainText('crashed');
+  await expect(scope.panel('State machines')).toContainText('crashed');
   await page.mouse.move(2, 2);
   await page.keyboard.press('Escape');
-  await expect(scope.panel('S1’s proposer')).toBeHidden();
+  await expect(chart(page, 'proposer')).toBeHidden();
   await scope.button('Acceptor').click();
   await scope.button('Pseudo-code').click();
   await expect(page.getByRole('list', { name: 'Pseudo-code of the acceptor' })).toBeVisible();
 });
 
-test('a tall window has all charts below the diagrams, until they are folded', async ({ page }) => {
+test('a large window starts with the row, and opens all charts that fit', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  const scope = await openWithPut(page, 2, 'sandbox');
+  const scope = await openWithPut(page, 0, 'sandbox');
   const charts = chart(page, '');
-  await expect(charts).toHaveCount(5);
+  await expect(charts).toHaveCount(0);
+  await scope.button('Acceptor').click();
+  await expect(charts).toHaveCount(3);
   await expectWhollyVisible(charts);
   const places = await getBoxes(charts);
   await scope.toEnd();
   await expect(charts.locator('.machine-edge[data-taken]')).not.toHaveCount(0);
   expect(await getBoxes(charts)).toEqual(places);
-  await expectAxeToFindNothing(page, '.all-charts');
+  await expectAxeToFindNothing(page, '.open-charts');
   await scope.button('Fold').click();
   await expect(charts).toHaveCount(0);
-  await page.reload();
-  await scope.button('Statecharts').click();
-  await expectWhollyVisible(charts);
 });
+
+test('the keyboard keeps its place when a chart opens and folds, and reaches its transitions', async ({
+  page,
+}) => {
+  const scope = await openWithPut(page, 0, 'sandbox');
+  await page.keyboard.press('Tab');
+  await scope.button('Acceptor').press('Enter');
+  await expect(chart(page, 'acceptor')).toBeVisible();
+  await expect(scope.panel('State machines')).toContainText('XState');
+  await expect(scope.button('Acceptor')).toBeFocused();
+  await scope.button('Fold').press('Enter');
+  await expect(scope.button('Acceptor')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await scope.button('List the transitions').press('Enter');
+  await expect(scope.panel('Inspector').getByRole('list', { name: /^From / })).toBeVisible();
+  await expect(page.locator(':focus')).toHaveCount(1);
+});
+
+test('a chart that has no room in the row opens in the Inspector', async ({ page }) => {
+  const scope = await openWithPut(page, 0, 'sandbox');
+  await scope.select('Servers', '7');
+  await scope.button('Acceptor').click();
+  await expect(scope.panel('Inspector').locator(chart(page, 'acceptor'))).toBeVisible();
+  await expect(scope.panel('Timeline')).toBeInViewport();
+});
+
+for (const [width, height] of [
+  [1280, 720],
+  [1440, 900],
+  [1920, 1080],
+  [2560, 1440],
+])
+  for (const [protocol, [name]] of PROTOCOLS.entries())
+    test(`at ${width}×${height}, Put and Play hold still for the charts of ${name}, and from 1440 for Details`, async ({
+      page,
+    }) => {
+      await page.setViewportSize({ width, height });
+      const scope = await openWithPut(page, protocol, 'sandbox');
+      const getPlaces = () => getBoxes(scope.button('Put').or(scope.button('Play')));
+      const places = await getPlaces();
+      expect(places).toHaveLength(2);
+      const roles = page.locator('.state-row-name');
+      await roles.first().click();
+      await expect(scope.button('Fold')).toBeVisible();
+      for (const role of await roles.allTextContents()) {
+        if (!(await chart(page, role).isVisible())) await scope.button(role).click();
+        await expectWhollyVisible(chart(page, role));
+        expect(await getPlaces(), role).toEqual(places);
+      }
+      if (width < 1440) return;
+      await scope.openDetails();
+      for (const tab of ['Inspector', 'Events', 'Requests', 'Safety', 'Bugs', 'Explore']) {
+        await scope.tab(tab).click();
+        await expect(scope.tab(tab)).toHaveAttribute('aria-selected', 'true');
+        expect(await getPlaces(), tab).toEqual(places);
+      }
+    });
 
 test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
