@@ -138,7 +138,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
       expect(marks.map(({ lines }) => getText(lines))).toContainEqual(
         expect.stringMatching(/^⚠.* should /),
       );
-      expect(layout.columns.filter(({ column }) => column.isChoice).length).toBeGreaterThan(1);
+      expect(getText(layout.texts.map(({ label }) => label))).toMatch(/both .+ are chosen/i);
       const journeys = marks.flatMap(({ mark }) => [mark.request, mark.answer]);
       expect(journeys.filter((one) => one?.status === 'pending')).toEqual([]);
     });

@@ -21,7 +21,7 @@ export function ProblemAlert() {
       <div>
         <div role="alert">
           {/* The caption and the verdict already show a violation, but only an alert is heard at once. */}
-          {broken && <span className="visually-hidden">{title}</span>}
+          {broken && <span className="visually-hidden">{`${title} `}</span>}
           <strong>{broken ? 'What must hold' : title}</strong>
           <p className={isSentence ? 'problem-message' : 'mono'}>{reason}</p>
           {!broken && <p>{recovery ? 'The run is kept.' : 'What is on the screen was kept.'}</p>}

@@ -85,9 +85,11 @@ export function placeKey(
   const axis = columns.length > 1 && !clients ? [axisName] : [];
   const left = clients ? clients.box.width + CLIENTS_GAP : 0;
   const fits = (label: Label): boolean => getLabelWidth(label) <= width - left;
-  const lead = model.keyLead?.map((sign) => getText([fits([sign]) ? [sign] : shorten([sign])]));
+  const lead = (model.violation ?? model.keyLead)?.map((sign) =>
+    getText([fits([sign]) ? [sign] : shorten([sign])]),
+  );
   const parts = [
-    ...(lacksBar && slotName ? [getText([slotName])] : (lead ?? axis)),
+    ...(lacksBar && slotName && !model.violation ? [getText([slotName])] : (lead ?? axis)),
     ...signs.slice(0, MAX_SIGNS),
   ];
   const label = parts
