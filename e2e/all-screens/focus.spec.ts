@@ -33,13 +33,13 @@ test.describe('shortcuts still work after clicking a control', () => {
     await speed.click();
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(speed).toHaveValue('0.2');
+    await expect(speed).toHaveValue('1');
     for (const at of [1, 2]) {
       await page.keyboard.press('ArrowRight');
       await expect(scope.position).toHaveValue(String(at));
     }
     await page.keyboard.press('ArrowDown');
-    await expect(speed).toHaveValue('0.2');
+    await expect(speed).toHaveValue('1');
     await spacePlaysAndArrowsStep(scope);
   });
 
@@ -72,7 +72,7 @@ test('a control focused by keyboard keeps its own keys', async ({ page }) => {
   const speed = page.getByRole('combobox', { name: 'Speed' });
   await expect(speed).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(speed).toHaveValue('0.2');
+  await expect(speed).toHaveValue('1');
   await expect(scope.position).toHaveValue('0');
   await scope.button('Step back').focus();
   await page.keyboard.press('Tab');

@@ -478,8 +478,7 @@ test('the speaker window waits while the sandbox leads back to the slide', async
     await expect(now(speaker)).not.toContainText('Waiting');
   }
   await page.getByRole('button', { name: 'Open in sandbox' }).click();
-  await page.getByRole('button', { name: 'Experiments' }).click();
-  await page.getByRole('menuitem', { name: 'Race two proposers' }).click();
+  await page.getByRole('button', { name: 'Race two proposers' }).click();
   await page.getByRole('button', { name: 'Back to slide 7' }).click();
   await expect(slide).toBeVisible();
 });

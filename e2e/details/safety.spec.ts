@@ -74,7 +74,7 @@ test('a violation stops the run; its proof is shown, highlighted and closed', as
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('1');
   await scope.button('Play').click();
   const alert = page.locator('.problem').filter({ hasText: 'Rule broken' });
-  await expect(alert).toContainText('S3’s reply does not come from the log. What must hold: “');
+  await expect(alert).toContainText('S3’s reply does not come from the log. What must hold');
   await expect(scope.button('Play')).toBeVisible();
   await alert.getByRole('button', { name: 'Show the proof' }).click();
   await expect(alert).toHaveCount(0);

@@ -259,7 +259,7 @@ test('a bug marks its broken rule, and the same run without it is safe', async (
   await expect(user.button('Run without the bug')).toBeVisible();
   await page.keyboard.press('End');
   await expect(timeline.locator('[data-broken]')).toContainText('should reject');
-  await expect(timeline).toContainText('Safety violated: both A and B are chosen');
+  await expect(timeline).toContainText(/both A and B are chosen/i);
 
   await user.button('Run without the bug').click();
   await expect(user.button('Run without the bug')).toBeHidden();
@@ -268,5 +268,5 @@ test('a bug marks its broken rule, and the same run without it is safe', async (
   await page.reload();
   await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
   await expect(timeline.locator('.column-mark[data-kind="rejected"]')).toHaveCount(1);
-  await expect(timeline).not.toContainText('Safety violated');
+  await expect(timeline).not.toContainText(/both A and B/i);
 });

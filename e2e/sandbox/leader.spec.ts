@@ -83,7 +83,10 @@ for (const [width, height] of [
     await page.goto('./#view=sandbox&protocol=multi');
     for (const name of ['Race two proposers', 'Make a hole', 'Block garbage collection'])
       await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
-    await page.getByRole('button', { name: 'Experiments', exact: true }).click();
-    const items = page.getByRole('menuitem', { name: /^(Crash the leader|Race two proposers)/ });
+    const hasMenu = width < 1280 || height < 720;
+    if (hasMenu) await page.getByRole('button', { name: 'Experiments', exact: true }).click();
+    const items = page.getByRole(hasMenu ? 'menuitem' : 'button', {
+      name: /^(Crash the leader|Race two proposers)/,
+    });
     await expect(items).toHaveText([/^Crash the leader/, /^Race two proposers/]);
   });

@@ -196,6 +196,7 @@ for (const [form, viewport, selector] of [
     await page.goto('./#view=sandbox');
     const machines = scope.panel('State machines');
     const reasons = machines.locator(selector).filter({ hasText: /\S/ });
+    if (form === 'full charts') await scope.button('Proposer').click();
     await scope.button('Put').click();
     await expect(reasons.first()).toBeVisible();
 

@@ -75,7 +75,6 @@ async function getFixedBoxes(scope: Paxoscope): Promise<unknown[]> {
   const { page } = scope;
   const buttons = [
     'Share',
-    'Experiments',
     'Network',
     'Present',
     'Put',
@@ -168,7 +167,7 @@ test('the picture fills the window, down to the state machines', async ({ page }
     for (const name of PLAIN_PANELS) await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
     await expect(scope.cluster).toHaveCount(0);
     await expect(scope.pictureChoice('Cluster')).toHaveCount(1);
-    for (const name of ['Network', 'More', 'Experiments'])
+    for (const name of ['Network', 'More', 'See a bug'])
       await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
     const last = await scope.panel('State machines').boundingBox();
     const footer = await page.getByRole('contentinfo').boundingBox();

@@ -147,7 +147,7 @@ test('on a laptop, a role’s chart opens in the row and follows the run', async
   await scope.toEnd();
   await expect(
     chart(page, 'proposer, now decided').locator('.machine-label[data-taken]'),
-  ).toHaveText('majority accepted');
+  ).toHaveText(['majority', 'accepted']);
   await scope.button('Share').click();
   const download = page.waitForEvent('download');
   await page.getByRole('combobox', { name: 'What to draw' }).selectOption('Log');

@@ -43,11 +43,26 @@ export class Paxoscope {
 
   /** Opens a menu, such as More or Network, and chooses an item. */
   async choose(menu: string, item: string | RegExp): Promise<void> {
+    if (menu === 'Experiments' && (await this.listsAllExperiments()))
+      return this.chooseInSidebar(item);
     await this.button(menu).click();
     const choice = (role: 'menuitem' | 'menuitemcheckbox' | 'menuitemradio'): Locator =>
       this.page.getByRole(role, { name: item, exact: true });
     await choice('menuitem').or(choice('menuitemcheckbox')).or(choice('menuitemradio')).click();
     await expect(this.page.getByRole('menu')).toHaveCount(0);
+  }
+
+  /** A sidebar with room for all experiments has no menu of them. */
+  async listsAllExperiments(): Promise<boolean> {
+    const [menu, lastCard] = [this.button('Experiments'), this.button('See a bug')];
+    await expect(menu.or(lastCard).first()).toBeVisible();
+    return !(await menu.isVisible());
+  }
+
+  private async chooseInSidebar(item: string | RegExp): Promise<void> {
+    const card = this.page.getByRole('button', { name: item, exact: true });
+    if (await card.isVisible()) await card.click();
+    else await this.choose('See a bug', item);
   }
 
   /** Uses controls that a phone folds away, and folds them again, so that the picture keeps its usual size. */
