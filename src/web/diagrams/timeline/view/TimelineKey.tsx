@@ -16,6 +16,7 @@ interface TimelineKeyProps {
 export function TimelineKey(props: TimelineKeyProps): ReactNode {
   const { layout, box, fontSize, width, nameWidth } = props;
   const { parts, x, y, isAtEnd } = placeTimelineKey(layout, nameWidth);
+  const plain = parts.length === 1 ? parts.find(({ ring }) => !ring) : undefined;
   const place = {
     '--em': `${fontSize}px`,
     '--box-width': box.width / fontSize,
@@ -29,12 +30,14 @@ export function TimelineKey(props: TimelineKeyProps): ReactNode {
       className="timeline-axis timeline-key"
       style={place as CSSProperties}
       data-at-end={isAtEnd || undefined}
+      data-long={plain?.isLong || undefined}
     >
-      {parts.map(({ text, ring, isLong }) => (
-        <span key={text} data-ring={ring} data-long={isLong || undefined}>
-          {text}
-        </span>
-      ))}
+      {plain?.text ??
+        parts.map(({ text, ring, isLong }) => (
+          <span key={text} data-ring={ring} data-long={isLong || undefined}>
+            {text}
+          </span>
+        ))}
     </p>
   );
 }
