@@ -203,7 +203,7 @@ test('the map survives a reload, and resumes each lesson and the tour, but a lin
   const map = page.getByRole('region', { name: 'Course' });
   await page.goto(BEFORE_QUESTION);
   await link(page, 'All lessons').click();
-  await link(page, /^The tour/).click();
+  await link(page, /^Paxos in ten minutes ./).click();
   await link(page, 'Voting').click();
   await link(page, 'Course').click();
   await page.reload();
@@ -215,7 +215,10 @@ test('the map survives a reload, and resumes each lesson and the tour, but a lin
   await page.goBack();
   await expect(link(page, /^1\. /)).toBeInViewport();
   await expect(link(page, /^1\. /)).toHaveAttribute('href', BEFORE_QUESTION.slice(2));
-  await expect(link(page, /^The tour/)).toHaveAttribute('href', /scenario=why-paxos&slide=6$/);
+  await expect(link(page, /^Paxos in ten minutes ./)).toHaveAttribute(
+    'href',
+    /scenario=why-paxos&slide=6$/,
+  );
   await link(page, /^1\. /).click();
   await expectSlide(page, 11);
   await link(page, 'Course').click();

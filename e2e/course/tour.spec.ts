@@ -180,7 +180,7 @@ for (const [width, height, tag] of [
   }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./');
-    await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
+    await page.getByRole('link', { name: 'Paxos in ten minutes', exact: true }).click();
     await checkEverySlide(page, CURRENT);
     await page.getByRole('button', { name: 'Open the sandbox' }).click();
     await expect(page).toHaveURL(/#view=sandbox$/);

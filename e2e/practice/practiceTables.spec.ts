@@ -97,19 +97,25 @@ test('only an answer that was backed up scores', async ({ page }) => {
 
 test('a first answer outlasts a reload, and Start over can be undone', async ({ page }) => {
   const vote = page.getByRole('button', { name: 'ballot 6, Bob' });
-  for (const [first, expected] of [
-    [YES, '0 of 1 right'],
-    ['No', '1 of 1 right'],
-  ] as const) {
-    await open(page, 'problem=table-4821-7');
-    await click(page, first);
-    await page.reload();
-    await expect(score(page)).toHaveText('0 of 1 right');
-    await click(page, 'No');
-    await vote.click();
-    await expect(score(page)).toHaveText(expected);
-    await click(page, 'Start over');
-  }
+  await open(page, 'problem=table-4821-7');
+  await click(page, YES);
+  await page.reload();
+  await click(page, 'Show me');
+  await expect(score(page)).toHaveText('0 of 1 right');
+  await page.reload();
+  await click(page, 'No');
+  await vote.click();
+  await expect(score(page)).toHaveText('Only a first answer counts. 0 of 1 right');
+  await click(page, 'Start over');
+
+  await open(page, 'problem=table-4821-7');
+  await click(page, 'No');
+  await page.reload();
+  await click(page, 'No');
+  await expect(score(page)).toBeEmpty();
+  await vote.click();
+  await expect(score(page)).toHaveText('1 of 1 right');
+  await click(page, 'Start over');
   await page.reload();
   await click(page, 'Undo starting over');
   await expect(score(page)).toHaveText('1 of 1 right');
