@@ -75,13 +75,13 @@ test('Servers and Protocol keep the client and the speed, and a leader can be cr
 }) => {
   const user = await openSandbox(page, 'mouse');
   const list = (name: string): Locator => page.getByRole('combobox', { name, exact: true });
-  await list('Speed').selectOption('0.02');
+  await list('Speed').selectOption('0.05');
   await list('Servers').selectOption('5');
   await expect(user.button('Crash the leader')).toHaveCount(0);
   await list('Protocol').selectOption('multi');
   await user.playUntil(user.lane('S5'));
   await expect(user.button('Put')).toBeVisible();
-  await expect(list('Speed')).toHaveValue('0.02');
+  await expect(list('Speed')).toHaveValue('0.05');
   await user.activate(user.button('Crash the leader'));
   await user.playUntil(caption(user, /S\d is now the stable leader/));
   await expect(list('Servers')).toHaveValue('5');
@@ -259,7 +259,7 @@ test('a bug marks its broken rule, and the same run without it is safe', async (
   await expect(user.button('Run without the bug')).toBeVisible();
   await page.keyboard.press('End');
   await expect(timeline.locator('[data-broken]')).toContainText('should reject');
-  await expect(timeline).toContainText('Safety violated: both A and B are chosen');
+  await expect(timeline).toContainText(/both A and B are chosen/i);
 
   await user.button('Run without the bug').click();
   await expect(user.button('Run without the bug')).toBeHidden();
@@ -268,5 +268,5 @@ test('a bug marks its broken rule, and the same run without it is safe', async (
   await page.reload();
   await expect(user.narration).toContainText('Without the bug, S2 keeps its promise');
   await expect(timeline.locator('.column-mark[data-kind="rejected"]')).toHaveCount(1);
-  await expect(timeline).not.toContainText('Safety violated');
+  await expect(timeline).not.toContainText(/both A and B/i);
 });

@@ -4,7 +4,7 @@ import { isPuzzle } from '#engine/scenario/runKinds';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import type { TimelineArrow, TimelineMarker } from '../types/marks';
+import type { TimelineArrow } from '../types/marks';
 import type { TimelineModel } from '../types/timelineModel';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
 import type { TimelineSource } from './arrows/timelineSource';
@@ -72,13 +72,8 @@ export function buildWholeRunTimeline(
       noteKinds: ['chosen', 'proposal', 'crash', 'status'],
     },
   });
-  // The puzzle states its bug, and that marker's sentence would take the room of a whole round.
-  const harm = model.markers
-    .filter(({ kind }) => kind !== 'rule')
-    .map(
-      (marker): TimelineMarker =>
-        marker.kind === 'violation' ? { ...marker, importance: 'evidence' } : marker,
-    );
+  // The puzzle states its bug, so only the harm is marked.
+  const harm = model.markers.filter(({ kind }) => kind !== 'rule');
   const arrows = model.arrows
     .map(shortenReport)
     .map((arrow) => (bugMessages.includes(arrow.id) ? { ...arrow, isCited: true } : arrow));

@@ -15,7 +15,8 @@ interface TimelineKeyProps {
 /** The legend under the timeline. It is HTML beside the SVG, so that a browser translates it. */
 export function TimelineKey(props: TimelineKeyProps): ReactNode {
   const { layout, box, fontSize, width, nameWidth } = props;
-  const { text, x, y, isAtEnd, isLong } = placeTimelineKey(layout, nameWidth);
+  const { parts, x, y, isAtEnd } = placeTimelineKey(layout, nameWidth);
+  const plain = parts.length === 1 ? parts.find(({ ring }) => !ring) : undefined;
   const place = {
     '--em': `${fontSize}px`,
     '--box-width': box.width / fontSize,
@@ -29,9 +30,14 @@ export function TimelineKey(props: TimelineKeyProps): ReactNode {
       className="timeline-axis timeline-key"
       style={place as CSSProperties}
       data-at-end={isAtEnd || undefined}
-      data-long={isLong || undefined}
+      data-long={plain?.isLong || undefined}
     >
-      {text}
+      {plain?.text ??
+        parts.map(({ text, ring, isLong }) => (
+          <span key={text} data-ring={ring} data-long={isLong || undefined}>
+            {text}
+          </span>
+        ))}
     </p>
   );
 }

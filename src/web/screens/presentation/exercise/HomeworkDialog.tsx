@@ -1,5 +1,6 @@
+import { range } from 'd3-array';
 import { useMemo, useRef, useState } from 'react';
-import { isSolved } from '#engine/scenario/exercise/attempt';
+import { isSolved, judgeAttempt } from '#engine/scenario/exercise/attempt';
 import {
   encodeHomeworkLink,
   recordAttempt,
@@ -34,16 +35,20 @@ export function HomeworkDialog({ attempt, title, onClose }: HomeworkDialogProps)
     const end = exercise.findSolutionStart() ?? store.getState().eventIndex;
     return [truncatePath(path, end), truncatePath(path, setup.length)];
   }, [record, store, exercise, setup]);
+  // Under automatic delivery, an attempt runs on before it is graded.
+  const solves = useMemo(() => {
+    const indexes = range(setup.length + 1, attemptPath.length + 1);
+    const events = indexes.flatMap((index) => record.eventAt(index) ?? []);
+    return events.length > 0 && isSolved(judgeAttempt(attempt.exercise, events));
+  }, [record, attemptPath, setup, attempt.exercise]);
   const [saved, setSaved] = useState('');
   const save = () => setSaved(downloadScenario(recordAttempt(run.scenario, attemptPath)));
   return (
     <Dialog title={title} className="homework" onClose={onClose}>
       {title === 'Homework' && <h3>Hand in your attempt</h3>}
       <p>
-        {isSolved(attempt) && exercise.findSolutionStart() === null
-          ? 'It solves the exercise.'
-          : 'It does not solve the exercise yet.'}{' '}
-        Send your instructor the link or the file.
+        {solves ? 'It solves the exercise.' : 'It does not solve the exercise yet.'} Send your
+        instructor the link or the file.
       </p>
       <CopyLink name="attempt" scenario={run.scenario} path={attemptPath} />
       <div className="homework-row">

@@ -51,7 +51,6 @@ export function placeKey(
 ): PlacedText[] {
   if (keyTop === null) return [];
   const lacksBar = model.namesSlots === true && slotsTop === null;
-  if (lacksBar && model.violation) return [];
   // A cited message's column may be about another slot than the ballots are.
   const named = model.columns.filter((column) => column.slotName);
   const slotName = (named.find(({ group }) => group !== undefined) ?? named[0])?.slotName;
@@ -81,12 +80,16 @@ export function placeKey(
     ...model.key.slice(1),
     ...(columns.some(({ dots }) => dots) ? ['● said yes'] : []),
   ];
-  const axis = columns.length > 1 && !clients ? ['time →'] : [];
+  // Steady columns change places to keep each lane true, so across lanes they are not in the order of time.
+  const axisName = model.isSteady ? 'each row in order →' : 'time →';
+  const axis = columns.length > 1 && !clients ? [axisName] : [];
   const left = clients ? clients.box.width + CLIENTS_GAP : 0;
   const fits = (label: Label): boolean => getLabelWidth(label) <= width - left;
-  const lead = model.keyLead?.map((sign) => getText([fits([sign]) ? [sign] : shorten([sign])]));
+  const lead = (model.violation ?? model.keyLead)?.map((sign) =>
+    getText([fits([sign]) ? [sign] : shorten([sign])]),
+  );
   const parts = [
-    ...(lacksBar && slotName ? [getText([slotName])] : (lead ?? axis)),
+    ...(lacksBar && slotName && !model.violation ? [getText([slotName])] : (lead ?? axis)),
     ...signs.slice(0, MAX_SIGNS),
   ];
   const label = parts
