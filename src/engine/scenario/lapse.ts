@@ -28,7 +28,7 @@ export interface Lapse {
 type RecordedStep = Pick<EventStep, 'event' | 'before'>;
 
 /** About a second's work. It counts events and not time, so that every machine names the same cause. */
-const MAX_REPLAYED_EVENTS = 8000;
+const MAX_REPLAYED_EVENTS = 3000;
 
 /**
  * Null if no event is a lapse, as when a bug acts while the servers start, or if none is found within the budget.
