@@ -78,7 +78,8 @@ test.each(['basic', 'multi', 'pmmc'])(
     session.actions.perform({ type: 'cut', link: { from: 1, to: 2 } }, '');
     session.actions.perform({ type: 'cut', link: { from: 4, to: 2 } }, '');
     isolateServer(session, 3);
-    expect(caption()).toContain('S3');
+    // Basic Paxos is at rest at once, and so has its outcome.
+    expect(caption()).toContain(protocol === 'basic' ? 'can still reach a majority' : 'S3');
     for (const again of [() => {}, () => [session.actions.undo(), session.actions.redo()]]) {
       again();
       const types = state().trace.actions.map((step) => session.record.eventAt(step).type);
