@@ -30,8 +30,9 @@ export interface PlacedStrip {
   readonly accessibleName: string;
 }
 
-/** The least width of a chip with its gap, in em. */
-const LEAST_PITCH = 0.36;
+/** The least width of a chip with its gap, in em. So many chips must be wider, or they look like a barcode. */
+const LEAST_PITCH = { few: 0.36, many: 0.6 };
+const MANY_CHIPS = 40;
 /** Marks that lie closer together, in em, cannot be told apart. */
 const RESOLUTION = 0.2;
 /** The least distance between two dividers of a band, in em. */
@@ -142,7 +143,7 @@ export function placeStrip(
     ...placeInStrip(track, chip),
   });
   const accessibleName = `${model.rows[row]?.name}, ${nameSlots(model, track)}: ${describeStretches(outline, stretches)}`;
-  if (pitch >= LEAST_PITCH) {
+  if (pitch >= LEAST_PITCH[countColumns(track) < MANY_CHIPS ? 'few' : 'many']) {
     const chips = stretches.flatMap(({ kind, first, last }) =>
       range(first, last + 1).map((column) =>
         place({ kind, first: column, last: column, look: outline.getLook(row, column) }),
