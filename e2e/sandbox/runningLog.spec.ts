@@ -126,9 +126,10 @@ test.describe('at rest', () => {
       const values = page.locator('.log-cell[data-server="2"] .log-value');
       for (const [width, height, count] of [
         // PMMC forgets nothing here, so none of its columns is narrow.
-        [1366, 650, protocol === 'pmmc' ? 3 : 5],
-        [1460, 650, 6],
-        [1920, 1080, protocol === 'pmmc' ? 3 : 6],
+        // In Multi-Paxos, the label "First kept" takes a column after the last slot.
+        [1366, 650, { basic: 5, multi: 4, pmmc: 3 }[protocol]],
+        [1460, 650, protocol === 'multi' ? 5 : 6],
+        [1920, 1080, { basic: 6, multi: 5, pmmc: 3 }[protocol]],
         [1024, 768, protocol === 'pmmc' ? 2 : 3],
         // A second cell would leave the chips too little.
         [390, 664, protocol === 'pmmc' ? 1 : 2],
