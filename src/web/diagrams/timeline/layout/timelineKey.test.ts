@@ -23,9 +23,11 @@ function play(scenario) {
 
 test('the key explains a look while it is drawn, as far as it fits', { tags: ['slow'] }, () => {
   const hole = getExperiments('basic').find(({ id }) => id === 'hole');
-  const run = play(createExperimentScenario(hole, { protocol: 'basic', peers: 3 }));
+  const withHole = play(createExperimentScenario(hole, { protocol: 'basic', peers: 3 }));
+  const healthy = openRun({ protocol: 'basic' });
+  healthy.call();
   const seen = new Set();
-  function check() {
+  function check(run) {
     const layout = layOutSandboxTimeline(run.session, WIDE);
     const { lanes, spans } = layout.model;
     const drawn = {
@@ -41,9 +43,7 @@ test('the key explains a look while it is drawn, as far as it fits', { tags: ['s
     const narrow = layOutSandboxTimeline(run.session, NARROW);
     expect(getTextWidth(formatTimelineKey(narrow))).toBeLessThanOrEqual(narrow.width);
   }
-  visitStops(run, check);
-  run.call();
-  visitStops(run, check);
+  for (const run of [withHole, healthy]) visitStops(run, () => check(run));
   expect([...seen]).toHaveLength(4);
 });
 
