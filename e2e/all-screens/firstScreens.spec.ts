@@ -466,7 +466,7 @@ test('on a phone, the way back to a slide takes no height', async ({ page }) => 
   const scope = await openSandbox(page);
   const box = await scope.panel('Timeline').boundingBox();
   await page.getByRole('link', { name: 'Paxoscope' }).click();
-  await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
+  await page.getByRole('link', { name: 'Paxos in ten minutes', exact: true }).click();
   await expect(scope.button('Next')).toBeEnabled();
   await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
   await expect.poll(() => scope.panel('Timeline').boundingBox()).toEqual(box);

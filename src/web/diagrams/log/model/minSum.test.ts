@@ -17,11 +17,11 @@ function findSum(protocol, heard, firstKept, neededCount?) {
 
 test.each([
   ['basic', [2, 2, null], 0, null],
-  ['basic', [3, 2, 0], 1, 'so it forgets only 0'],
+  ['basic', [3, 2, 0], 1, 'so it forgets entry 0'],
   ['basic', [3, 1, 2], 2, 'so it forgets up to 1'],
   ['basic', [7, 7, 7], 8, 'so it forgets up to 7'],
   ['multi', [2, null, 2], 1, null],
-  ['multi', [3, 2, 1], 2, 'so it forgets only 1'],
+  ['multi', [3, 2, 1], 2, 'so it forgets entry 1'],
   ['multi', [2, 3, 3], 3, 'so it forgets up to 2'],
 ])(
   'in %s, a server that knows %j has Min %i, and adds: %s',

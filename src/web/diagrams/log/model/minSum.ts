@@ -95,5 +95,5 @@ function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
 }
 
 function describeConsequence(first: number, last: number): string {
-  return `so it forgets ${last === first ? 'only' : 'up to'} ${last}`;
+  return `so it forgets ${last === first ? 'entry' : 'up to'} ${last}`;
 }

@@ -199,7 +199,6 @@ function describeHarm(source: ColumnSource, { choices, slot }: Contest): Label |
   const [first, second] = choices.map(({ value }) => getChip(source, value).text);
   if (second === undefined) return undefined;
   const { chosen, position } = source.terms;
-  const title = `✕ ${VIOLATION_TITLES.outcome}`;
-  const text = `${title}: both ${first} and ${second} are ${chosen} in ${position} ${slot}`;
-  return [{ text, narrowText: title, tone: 'fault' }];
+  const text = `Both ${first} and ${second} are ${chosen} in ${position} ${slot}`;
+  return [{ text, narrowText: `two values ${chosen}`, tone: 'fault' }];
 }
