@@ -17,14 +17,20 @@ const browser = await chromium.launch(launchOptions(recordedBrowser()));
 const builds = process.argv.length > 2 ? process.argv.slice(2) : [await buildPage()];
 
 const press = (page: Page, name: string): Promise<void> =>
-  page.locator(`button[aria-label="${name}"], button:text-is("${name}")`).first().dispatchEvent('click');
+  page
+    .locator(`button[aria-label="${name}"], button:text-is("${name}")`)
+    .first()
+    .dispatchEvent('click');
 
 /** Stores older copies of the only run. */
 function copyRun(count: number): void {
   const key = Object.keys(localStorage).find((one) => one.startsWith('paxoscope.run.')) ?? '';
   const run = JSON.parse(localStorage.getItem(key) ?? '');
   for (let i = 1; i < count; i++)
-    localStorage.setItem(`${key}-${i}`, JSON.stringify({ ...run, editedAt: run.editedAt - i * 1000 }));
+    localStorage.setItem(
+      `${key}-${i}`,
+      JSON.stringify({ ...run, editedAt: run.editedAt - i * 1000 }),
+    );
 }
 
 async function measure(address: string, runCount: number): Promise<readonly number[]> {

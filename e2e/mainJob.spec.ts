@@ -95,7 +95,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await expect(user.cell(/^S2, instance 0, .*hole/)).toBeVisible();
     await expect(store(user, 'S2', 'empty')).toBeVisible();
 
-    await stepUntil(user, user.cell('S2, instance 2, decided: no-op'));
+    await stepUntil(user, user.cell('S2, instance 0, decided: no-op'));
     await user.button('Play').click();
     await user.playUntil(user.request('a=x ok'));
     await user.playUntil(store(user, 'S2', 'a: x'));

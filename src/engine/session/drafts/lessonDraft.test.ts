@@ -3,6 +3,13 @@ import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import type { DraftSlide } from '../../history/captionedBranch';
 import {
+  getDraftNarration,
+  getDraftQuestions,
+  getDraftSlides,
+  hasDraftEdits,
+  type LessonDraft,
+} from '../../history/lessonDraft';
+import {
   createEmptySlide,
   deleteDraftSlide,
   moveDraftSlide,
@@ -10,13 +17,6 @@ import {
   setDraftQuestion,
   setDraftSlide,
 } from './editDraft';
-import {
-  getDraftNarration,
-  getDraftQuestions,
-  getDraftSlides,
-  hasDraftEdits,
-  type LessonDraft,
-} from '../../history/lessonDraft';
 
 const ask = { question: 'Q', options: ['a', 'b'], answer: 0, because: 'So.' };
 

@@ -125,7 +125,8 @@ export function createWorks(
       .slice(-MAX_REPLACED);
     // A run without an action is stored only as long as Undo can reach it.
     for (const { id, revision } of before)
-      if (revision === null && !open.replaces.some((one) => one.id === id)) storage.removeFromTab(id);
+      if (revision === null && !open.replaces.some((one) => one.id === id))
+        storage.removeFromTab(id);
     store.setState({ hasReplacedRun: listReplaced().length > 0 });
   }
 
