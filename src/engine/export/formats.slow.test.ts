@@ -43,9 +43,14 @@ describe.each(sampleCases(LESSON_IDS.filter((id) => !id.startsWith('bugs/'))))('
     );
     const { calls } = getFinalSnapshot(run).facts;
     const history = parseHistory(writeJepsenJson(run).text);
+    // The clerk C1 is written as process 0, which is read as P0.
+    const written = toLinearizabilityHistory(calls).map((call) => ({
+      ...call,
+      client: `P${Number(call.client.slice(1)) - 1}`,
+    }));
     // A history without calls is not reported as valid.
     expect(history.ok && digestHistory(history.operations)).toBe(
-      calls.length > 0 && digestHistory(toLinearizabilityHistory(calls)),
+      calls.length > 0 && digestHistory(written),
     );
   });
 });

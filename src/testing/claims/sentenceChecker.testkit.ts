@@ -115,7 +115,7 @@ function getRuleSentences(
     rule: rule as AnyRule,
     sentence: textIn('papers', i),
     inDslabs: textIn('dslabs', i),
-    seen: new ObservedEvent(before, outcome, after, because),
+    seen: Object.assign(new ObservedEvent(before, outcome, after, because), { event }),
   }));
 }
 

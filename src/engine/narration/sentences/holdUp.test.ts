@@ -265,6 +265,11 @@ function expectTrue(text: string, sandbox): void {
   const isCut = (a, b) => cuts.some(({ from, to }) => from === a && to === b);
   const contacts = (a) => up.filter((b) => !isCut(a, b) && !isCut(b, a));
   const isCutOff = (server) => 2 * contacts(server).length <= nodes.length;
+  function getSide(server) {
+    const side = new Set([server]);
+    for (const a of side) for (const b of up) if (!isCut(a, b) || !isCut(b, a)) side.add(b);
+    return side;
+  }
   const named = (list: string) => list.match(/[SC]\d/g).map(parseAddress);
   const isLeader = (name) => sandbox.leaders().some(({ address }) => address === named(name)[0]);
   const claims: [RegExp, (...parts: string[]) => boolean][] = [
@@ -284,7 +289,7 @@ function expectTrue(text: string, sandbox): void {
     [
       /^(?:Each|The largest) side has (\d) of \d servers, and a majority is \d$/,
       (count) =>
-        up.every(isCutOff) && Math.max(...up.map((one) => contacts(one).length)) === +count,
+        up.every(isCutOff) && Math.max(...up.map((one) => getSide(one).size)) === +count,
     ],
     [/^C1 cannot reach any server$/, () => contacts(C1).length === 0],
     [

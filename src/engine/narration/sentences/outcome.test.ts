@@ -127,7 +127,7 @@ test('a run that has done harm ends on that, and not on its last routine event',
   start(run, 3, 'B');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'Safety violated: instance 0 has two final values, A and B. Rule broken: S2 forgot that it accepted 1.S1.',
+    'Safety violated: instance 0 has two final values, A and B. The cause was a lost disk at S2.',
   );
 });
 
@@ -148,7 +148,7 @@ test('a stale Get says what it returned, and its request is drawn', { tags: ['sl
   run.call(0, 'get', '');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'Safety violated: C1’s Get returned 1, which is not linearizable: it should have returned 2. Rule broken: S2’s reply does not come from the log.',
+    'Safety violated: C1’s Get returned 1, which is not linearizable: it should have returned 2. The cause was the bug “Any server answers a get locally” at S2.',
   );
   const { arrows, firstStep } = run.layout().model;
   const strong = arrows.filter(({ focus, sent }) => focus !== 'past' && sent.step >= firstStep);
@@ -278,8 +278,8 @@ test('a duplicate that displaced a no-op is said to be applied once', { tags: ['
     return run.caption();
   });
   expect(captions).toEqual([
-    'S3 had to adopt a+=x from S1’s promise. The retry timeout (40 to 80\u00a0ms) can be shorter than a round trip (20 to 120\u00a0ms).',
-    'C1 retried, and S1 answered from its duplicate table, so a+=y was applied only once.',
+    'S3 had to adopt a+=x from S1’s promise. S3 timed out after 70\u00a0ms, and its last timeout was 153\u00a0ms.',
+    'C1 retried, and S1 answered from its duplicate table, so a+=y was applied only once. S1 timed out after 69\u00a0ms, and its last timeout was 103\u00a0ms.',
     expect.stringContaining('a+=z is in instances 2 to 4, but was applied only once.'),
   ]);
   expect(getSlotFacts(run.state().snapshot.facts, 3).proposed).toContain('no-op');
@@ -580,7 +580,9 @@ test('an operation that every store has applied twice is named, and no store is 
   run.call(0, 'append');
   run.act({ type: 'drop', wire: waitForMessages(run, 'reply')[0].id });
   run.goByPhase();
-  expect(run.caption()).toBe('Safety violated: S2 applied a+=x twice.');
+  expect(run.caption()).toBe(
+    'Safety violated: S2 applied a+=x twice. The cause was the bug “No duplicate detection” at S2.',
+  );
 });
 
 test('a reconfiguration is told in words, and so is the phase 1 of its first slot', {

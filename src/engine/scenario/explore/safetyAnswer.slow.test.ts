@@ -177,7 +177,7 @@ describe('the user’s run', () => {
     ]);
     const answer = await askIsItSafe(cluster, {}, own);
     expect(answer.searched.map(({ search }) => search.title)).toEqual(['Your run']);
-    expect(replay(answer, cluster.broken)).toContain('both apple and pear were chosen');
+    expect(replay(answer, cluster.broken)).toContain('Both apple and pear were chosen');
   });
 
   test('gives no counterexample if it has let a grant expire early', async () => {

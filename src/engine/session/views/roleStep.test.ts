@@ -237,9 +237,11 @@ function checkSubject({ session, state }, subject) {
       .explanations.find((one) =>
         /^(proposer|leader|commander)\.(decide|adopt|respect)/.test(one.rule),
       ) ?? headline;
+  const isRequest = session.record.recordAt(eventIndex).ended?.wire.message.kind === 'request';
   expect(subject, caption).toMatchObject({
     server: headline.node,
-    role: getRuleRole(rule),
+    // The listing has this line in the store, which gets the request.
+    role: rule === 'leader.dropRequest' && isRequest ? 'service' : getRuleRole(rule),
     describedEvent: eventIndex,
   });
   const instance = /^Instance (\d+):/.exec(caption)?.[1];

@@ -33,6 +33,10 @@ const CONDITIONS = {
   'if ballot ≥ promised:': [/prepare|p1a|accept$/, (event) => comparePromise(event) >= 0],
   'if ballot = promised:': [/p2a/, (event) => comparePromise(event) === 0],
   'else if ballot = promised:': [/p2a/, (event) => comparePromise(event) === 0],
+  'if a phase times out, or too many reject it:': [
+    /reject/,
+    ({ is, slot }) => !['preparing', 'accepting'].includes(getAt(is.instances, slot).proposer.value),
+  ],
   'wait for promises from a majority': [
     /promise/,
     (event) => completes(event, getSenders(getProposer(event).promises)),

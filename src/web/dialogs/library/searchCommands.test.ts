@@ -61,6 +61,7 @@ describe('in a puzzle', () => {
     'New run…',
     'The algorithm on one page',
     'Glossary',
+    'The MIT lab’s layers',
     'Practice',
     'Check your lab',
   ];
