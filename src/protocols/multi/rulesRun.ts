@@ -1,0 +1,19 @@
+/* Apart from the listing, which only the screens that show it download. */
+
+import type { ListRulesRun } from '../shared/pseudocode';
+import type { MultiServer } from './server';
+import { HEARTBEAT_CHECK_TIMER } from './settings';
+
+export const listMultiRulesRun: ListRulesRun<MultiServer> = (step) => {
+  const { reported, trigger, getStateBefore } = step;
+  // The listing's store drops a follower's request itself, which the code leaves to the leader's machine.
+  if (trigger === 'request')
+    return reported.map((one) =>
+      one.rule === 'leader.dropRequest' ? { ...one, rule: 'service.dropRequest' } : one,
+    );
+  if (trigger !== HEARTBEAT_CHECK_TIMER || reported.length > 0) return reported;
+  const { value, context } = getStateBefore().leader;
+  return value === 'following' && context.heard
+    ? [{ type: 'explain', rule: 'leader.findHeard', because: {} }]
+    : [];
+};
