@@ -108,7 +108,10 @@ test('pointing at a rejection, a cell and Min says why', async ({ page }) => {
   await expect(card).toHaveText(/^S2 knows that instance 0 holds b=y/);
   await user.button('Put').click();
   await user.toEnd();
-  await page.locator('.log-label:not([data-quiet])', { hasText: /Min \d/ }).hover();
+  await page
+    .locator('.log-label:not([data-quiet])', { hasText: /Min \d/ })
+    .first()
+    .hover();
   await expect(card).toHaveText(/^S1’s Min is \d \+ 1/);
 });
 
