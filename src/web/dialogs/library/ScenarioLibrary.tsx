@@ -1,14 +1,17 @@
 import { useStore } from 'zustand';
-import { usePrefetch } from '../../hooks/useDownload';
+import { useDownload, usePrefetch } from '../../hooks/useDownload';
 import { useSessionPart } from '../../hooks/useSession';
-import { LibraryDialog } from './LibraryDialog';
 import { loadSearchCommands } from './useSearchCommands';
 
-/** Shows the library dialog when it is requested. */
+const loadDialog = () => import('./LibraryDialog');
+
+/** Shows the library dialog when it is requested. No first screen needs it, so it is downloaded in the background. */
 export function ScenarioLibrary() {
   const layout = useSessionPart('layout');
   const choosing = useStore(layout, (present) => present.libraryMode);
+  const close = (): void => layout.setState({ libraryMode: null });
+  const code = useDownload(choosing ? loadDialog : null, close);
+  usePrefetch(loadDialog);
   usePrefetch(loadSearchCommands);
-  if (!choosing) return null;
-  return <LibraryDialog from={choosing} onClose={() => layout.setState({ libraryMode: null })} />;
+  return choosing && code && <code.LibraryDialog from={choosing} onClose={close} />;
 }

@@ -6,11 +6,11 @@ import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import {
   formatScenarioLength,
   getAllSections,
-  getCourseSections,
   getLibrarySections,
   getScenarioGroups,
   searchCatalogue,
 } from './catalogueSections';
+import { getCourseSections } from './courseSections';
 
 const catalogue = await (await openTestPage('')).session.scenarios.loadFullCatalogue();
 const idsOf = (sections) => sections.flatMap(({ entries }) => entries.map(({ id }) => id));

@@ -3,10 +3,10 @@ import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { COURSE_LESSONS, findLesson } from '#engine/scenario/course/course';
 import { fakeHistory } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { getCourseSections } from './catalogueSections';
 import { estimateLessonMinutes, estimatePlaylistMinutes, formatHours } from './courseLength';
 import { findPlaceToContinue } from './coursePlace';
 import { resetProgress } from './courseProgress';
+import { getCourseSections } from './courseSections';
 import { findWayToLink } from './wayBack';
 
 const END = Number.POSITIVE_INFINITY;
