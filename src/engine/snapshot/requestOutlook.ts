@@ -4,6 +4,7 @@ import { isSameBallot } from '#protocols/shared/ballot';
 import { decodeOperation } from '#protocols/shared/kv/index';
 import { NO_OP, type Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
+import { getDelayRange } from '#simulator/network';
 import { type Micros, msToMicros } from '#simulator/time';
 import { getSlotFacts } from '../safety/recordFacts';
 import type { Run, Snapshot } from '../scenario/run';
@@ -80,13 +81,13 @@ export function lookAhead(
   request: WaitingRequest,
   events: Remedy['events'] = [],
 ): RequestOutlook {
-  const { now, weather, timers, timerMs } = from.world;
+  const { now, weather, nodes, timers, timerMs } = from.world;
+  const [, delay] = getDelayRange(weather, nodes);
   const timeouts = Object.values(timerMs).map((ms) => LOOK_AHEAD_TIMEOUTS * ms);
   // A timer that has backed off, such as a replica's poll, can be many seconds away.
   const longestWait = Math.max(0, ...timers.map(({ at }) => at - now));
   const span =
-    longestWait +
-    msToMicros(Math.max(LOOK_AHEAD_MS, LOOK_AHEAD_DELAYS * weather.delay[1], ...timeouts));
+    longestWait + msToMicros(Math.max(LOOK_AHEAD_MS, LOOK_AHEAD_DELAYS * delay, ...timeouts));
   const leaders = new Set<Address>();
   let snapshot = from;
   let halfway: Snapshot | undefined;

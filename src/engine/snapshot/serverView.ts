@@ -49,6 +49,7 @@ export function getServerView(snapshot: Snapshot, address: Address, slot: number
     address,
     status,
     deaf,
+    isSlow: findServer(snapshot.world, address)?.isSlow ?? false,
     slot,
     accepted: vote,
     decided,

@@ -1,6 +1,8 @@
 /* Which stretch of time the picture of the timers shows, and which timers it draws whole. */
 
 import { groups, max, min } from 'd3-array';
+import type { TracedRequest } from '#engine/history/runTrace';
+import { hasBusyClient } from '#engine/history/visibleChanges';
 import {
   getTimerStory,
   isCutShort,
@@ -9,14 +11,19 @@ import {
   type Timer,
 } from '#engine/narration/facts/timers';
 import { getTimeouts } from '#engine/snapshot/timeouts';
+import type { ClerkCall } from '#protocols/api/clerkCalls';
 import { type Micros, msToMicros } from '#simulator/time';
-import type { PendingTimer } from '#simulator/world';
+import { hasSlowServer, type PendingTimer } from '#simulator/world';
 import type { TimelineSource } from './arrows/timelineSource';
 
 export interface TimersView {
   readonly from: Micros;
   readonly to: Micros;
   readonly subjects: readonly Timer[];
+  /** The event from which messages are drawn, if that is before the timers' story begins. */
+  readonly firstStep?: number;
+  /** The latest call, if the picture is about the time that it takes. */
+  readonly timedCall?: ClerkCall | undefined;
 }
 
 /** The shares of the timers' span that stay free before the first, and after the last for its messages' labels. */
@@ -24,6 +31,9 @@ const MARGIN = { before: 0.1, after: 0.2 };
 const MAX_REQUEST_TIMERS = 6;
 /** The axis grows by up to this factor to show when a heartbeat is due. */
 const MAX_STRETCH = 2;
+
+/** An axis about a slow request is at least so many usual delays long, which is enough for a slow leader's round. */
+const SLOW_REQUEST_DELAYS = 13;
 
 /** More heartbeats than this, one after another, read as a hatch. */
 export const MAX_BEATS = 20;
@@ -65,7 +75,23 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
     return { from: Math.max(0, from - before), to: to + MARGIN.after * span, subjects };
   }
 
+  /** An axis that holds still for so many delays, and then grows. Timers may run beyond it. */
+  function frameFrom(start: Micros, delays: number): Pick<TimersView, 'from' | 'to'> {
+    const end = Math.max(start + delays * delay, now);
+    const margin = (MARGIN.before * (end - start)) / 2;
+    return { from: Math.max(0, start - margin), to: end + 2 * margin };
+  }
+
   const subjects = showsHeartbeats ? doomed : listSubjects(source);
+  const slowRequest = showsHeartbeats ? undefined : findSlowRequest(source, subjects);
+  if (slowRequest) {
+    const { eventIndex: firstStep, call } = slowRequest;
+    const start = source.records.eventAt(firstStep)?.at ?? now;
+    const timedCall = snapshot.facts.calls.findLast(
+      ({ clerk, id }) => clerk === call?.clerk && id === call.id,
+    );
+    return { ...frameFrom(start, SLOW_REQUEST_DELAYS), subjects, firstStep, timedCall };
+  }
   if (subjects.length > 0) return frame(subjects, 2);
   const checks = timers.filter(({ kind }) => kind === 'check');
   const request = trace.requests.findLast((one) => one.eventIndex <= eventIndex);
@@ -84,6 +110,20 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
     to: from + 3.7 * page,
     subjects: latest.filter(({ status, endedAt }) => status !== 'expired' && endedAt > from),
   };
+}
+
+/** The latest request, if it has met a slow server and neither an election nor a later action has taken its place. */
+function findSlowRequest(
+  source: TimelineSource,
+  subjects: readonly Timer[],
+): TracedRequest | undefined {
+  const { trace, records, snapshot, eventIndex } = source;
+  if (!hasSlowServer(snapshot.world) || subjects.some(({ kind }) => kind === 'check'))
+    return undefined;
+  const { firstStep } = getTimerStory(source);
+  const request = trace.requests.findLast((one) => one.eventIndex <= eventIndex);
+  const start = records.snapshotAt(firstStep) ?? snapshot;
+  return request?.eventIndex === firstStep || hasBusyClient(start.world) ? request : undefined;
 }
 
 /** The view stretched around "now", and moved so that `at` takes the place of "now". */

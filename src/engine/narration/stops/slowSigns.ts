@@ -1,0 +1,35 @@
+import { getTimeoutRules } from '#protocols/registry/protocols';
+import type { Address } from '#simulator/address';
+import type { Micros } from '#simulator/time';
+import { findEnvelope } from '#simulator/world';
+import type { BranchStep } from '../../history/branch';
+
+/** Two late heartbeats show that the gap between them has not grown. */
+const SHOWN_SIGNS = 2;
+
+/**
+ * Returns a function that is given the groups of steps in order, and tells whether one of the first
+ * heartbeats, pings or pongs arrives in it that a server has sent since it slowed down. They change
+ * nothing, but a run that rested before them would show nothing slow.
+ */
+export function createSlownessFinder(): (group: readonly BranchStep[]) => boolean {
+  let slowed: { readonly nodes: readonly Address[]; readonly at: Micros } | null = null;
+  let signsLeft = 0;
+
+  function isLateSign({ event, before }: BranchStep): boolean {
+    if (!slowed || event.type !== 'deliver') return false;
+    const sign = findEnvelope(before.world, event.wire);
+    if (!sign || !slowed.nodes.includes(sign.from) || sign.sentAt <= slowed.at) return false;
+    return getTimeoutRules(before.protocol).watchKinds.includes(sign.message.kind);
+  }
+
+  return (group) => {
+    for (const { event } of group) {
+      if (event.type === 'slow') [slowed, signsLeft] = [event, SHOWN_SIGNS];
+      if (event.type === 'call' || event.type === 'speedUp') signsLeft = 0;
+    }
+    if (signsLeft === 0 || !group.some(isLateSign)) return false;
+    signsLeft--;
+    return true;
+  };
+}
