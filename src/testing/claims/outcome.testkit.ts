@@ -13,6 +13,7 @@ import { formatValue } from '#protocols/shared/ruleText';
 import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
 import { COPY_CLAIMS } from './copies.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
+import { SPEED_CLAIMS } from './speed.testkit';
 import { TIMER_CLAIMS } from './timers.testkit';
 import { checkClaims } from './verdicts.testkit';
 
@@ -983,7 +984,15 @@ const toPattern = (wording) =>
   new RegExp(`^${wording.replace(PLACEHOLDER, (name) => PLACEHOLDERS[name])}$`, 'i');
 
 const CLAIMS = [
-  ...[SLOT_CLAIMS, LATE_MESSAGE_CLAIMS, RECOVERY_CLAIMS, ANSWER_CLAIMS, FAULT_CLAIMS, TIMER_CLAIMS]
+  ...[
+    SLOT_CLAIMS,
+    LATE_MESSAGE_CLAIMS,
+    RECOVERY_CLAIMS,
+    ANSWER_CLAIMS,
+    FAULT_CLAIMS,
+    TIMER_CLAIMS,
+    SPEED_CLAIMS,
+  ]
     .flatMap(Object.entries)
     .map(([wording, check]) => [toPattern(wording), check]),
   ...CONTEST_CLAIMS,

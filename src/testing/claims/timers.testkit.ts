@@ -45,15 +45,10 @@ export const TIMER_CLAIMS = {
     haveCampaigned,
   [`NODE timed out after ${MS}, and its last timeout was ${MS}`]: (run, name, first, last) =>
     haveCampaigned(run, name) && first !== last,
-  [`NODE timed out after ${MS}, and a (round trip|request) takes (?:[\\d.]+ to )?${MS}`]: (
-    run,
-    _name,
-    ms,
-    what,
-    limit,
-  ) =>
-    Number(ms) <= Number(limit) &&
-    (what === 'request' ? [2, 4, 6] : [2]).includes(Number(limit) / run.world.weather.delay[1]),
-  [`no ballot can ever finish: the retry timeout \\((?:[\\d.]+ to )?${MS}\\) is shorter than a round trip \\(.+\\)`]:
+  [`NODE timed out after ${MS}, and a (?:usual )?(round trip|request) takes (?:[\\d.]+ to )?${MS}`]:
+    (run, _name, ms, what, limit) =>
+      Number(ms) <= Number(limit) &&
+      (what === 'request' ? [2, 4, 6] : [2]).includes(Number(limit) / run.world.weather.delay[1]),
+  [`no ballot can ever finish: the retry timeout \\((?:[\\d.]+ to )?${MS}\\) is shorter than a (?:usual )?round trip \\(.+\\)`]:
     (run, ms) => Number(ms) < 2 * run.world.weather.delay[0],
 };

@@ -76,6 +76,10 @@ export function createFaults(getWorld, act, pick) {
     act({ type: isCut ? 'mend' : 'cut', link: { from, to } });
   }
 
+  function toggleSpeed(node = pick(servers)) {
+    act({ type: getWorld().nodes[node - 1].isSlow ? 'speedUp' : 'slow', nodes: [node] });
+  }
+
   function setConditions(conditions) {
     act({ type: 'weather', weather: { ...getWorld().weather, ...conditions } });
   }
@@ -99,6 +103,7 @@ export function createFaults(getWorld, act, pick) {
     cutOff,
     togglePartition,
     toggleLink,
+    toggleSpeed,
     setConditions,
     listUp,
     isBroken,

@@ -59,6 +59,8 @@ export const COMMON_USER_VERBS = [
   'deliver',
   'fire',
   'weather',
+  'slow',
+  'speedUp',
 ] as const;
 
 type UserVerb = (typeof COMMON_USER_VERBS)[number];
@@ -87,6 +89,8 @@ export function getUserAction(
       return { type: 'heal' };
     case 'deaf':
     case 'hear':
+    case 'slow':
+    case 'speedUp':
       return { type: verb, nodes: [node] };
     case 'cut':
     case 'mend': {

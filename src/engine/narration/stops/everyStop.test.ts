@@ -79,10 +79,11 @@ const NETWORKS = [
 ];
 
 /** Sends a request from an idle client, or makes or repairs a fault. */
-function disturb(run, faults, pick, value) {
+function disturb(run, faults, pick, value, slowsServers) {
   const { clerks, wires } = run.state().snapshot.world;
   const client = pick([0, 1]);
-  if (pick([true, false]) && clerks[client].state.value === 'idle')
+  if (slowsServers && pick([true, false, false])) faults.toggleSpeed();
+  else if (pick([true, false]) && clerks[client].state.value === 'idle')
     run.call(client, pick(['put', 'put', 'append', 'get']), value);
   else if (wires.length > 0 && pick([true, false, false])) faults.drop();
   else if (faults.isBroken()) faults.repair();
@@ -110,14 +111,15 @@ function checkTruth(run, about) {
 }
 
 /** Presses Next phase after each action, also through garbage collection. Returns the number of stops. */
-function checkNews(protocol, seed) {
+function checkNews(protocol, seed, slowsServers = false) {
   const pick = createPicker(seed);
   const run = openRun({ protocol, clerks: 2, peers: seed % 5 === 4 ? 5 : 3 });
   const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
   faults.setConditions(NETWORKS[seed % NETWORKS.length]);
+  if (slowsServers) faults.toggleSpeed();
   let stopCount = 0;
   for (const action of range(7)) {
-    disturb(run, faults, pick, `x${action}`);
+    disturb(run, faults, pick, `x${action}`, slowsServers);
     let previous = run.caption();
     let hasToldOutcome = checkTruth(run, `seed ${seed}, action ${action}: ${previous}`);
     let presses = pick([pick([1, 2, 3, 4]), 30]);
@@ -146,6 +148,11 @@ describe.each(PROTOCOL_NAMES)(
     test('in many runs', { tags: ['slow'] }, () => {
       const seeds = range(Math.max(NETWORKS.length, scaleCount(24)));
       expect(sum(seeds, (seed) => checkNews(protocol, seed))).toBeGreaterThan(10 * seeds.length);
+    });
+    test('with slow servers', { tags: ['slow'] }, () => {
+      const seeds = range(Math.max(NETWORKS.length, scaleCount(16)));
+      const stopCount = sum(seeds, (seed) => checkNews(protocol, seed, true));
+      expect(stopCount).toBeGreaterThan(5 * seeds.length);
     });
   },
 );

@@ -1,27 +1,18 @@
 import { groups } from 'd3-array';
 import { expect, test } from 'vitest';
 import { openNewRun } from '#engine/session/sandbox/newRun';
-import { drawsTimers } from '#engine/session/state/lookBack';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { keyedHash, randomIntBetween } from '#lib/random';
 import { getProtocol } from '#protocols/registry/protocols';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { attachPlan, planTimeline } from '../../../panels/timeline/planTimeline';
-import { DEFAULT_SETTINGS, getTimelineOptions } from '../../../panels/timeline/timelineOptions';
+import { buildScaledTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { checkTimerCaption } from './timerClaims.testkit';
 
 const MAX_PRESSES = 8;
 const MAX_FRAMES = 200;
 const MAX_HEARTBEATS_ON_A_LINK = 20;
 const SEEDS = Array.from({ length: scaleCount(180) }, (_, seed) => seed);
-
-function buildModel({ store, record }) {
-  const state = store.getState();
-  const options = getTimelineOptions(state, { ...DEFAULT_SETTINGS, spacing: 'time' });
-  const source = { ...state, records: record, vocabulary: state.preferences.words };
-  return attachPlan(planTimeline(source, options, record));
-}
 
 test.each(SEEDS)('a timer’s caption is true of the events and the bars, seed %i', (seed) => {
   let draws = 0;
@@ -35,7 +26,7 @@ test.each(SEEDS)('a timer’s caption is true of the events and the bars, seed %
   openNewRun(session, { peers: choose([3, 5]), preemption });
 
   function check(): void {
-    const model = drawsTimers(state()) ? buildModel(session) : null;
+    const model = buildScaledTimeline(session);
     checkTimerCaption(caption(), state(), model?.clock);
     const beats = model?.arrows.filter(({ category }) => category === 'heartbeat') ?? [];
     for (const [, onLink] of groups(beats, ({ from, to }) => `${from} ${to}`))
@@ -77,6 +68,7 @@ test.each(SEEDS)('a timer’s caption is true of the events and the bars, seed %
   };
   const { world } = state().snapshot;
   session.actions.perform({ type: 'weather', weather: { ...world.weather, ...weather } }, '');
+  if (seed % 4 === 3) session.actions.perform({ type: 'slow', nodes: [pick(1, 3)] }, '');
   changeTimeouts();
   put();
   play();

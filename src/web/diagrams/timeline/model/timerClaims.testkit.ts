@@ -76,7 +76,9 @@ function getLimit({ world, protocol }, name: string): number[] {
   return [2 * trips * least, 2 * trips * most];
 }
 
+/** With a slow server, a limit is true only as the usual one. */
 const isLimit = (run, name: string, range: string): boolean =>
+  name.includes('usual') === run.world.nodes.some(({ isSlow }) => isSlow) &&
   String(getLimit(run, name)) === String(toRange(range));
 
 /** The limit has its ruler, and the bar that the caption is about is shorter. */
@@ -149,7 +151,12 @@ const CLAIMS = {
     listBars(run, parseAddress(name)).some(
       (bar) => isAbout(ms, getLength(bar)) && bar.from > run.subject.from,
     ),
-  '(a round trip|a request) takes RANGE': exceedsSubject,
+  '(a (?:usual )?(?:round trip|request)) takes RANGE': exceedsSubject,
+  '.*the request took (?:MS instead of )?the usual MS': (run, ms, usual) =>
+    !!run.clock.ruler &&
+    (!run.clock.ruler.label.startsWith('the request') ||
+      isAbout(ms ?? usual, getLength(run.clock.ruler))),
+  'NODE stays leader: .+': (run, name) => leads(run, parseAddress(name)),
   'NODE’s heartbeats are RANGE apart': (run, name, range) =>
     leads(run, parseAddress(name)) && exceedsSubject(run, 'heartbeats', range),
   'NODES (?:each )?waits? MS(?: for the leader)?': waits,
@@ -189,7 +196,7 @@ const PATTERNS = Object.entries(CLAIMS).map(([pattern, holds]) => {
 
 /** Splits at each sentence, and at an "and" that begins a clause with a subject of its own. */
 const CLAUSE_BREAK =
-  /\. |, and (?=[SC]\d(?: drew| waits|’s heart)|its last|a (?:round|request|server|client)|the highe)/;
+  /\. |, and (?=[SC]\d(?: drew| waits|’s heart)|its last|a (?:usual|round|request|server|client)|the highe)/;
 
 /**
  * Checks a caption, and returns the patterns of its clauses.
@@ -205,7 +212,8 @@ export function checkTimerCaption(
   const drawn = JSON.stringify(clock?.bars.filter(({ labels }) => labels[0]));
   const clauses = clock || /from now on|shorter than/i.test(text) ? text.split(CLAUSE_BREAK) : [];
   const winner = clock && /(S\d) (?:took over|is now the leader)/.exec(text)?.[1];
-  if (winner) {
+  // With a slow server, short timeouts give more elections than the picture has room for.
+  if (winner && !snapshot.world.nodes.some(({ isSlow }) => isSlow)) {
     const since = trace.actions.findLast((step) => step <= eventIndex);
     const hasTimedOut = trace.waits.some(
       ({ node, ending, endEventIndex }) =>
