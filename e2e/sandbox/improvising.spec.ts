@@ -34,6 +34,27 @@ async function addClient(scope: Paxoscope): Promise<void> {
   await scope.playUntil(scope.button('C2 to S2'));
 }
 
+test('Slow down instead replaces a crash, and the caption compares the request’s time', async ({
+  page,
+}) => {
+  const scope = await openSandbox(page);
+  await scope.button('Crash server S3').click();
+  await scope.playUntil(scope.button('Slow down instead'));
+  await scope.button('Slow down instead').click();
+  await scope.button('Put').click();
+  await expectOutcome(scope, /S3 is slow.*the usual 90/);
+  await expect(scope.button('Crash server S3')).toBeVisible();
+});
+
+test('one button ends the duel', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const scope = await openSandbox(page);
+  await scope.button('Duel').click();
+  await expectOutcome(scope, /from different ballots/);
+  await scope.button('Switch on random backoff').click();
+  await expectOutcome(scope, /Backoff ended the duel/);
+});
+
 test('a message is delayed by keyboard, and arrives when it is released', async ({ page }) => {
   const scope = await openSandbox(page);
   await dropAccept(scope);

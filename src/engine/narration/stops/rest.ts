@@ -18,7 +18,11 @@ export const isStopToPlay = (stop: Stop, eventIndex: number): boolean =>
 
 /** The stops at which *Play* pauses, from the cursor until nothing is left to play. */
 export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
-  for (const stop of getStops(cursor)) if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
+  for (const stop of getStops(cursor)) {
+    if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
+    // The rounds that follow would push the wait that ended the duel out of the picture.
+    if (stop.endsDuel && stop.step.eventIndex >= cursor.length) return;
+  }
 }
 
 /** The next stop that Play goes to. Null if the run is at rest. */

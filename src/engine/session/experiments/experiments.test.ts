@@ -226,20 +226,27 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       for (const peers of sampleCases([5, 4, 6, 7, 8, 9])) expectTrueCaptions(peers);
     });
 
-    test('after one Go to end, every request is answered, and a store has every key', {
-      tags: ['slow'],
-    }, () => {
-      const { facts, world } = goToEnd(create(title)).snapshot;
-      const keys = [...new Set(facts.calls.map(({ key }) => key))].sort();
-      const stores = world.nodes.map((node) =>
-        getNodeKvState(node)
-          ?.database.map(([key]) => key)
-          .sort(),
-      );
-      expect(keys.length).toBeGreaterThan(0);
-      expect(facts.calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
-      expect(stores).toContainEqual(keys);
-    });
+    // A duel answers nobody until the user switches on backoff (duel.test.ts).
+    const answersClients = title !== 'Duel';
+
+    test.runIf(answersClients)(
+      'after one Go to end, every request is answered, and a store has every key',
+      {
+        tags: ['slow'],
+      },
+      () => {
+        const { facts, world } = goToEnd(create(title)).snapshot;
+        const keys = [...new Set(facts.calls.map(({ key }) => key))].sort();
+        const stores = world.nodes.map((node) =>
+          getNodeKvState(node)
+            ?.database.map(([key]) => key)
+            .sort(),
+        );
+        expect(keys.length).toBeGreaterThan(0);
+        expect(facts.calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
+        expect(stores).toContainEqual(keys);
+      },
+    );
 
     test.each([3, 5])(
       'with %i servers, no stop repeats or is routine, and the conclusion is the last',
@@ -283,6 +290,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       const maxWithCaptionsOnly = getProtocol(protocol).hasLeader ? 50 : 40;
       const maxSeconds = scenario.playback.captionsOnly ? maxWithCaptionsOnly : 35;
       expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(maxSeconds);
+      if (!answersClients) return;
       put();
       expect(playOn().at(-1)).toMatch(/k=v (was chosen|chosen|once|succeeded)/);
       expect(state().snapshot.facts.calls.at(-1).returnedAt).not.toBeNull();

@@ -17,8 +17,10 @@ import {
   removeDraftSlide,
   setDraftStop,
 } from '#engine/session/drafts/editDraft';
+import { applyRemedy } from '#engine/session/playback/userActions';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
+import { getHoldUp } from '#engine/session/views/holdUp';
 import { addClient } from '../../../web/panels/key-value/addClient';
 import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls';
 import { startWorkload } from '../../../web/panels/key-value/workload';
@@ -66,6 +68,11 @@ export const ACTIONS = {
     getCommand(LINK_COMMANDS, 'cut').perform(tab.session, link);
   },
   isolate: (tab, n) => getCommand(SERVER_COMMANDS, 'isolate').perform(tab.session, server(tab, n)),
+  changeSpeed(tab, n) {
+    const commands = ['slow', 'speed-up'].map((id) => getCommand(SERVER_COMMANDS, id));
+    const command = commands.find((one) => one.isEnabled(tab.state().snapshot, server(tab, n)));
+    command?.perform(tab.session, server(tab, n));
+  },
   heal: ({ session }) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
   timeouts({ session }, n) {
     const [election, retry] = [150 + 10 * n, 8 + 4 * n];
@@ -138,6 +145,15 @@ export const MOVES = {
 export const OTHERS = {
   undo: (tab) => press(tab, 'undo'),
   redo: (tab) => press(tab, 'redo'),
+  endDuel({ session, state }) {
+    const duel = offerExperiments(session, state().scenario.cluster).find(
+      ({ id }) => id === 'duel',
+    );
+    duel?.play();
+    session.playback.finish();
+    const remedy = getHoldUp(state())?.remedy;
+    if (remedy) applyRemedy(session.actions, remedy);
+  },
   takeOffer: ({ state }, n) => pick(state().toast?.offers ?? [], n)?.perform(),
   showBranch: ({ session, state }, n) => session.branches.show(pick(state().branches, n)?.id ?? 0),
   keepSending: ({ session, state }) => session.playback.setKeepSending(!state().keepsSending),

@@ -37,6 +37,7 @@ test.each([
   ['AMOApplication', ['lesson 7']],
   ['what happens to missing entries when the leader changes?', ['lesson 10']],
   ['what if a new leader finds empty slots', ['lesson 10']],
+  ['duel', ['Duel', 'lesson 4']],
   ['dark', ['Use the dark theme']],
   ['share', ['Share']],
 ])('"%s" begins with %j', (query, first) => {
@@ -47,6 +48,8 @@ test.each([
   ['gc', 'Block garbage collection'],
   ['quorum', 'Split the network'],
   ['dueling proposers', 'Race two proposers'],
+  ['can two proposers duel for ever?', 'Duel'],
+  ['backoff', 'Duel'],
   ['split brain', 'puzzles/two-leaders'],
   ['persistence', 'puzzles/lost-vote'],
   ['linearizability', 'puzzles/stale-read'],
@@ -54,7 +57,11 @@ test.each([
 
 test('a glossary term leads to the lesson that teaches it', { tags: ['slow'] }, () => {
   for (const { term, synonyms = [], lesson } of GLOSSARY)
-    for (const name of [term, ...synonyms]) expect(search(name)[0], name).toBe(`lesson ${lesson}`);
+    for (const name of [term, ...synonyms]) {
+      // An experiment that the query names comes before the lessons.
+      const [first] = search(name).filter((found) => found !== 'Duel');
+      expect(first, name).toBe(`lesson ${lesson}`);
+    }
 });
 
 test('each of the labs’ names finds its lesson', { tags: ['slow'] }, () => {

@@ -3,6 +3,7 @@
 import { groups, max, min } from 'd3-array';
 import type { TracedRequest } from '#engine/history/runTrace';
 import { hasBusyClient } from '#engine/history/visibleChanges';
+import { findDuelEnd } from '#engine/narration/facts/duelEnd';
 import {
   getTimerStory,
   isCutShort,
@@ -34,6 +35,9 @@ const MAX_STRETCH = 2;
 
 /** An axis about a slow request is at least so many usual delays long, which is enough for a slow leader's round. */
 const SLOW_REQUEST_DELAYS = 13;
+
+/** An axis about the end of a duel is at least so many delays long, which is enough for a last fixed round and the winning one. */
+const DUEL_DELAYS = 11;
 
 /** More heartbeats than this, one after another, read as a hatch. */
 export const MAX_BEATS = 20;
@@ -82,6 +86,14 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
     return { from: Math.max(0, start - margin), to: end + 2 * margin };
   }
 
+  const duel = showsHeartbeats ? null : findDuelEnd(source);
+  if (duel) {
+    // The last fixed timeouts stand beside the first random ones.
+    const start = duel.before.world.now - msToMicros(1.5 * duel.retryMs);
+    const waits = timers.filter(({ node, setAt }) => duel.rivals.includes(node) && setAt >= start);
+    const subjects = waits.filter(({ status }) => status !== 'cancelled');
+    return { ...frameFrom(start, DUEL_DELAYS), subjects, firstStep: waits[0]?.setEventIndex ?? 0 };
+  }
   const subjects = showsHeartbeats ? doomed : listSubjects(source);
   const slowRequest = showsHeartbeats ? undefined : findSlowRequest(source, subjects);
   if (slowRequest) {

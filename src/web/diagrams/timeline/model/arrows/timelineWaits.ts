@@ -4,6 +4,7 @@ import { countSent, sliceBetween } from '#engine/history/traceQueries';
 import { hasMessageInFlight, isRunning } from '#engine/history/visibleChanges';
 import type { TracedWait, WaitEnding } from '#engine/history/waitTrace';
 import { isRoutine } from '#engine/narration/facts/traceSelections';
+import { backsOff } from '#engine/snapshot/timeouts';
 import type { WaitKind } from '#protocols/api/protocol';
 import { isMessageAboutSlot } from '#protocols/registry/messages';
 import { describeMessage, getPresenter } from '#protocols/registry/presenters';
@@ -98,17 +99,18 @@ export function getWaits(
         : 'expired';
     const ms = Math.round(microsToMs(Math.max(0, dueAt - (rejection?.endedAt ?? setAt))));
     if (ms === 0) return [];
+    const isBackoff = isBackingOff(source, wait, kind);
     return {
       lane: node,
       from: getMoment(rejection?.endEventIndex ?? setEventIndex),
       to: endEventIndex === null ? getDeadline(dueAt) : getMoment(endEventIndex),
       status,
       label:
-        isBrief && ending === 'expired' && kind !== 'backoff'
+        isBrief && ending === 'expired' && !isBackoff
           ? 'timed out'
-          : describeWait(kind, ending, ms),
+          : describeWait(kind, ending, ms, isBackoff),
       ...(!isBrief && kind !== 'check' && status !== 'cancelled' && { ms }),
-      ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backed off' }),
+      ...(isBackoff && ending === 'expired' && { endLabel: 'backed off' }),
     };
   });
 }
@@ -141,6 +143,13 @@ function findRejection(
 const getWaitKind = (source: TimelineSource, wait: TracedWait, lastStep: number): WaitKind =>
   findRejection(source, wait, lastStep) ? 'backoff' : wait.kind;
 
+/** Whether a wait after a rejection is a backoff, which it is not if the timeout never grows. */
+const isBackingOff = (
+  { records, snapshot }: TimelineSource,
+  wait: TracedWait,
+  kind: WaitKind,
+): boolean => kind === 'backoff' && backsOff(records.snapshotAt(wait.setEventIndex) ?? snapshot);
+
 /** What a closed band says of the timer that has fired at this event. It agrees with the bar that the open band drew. */
 export function describeExpiry(source: TimelineSource, step: number): string {
   const wait = sliceBetween(
@@ -150,7 +159,9 @@ export function describeExpiry(source: TimelineSource, step: number): string {
     step,
     MAX_SCANNED,
   ).find(({ ending, endEventIndex }) => ending === 'expired' && endEventIndex === step);
-  return wait && getWaitKind(source, wait, step) === 'backoff' ? 'backed off' : 'timed out';
+  return wait && isBackingOff(source, wait, getWaitKind(source, wait, step))
+    ? 'backed off'
+    : 'timed out';
 }
 
 /** The timeout that will wake a run in which no message is on its way. Undefined without a forecast. */
@@ -173,11 +184,17 @@ export function findAwaitedTimeout({
   return sentUntilThen.every(isRoutine) ? next : undefined;
 }
 
-function describeWait(kind: WaitKind, ending: WaitEnding | null, ms: number): string {
+function describeWait(
+  kind: WaitKind,
+  ending: WaitEnding | null,
+  ms: number,
+  isBackoff: boolean,
+): string {
   if (ending === 'heard') return 'heartbeat heard';
   if (ending === 'restarted') return `in time: under ${ms} ms`;
   if (ending === 'missed') return 'first miss';
   if (kind === 'check') return ending ? 'second miss' : 'timer running';
-  if (kind === 'backoff') return `${ending ? 'backed' : 'backs'} off for ${ms} ms`;
+  if (isBackoff) return `${ending ? 'backed' : 'backs'} off for ${ms} ms`;
+  if (kind === 'backoff') return `${ending ? 'waited' : 'waits'} ${ms} ms`;
   return ending ? `timed out: ${ms} ms` : `waits up to ${ms} ms`;
 }

@@ -1,0 +1,32 @@
+/* A duel of proposers from the moment when the user switches on backoff. */
+
+import type { DecisionEvent } from '../../history/slotTrace';
+import { listBetween } from '../../history/traceQueries';
+import type { Snapshot } from '../../scenario/run';
+import { type Duel, findInterruptedDuel } from '../../snapshot/duel';
+import type { RunSource } from './recentEvents';
+
+export interface DuelEnd extends Duel {
+  /** The event that changed the timeouts, and the state before it. */
+  readonly changedAt: number;
+  readonly before: Snapshot;
+  /** The first decision in the duel's slot, once there is one. */
+  readonly decision: DecisionEvent | undefined;
+}
+
+/** The duel that the user's latest action has interrupted, up to the instant of its first decision. */
+export function findDuelEnd({ trace, records, eventIndex, snapshot }: RunSource): DuelEnd | null {
+  const changedAt = trace.timeoutChanges.findLast((at) => at <= eventIndex);
+  if (changedAt === undefined) return null;
+  const hasActedSince =
+    trace.actions.some((at) => at > changedAt && at <= eventIndex) ||
+    listBetween(trace.requests, changedAt, eventIndex, 1).length > 0;
+  const before = hasActedSince ? undefined : records.snapshotAt(changedAt - 1);
+  const duel = before && findInterruptedDuel(before, snapshot);
+  if (!duel) return null;
+  const decision = listBetween(trace.slotEvents, changedAt, eventIndex)
+    .filter((event) => event.kind === 'decision')
+    .find(({ slot }) => slot === duel.slot);
+  const isOver = decision && records.eventAt(decision.eventIndex)?.at !== snapshot.world.now;
+  return isOver ? null : { ...duel, changedAt, before, decision };
+}

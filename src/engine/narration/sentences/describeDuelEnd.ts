@@ -1,0 +1,44 @@
+import { binarySearchFirst } from '#lib/binarySearch';
+import { formatBallot } from '#protocols/shared/ballot';
+import { phrase } from '#protocols/shared/phrase';
+import { nameValue } from '#protocols/shared/ruleText';
+import { formatAddress } from '#simulator/address';
+import { getSlotFacts } from '../../safety/recordFacts';
+import type { Run } from '../../scenario/run';
+import { lookAhead } from '../../snapshot/requestOutlook';
+import { backsOff } from '../../snapshot/timeouts';
+import { findDuelEnd } from '../facts/duelEnd';
+import { cite, citeMessage, type Statement } from '../facts/evidence';
+import { getCause, type RunSource } from '../facts/recentEvents';
+import { listTimers } from '../facts/timers';
+import { formatSpan } from './timeoutWords';
+
+/** Names the wait during which a duel was decided, if a simulation shows that it would have gone on with the old timeouts. */
+export function describeDuelEnd(source: RunSource, run: Run): Statement | null {
+  const { snapshot, records } = source;
+  const duel = findDuelEnd(source);
+  if (!duel?.decision) return null;
+  const { slot, rivals, before, changedAt, decision } = duel;
+  const [choice] = getSlotFacts(snapshot.facts, slot).chosen;
+  if (!choice || lookAhead(run, before, { slot }).finishesAt !== null) return null;
+  const { ballot, value } = choice;
+  const isChosenAt = (at: number): boolean =>
+    getSlotFacts((records.snapshotAt(at) ?? snapshot).facts, slot).chosen.length > 0;
+  const chosenAt =
+    changedAt +
+    binarySearchFirst(decision.eventIndex - changedAt, (i) => isChosenAt(changedAt + i));
+  const wait = listTimers(source).find(
+    ({ node, kind, setEventIndex, endEventIndex }) =>
+      kind === 'round' &&
+      node !== ballot.server &&
+      rivals.includes(node) &&
+      setEventIndex < chosenAt &&
+      chosenAt < endEventIndex,
+  );
+  if (!wait) return null;
+  const cure = backsOff(snapshot) ? 'Backoff' : 'Random timeouts';
+  return cite(
+    phrase`${cure} ended the duel. During ${formatAddress(wait.node)}’s wait of ${formatSpan(wait.setAt, wait.dueAt)}, ${formatAddress(ballot.server)} got ${nameValue(value)} chosen in ballot ${formatBallot(ballot)}.`,
+    { server: ballot.server, slot, citations: citeMessage(getCause(source, decision.eventIndex)) },
+  );
+}

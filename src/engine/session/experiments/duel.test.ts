@@ -1,0 +1,152 @@
+import { cross, range } from 'd3-array';
+import { expect, test } from 'vitest';
+import { formatBallot } from '#protocols/shared/ballot';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { sampleCases } from '#testing/lib/scale.testkit';
+import { buildScaledTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
+import { getWaits } from '../../../web/diagrams/timeline/model/arrows/timelineWaits';
+import { getSlotFacts } from '../../safety/recordFacts';
+import { getServerView } from '../../snapshot/serverView';
+import { applyRemedy } from '../playback/userActions';
+import { getHoldUp } from '../views/holdUp';
+import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
+
+const DUEL = getExperiments('basic').find(({ id }) => id === 'duel');
+const getFacts = (snapshot) => getSlotFacts(snapshot.facts, 0);
+
+function openDuel(peers, move = 'Go to end') {
+  const run = openRun({});
+  playExperiment(run.session, createExperimentScenario(DUEL, { protocol: 'basic', peers }));
+  if (move === 'Play') run.playOut();
+  else {
+    run.session.playback.pause();
+    run.session.playback.finish();
+    run.frames(50);
+  }
+  return run;
+}
+
+function expectEndless(run) {
+  const { run: simulation } = run.session.record.getCurrentRun();
+  let { snapshot } = run.state();
+  for (const _ of range(4000))
+    snapshot = simulation.step(snapshot, simulation.nextUnscripted(snapshot), []).state;
+  expect(getFacts(snapshot).chosen).toEqual([]);
+}
+
+/** Presses the button, and compares the caption at rest with the votes and the drawn bars. */
+function expectEndByBackoff(run) {
+  const { remedy } = getHoldUp(run.state());
+  expect(remedy.label).toBe('Switch on random backoff');
+  applyRemedy(run.session.actions, remedy);
+  expect(run.state().playing).toBe(true);
+  run.playOut();
+  const caption = run.caption();
+  const { snapshot, eventIndex } = run.state();
+  const pattern =
+    /^Backoff ended the duel\. During S(\d)’s wait of (\d+)\sms, S(\d) got \S+ chosen in ballot (\S+)\.$/;
+  expect(caption).toMatch(pattern);
+  const [, waiter, ms, winner, ballot] = pattern.exec(caption);
+  const [choice] = getFacts(snapshot).chosen;
+  expect([formatBallot(choice.ballot), choice.ballot.server]).toEqual([ballot, Number(winner)]);
+  expect(getFacts(snapshot).learned).toHaveLength(1);
+  const bar = buildScaledTimeline(run.session).clock.bars.find(
+    ({ lane, from, to }) => lane === Number(waiter) && Math.round(to - from) === Number(ms),
+  );
+  expect(bar.labels.at(-1)).toBe(`${ms}\u00a0ms`);
+
+  run.session.playback.finish();
+  run.frames(50);
+  expect(run.state().eventIndex).toBe(eventIndex);
+  expect(run.session.playback.nextPhase()).toBe(true);
+}
+
+test.each(sampleCases(cross(range(3, 10), ['Play', 'Go to end'])))(
+  'with %i servers, %s rests after four ballots of an endless duel, which backoff ends',
+  { tags: ['slow'] },
+  (peers, move) => {
+    const run = openDuel(peers, move);
+    const { snapshot, trace, eventIndex } = run.state();
+    const prepares = trace.messages.filter(({ message }) => message.kind === 'prepare');
+    expect(new Set(prepares.map((one) => `${one.from} ${one.sentAt}`)).size).toBe(4);
+    const up = snapshot.world.nodes.filter(({ status }) => status === 'up');
+    expect(up).toHaveLength(Math.floor(peers / 2) + 1);
+    expect(run.caption()).toContain('A majority holds b=y, but from different ballots');
+    const votes = up.map(({ address }) => getServerView(snapshot, address, 0).accepted);
+    expect(votes.every(({ value }) => value === votes[0].value)).toBe(true);
+    expect(new Set(votes.map(({ ballot }) => formatBallot(ballot))).size).toBeGreaterThan(1);
+    expectEndless(run);
+
+    expectEndByBackoff(run);
+    run.session.actions.undo();
+    expect(run.state().eventIndex).toBe(eventIndex);
+    expect(getHoldUp(run.state()).remedy.label).toBe('Switch on random backoff');
+  },
+);
+
+test.each([0, 30, 400])(
+  'backoff also ends a duel that has gone on for %i events',
+  { tags: ['slow'] },
+  (count) => {
+    const run = openDuel(3);
+    run.step(count);
+    expectEndByBackoff(run);
+  },
+);
+
+function startByHand(peers, down, retry) {
+  const run = openRun({ peers, clerks: 0 });
+  run.act({ type: 'timeouts', timerMs: { retry, retryMax: retry, retryCap: retry } });
+  for (const node of down) run.act({ type: 'crash', node });
+  for (const [node, value] of [
+    [1, 'apple'],
+    [peers, 'pear'],
+  ])
+    run.act({ type: 'call', node, request: { type: 'start', seq: 0, value } });
+  run.goByPhase();
+  return run;
+}
+
+test.each(
+  sampleCases(
+    cross(
+      [
+        [2, []],
+        [3, [2]],
+        [4, [2]],
+        [5, [2, 3]],
+      ],
+      [22, 25, 28],
+      (cluster, retry) => [...cluster, retry],
+    ),
+  ),
+)(
+  'a duel made by hand with %i servers, %j down and %i ms rests, and has the same button',
+  { tags: ['slow'] },
+  (peers, down, retry) => {
+    const run = startByHand(peers, down, retry);
+    expect(run.state().snapshot.world.now).toBeLessThan(150_000);
+    expectEndless(run);
+    expectEndByBackoff(run);
+  },
+);
+
+test('a race that ends by itself has no button', () => {
+  const run = startByHand(3, [], 25);
+  expect(getFacts(run.state().snapshot).chosen).not.toEqual([]);
+  expect(getHoldUp(run.state())).toBeNull();
+});
+
+test('no wait is called a backoff without backoff', { tags: ['slow'] }, () => {
+  const run = openDuel(3);
+  function listLabels() {
+    const source = { ...run.source(), getMoment: (step) => ({ step, time: 0 }) };
+    const window = { firstStep: 0, lastStep: source.eventIndex, slot: 0, arrows: [] };
+    return JSON.stringify(getWaits(source, { ...window, showsWait: () => true }));
+  }
+  expect(listLabels()).toContain('waited');
+  expect(listLabels()).not.toContain(' off');
+  applyRemedy(run.session.actions, getHoldUp(run.state()).remedy);
+  run.goByPhase();
+  expect(listLabels()).toContain('backs off');
+});

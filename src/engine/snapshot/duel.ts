@@ -1,0 +1,64 @@
+/* Proposers that preempt each other because they all retry after the same time. */
+
+import type { Address } from '#simulator/address';
+import { getDelayRange } from '#simulator/network';
+import { getSlotFacts } from '../safety/recordFacts';
+import type { Snapshot } from '../scenario/run';
+import { getHighestSlot } from './logCells';
+import { isUp } from './obstacles';
+import type { Remedy } from './remedies';
+import { getProposers } from './requestOutlook';
+import { getTimeouts } from './timeouts';
+
+export interface Duel {
+  readonly slot: number;
+  readonly rivals: readonly Address[];
+  readonly retryMs: number;
+}
+
+/** The retry timeout, if it is neither random nor doubled. */
+export function getFixedRetryMs({ protocol, world }: Snapshot): number | null {
+  const { retry, retryMax, retryCap } = getTimeouts(protocol, world.timerMs);
+  return retry !== undefined && retryMax === retry && retryCap === retry ? retry : null;
+}
+
+/**
+ * The proposers that compete for an open slot with one fixed timeout, which would be long enough for
+ * any of them alone. Only a simulation can tell whether they go on for ever.
+ */
+export function findDuel(snapshot: Snapshot): Duel | null {
+  const { world, facts } = snapshot;
+  const retryMs = getFixedRetryMs(snapshot);
+  if (retryMs === null || world.delivery === 'manual') return null;
+  const [, longestDelay] = getDelayRange(world.weather, world.nodes);
+  const slot = getHighestSlot(snapshot);
+  const rivals = getProposers(world, slot).filter((server) => isUp(world, server));
+  const isOpen = getSlotFacts(facts, slot).chosen.length === 0;
+  return isOpen && rivals.length > 1 && retryMs > 2 * longestDelay
+    ? { slot, rivals, retryMs }
+    : null;
+}
+
+/** Two proposers that can finish do so within fewer retries than this. */
+const MIN_FUTILE_RETRIES = 3;
+
+/** Whether a duel has shown its pattern, on a network in which nothing is left to chance. */
+export function isSteadyDuel(snapshot: Snapshot, retries: number): boolean {
+  const { delay, loss, replyLoss } = snapshot.world.weather;
+  const isEven = delay[0] === delay[1] && loss + replyLoss === 0;
+  return isEven && retries >= MIN_FUTILE_RETRIES && findDuel(snapshot) !== null;
+}
+
+/** The duel that was under way if this change of state has taken away its fixed timeout. */
+export const findInterruptedDuel = (before: Snapshot, after: Snapshot): Duel | null =>
+  getFixedRetryMs(after) === null ? findDuel(before) : null;
+
+/** Keeps the first timeout, and gives it the usual random spread and doubling. */
+export function createBackoffRemedy({ protocol }: Snapshot, { retryMs: retry }: Duel): Remedy {
+  const { retryMax = retry, retryCap = retry } = getTimeouts(protocol, { retry });
+  return {
+    label: 'Switch on random backoff',
+    description: 'Switched on random backoff.',
+    events: [{ type: 'timeouts', timerMs: { retryMax, retryCap } }],
+  };
+}
