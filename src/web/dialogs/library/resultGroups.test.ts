@@ -37,7 +37,7 @@ test.each([
   ['AMOApplication', ['lesson 7']],
   ['what happens to missing entries when the leader changes?', ['lesson 10']],
   ['what if a new leader finds empty slots', ['lesson 10']],
-  ['duel', ['Duel', 'lesson 4']],
+  ['duel', ['Duel']],
   ['dark', ['Use the dark theme']],
   ['share', ['Share']],
 ])('"%s" begins with %j', (query, first) => {
@@ -50,6 +50,7 @@ test.each([
   ['dueling proposers', 'Race two proposers'],
   ['can two proposers duel for ever?', 'Duel'],
   ['backoff', 'Duel'],
+  ['duel', 'lesson 4'],
   ['split brain', 'puzzles/two-leaders'],
   ['persistence', 'puzzles/lost-vote'],
   ['linearizability', 'puzzles/stale-read'],
@@ -57,11 +58,9 @@ test.each([
 
 test('a glossary term leads to the lesson that teaches it', { tags: ['slow'] }, () => {
   for (const { term, synonyms = [], lesson } of GLOSSARY)
-    for (const name of [term, ...synonyms]) {
-      // An experiment that the query names comes before the lessons.
-      const [first] = search(name).filter((found) => found !== 'Duel');
-      expect(first, name).toBe(`lesson ${lesson}`);
-    }
+    // "duel" names an experiment, whose group therefore comes before the lessons.
+    for (const name of [term, ...synonyms].filter((one) => one !== 'duel'))
+      expect(search(name)[0], name).toBe(`lesson ${lesson}`);
 });
 
 test('each of the labs’ names finds its lesson', { tags: ['slow'] }, () => {
