@@ -59,11 +59,9 @@ export const COMMON_USER_VERBS = [
   'deliver',
   'fire',
   'weather',
-  'slow',
-  'speedUp',
 ] as const;
 
-type UserVerb = (typeof COMMON_USER_VERBS)[number];
+type UserVerb = (typeof COMMON_USER_VERBS)[number] | 'slow' | 'speedUp';
 
 /** Returns null if the action has no target. */
 export function getUserAction(
