@@ -57,8 +57,8 @@ test.each([
 ])('"%s" finds %s', (query, name) => expect(search(query)).toContain(name));
 
 test('a glossary term leads to the lesson that teaches it', { tags: ['slow'] }, () => {
+  // "duel" names an experiment, whose group therefore comes before the lessons.
   for (const { term, synonyms = [], lesson } of GLOSSARY)
-    // "duel" names an experiment, whose group therefore comes before the lessons.
     for (const name of [term, ...synonyms].filter((one) => one !== 'duel'))
       expect(search(name)[0], name).toBe(`lesson ${lesson}`);
 });
