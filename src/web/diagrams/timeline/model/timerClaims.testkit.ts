@@ -211,9 +211,8 @@ export function checkTimerCaption(
   const run = { ...snapshot, trace, clock, clause: '' };
   const drawn = JSON.stringify(clock?.bars.filter(({ labels }) => labels[0]));
   const clauses = clock || /from now on|shorter than/i.test(text) ? text.split(CLAUSE_BREAK) : [];
-  const winner = clock && /(S\d) (?:took over|is now the leader)/.exec(text)?.[1];
-  // With a slow server, short timeouts give more elections than the picture has room for.
-  if (winner && !snapshot.world.nodes.some(({ isSlow }) => isSlow)) {
+  const winner = clock && /.*(S\d) (?:took over|has taken over|is now the leader)/.exec(text)?.[1];
+  if (winner) {
     const since = trace.actions.findLast((step) => step <= eventIndex);
     const hasTimedOut = trace.waits.some(
       ({ node, ending, endEventIndex }) =>
