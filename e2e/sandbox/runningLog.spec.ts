@@ -142,6 +142,25 @@ test.describe('at rest', () => {
       }
     });
 
+  test('the window of a larger screen shows no less of the log', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    await sendAll(scope, [...SIX_REQUESTS, 'a=8', 'a=9']);
+    const counts = [];
+    for (const [width, height] of [
+      [1280, 650],
+      [1440, 760],
+      [1536, 730],
+      [1920, 970],
+      [2560, 1300],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await waitForLayout(page);
+      counts.push(await page.locator('.log-cell[data-server="2"]').count());
+    }
+    expect(counts).toEqual(counts.toSorted((a, b) => a - b));
+  });
+
   test('with Details open, a long log leaves the round its labels', async ({ page }) => {
     const scope = new Paxoscope(page);
     await page.goto('./#view=sandbox');
