@@ -123,7 +123,7 @@ test('the log’s title and Min’s sum are translated, apart from their names',
       if (walker.currentNode.parentElement.translate) text += walker.currentNode.textContent;
     return text;
   });
-  expect(translatable).toMatch(/Log by instance.*knows.*lowest/);
+  expect(translatable).toMatch(/Log by instance.*last heard.*lowest/);
   expect(translatable).not.toMatch(/S\d|Done|Min/);
 });
 
