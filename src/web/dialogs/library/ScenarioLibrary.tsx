@@ -3,15 +3,15 @@ import { useDownload, usePrefetch } from '../../hooks/useDownload';
 import { useSessionPart } from '../../hooks/useSession';
 import { loadSearchCommands } from './useSearchCommands';
 
-const loadDialog = () => import('./LibraryDialog');
+export const loadLibraryDialog = () => import('./LibraryDialog');
 
 /** Shows the library dialog when it is requested. No first screen needs it, so it is downloaded in the background. */
 export function ScenarioLibrary() {
   const layout = useSessionPart('layout');
   const choosing = useStore(layout, (present) => present.libraryMode);
   const close = (): void => layout.setState({ libraryMode: null });
-  const code = useDownload(choosing ? loadDialog : null, close);
-  usePrefetch(loadDialog);
+  const code = useDownload(choosing ? loadLibraryDialog : null, close);
+  usePrefetch(loadLibraryDialog);
   usePrefetch(loadSearchCommands);
   return choosing && code && <code.LibraryDialog from={choosing} onClose={close} />;
 }

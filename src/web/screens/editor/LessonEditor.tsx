@@ -1,8 +1,13 @@
 import type { ReactNode } from 'react';
-import { useDownload } from '../../hooks/useDownload';
+import { loadLibraryDialog } from '../../dialogs/library/ScenarioLibrary';
+import { preloadPart, useDownload } from '../../hooks/useDownload';
 import { usePageSession } from '../../hooks/useSession';
 
-const loadEditor = () => import('./EditorLayout');
+/** Search comes with the editor, because it lists the drafts and saves them as files. */
+async function loadEditor(): Promise<typeof import('./EditorLayout')> {
+  const [editor] = await Promise.all([import('./EditorLayout'), preloadPart(loadLibraryDialog)]);
+  return editor;
+}
 
 /** Downloads the editor when it is first opened. If that fails, the previous view returns. */
 export function LessonEditor({ menu }: { readonly menu: ReactNode }): ReactNode {
