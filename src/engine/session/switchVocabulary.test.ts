@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { phrase } from '#protocols/shared/phrase';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
+import { parseEventSearch } from './state/eventSearch';
 
 const START = { start: { peer: 'S1', seq: 0, value: 'decided' } };
 
@@ -41,11 +42,11 @@ test('changing the vocabulary rewords existing text but not values', () => {
 test('a search matches the text as displayed', () => {
   const { session, state } = createTestSession(scenario([START, { run: 100 }]));
   session.playback.goToEnd();
-  session.search.ask('chosen');
+  session.search.ask(parseEventSearch('chosen'));
   const once = state().search.matches?.eventIndexes;
   session.updatePreferences({ words: 'dslabs' });
   const inDslabs = state().search.matches?.eventIndexes ?? [];
   expect(inDslabs).not.toEqual(once);
-  session.search.ask('majority-accepted');
+  session.search.ask(parseEventSearch('majority-accepted'));
   expect(state().search.matches?.eventIndexes).toEqual(once);
 });

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { getScenarioGroups } from '../services/course/catalogueSections';
+import { getScenarioGroups } from '../services/course/librarySections';
 import type { CatalogueEntry } from '../services/scenarios/loadScenario';
 
 /** Grouped `<option>` elements for a scenario `<select>`. */

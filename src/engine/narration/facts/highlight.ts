@@ -9,7 +9,7 @@ import { createAppendOnlyIndex, getItemsAt } from '../../history/appendOnlyIndex
 import type { RunTrace, TracedMessage } from '../../history/runTrace';
 import { getMessageSlot } from '../../snapshot/messageTitles';
 import type { SelectionTarget } from '../../snapshot/selectionTarget';
-import { getProofMessages } from './violationProof';
+import { getProofMessages } from './proofMessages';
 
 /**
  * Everything to highlight for a selected or hovered target. `causes` are the messages that it

@@ -5,6 +5,7 @@ import { decodeScenario } from '../format';
 import { scenarioToJson } from '../format/encode';
 import { createRun } from '../run';
 import { checkItems } from './checklist';
+import { describeFinding } from './describeFinding';
 import file from './ownPuzzle.json';
 import { getTimeBounds, searchPuzzle } from './searchPuzzle';
 
@@ -44,8 +45,9 @@ test.each([
   expect(decodeScenario(JSON.stringify(scenarioToJson(scenario))).scenario).toEqual(scenario);
   const run = createRun(scenario);
   const [untouched] = searchPuzzle(run, 0, getTimeBounds(run));
-  const [{ isMet, finding }] = checkItems(run, untouched.playToHorizon());
-  expect(isMet || (finding && renderPhrase(finding))).toBe(expected);
+  const [item] = checkItems(run, untouched.playToHorizon());
+  const finding = describeFinding(item);
+  expect(item.isMet || (finding && renderPhrase(finding))).toBe(expected);
 });
 
 const item = (when) => ({ checklist: [{ text: 'An item', when }] });

@@ -1,12 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import type { Branch } from '../../history/branch';
-import {
-  createEventSearcher,
-  type EventQuery,
-  findAdjacentMatch,
-  parseEventQuery,
-} from './eventSearch';
+import { findAdjacentMatch } from '../playback/core/eventSearchController';
+import { createEventSearcher, type EventQuery, parseEventQuery } from './eventSearch';
 
 const check = { fire: { peer: 'S1', timer: 'heartbeatCheck' } };
 const LED = [

@@ -1,4 +1,4 @@
-import { bisector, bisectRight, sort } from 'd3-array';
+import { bisector, sort } from 'd3-array';
 import type { ClusterEvent } from '#protocols/api/world';
 import {
   getMessageBallot,
@@ -253,8 +253,6 @@ export interface EventMatches {
   readonly hint?: string;
 }
 
-export const NO_MATCHES: EventMatches = { eventIndexes: [], searched: 0 };
-
 /** Searches a growing branch incrementally, and starts over when the branch changes. */
 export function createEventSearcher(query: EventQuery, vocabulary: VocabularyName = 'papers') {
   let eventIndexes: number[] = [];
@@ -304,13 +302,15 @@ export function createEventSearcher(query: EventQuery, vocabulary: VocabularyNam
   return { goOn: searchMore, matches: getMatches };
 }
 
-/** The nearest match before or after the cursor. */
-export function findAdjacentMatch(
-  { eventIndexes }: EventMatches,
-  eventIndex: number,
-  direction: 'next' | 'previous',
-): number | undefined {
-  const upTo = bisectRight(eventIndexes, eventIndex);
-  if (direction === 'next') return eventIndexes[upTo];
-  return eventIndexes[upTo - (eventIndexes[upTo - 1] === eventIndex ? 2 : 1)];
+/** What the user has typed, ready to be run. The session gets it from *Events*, so that other screens need not download the search. */
+export interface EventSearch {
+  readonly text: string;
+  readonly problem: string | null;
+  /** Null if there is nothing to search for. */
+  start(vocabulary: VocabularyName): ReturnType<typeof createEventSearcher> | null;
+}
+
+export function parseEventSearch(text: string): EventSearch {
+  const { query, problem } = parseEventQuery(text);
+  return { text, problem, start: (vocabulary) => query && createEventSearcher(query, vocabulary) };
 }

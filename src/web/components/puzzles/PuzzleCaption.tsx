@@ -4,7 +4,7 @@ import { getCaption } from '#engine/session/views/caption';
 import { useSession, useSessionPart } from '../../hooks/useSession';
 import { usePhraseFormatter } from '../../hooks/useVocabulary';
 import type { OpenPuzzle } from '../../services/puzzles/openPuzzle';
-import { isRevealed } from '../../services/puzzles/puzzleStatus';
+import { isRevealed } from '../../services/puzzles/puzzleHelp';
 import { RichText } from '../RichText';
 import { RunCaption } from '../RunCaption';
 

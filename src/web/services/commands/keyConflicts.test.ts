@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
+import { parseEventSearch } from '#engine/session/state/eventSearch';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
@@ -61,7 +62,7 @@ describe('key bindings do not conflict', () => {
       session.actions.perform({ type: 'partition', groups: [[1], [2, 3]] }, '');
       session.actions.perform({ type: 'crash', node: 1 }, '');
       session.actions.undo();
-      session.search.ask('S1');
+      session.search.ask(parseEventSearch('S1'));
     },
   };
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Session } from '#engine/session/session';
+import { parseEventSearch } from '#engine/session/state/eventSearch';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
@@ -154,7 +155,7 @@ describe('global single-letter shortcuts', () => {
     press(session, 'm');
     expect(state()).toEqual(before);
     for (let i = 0; i < 6; i++) session.playback.step();
-    session.search.ask('kind:deliver');
+    session.search.ask(parseEventSearch('kind:deliver'));
     const [first, second] = state().search.matches?.eventIndexes ?? [];
     session.playback.goToStart();
     press(session, 'm');

@@ -4,7 +4,7 @@ import type { PerformAction, UserActions } from '#engine/session/playback/userAc
 import type { Session } from '#engine/session/session';
 import type { LayoutStore } from '../layout';
 import { getOpenPuzzle, isAllowed, judgeOpenRun, type OpenPuzzle } from './openPuzzle';
-import { isRevealed, NO_HELP, type PuzzleHelp } from './puzzleStatus';
+import { isRevealed, NO_HELP, type PuzzleHelp } from './puzzleHelp';
 import { markSolved } from './solvedPuzzles';
 
 export interface PuzzleState {

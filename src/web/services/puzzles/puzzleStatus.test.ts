@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
-import { getPuzzleStatus, NO_HELP } from './puzzleStatus';
+import { NO_HELP } from './puzzleHelp';
+import { getPuzzleStatus } from './puzzleStatus';
 
 const FIRST = {
   ...PUZZLES[0],

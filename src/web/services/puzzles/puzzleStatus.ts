@@ -1,18 +1,6 @@
 import { PUZZLES } from '#engine/scenario/course/puzzles';
 import type { OpenPuzzle } from './openPuzzle';
-
-/** What the player has asked for and tried. It outlasts Present and a visit to the lesson, but not a reload. */
-export interface PuzzleHelp {
-  readonly hintCount: number;
-  readonly hasGivenUp: boolean;
-  /** The different sets of faults that the player's own moves have led to. */
-  readonly tries: readonly string[];
-}
-
-export const NO_HELP: PuzzleHelp = { hintCount: 0, hasGivenUp: false, tries: [] };
-
-/** After this many different tries, a puzzle without a solution says so by itself. */
-const MAX_TRIES = 6;
+import { isRevealed, type PuzzleHelp } from './puzzleHelp';
 
 /** The way forward, which the bar's last button takes. */
 export type PuzzleStep =
@@ -29,9 +17,6 @@ export interface PuzzleStatus {
   readonly lacksTick: boolean;
   readonly step: PuzzleStep | null;
 }
-
-export const isRevealed = ({ isImpossible }: OpenPuzzle, help: PuzzleHelp): boolean =>
-  isImpossible && (help.hasGivenUp || help.tries.length >= MAX_TRIES);
 
 interface Surroundings {
   readonly isTicked: boolean;

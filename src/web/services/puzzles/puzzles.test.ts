@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
+import { describeFinding } from '#engine/scenario/puzzle/describeFinding';
 import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import { getCaption } from '#engine/session/views/caption';
 import { renderPhrase } from '#protocols/shared/phrase';
@@ -85,7 +86,9 @@ test.each(Object.entries(MISSES))(
     clickInOrder(miss);
     expect(puzzle()).toMatchObject({ faultCount: miss.length, isSolved: false });
     expect(getCaption(state())).toMatch(caption);
-    const found = puzzle().items.flatMap(({ finding }) => (finding ? renderPhrase(finding) : []));
+    const found = puzzle()
+      .items.map(describeFinding)
+      .flatMap((finding) => (finding ? renderPhrase(finding) : []));
     expect(found).toEqual(findings);
 
     game.tryAgain();

@@ -1,10 +1,6 @@
+import { bisectRight } from 'd3-array';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import {
-  createEventSearcher,
-  NO_MATCHES,
-  parseEventQuery,
-  type SearchableBranch,
-} from '../../state/eventSearch';
+import type { EventMatches, EventSearch, SearchableBranch } from '../../state/eventSearch';
 import type { EventSearchState } from '../../state/state';
 import { startTimeBudget } from './chunkedWork';
 import type { FrameScheduler } from './clock';
@@ -34,13 +30,15 @@ export function createEventSearchController({
   vocabulary,
   onChange,
 }: EventSearchOptions) {
-  let searcher: ReturnType<typeof createEventSearcher> | null = null;
+  let latest: EventSearch | null = null;
+  let searcher: ReturnType<EventSearch['start']> = null;
   let waiting = false;
 
-  function ask(text: string): void {
-    const { query, problem } = parseEventQuery(text);
-    searcher = query && createEventSearcher(query, vocabulary());
-    onChange({ text, problem, matches: query && NO_MATCHES, complete: true });
+  function ask(search: EventSearch): void {
+    const { text, problem } = search;
+    latest = search;
+    searcher = search.start(vocabulary());
+    onChange({ text, problem, matches: searcher?.matches() ?? null, complete: true });
     goOn();
   }
 
@@ -60,5 +58,16 @@ export function createEventSearchController({
     });
   }
 
-  return { ask, goOn };
+  return { ask, askAgain: () => latest && ask(latest), goOn };
+}
+
+/** The nearest match before or after the cursor. */
+export function findAdjacentMatch(
+  { eventIndexes }: EventMatches,
+  eventIndex: number,
+  direction: 'next' | 'previous',
+): number | undefined {
+  const upTo = bisectRight(eventIndexes, eventIndex);
+  if (direction === 'next') return eventIndexes[upTo];
+  return eventIndexes[upTo - (eventIndexes[upTo - 1] === eventIndex ? 2 : 1)];
 }

@@ -1,0 +1,31 @@
+import type { MessagePattern, ViolationProof } from '#protocols/api/properties/proof';
+import { getMessageBallot, isPaxosMessage } from '#protocols/registry/messages';
+import { isSameBallot } from '#protocols/shared/ballot';
+import type { RunTrace, TracedMessage } from '../../history/runTrace';
+import { getMessageSlot } from '../../snapshot/messageTitles';
+
+/** The messages on the branch that a proof refers to, including duplicates. */
+export function getProofMessages(
+  { messages }: Pick<ViolationProof, 'messages'>,
+  step: number,
+  trace: RunTrace,
+): readonly TracedMessage[] {
+  return trace.messages.filter(
+    (traced) =>
+      traced.sentEventIndex <= step &&
+      messages.some((signature) => matchesSignature(traced, signature)),
+  );
+}
+
+function matchesSignature(
+  { from, to, message }: TracedMessage,
+  signature: MessagePattern,
+): boolean {
+  if (message.kind !== signature.kind || from !== signature.from || to !== signature.to)
+    return false;
+  if (signature.position !== null && getMessageSlot(message) !== signature.position) return false;
+  return (
+    signature.ballot === null ||
+    (isPaxosMessage(message) && isSameBallot(getMessageBallot(message), signature.ballot))
+  );
+}
