@@ -34,13 +34,15 @@ const SANDBOX = 'session.sandbox';
 const SUFFIXES = ['', '.position', '.picture', '.id', '.earlier'];
 const STORAGES = [tabStorage, deviceStorage];
 
-/** The drafts that a run's edits went to in 2.0.0, one for each branch that was written on. */
+/** The drafts that a run's edits went to in 2.0.0, one for each branch that was written on. `editedAt` is null if it was never stored. */
 const editedDraftsSchema = v.object({
   edits: v.object({
     speed: v.number(),
     drafts: v.array(v.object({ id: v.string(), editedAt: v.nullable(v.number()) })),
   }),
 });
+
+type EditedRun = v.InferOutput<typeof editedDraftsSchema>;
 
 function readDetail(text: string, suffix: string, storages = STORAGES): string | undefined {
   const prefix = `${text.slice(-16)} `;
@@ -102,13 +104,16 @@ const findDraft = (works: WorkStorage, lesson: DraftFile | null): StoredDraft | 
     return decoded?.ok && encodeScenario(decoded.scenario) === lesson?.text;
   });
 
-/** The draft that was edited last, if a run of 2.0.0 has edits and none of their drafts has changed since. */
-function findEditedDraft(works: WorkStorage, run: unknown): StoredDraft | undefined {
-  if (!v.is(editedDraftsSchema, run)) return undefined;
-  const { drafts } = run.edits;
-  if (drafts.some(({ id, editedAt }) => works.get(id)?.editedAt !== editedAt)) return undefined;
-  return works.listDrafts().find(({ id }) => drafts.some((draft) => draft.id === id));
-}
+/** Whether a run of 2.0.0 has edits, and none of their drafts has changed or gone since. */
+const hasValidEdits = (works: WorkStorage, run: unknown): run is EditedRun =>
+  v.is(editedDraftsSchema, run) &&
+  run.edits.drafts.every(({ id, editedAt }) => (works.get(id)?.editedAt ?? null) === editedAt);
+
+/** Of the stored drafts of such a run, the one that was edited last. */
+const findEditedDraft = (works: WorkStorage, run: unknown): StoredDraft | undefined =>
+  hasValidEdits(works, run)
+    ? works.listDrafts().find(({ id }) => run.edits.drafts.some((draft) => draft.id === id))
+    : undefined;
 
 /** The session of 2.0.0 or before, in today's form. */
 export function readReleasedSession(
@@ -119,7 +124,8 @@ export function readReleasedSession(
   const details = Object(parseStored(readDetail(text, '.details') ?? null));
   const edited = findEditedDraft(works, details);
   if (edited?.run) return { id: edited.id };
-  const detailed = v.safeParse(contentSchema, { ...bare, ...details, edits: undefined });
+  const edits = !edited && hasValidEdits(works, details) ? details.edits : undefined;
+  const detailed = v.safeParse(contentSchema, { ...bare, ...details, edits });
   const content = detailed.success ? detailed.output : bare;
   const session = { id: String(details.id ?? id), content };
   const stored = works.get(session.id);
@@ -180,7 +186,8 @@ function joinEditsWithDrafts(works: WorkStorage): void {
     if (!v.is(editedDraftsSchema, run)) continue;
     const { id } = Object(run);
     const [draft, stored] = [findEditedDraft(works, run), works.get(id)];
-    if (!draft && stored && runs.includes(run)) works.put(id, { ...stored, edits: undefined });
+    if (stored && runs.includes(run) && !hasValidEdits(works, run))
+      works.put(id, { ...stored, edits: undefined });
     if (!draft || draft.run) continue;
     const { unfinished: _, ...file } = draft;
     const joined = v.safeParse(contentSchema, { ...run, speed: run.edits.speed, ...file });
