@@ -49,17 +49,14 @@ export const storedEditsSchema = v.object({
 
 export type StoredEdits = v.InferOutput<typeof storedEditsSchema>;
 
-const readBranches = ({ store, branches }: Session) =>
-  new Map(store.getState().branches.map(({ id }) => [id, branches.read(id)]));
-
 /**
- * Leaves out what is on no branch any more. Undefined if nothing was written about the run.
+ * Undefined if nothing was written about the run.
  * @param maxSteps how many of the history's latest edits, and of its latest actions, are stored
  */
 export function encodeEdits(session: Session, maxSteps = Infinity): StoredEdits | undefined {
   const lesson = session.draft.getState();
   if (!lesson) return undefined;
-  const [branches, shown] = [[...readBranches(session)], session.record.getCaptionedBranch()];
+  const [branches, shown] = [[...session.branches.readAll()], session.record.getCaptionedBranch()];
   const indexes = new Map<Edit<DraftStop>, number>();
   function encodeLesson(draft: LessonDraft | null): StoredEdits['lesson'] {
     const { run: _, notes, questions, ...heading } = getDraftForBranch(draft, shown);
@@ -82,14 +79,14 @@ export function encodeEdits(session: Session, maxSteps = Infinity): StoredEdits 
     stops: [...indexes.keys()].map(({ snapshot, ...stop }) => ({
       stop,
       eventIndex: stop.eventIndex,
-      branch: branches.find(([, reader]) => reader?.idAt(stop.eventIndex) === snapshot)?.[0] ?? -1,
+      branch: branches.find(([, reader]) => reader.idAt(stop.eventIndex) === snapshot)?.[0] ?? -1,
     })),
   };
 }
 
 /** Gives the edits to their run, which must be open with its branches and the actions of its history. */
 export function loadStoredEdits(session: Session, stored: StoredEdits): void {
-  const [branches, { run }] = [readBranches(session), session.record.getCurrentRun()];
+  const [branches, { run }] = [session.branches.readAll(), session.record.getCurrentRun()];
   const all = stored.stops.map(({ stop, branch, eventIndex }) => {
     const snapshot = branches.get(branch)?.idAt(eventIndex);
     return snapshot === undefined ? [] : [{ ...stop, snapshot }];

@@ -10,7 +10,7 @@ import {
   reload,
   reloadSlowly,
 } from '#testing/web/startup/tab.testkit';
-import { perform } from '#testing/web/startup/uses.testkit';
+import { perform, readLesson } from '#testing/web/startup/uses.testkit';
 import { startWorkload } from '../../panels/key-value/workload';
 import { recordMilestone } from '../course/courseProgress';
 import { recordFile } from './saveRecording';
@@ -337,4 +337,18 @@ test('a tab that began with the same empty run removes nothing of the other’s'
   for (const name of ['newRun', 'undo']) await perform(second, name);
   second.session.sharing.startNewSession();
   expect(listTitles(second)).toHaveLength(1);
+});
+
+test.each([
+  ['a reload', reload, 1],
+  ['another client', (tab) => perform(tab, 'addClient').then(() => tab), 2],
+])('Undo brings back the slides of a deleted branch after %s', async (_, goOn, undoCount) => {
+  let tab = await openTab('#view=sandbox');
+  for (const name of ['put', 'end', 'clickArrow', 'end', 'caption']) await perform(tab, name, 1);
+  tab.session.branches.show(0);
+  tab.session.branches.remove(1);
+  tab = await goOn(tab);
+  for (let i = 0; i < undoCount; i++) await perform(tab, 'undo');
+  tab.session.branches.show(1);
+  expect(readLesson(tab).slides).toMatchObject([{ text: ' Caption 1' }]);
 });
