@@ -1,7 +1,6 @@
 import { addsClient, type CopiedAction } from '#engine/history/undoHistory';
 import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import type { UserActions } from '#engine/session/playback/userActions';
-import { isLessonEdited } from './drafts/recordDraft';
 import type { PageView } from './layout';
 import { type ClientsSession, replayWithClients } from './saving/changeClients';
 import type { WorkSwitch } from './saving/switchWork';
@@ -50,11 +49,10 @@ export function createPageUndo(
 
   async function restoreRun(): Promise<void> {
     const left = works.getOpen();
-    // The title that a new run has taken over goes back, but not to a lesson that has its own.
-    const areBothDrafts = works.isDraft() && drafts.find(works.listReplaced().at(-1)?.id ?? '');
-    const hasHeading = isLessonEdited(session) && !areBothDrafts;
+    // A draft that has moved to a new run goes back, but not to a run that is a draft itself.
+    const moves = drafts.isOnlyHeading() && !drafts.find(works.listReplaced().at(-1)?.id ?? '');
     const switchRun = (change: (view: PageView) => unknown): unknown =>
-      hasHeading
+      moves
         ? drafts.withHeading(() => change(layout.getState().view))
         : change(layout.getState().view);
     await switchRun(restore);

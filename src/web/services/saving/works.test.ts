@@ -352,3 +352,27 @@ test.each([
   tab.session.branches.show(1);
   expect(readLesson(tab).slides).toMatchObject([{ text: ' Caption 1' }]);
 });
+
+test('Undo carries a title to a run whose own edits were all undone', async () => {
+  let tab = await openTab('#view=sandbox');
+  await tab.session.screens.showEditor();
+  for (const name of ['put', 'caption']) await perform(tab, name);
+  tab = await reload(tab);
+  for (const name of ['undo', 'startOver', 'title', 'newRun', 'undo', 'undo'])
+    await perform(tab, name);
+  await tab.rest();
+  expect(tab.state().undoable).toBe(1);
+  expect(tab.session.drafts.store.getState().all).toMatchObject([{ title: 'Week no. 0' }]);
+});
+
+test('Undo leaves no title of a deleted draft in an earlier run', async () => {
+  const tab = await openTab('#view=sandbox');
+  await tab.session.screens.showEditor();
+  for (const name of ['put', 'startOver', 'caption', 'title', 'startOver'])
+    await perform(tab, name);
+  tab.session.sharing.deleteWork([tab.session.drafts.store.getState().all[0].id]);
+  await perform(tab, 'undo');
+  await tab.rest();
+  expect(tab.state().undoable).toBe(1);
+  expect(JSON.stringify([{ ...localStorage }, { ...sessionStorage }])).not.toContain('Week');
+});
