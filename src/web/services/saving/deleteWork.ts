@@ -1,10 +1,13 @@
+import { createStore } from 'zustand/vanilla';
+import type { ActivePlaylist, PlaylistStore } from '#engine/session/lesson/playlistPlayer';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { forgetPlaylistDraft } from '../course/playlistProgress';
 import type { SavedSessionStorage } from '../pageSession';
-import { deviceStorage, retryUnsavedTexts, tabStorage } from '../storage';
+import { deviceStorage, retryUnsavedTexts, tabStorage, unsavedTexts } from '../storage';
 import type { PageStores, Place } from '../url/place';
 import type { WorkEnvironment } from './browserWork';
 import { listSessionIds } from './storedSession';
+import { isStoredDraft } from './storedWork';
 import type { WorkSaver } from './workSaver';
 
 /** Only these remove the user's work. */
@@ -14,7 +17,7 @@ export interface WorkDeletion {
    * @returns a function that brings them back
    */
   deleteWork(ids: readonly string[]): () => void;
-  /** Opens an empty run, and deletes the open one unless it is a draft. */
+  /** Opens an empty run, and deletes the open one unless it is a draft or another tab has gone on with it. */
   startNewSession(): void;
   /** Removes all of the page's keys, and saves nothing more. The page must then be loaded anew. */
   eraseEverything(): void;
@@ -64,7 +67,9 @@ export function createWorkDeletion(options: DeletionOptions): WorkDeletion {
     return () => {
       for (const work of deleted) {
         works.deletedIds.delete(work.id);
-        if (!storage.put(work.id, work)) storage.putInTab(work.id, work);
+        // Another tab may have gone on under its id.
+        const id = storage.has(work.id) ? environment.newId() : work.id;
+        if (!storage.put(id, work)) storage.putInTab(id, work);
       }
       saveRefused();
       if (isOpen) void options.showRun(open.id);
@@ -74,7 +79,8 @@ export function createWorkDeletion(options: DeletionOptions): WorkDeletion {
   // This tab's session may have a copy of a draft that another tab has deleted.
   environment.onStorageChange((id) => {
     if (id !== null && storage.has(id)) return;
-    const isCopy = (text: string): boolean => listSessionIds(text, storage)[1] === id;
+    const isCopy = (text: string): boolean =>
+      listSessionIds(text, storage).some((one, i) => i > 0 && !storage.has(one));
     lastSession.forget?.(isCopy, false);
     works.setReplaced(works.getOpen().replaces);
   });
@@ -82,14 +88,30 @@ export function createWorkDeletion(options: DeletionOptions): WorkDeletion {
   return {
     deleteWork,
     startNewSession() {
-      if (drafts.store.getState().openId === null) deleteWork([works.getOpen().id]);
-      else openEmptyRun();
+      const { id, revision } = works.getOpen();
+      const stored = storage.get(id);
+      const isDraft = drafts.store.getState().openId !== null || isStoredDraft(stored);
+      if (isDraft || (stored && stored.revision !== revision)) openEmptyRun();
+      else deleteWork([id]);
       works.setReplaced([]);
     },
     eraseEverything() {
       saver.stop();
+      unsavedTexts.setState({}, true);
       for (const one of [deviceStorage, tabStorage])
         for (const key of one.keys()) one.write(key, null);
     },
   };
+}
+
+/** Follows the open deck, but has null for a playlist that another tab has deleted, so that no key keeps it. */
+export function followStorableDeck(
+  order: PlaylistStore,
+  { storage, onStorageChange }: WorkEnvironment,
+): PlaylistStore {
+  const storable = createStore<ActivePlaylist | null>(() => null);
+  const isDeleted = (deck: ActivePlaylist | null) => deck?.draftId && !storage.has(deck.draftId);
+  order.subscribe((deck) => storable.setState(isDeleted(deck) ? null : deck, true));
+  onStorageChange(() => isDeleted(order.getState()) && storable.setState(null, true));
+  return storable;
 }

@@ -51,7 +51,7 @@ export interface WorkSaver {
   saveWork(isKept?: boolean): void;
   /** Must be called when other work has been stored or deleted. */
   publish(): void;
-  /** Nothing is written from now on. */
+  /** Nothing is written from now on, and nothing counts as unsaved. */
   stop(): void;
 }
 
@@ -172,7 +172,9 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
   function mayWrite(work: Work): boolean {
     if (isStopped || session.isPartlyLoaded() || work.isPartial) return false;
     if (works.deletedIds.has(work.id)) return false;
-    return (work.change === 'acted' && !work.presents) || !works.isDeleted(work.presents ?? work);
+    if (work.change === 'acted' && !work.presents) return true;
+    const playlistId = order.getState()?.draftId;
+    return !works.isDeleted(work.presents ?? work) && (!playlistId || storage.has(playlistId));
   }
 
   /** Returns null if the run is no work, or if its stored version has gone. */
@@ -232,6 +234,7 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
     publish,
     stop() {
       isStopped = true;
+      saving.setState({ unsaved: [], isTooLarge: false });
     },
   };
 }
