@@ -261,7 +261,7 @@ const STORAGE_LAWS: Record<string, Law> = {
 };
 
 const DELETION_LAWS: Record<string, Law> = {
-  async 'what is deleted is in no key, and only an action brings it back'(tab, action, more) {
+  async 'what is deleted stays so, until the user acts in it'(tab, action, more) {
     tab.session.playback.setKeepSending(false);
     await act(tab, action);
     await tab.rest();
