@@ -10,7 +10,7 @@ import {
   reload,
   reloadSlowly,
 } from '#testing/web/startup/tab.testkit';
-import { perform } from '#testing/web/startup/uses.testkit';
+import { perform, readLesson } from '#testing/web/startup/uses.testkit';
 import { startWorkload } from '../../panels/key-value/workload';
 import { recordMilestone } from '../course/courseProgress';
 import { recordFile } from './saveRecording';
@@ -337,4 +337,42 @@ test('a tab that began with the same empty run removes nothing of the other’s'
   for (const name of ['newRun', 'undo']) await perform(second, name);
   second.session.sharing.startNewSession();
   expect(listTitles(second)).toHaveLength(1);
+});
+
+test.each([
+  ['a reload', reload, 1],
+  ['another client', (tab) => perform(tab, 'addClient').then(() => tab), 2],
+])('Undo brings back the slides of a deleted branch after %s', async (_, goOn, undoCount) => {
+  let tab = await openTab('#view=sandbox');
+  for (const name of ['put', 'end', 'clickArrow', 'end', 'caption']) await perform(tab, name, 1);
+  tab.session.branches.show(0);
+  tab.session.branches.remove(1);
+  tab = await goOn(tab);
+  for (let i = 0; i < undoCount; i++) await perform(tab, 'undo');
+  tab.session.branches.show(1);
+  expect(readLesson(tab).slides).toMatchObject([{ text: ' Caption 1' }]);
+});
+
+test('Undo carries a title to a run whose own edits were all undone', async () => {
+  let tab = await openTab('#view=sandbox');
+  await tab.session.screens.showEditor();
+  for (const name of ['put', 'caption']) await perform(tab, name);
+  tab = await reload(tab);
+  for (const name of ['undo', 'startOver', 'title', 'newRun', 'undo', 'undo'])
+    await perform(tab, name);
+  await tab.rest();
+  expect(tab.state().undoable).toBe(1);
+  expect(tab.session.drafts.store.getState().all).toMatchObject([{ title: 'Week no. 0' }]);
+});
+
+test('Undo leaves no title of a deleted draft in an earlier run', async () => {
+  const tab = await openTab('#view=sandbox');
+  await tab.session.screens.showEditor();
+  for (const name of ['put', 'startOver', 'caption', 'title', 'startOver'])
+    await perform(tab, name);
+  tab.session.sharing.deleteWork([tab.session.drafts.store.getState().all[0].id]);
+  await perform(tab, 'undo');
+  await tab.rest();
+  expect(tab.state().undoable).toBe(1);
+  expect(JSON.stringify([{ ...localStorage }, { ...sessionStorage }])).not.toContain('Week');
 });
