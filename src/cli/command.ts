@@ -82,7 +82,7 @@ export function readCommandLine(command: CommandHelp): Arguments | null {
 }
 
 export function reportUsageError(command: CommandHelp, reason: string): void {
-  console.error(`${usage(command)}\n${escapeControls(reason)}; see --help`);
+  console.error(`${usage(command)}\n${escapeControls(reason).replace(/\.$/, '')}; see --help`);
   process.exitCode = USAGE_ERROR_STATUS;
 }
 

@@ -9,6 +9,7 @@ import {
 } from '#engine/safety/linearizability/check';
 import { formatHistoryOperation, quoteValue } from '#engine/safety/linearizability/format';
 import type { HistoryOperation } from '#protocols/api/callHistory';
+import { pluralize } from '#protocols/shared/ruleText';
 import { type FlagValues, runCommand } from './command';
 import { readText } from './readText';
 
@@ -88,7 +89,7 @@ function formatLine({ verdict, file, operations, seconds, key, message }: Result
   if (verdict === 'invalid') return `invalid  ${file}  ${message}`;
   const subject = key === undefined ? '' : `key ${quoteValue(key)}: `;
   const reason = message === undefined ? '' : `  ${subject}${message}`;
-  return `${verdict}  ${file}  ${operations} operations, ${seconds} s${reason}`;
+  return `${verdict}  ${file}  ${pluralize(operations, 'operation')}, ${seconds} s${reason}`;
 }
 
 runCommand<ResultLine>({
