@@ -342,8 +342,11 @@ test.describe('a static build in a frame on another site', () => {
     await host(frame(LESSON) + frame(`${LESSON}&offline`));
     await turnSlide(page.frameLocator('iframe >> nth=0'));
     await turnSlide(page.frameLocator('iframe >> nth=1'));
+    // Only the full page keeps progress, so only it has any to lose.
     await page.goto(`./#view=stage&${LESSON}`);
-    await turnSlide(page);
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await expect(page.getByRole('list', { name: 'Slide 2 of' })).toBeVisible();
+    await expect(page.getByRole('alert')).toContainText('progress and scores are not saved');
   });
 
   test('makes an offline copy only if its address asks for one', async ({
