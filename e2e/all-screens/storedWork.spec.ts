@@ -75,6 +75,14 @@ test('Erase everything removes the keys of Paxoscope, and no others', async ({ c
   expect(await readStorage(page)).toEqual({ other: '1' });
 });
 
+test('Search leads from a lesson to Erase everything', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=course/06-holes');
+  await button(page, 'Search').click();
+  await page.getByRole('dialog').getByRole('combobox').fill('erase');
+  await page.getByRole('dialog').getByText('Recent runs…').click();
+  await expect(button(page, 'Erase everything…')).toBeVisible();
+});
+
 test('an attempt outlasts Start over and its tab', async ({ context }) => {
   const page = await openTab(context, EXERCISE);
   await page

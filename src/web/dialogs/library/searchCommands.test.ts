@@ -5,10 +5,10 @@ import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { parseQuery } from '../../services/course/searchQuery';
 import { listCommands, listExperiments } from './searchCommands';
 
-// The word "empty" unlocks the one command that a query must ask for.
+// The words "empty" and "slow" unlock the commands that a query must ask for.
 const listAll = (session, query) => listCommands(session, parseQuery(query, []));
-const listLabels = (session) => listAll(session, 'empty').map(({ label }) => label);
-const run = (session, label, query = 'empty') =>
+const listLabels = (session) => listAll(session, 'empty slow').map(({ label }) => label);
+const run = (session, label, query = 'empty slow') =>
   listAll(session, query)
     .find((command) => command.label === label)
     .perform();
@@ -38,6 +38,13 @@ test('a crashed server can be restarted with an empty disk', async () => {
   expect(deviations.at(-1).happening).toEqual({ type: 'restart', node: 2, storage: 'lost' });
 });
 
+test('a server can be slowed down', async () => {
+  const { session } = await openTestPage('view=sandbox');
+  run(session, 'Slow down server S2');
+  const { deviations } = session.record.getCurrentRun().path;
+  expect(deviations.at(-1).happening).toEqual({ type: 'slow', nodes: [2] });
+});
+
 test.each([
   ['view=sandbox&protocol=pmmc', 'pseudocode', 'pmmc'],
   ['view=sandbox&protocol=pmmc', 'basic paxos pseudocode', 'basic'],
@@ -59,6 +66,7 @@ describe('in a puzzle', () => {
   const WAYS_OUT = [
     'Try to break it',
     'New run…',
+    'Recent runs…',
     'The algorithm on one page',
     'Glossary',
     'The MIT lab’s layers',

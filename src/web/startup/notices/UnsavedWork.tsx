@@ -1,4 +1,4 @@
-import { type ReactElement, useState } from 'react';
+import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton';
 import { useDownload } from '../../hooks/useDownload';
@@ -14,7 +14,9 @@ const loadRecentRuns = () => import('../../dialogs/recent-runs/RecentRunsDialog'
 export function UnsavedWork(): ReactElement {
   const saving = useStore(useSessionPart('sharing').saving);
   const isUnsaved = hasUnsavedWork(saving, useStore(unsavedTexts));
-  const [showsRuns, setShowsRuns] = useState(false);
+  const layout = useSessionPart('layout');
+  const showsRuns = useStore(layout, (present) => present.showsRecentRuns);
+  const setShowsRuns = (showsRecentRuns: boolean): void => layout.setState({ showsRecentRuns });
   const close = (): void => setShowsRuns(false);
   const runs = useDownload(showsRuns ? loadRecentRuns : null, close);
   const draft = saving.unsaved.find(isStoredDraft);
