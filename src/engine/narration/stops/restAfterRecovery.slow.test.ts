@@ -3,7 +3,9 @@ import { getReplicaViews } from '#engine/snapshot/keyValue';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { getLogProgress } from '../../snapshot/logMarkers';
-import { listBacklogKeepers } from '../facts/slots/minFacts';
+import { listIdleKeepers } from '../facts/slots/minFacts';
+
+const listKeepers = ({ snapshot, scenario }) => listIdleKeepers(snapshot, scenario.cluster);
 
 /** Crashes the last servers, sends the requests, and restarts the last server. */
 function recover(protocol, peers: number, crashed: number, requests: number) {
@@ -48,18 +50,33 @@ test.each(
 );
 
 test.each(sampleCases([3, 4, 5, 7].flatMap((peers) => [6, 25].map((count) => [peers, count]))))(
-  'with %i servers, one more request clears a backlog of %i',
+  'with %i servers, one more request clears the %i slots of an outage',
   (peers, requests) => {
     const { state, put } = recover('basic', peers, 1, requests);
     const countKept = (server: number): number => {
       const { done, firstKept } = getLogProgress(state().snapshot, server);
       return done + 1 - firstKept;
     };
-    const keepers = listBacklogKeepers(state().snapshot);
+    const keepers = listKeepers(state());
     expect(keepers).not.toEqual([]);
     for (const server of keepers) expect(countKept(server)).toBeGreaterThanOrEqual(requests);
     put();
     for (const server of keepers) expect(countKept(server)).toBeLessThanOrEqual(2);
-    expect(listBacklogKeepers(state().snapshot)).toEqual([]);
+    expect(listKeepers(state())).toEqual([]);
   },
 );
+
+test('no request is promised to clear the slots if a Done may come too late or be lost', () => {
+  const { session, state } = recover('basic', 3, 1, 6);
+  const { weather } = state().snapshot.world;
+  for (const change of [
+    { type: 'slow', nodes: [3] },
+    { type: 'weather', weather: { ...weather, delay: [5, 30] } },
+    { type: 'weather', weather: { ...weather, replyLoss: 0.3 } },
+  ]) {
+    expect(listKeepers(state())).not.toEqual([]);
+    session.actions.perform(change, '');
+    expect(listKeepers(state())).toEqual([]);
+    session.actions.undo();
+  }
+});
