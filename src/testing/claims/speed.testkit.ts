@@ -8,7 +8,9 @@ const MS = '([\\d.]+)\\sms';
 
 const toServers = (names) => names.match(/\d/g).map(Number);
 const listSlow = ({ world }) => world.nodes.filter((one) => one.isSlow).map((one) => one.address);
-const areTheSlow = (run, names) => String(toServers(names)) === String(listSlow(run));
+const areTheSlow = (run, names) =>
+  String(toServers(names)) ===
+  String(listSlow(run).filter((one) => run.world.nodes[one - 1].status === 'up'));
 const isAbout = (ms, micros) => Math.abs(Number(ms) - micros / 1000) <= 0.5;
 const getLastAnswered = ({ facts }) =>
   facts.calls.toSorted((a, b) => (a.returnRank ?? -1) - (b.returnRank ?? -1)).at(-1);

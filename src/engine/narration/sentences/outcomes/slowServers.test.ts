@@ -41,6 +41,17 @@ test('a slow leader delays a request, and stays', { tags: ['slow'] }, () => {
   );
 });
 
+test('a slow server that is down is not called slow', { tags: ['slow'] }, () => {
+  const run = openRun({ protocol: 'multi' });
+  run.act({ type: 'slow', nodes: [3] });
+  run.act({ type: 'crash', node: 3 });
+  run.goByPhase();
+  run.call();
+  run.goByPhase();
+  expect(run.caption()).toContain('a=x');
+  expect(run.caption()).not.toContain('slow');
+});
+
 test('an idle run rests only after two late heartbeats', { tags: ['slow'] }, () => {
   const run = openRun({ protocol: 'multi' });
   run.act({ type: 'slow', nodes: [2] });
