@@ -4,9 +4,10 @@ import { phrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { getSlotFacts } from '../../safety/recordFacts';
-import type { Run } from '../../scenario/run';
+import type { Run, Snapshot } from '../../scenario/run';
+import type { Duel } from '../../snapshot/duel';
 import { lookAhead } from '../../snapshot/requestOutlook';
-import { backsOff } from '../../snapshot/timeouts';
+import { backsOff, getTimeouts } from '../../snapshot/timeouts';
 import { findDuelEnd } from '../facts/duelEnd';
 import { cite, citeMessage, type Statement } from '../facts/evidence';
 import { getCause, type RunSource } from '../facts/recentEvents';
@@ -36,9 +37,15 @@ export function describeDuelEnd(source: RunSource, run: Run): Statement | null {
       chosenAt < endEventIndex,
   );
   if (!wait) return null;
-  const cure = backsOff(snapshot) ? 'Backoff' : 'Random timeouts';
   return cite(
-    phrase`${cure} ended the duel. During ${formatAddress(wait.node)}’s wait of ${formatSpan(wait.setAt, wait.dueAt)}, ${formatAddress(ballot.server)} got ${nameValue(value)} chosen in ballot ${formatBallot(ballot)}.`,
+    phrase`${nameCure(snapshot, duel)} ended the duel. During ${formatAddress(wait.node)}’s wait of ${formatSpan(wait.setAt, wait.dueAt)}, ${formatAddress(ballot.server)} got ${nameValue(value)} chosen in ballot ${formatBallot(ballot)}.`,
     { server: ballot.server, slot, citations: citeMessage(getCause(source, decision.eventIndex)) },
   );
+}
+
+/** Another first timeout may have ended the duel by itself, so nothing is then singled out. */
+function nameCure(snapshot: Snapshot, { retryMs }: Duel): string {
+  if (getTimeouts(snapshot.protocol, snapshot.world.timerMs).retry !== retryMs)
+    return 'The new timeouts';
+  return backsOff(snapshot) ? 'Backoff' : 'Random timeouts';
 }

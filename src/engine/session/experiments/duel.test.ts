@@ -94,6 +94,19 @@ test.each([0, 30, 400])(
   },
 );
 
+test.each([
+  [{ retryMax: 60 }, 'Random timeouts'],
+  [{ retryCap: 400 }, 'Backoff'],
+  // A fixed timeout of 100 ms would end it too.
+  [{ retry: 100, retryMax: 101, retryCap: 100 }, 'The new timeouts'],
+  [{ retry: 100, retryMax: 200, retryCap: 1600 }, 'The new timeouts'],
+])('after a change to %j, the cure is: %s', { tags: ['slow'] }, (timerMs, cure) => {
+  const run = openDuel(3);
+  run.act({ type: 'timeouts', timerMs });
+  run.goByPhase();
+  expect(run.caption()).toContain(`${cure} ended the duel.`);
+});
+
 function startByHand(peers, down, retry) {
   const run = openRun({ peers, clerks: 0 });
   run.act({ type: 'timeouts', timerMs: { retry, retryMax: retry, retryCap: retry } });
