@@ -8,7 +8,7 @@ import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPi
 function readMin({ session }) {
   const { model, labels, cells } = layOutSandboxLog(session, PICTURE_BOXES['1280×720']);
   const all = [labels.head, ...labels.rows].flat().filter(({ kind }) => kind === 'boundary');
-  const strong = model.isMinInFocus ? model.rows.filter(({ id }) => id === model.minSubject) : [];
+  const strong = model.rows.filter(({ id }) => id === model.minSubject);
   return {
     labels: all.map(({ text }) => text),
     strong: strong.map(({ name }) => name),
@@ -86,7 +86,7 @@ test.each([
   },
 );
 
-test('after a crash, pointing at a server brings its sum and the red label', {
+test('after a crash, pointing at a server brings its sum, its strong label and the red label', {
   tags: ['slow'],
 }, () => {
   const run = openRun({ protocol: 'basic' });
@@ -99,7 +99,7 @@ test('after a crash, pointing at a server brings its sum and the red label', {
     holders: [],
   });
   run.session.hover({ kind: 'server', server: 2 });
-  expect(readMin(run)).toMatchObject({ strong: [], sumOf: 'S2', holders: ['S3'], notes: [] });
+  expect(readMin(run)).toMatchObject({ strong: ['S2'], sumOf: 'S2', holders: ['S3'], notes: [] });
 });
 
 test.each(['basic', 'multi'])(
