@@ -22,8 +22,7 @@ const PLAN = fc.record({
   turns: fc.array(arbitraryTurn(VERBS, 60), { minLength: 8, maxLength: 16 }),
 });
 
-test.each(PROTOCOL_NAMES)('%s stays safe with slow servers among its faults', (protocol) => {
-  const runCount = scaleCount(60);
+function checkRuns(protocol, runCount: number): void {
   let answerCount = 0;
   fc.assert(
     fc.property(PLAN, ({ turns, ...cluster }) => {
@@ -43,4 +42,10 @@ test.each(PROTOCOL_NAMES)('%s stays safe with slow servers among its faults', (p
     { numRuns: runCount },
   );
   expect(answerCount).toBeGreaterThan(runCount);
-});
+}
+
+const TITLE = '%s stays safe with slow servers among its faults';
+test.each(['basic'])(`${TITLE}, in one run`, (protocol) => checkRuns(protocol, 1));
+test.each(PROTOCOL_NAMES)(TITLE, { tags: ['slow'] }, (protocol) =>
+  checkRuns(protocol, scaleCount(60)),
+);
