@@ -1,5 +1,5 @@
 /** How a run is moving: not at all, slowly enough for an animation to be followed, or faster. */
-export type Pace = 'still' | 'watched' | 'fast';
+type Pace = 'still' | 'watched' | 'fast';
 
 /** Above this speed, the next change comes before an animation has ended. */
 const MAX_WATCHED_SPEED = 0.05;
