@@ -12,10 +12,12 @@ import { checkTimerCaption } from './timerClaims.testkit';
 const MAX_PRESSES = 8;
 const MAX_FRAMES = 200;
 const MAX_HEARTBEATS_ON_A_LINK = 20;
+const QUICK_SEED = 0;
 const SEEDS = Array.from({ length: scaleCount(180) }, (_, seed) => seed);
 
-test.each(SEEDS)('a timer’s caption is true of the events and the bars, seed %i', (seed) => {
-  let draws = 0;
+/** Plays a generated run, and returns the number of clauses about timers that were checked. */
+function checkRun(seed: number): number {
+  let [draws, clauses] = [0, 0];
   const pick = (low: number, high: number): number =>
     randomIntBetween(keyedHash(seed, `${draws++}`), low, high);
   const choose = (options) => options[pick(0, options.length - 1)];
@@ -27,7 +29,7 @@ test.each(SEEDS)('a timer’s caption is true of the events and the bars, seed %
 
   function check(): void {
     const model = buildScaledTimeline(session);
-    checkTimerCaption(caption(), state(), model?.clock);
+    clauses += checkTimerCaption(caption(), state(), model?.clock).length;
     const beats = model?.arrows.filter(({ category }) => category === 'heartbeat') ?? [];
     for (const [, onLink] of groups(beats, ({ from, to }) => `${from} ${to}`))
       expect(onLink.length).toBeLessThanOrEqual(MAX_HEARTBEATS_ON_A_LINK);
@@ -77,4 +79,12 @@ test.each(SEEDS)('a timer’s caption is true of the events and the bars, seed %
   if (leader) session.actions.perform({ type: 'crash', node: leader }, '');
   else put();
   play();
-});
+  return clauses;
+}
+
+for (const seed of SEEDS)
+  test(`a timer’s caption is true of the events and the bars, seed ${seed}`, {
+    tags: seed === QUICK_SEED ? [] : ['slow'],
+  }, () => {
+    expect(checkRun(seed)).toBeGreaterThan(0);
+  });

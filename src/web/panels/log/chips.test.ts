@@ -24,6 +24,7 @@ import { hasColumn } from '../../diagrams/log/layout/selectColumns';
 import { NARROW_CELL_WIDTH } from '../../diagrams/log/sizes';
 import { listNamedColumns } from './sandboxLog';
 
+const SLOW = { tags: ['slow'] };
 const USUAL_BOX = PICTURE_BOXES['1440×900'];
 const BOXES = [PICTURE_BOXES['1280×720'], USUAL_BOX, LOW_BOX, PHONE_LOG_BOX];
 
@@ -194,6 +195,7 @@ function checkLog({ session, state, caption }, seen = new Set()) {
 
 test.each(sampleCases(cross(PROTOCOL_NAMES, range(3, 10))))(
   'with random faults in %s with %i servers, every chip, count and mark of the log is true',
+  SLOW,
   (protocol, peers) => {
     playWithFaults({ protocol, seed: peers, peers }, checkLog);
   },
@@ -201,6 +203,7 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, range(3, 10))))(
 
 test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5, 9])))(
   'through long outages in %s with %i servers, every chip, count and mark of the log is true',
+  SLOW,
   (protocol, peers) => {
     const pick = createPicker(protocol, peers);
     const run = openRun({ protocol, peers, improvements: protocol === 'pmmc' ? ['clearing'] : [] });
@@ -232,6 +235,18 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5, 9])))(
   },
 );
 
+test('after an outage of eight requests, every chip, count and mark of the log is true', () => {
+  const run = openRun({ protocol: 'basic', peers: 3 });
+  run.act({ type: 'crash', node: 3, storage: 'kept' });
+  for (const value of range(8)) {
+    run.call(0, 'put', `${value}`);
+    run.goByPhase();
+  }
+  const seen = new Set();
+  checkLog(run, seen);
+  expect([...seen]).toEqual(expect.arrayContaining(['decided', 'empty', 'kept', 'missed']));
+});
+
 function openWithoutClients() {
   const run = openRun({ protocol: 'basic', peers: 3, clerks: 0 });
   function start(node, seq, value) {
@@ -252,24 +267,29 @@ test('holes up to a far instance are one band, whatever their number', () => {
   expect(band.dividers.length).toBeLessThan(30);
 });
 
-test('in a band, an old violation stays a cell, and a no-op and what waits behind a hole are marked', () => {
-  const { run, start } = openWithoutClients();
-  for (const seq of range(80)) if (seq !== 60) start(1, seq, seq === 20 ? NO_OP : 'x');
-  const seen = new Set();
-  checkLog(run, seen);
-  expect([...seen]).toEqual(expect.arrayContaining(['no-op', 'waiting']));
-  for (const node of [2, 3]) {
-    run.act({ type: 'crash', node, storage: 'lost' });
-    run.act({ type: 'restart', node });
-  }
-  run.act({ type: 'crash', node: 1, storage: 'kept' });
-  start(2, 10, 'y');
-  start(2, 80, 'z');
-  expect(hasColumn(layOutSandboxLog(run.session, USUAL_BOX).tracks, 10)).toBe(true);
-});
+test(
+  'in a band, an old violation stays a cell, and a no-op and what waits behind a hole are marked',
+  SLOW,
+  () => {
+    const { run, start } = openWithoutClients();
+    for (const seq of range(80)) if (seq !== 60) start(1, seq, seq === 20 ? NO_OP : 'x');
+    const seen = new Set();
+    checkLog(run, seen);
+    expect([...seen]).toEqual(expect.arrayContaining(['no-op', 'waiting']));
+    for (const node of [2, 3]) {
+      run.act({ type: 'crash', node, storage: 'lost' });
+      run.act({ type: 'restart', node });
+    }
+    run.act({ type: 'crash', node: 1, storage: 'kept' });
+    start(2, 10, 'y');
+    start(2, 80, 'z');
+    expect(hasColumn(layOutSandboxLog(run.session, USUAL_BOX).tracks, 10)).toBe(true);
+  },
+);
 
 test.each(PROTOCOL_NAMES)(
   'in %s, going to a clicked chip’s round leaves its cell in place',
+  SLOW,
   (protocol) => {
     const run = openRun({ protocol, peers: 3 });
     run.act({ type: 'crash', node: 2, storage: 'kept' });
@@ -290,6 +310,7 @@ test.each(PROTOCOL_NAMES)(
 
 test.each(Object.entries(PICTURE_BOXES))(
   'at %s, ordinary words leave three columns and the store',
+  SLOW,
   (_, box) => {
     const run = openRun({ protocol: 'basic', peers: 3 });
     const puts = [
