@@ -8,7 +8,8 @@ const LATER_KEYS: readonly string[] =
 const NUMBER_TESTS: readonly string[] = ['min', 'max', 'executed', 'records', 'bytes', 'waited'];
 
 /** A condition as a script's remark quotes it. The remark is part of a run's digest, so this text must never change. */
-export const formatCondition = (condition: Condition): string => JSON.stringify(toQuoted(condition));
+export const formatCondition = (condition: Condition): string =>
+  JSON.stringify(toQuoted(condition));
 
 function toQuoted(condition: Condition): object {
   const keys = Object.entries(condition).sort(

@@ -288,8 +288,7 @@ function expectTrue(text: string, sandbox): void {
     ],
     [
       /^(?:Each|The largest) side has (\d) of \d servers, and a majority is \d$/,
-      (count) =>
-        up.every(isCutOff) && Math.max(...up.map((one) => getSide(one).size)) === +count,
+      (count) => up.every(isCutOff) && Math.max(...up.map((one) => getSide(one).size)) === +count,
     ],
     [/^C1 cannot reach any server$/, () => contacts(C1).length === 0],
     [

@@ -35,7 +35,8 @@ const CONDITIONS = {
   'else if ballot = promised:': [/p2a/, (event) => comparePromise(event) === 0],
   'if a phase times out, or too many reject it:': [
     /reject/,
-    ({ is, slot }) => !['preparing', 'accepting'].includes(getAt(is.instances, slot).proposer.value),
+    ({ is, slot }) =>
+      !['preparing', 'accepting'].includes(getAt(is.instances, slot).proposer.value),
   ],
   'wait for promises from a majority': [
     /promise/,
