@@ -37,7 +37,7 @@ test.each(PROTOCOL_NAMES)(
       expect(state().toast).toBeNull();
     }
 
-    session.actions.perform({ type: 'crash', node: 2 }, 'Crashed S2.');
+    session.actions.perform({ type: 'crash', node: 1 }, 'Crashed S1.');
     const { world } = state().snapshot;
     first.play();
     expect(state().toast).toMatchObject({

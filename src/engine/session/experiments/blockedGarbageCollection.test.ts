@@ -17,7 +17,7 @@ import { createExperimentScenario, getExperiments, playExperiment } from './expe
 const FRAME_MS = 50;
 
 function open(protocol, peers) {
-  const experiment = getExperiments(protocol).find(({ captionsOnly }) => captionsOnly);
+  const experiment = getExperiments(protocol).find(({ id }) => id === 'garbageCollection');
   const scenario = createExperimentScenario(experiment, { protocol, peers });
   const run = openRun({ protocol });
   playExperiment(run.session, scenario);

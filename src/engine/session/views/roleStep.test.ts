@@ -238,10 +238,11 @@ function checkSubject({ session, state }, subject) {
         /^(proposer|leader|commander)\.(decide|adopt|respect)/.test(one.rule),
       ) ?? headline;
   const isRequest = session.record.recordAt(eventIndex).ended?.wire.message.kind === 'request';
+  // The listing has this line in the store, which gets the request.
+  const listed = rule === 'leader.dropRequest' && isRequest ? 'service.dropRequest' : rule;
   expect(subject, caption).toMatchObject({
     server: headline.node,
-    // The listing has this line in the store, which gets the request.
-    role: rule === 'leader.dropRequest' && isRequest ? 'service' : getRuleRole(rule),
+    role: getRuleRole(listed),
     describedEvent: eventIndex,
   });
   const instance = /^Instance (\d+):/.exec(caption)?.[1];
@@ -251,8 +252,8 @@ function checkSubject({ session, state }, subject) {
   // A bug can remove the line.
   if (!snapshot.world.broken?.length)
     expect(
-      lines.some(({ hasRun, rules }) => hasRun && rules.includes(rule)),
-      rule,
+      lines.some(({ hasRun, rules }) => hasRun && rules.includes(listed)),
+      listed,
     ).toBe(true);
 }
 

@@ -40,7 +40,7 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
         (seen, { ballot, to }) =>
           seen.event.type === 'fire' &&
           isOwn(seen, ballot) &&
-          `S${getServerBefore(seen).leader.context.preemptedBy.server}` === to,
+          getServerBefore(seen).leader.context.preemptedBy.server === to,
       ],
       [
         '{me}’s leader spawns a scout for {ballot}, above {held}, which preempted it.',

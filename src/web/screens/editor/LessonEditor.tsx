@@ -5,8 +5,11 @@ import { usePageSession } from '../../hooks/useSession';
 
 /** Search comes with the editor, because it lists the drafts and saves them as files. */
 async function loadEditor(): Promise<typeof import('./EditorLayout')> {
-  const [editor] = await Promise.all([import('./EditorLayout'), preloadPart(loadLibraryDialog)]);
-  return editor;
+  const [{ EditorLayout }] = await Promise.all([
+    import('./EditorLayout'),
+    preloadPart(loadLibraryDialog),
+  ]);
+  return { EditorLayout };
 }
 
 /** Downloads the editor when it is first opened. If that fails, the previous view returns. */

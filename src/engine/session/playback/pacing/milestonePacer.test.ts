@@ -8,7 +8,7 @@ import {
 import { getReadingMs } from './readingTime';
 
 test('a request ends an experiment that stops only at its captions, so Play gives each phase its reading time', () => {
-  const experiment = getExperiments('basic').find(({ captionsOnly }) => captionsOnly);
+  const experiment = getExperiments('basic').find(({ id }) => id === 'garbageCollection');
   const run = openRun({ protocol: 'basic' });
   const scenario = createExperimentScenario(experiment, { protocol: 'basic', peers: 3 });
   playExperiment(run.session, scenario);

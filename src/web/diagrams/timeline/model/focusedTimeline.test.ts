@@ -263,6 +263,13 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
       const run = open(protocol, peers);
       const options = run.experiment(title);
       const { lesson, getCurrentSlot, snapshot, trace } = run.state();
+      // It ends on a rejection, since nothing is chosen.
+      if (title === 'Duel') {
+        expect(lesson.text).toContain('rejects S1’s accept');
+        expect(run.labels(options)).toMatch(/reject/);
+        expect(run.labels(options)).not.toContain('★');
+        return;
+      }
       for (const target of lesson.point.filter((one) => 'sent' in one))
         expect(
           resolveSlideHighlight(snapshot, [target], trace.messages).messages.size,

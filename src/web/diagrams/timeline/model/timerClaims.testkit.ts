@@ -28,10 +28,12 @@ const listBars = ({ clock }, node: number) =>
       lane === node && labels[0] && to > clock.range[0] && from < clock.range[1],
   );
 
+/** The latest such bar. */
 const findExpired = (run, node: number, ms?) =>
-  listBars(run, node).findLast(
-    (bar) => bar.status === 'expired' && (ms === undefined || isAbout(ms, getLength(bar))),
-  );
+  listBars(run, node)
+    .filter((bar) => bar.status === 'expired' && (ms === undefined || isAbout(ms, getLength(bar))))
+    .toSorted((a, b) => a.step - b.step)
+    .at(-1);
 
 const listSent = (run, { step }) =>
   run.trace.messages.filter(({ sentEventIndex }) => sentEventIndex === step);
