@@ -56,7 +56,7 @@ test('the leader is killed by a click, and the next one fills the hole it left',
 
   // Nothing may be garbage-collected until S1 has executed it.
   await scope.step(40);
-  await scope.firstInstances();
+  await scope.showInstance(2);
   await expect(scope.cell(`${leader}, slot 2, decided: no-op`)).toBeVisible();
 
   // The old leader restarts with its disk, follows and catches up; then all servers

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { getDraftSlides } from '#engine/history/lessonDraft';
 import { COURSE_LESSONS, COURSE_PARTS } from '#engine/scenario/course/course';
-import { setDraftSlide } from '#engine/session/drafts/editDraft';
+import { setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { openNewRun } from '#engine/session/sandbox/newRun';
 import { getCaption } from '#engine/session/views/caption';
 import { sampleCases, scaleCount } from '#testing/lib/scale.testkit';

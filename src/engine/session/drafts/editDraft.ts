@@ -6,56 +6,12 @@ import type {
 } from '../../history/captionedBranch';
 import {
   comparePositions,
-  type DraftStop,
-  type Edit,
-  getDraftForBranch,
   getDraftQuestions,
   getDraftSlides,
-  isDraftQuestion,
   isSameSlidePosition,
   type LessonDraft,
 } from '../../history/lessonDraft';
-
-function withEdit<T extends DraftPosition>(
-  edits: readonly Edit<T>[],
-  branch: CaptionedBranch,
-  changed: T,
-): readonly Edit<T>[] {
-  const snapshot = branch.idAt(changed.eventIndex);
-  if (snapshot === undefined) return edits;
-  const others = edits.filter(
-    (edit) => edit.snapshot !== snapshot || !isSameSlidePosition(edit, changed),
-  );
-  return [...others, { ...changed, snapshot }];
-}
-
-/** A slide without text, drawing keys or notes is removed. */
-export function setDraftSlide(
-  draft: LessonDraft | null,
-  branch: CaptionedBranch,
-  slide: DraftSlide,
-): LessonDraft {
-  const current = getDraftForBranch(draft, branch);
-  return { ...current, notes: withEdit(current.notes, branch, slide) };
-}
-
-export function setDraftQuestion(
-  draft: LessonDraft | null,
-  branch: CaptionedBranch,
-  question: DraftQuestion,
-): LessonDraft {
-  const current = getDraftForBranch(draft, branch);
-  return { ...current, questions: withEdit(current.questions, branch, question) };
-}
-
-export const setDraftStop = (
-  draft: LessonDraft | null,
-  branch: CaptionedBranch,
-  stop: DraftStop,
-): LessonDraft =>
-  isDraftQuestion(stop)
-    ? setDraftQuestion(draft, branch, stop)
-    : setDraftSlide(draft, branch, stop);
+import { setDraftQuestion, setDraftSlide } from './setDraftStop';
 
 export const removeDraftQuestion = (
   draft: LessonDraft | null,

@@ -9,14 +9,8 @@ import {
   hasDraftEdits,
   type LessonDraft,
 } from '../../history/lessonDraft';
-import {
-  createEmptySlide,
-  deleteDraftSlide,
-  moveDraftSlide,
-  removeDraftSlide,
-  setDraftQuestion,
-  setDraftSlide,
-} from './editDraft';
+import { createEmptySlide, deleteDraftSlide, moveDraftSlide, removeDraftSlide } from './editDraft';
+import { setDraftQuestion, setDraftSlide } from './setDraftStop';
 
 const ask = { question: 'Q', options: ['a', 'b'], answer: 0, because: 'So.' };
 

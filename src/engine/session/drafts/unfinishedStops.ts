@@ -2,7 +2,7 @@
 
 import type { CaptionedBranch } from '../../history/captionedBranch';
 import { type DraftStop, getDraftNarration, type LessonDraft } from '../../history/lessonDraft';
-import { setDraftStop } from './editDraft';
+import { setDraftStop } from './setDraftStop';
 
 /** Less than the distance between a slide and a question that is added to it. */
 const ORDER_STEP = 2 ** -20;

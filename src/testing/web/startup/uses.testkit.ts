@@ -15,8 +15,8 @@ import {
   moveDraftSlide,
   removeDraftQuestion,
   removeDraftSlide,
-  setDraftStop,
 } from '#engine/session/drafts/editDraft';
+import { setDraftStop } from '#engine/session/drafts/setDraftStop';
 import { applyRemedy } from '#engine/session/playback/userActions';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';

@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
 import { getDraftForBranch, getDraftSlides } from '#engine/history/lessonDraft';
-import { createEmptySlide, setDraftSlide } from '#engine/session/drafts/editDraft';
+import { createEmptySlide } from '#engine/session/drafts/editDraft';
+import { setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { fakeSaving, fakeStorage } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';

@@ -5,9 +5,8 @@ import {
   createEmptySlide,
   moveDraftSlide,
   removeDraftQuestion,
-  setDraftQuestion,
-  setDraftSlide,
 } from '#engine/session/drafts/editDraft';
+import { setDraftQuestion, setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { createPlace } from '../url/place';
 import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './recordDraft';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { setDraftSlide } from '#engine/session/drafts/editDraft';
+import { setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { fakeHistory } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { addClient } from '../../panels/key-value/addClient';
