@@ -454,3 +454,24 @@ test('a lesson becomes the ordinary sandbox once the user acts, also after a rel
   await tab.session.screens.goTo(tab.session.screens.wayBack.getState().slide);
   expect(tab.state().lesson).toMatchObject({ slide: 17, stepping: 'beats', leftAtSlide: null });
 });
+
+describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
+  test('a run at rest plays the next fault just as far after a reload', async () => {
+    async function playFault(between) {
+      localStorage.clear();
+      let tab = await openTab(`#view=sandbox&protocol=${protocol}`);
+      put(tab, 'x');
+      tab.frames(3000);
+      tab = await between(tab);
+      tab.session.actions.perform({ type: 'partition', groups: [[1], [2, 3]] }, '');
+      const { playing } = tab.state();
+      tab.frames(3000);
+      const { eventIndex } = tab.state();
+      tab.close();
+      return { playing, eventIndex };
+    }
+    const withoutReload = await playFault((tab) => tab);
+    expect(withoutReload.playing).toBe(true);
+    expect(await playFault(reload)).toEqual(withoutReload);
+  });
+});
