@@ -88,3 +88,13 @@ test.each(['basic', 'multi', 'pmmc'])(
     );
   },
 );
+
+test('the notice of an action goes when another branch is shown', async () => {
+  const { session, state } = await openTestPage('view=sandbox');
+  session.actions.perform({ type: 'crash', node: 2 }, 'Crashed S2.');
+  const [main] = state().branches;
+  session.actions.perform({ type: 'crash', node: 3 }, 'Crashed S3.', 0);
+  expect(state().toast).not.toBeNull();
+  session.branches.show(main.id);
+  expect(state().toast).toBeNull();
+});
