@@ -25,6 +25,8 @@ const search = (query) =>
 
 test.each([
   ['pseudocode', /algorithm on one page/i],
+  ['write a lesson', /^Write a lesson$/],
+  ['powerpoint', /^Share/],
   ['cheat sheet', /algorithm on one page/i],
   ['glossary', /algorithm on one page|glossary/i],
   ['paxos algorithm summary', /algorithm on one page/i],

@@ -14,7 +14,7 @@ import type { FoundCommand } from './foundCommand';
 
 const GLOSSARY_TERMS = GLOSSARY.map(({ term }) => term);
 
-/** The commands that lead to the screens without a run: the reference page, Practice and Check your lab. */
+/** The commands that lead to other screens: the reference page, Practice, Check your lab and the editor. */
 export function listScreenCommands(
   session: PageSession,
   query: SearchQuery,
@@ -55,6 +55,12 @@ export function listScreenCommands(
       hint: 'Check the logs of your own implementation',
       keywords: 'checker logs traces own implementation code debug',
       perform: screens.showCheck,
+    },
+    {
+      label: 'Write a lesson',
+      hint: 'Add captions to the events of your run',
+      keywords: 'editor author draft',
+      perform: () => void screens.showEditor(),
     },
   ];
 }
