@@ -58,9 +58,10 @@ async function expectPhases(page: Page, phases = PHASES): Promise<void> {
 /** Each of the three servers must show its Done and this entry of its store, and its Min once something is forgotten. */
 async function expectLogFields(page: Page, entry: string, hasForgotten = false): Promise<void> {
   const [key, value] = entry.split(': ');
-  const minLabels = hasForgotten ? [expect.stringMatching(/^Min \d/)] : [];
-  const headings = expect.arrayContaining([...minLabels, 'Store', key]);
-  expect.soft(await readTexts(page, '.log-head')).toEqual(headings);
+  expect.soft(await readTexts(page, '.log-head')).toEqual(expect.arrayContaining(['Store', key]));
+  // Min stands under each row, or once above the log.
+  const minLabel = page.locator('.log').getByText(/^Min \d/);
+  if (hasForgotten) await expect.soft(minLabel.first()).toBeVisible();
   expect.soft(await readTexts(page, '[data-field="done"] b')).toHaveLength(3);
   await expect.soft(page.locator('.log-server .log-notch')).toHaveCount(hasForgotten ? 3 : 0);
   const values = await readTexts(page, '[data-field="store"] b');

@@ -61,8 +61,8 @@ test('the leader is killed by a click, and the next one fills the hole it left',
 
   // The old leader restarts with its disk, follows and catches up; then all servers
   // garbage-collect.
-  await scope.server('S1, crashed').click();
-  await expect(scope.server('S1, up')).toBeVisible();
+  await scope.button('Restart server S1').click();
+  await expect(scope.button('Crash server S1')).toBeVisible();
   await scope.showInstance(4);
   await stepUntilSeen(scope, settled(scope, 'S1', 4), 400);
   for (const name of ['S1', 'S2', 'S3']) {

@@ -74,7 +74,8 @@ export async function walkDeck(): Promise<SlideStop[]> {
       .map(({ dataset }) => `label ${dataset.note ?? dataset.kind}`);
     const words = texts
       .filter((text) => !text.parentElement.closest(REWORDED))
-      .flatMap(({ data }) => data.match(/[^\s,:·]+/g) ?? []);
+      // Without room under the rows, one label joins their Mins: "Min 1 or 4".
+      .flatMap(({ data }) => data.replace(/(\d) or (?=\d)/g, '$1 ').match(/[^\s,:·]+/g) ?? []);
     return {
       name: `${getPosition()} (${caption.textContent.slice(0, 20)})`,
       drawn: [...new Set(arrows), ...reworded, ...words],
