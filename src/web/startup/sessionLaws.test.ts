@@ -337,7 +337,8 @@ const SANDBOX_LAWS: Record<string, Law> = {
   },
   async 'no link or file holds what Undo took back'(tab, action) {
     tab.session.playback.setKeepSending(false);
-    if (action[0] === 'put') tab.session.visits.goBack();
+    // These end a visit, whose picture a file would name.
+    if (['put', 'experiment'].includes(action[0])) tab.session.visits.goBack();
     const read = () => [decodePath(share(tab)), recordFile(tab.session).text];
     const before = read();
     if (!(await act(tab, action))) return;
@@ -537,7 +538,8 @@ const SETTINGS: readonly Setting[] = [
       },
       actions: [EDITS, EDITS, { ...ACTIONS, experiment: undefined }],
       moves: MOVES,
-      others: { ...OTHERS, keepSending: undefined },
+      // An experiment closes the editor.
+      others: { ...OTHERS, keepSending: undefined, endDuel: undefined },
       common: [
         ['put', 'end', 'caption'],
         ['stepBack', 'caption', 'question'],

@@ -216,11 +216,14 @@ export function checkTimerCaption(
   const winner = clock && /.*(S\d) (?:took over|has taken over|is now the leader)/.exec(text)?.[1];
   if (winner) {
     const since = trace.actions.findLast((step) => step <= eventIndex);
+    const requestedAt = trace.requests.findLast((one) => one.eventIndex <= eventIndex)?.eventIndex;
+    // A request's picture goes back to a wait for the leader, but to no other.
     const hasTimedOut = trace.waits.some(
-      ({ node, ending, endEventIndex }) =>
+      ({ node, kind, ending, endEventIndex }) =>
         node === parseAddress(winner) &&
         ending === 'expired' &&
         endEventIndex > since &&
+        (kind === 'check' || endEventIndex > (requestedAt ?? 0)) &&
         endEventIndex <= eventIndex,
     );
     const hasBar = findExpired(run, parseAddress(winner)) !== undefined;
