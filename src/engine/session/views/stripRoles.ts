@@ -55,9 +55,10 @@ function findServerEvents(
     const event = records.eventAt(index);
     const isOwnCrash = event?.type === 'crash' && event.node === server;
     if (isOwnCrash) break;
-    if (records.recordAt(index)?.node !== server) continue;
+    // The record of an older event has to be simulated again, so it is read last.
     const isWorthRepeating = events.length < MAX_REPEATED_EVENTS && !records.isRoutineAt(index);
-    if (isWorthRepeating || index === describedEvent) events.push(index);
+    const isWanted = isWorthRepeating || index === describedEvent;
+    if (isWanted && records.recordAt(index)?.node === server) events.push(index);
   }
   return events;
 }
