@@ -77,8 +77,10 @@ for (const theme of ['light', 'dark'] as const) {
     const grid = await inspect(alone, await readFile(log.path, 'utf8'));
     expect(grid).toMatchObject({ wellFormed: true, root: 'svg', active: 0, reaching: 0 });
     for (const text of ['S1', 'promised', '1.S1', ...cells]) expect(grid.texts).toContain(text);
-    // Each row has a Min for screen readers, but only the line's label is drawn.
-    expect(grid.texts.filter((text) => text.startsWith('Min'))).toEqual(['Min 0']);
+    // Each row has a Min for screen readers too, but only the labels are drawn.
+    const labels = await page.locator('.log-label[data-kind="boundary"]').allTextContents();
+    expect(labels).toContain('Min 0');
+    expect(grid.texts.filter((text) => text.startsWith('Min'))).toEqual(labels);
 
     // Opened directly, the file must be self-contained.
     for (const { path } of [timeline, log]) {

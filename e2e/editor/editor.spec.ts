@@ -258,6 +258,7 @@ test('the menus and a past arrow set what a slide and its question draw', async 
   await expect(log).toContainText('★');
   await writing.button('Edit question').click();
   await page.getByRole('textbox', { name: 'Option 1', exact: true }).fill('a=x');
+  await page.getByRole('textbox', { name: 'Option 2', exact: true }).fill('nothing');
   await writing.button('Done').click();
 
   const [download] = await Promise.all([
@@ -273,7 +274,7 @@ test('the menus and a past arrow set what a slide and its question draw', async 
         hide: [{ kind: 'promise' }],
       },
     },
-    { ask: { options: ['a=x', ''], draw: expect.arrayContaining(['chosen']) } },
+    { ask: { options: ['a=x', 'nothing'], draw: expect.arrayContaining(['chosen']) } },
   ]);
 });
 
