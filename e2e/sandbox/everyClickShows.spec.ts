@@ -42,7 +42,7 @@ test('a notice lies under a menu, and above the row of Details when the picture 
   await user.lane('S2').click();
   await user.lane('S1').click({ button: 'right' });
   await user.playUntil(page.getByRole('menu'));
-  expect(await findTopmost(notice)).toBe('menu');
+  expect(await findTopmost(notice.getByText('Crashed'))).toBe('menu');
   await page.keyboard.press('Escape');
 
   await user.select('Servers', '9');

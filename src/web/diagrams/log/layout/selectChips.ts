@@ -50,7 +50,7 @@ const listWanted = (outline: LogOutline, named: readonly number[]): readonly num
     outline.lastChange,
   ].filter((column) => column !== undefined);
 
-const toStrip = (span: Span, widthWithGap: number, gap: number): Track => ({
+export const toStrip = (span: Span, widthWithGap: number, gap: number): Track => ({
   ...span,
   width: Math.max(0, widthWithGap - gap),
   isStrip: true,

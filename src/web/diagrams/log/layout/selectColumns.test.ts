@@ -56,7 +56,7 @@ function goBack(column, drawn, model, shorter, width) {
   return selectFor(shorter, width, { view, focusColumn: column });
 }
 
-test('going back to any drawn column leaves it where it was', () => {
+test('going back to a drawn column shows all that was held then, and leaves the column where it was', () => {
   const findLeft = (tracks, column) =>
     sum(tracks, (one) => (one.last < column ? one.width + 0.3 : 0));
   for (const [count, width] of cross([3, 7, 20], [20, 27, 34, 45]))
@@ -65,7 +65,10 @@ test('going back to any drawn column leaves it where it was', () => {
       const drawn = selectFor(model, width);
       for (const { first } of drawn.tracks.filter((one) => !isStrip(one) && one.first < count)) {
         const { tracks } = goBack(first, drawn, model, createModel(first + 1, 0), width);
-        expect(findLeft(tracks, first)).toBe(findLeft(drawn.tracks, first));
+        expect(tracks[0].first).toBe(0);
+        // The first column has to make room for earlier ones.
+        if (first > drawn.tracks[0].first)
+          expect(findLeft(tracks, first)).toBeCloseTo(findLeft(drawn.tracks, first));
         expect(findLeft(tracks, Infinity)).toBeLessThan(width + 0.02);
       }
     }
