@@ -136,7 +136,7 @@ test('a stale read’s arrows stay in view, from the grant of the lease to the w
   await page.clock.install();
   await page.goto('./#view=sandbox');
   await scope.select('Protocol', 'pmmc');
-  await scope.button('See a bug').click();
+  await scope.button('Experiments').click();
   const bug = page.getByRole('menuitem', { name: /lease/ });
   await expect(bug).toBeVisible();
   await scope.stopClock();
