@@ -4,6 +4,7 @@ import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
 import { axe } from '../support/axe';
 import { CHECKOUT_DIR } from '../support/installedPackage';
 import { Paxoscope } from '../support/paxoscope';
+import { tapOnce } from '../support/tap';
 import { expect, test } from '../support/test';
 
 const ID = 'course/01-why-consensus-exercise';
@@ -194,7 +195,7 @@ test.describe('on a phone', () => {
     await expectAccessible(page);
     const cluster = await page.getByRole('region', { name: 'Cluster' }).boundingBox();
     expect(cluster?.height).toBeGreaterThan(200);
-    for (const message of SOLUTION) await button(page, `Deliver ${message}`).tap();
+    for (const message of SOLUTION) await tapOnce(button(page, `Deliver ${message}`));
     await expect(verdict(page)).toContainText('Solved');
     await expectAccessible(page);
     await button(page, 'Homework').tap();

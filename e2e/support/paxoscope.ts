@@ -239,7 +239,7 @@ export class Paxoscope {
    * late, so this waits until the result is stable.
    */
   async picture(): Promise<string> {
-    for (let before = await this.drawn(); ; ) {
+    for (let before = await this.drawn(); ;) {
       await this.page.evaluate(
         () => new Promise((wake) => requestAnimationFrame(() => requestAnimationFrame(wake))),
       );
