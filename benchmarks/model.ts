@@ -24,7 +24,7 @@ function deliver(deliveries: number): number {
   const choose = createWorkload();
   const begun = getCpuTimeMs();
   let tip = 0;
-  for (let delivered = 0; delivered < deliveries; ) {
+  for (let delivered = 0; delivered < deliveries;) {
     const event = choose(history.stateAt(tip).world);
     tip = history.extend(tip, event);
     if (event.type === 'deliver') delivered++;

@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { giveUp } from '../../bin/giveUp.mjs';
+import { build } from 'vite';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -13,7 +12,6 @@ export const SINGLE_FILE = 'paxoscope.html';
  * @param {'production' | 'start'} mode `start` leaves out the single file
  */
 export async function buildPage(mode = 'production') {
-  const { build } = await vite();
   await build({ root, mode, logLevel: 'warn' });
   return PAGE_FOLDER;
 }
@@ -23,13 +21,11 @@ export async function buildPage(mode = 'production') {
  * @param {string} outDir
  */
 export async function buildSingleFile(outDir) {
-  const { build } = await vite();
   await build({ root, mode: 'single', logLevel: 'warn', build: { outDir, emptyOutDir: false } });
 }
 
 /** Bundles the subcommands into plain JavaScript that needs nothing but Node, and returns their folder. */
 export async function buildCommands() {
-  const { build } = await vite();
   const commands = [
     'check',
     'watchVerdicts',
@@ -54,15 +50,4 @@ export async function buildCommands() {
     },
   });
   return join(root, 'dist-commands');
-}
-
-/** Imports Vite lazily, because on an older Node it fails with an unhelpful SyntaxError. */
-async function vite() {
-  try {
-    return await import('vite');
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-    return giveUp(`This is Node ${process.versions.node}. Paxoscope needs ${engines.node}.`, 1);
-  }
 }

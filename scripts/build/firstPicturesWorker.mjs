@@ -9,7 +9,7 @@ import { Window } from 'happy-dom';
 
 const window = new Window({ url: 'http://localhost/' });
 for (let owner = window; owner; owner = Object.getPrototypeOf(owner))
-  // Newer versions of Node have storage of their own, which needs a file.
+  // Node has storage of its own, which needs a file.
   for (const name of Object.getOwnPropertyNames(owner))
     if (!(name in globalThis) || /^(local|session)Storage$/.test(name)) {
       const value = Reflect.get(window, name);

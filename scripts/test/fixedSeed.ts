@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * Property tests use a fixed seed, so that failures are reproducible. `FAST_CHECK_SEED=7` sets

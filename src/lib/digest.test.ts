@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { digestToHex, EMPTY_DIGEST, updateDigest } from './digest';
 
@@ -6,8 +6,8 @@ const digestOf = (...texts: readonly string[]) =>
   digestToHex(texts.reduce(updateDigest, EMPTY_DIGEST));
 
 describe('a digest', () => {
-  test('is sixteen hexadecimal digits that change with any further text', () => {
-    fc.assert(
+  test('is sixteen hexadecimal digits that change with any further text', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' })), (texts) => {
         expect(digestOf(...texts)).toMatch(/^[0-9a-f]{16}$/);
         expect(digestOf(...texts)).not.toBe(digestOf(...texts, ''));

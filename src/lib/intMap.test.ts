@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
 import {
@@ -45,8 +45,8 @@ function expectSame(map: IntMap<unknown>, model: ReadonlyMap<number, unknown>) {
   }
 }
 
-testCases('behaves like an immutable Map', 300, (numRuns) => {
-  fc.assert(
+testCases('behaves like an immutable Map', 300, async (numRuns) => {
+  await fc.assert(
     fc.property(
       fc.array(change, { maxLength: 60, size: 'max' }),
       fc.array(key),
@@ -74,8 +74,8 @@ testCases('behaves like an immutable Map', 300, (numRuns) => {
   );
 });
 
-test('it is plain JSON', () => {
-  fc.assert(
+test('it is plain JSON', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(key), (keys) => {
       const map = keys.reduce((m, k) => setAt(m, k, `v${k}`), emptyIntMap<string>());
       expect(JSON.parse(JSON.stringify(map))).toEqual(map);
@@ -109,9 +109,9 @@ test('an update shares all untouched chunks', () => {
   expect(next.chunks.map((chunk, i) => chunk === map.chunks[i])).toEqual([true, false, true, true]);
 });
 
-test('changedKeys compares any two versions, however many updates lie between them', () => {
+test('changedKeys compares any two versions, however many updates lie between them', async () => {
   const update = fc.tuple(fc.constantFrom(0, 0, 0, 2), fc.nat(120));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(update, { maxLength: 30, size: 'max' }), (updates) => {
       const empty = emptyIntMap<number>();
       const versions = [empty];
@@ -128,8 +128,8 @@ test('changedKeys compares any two versions, however many updates lie between th
   );
 });
 
-test('createCachedSearch agrees with a full search, and after an update reads only the changed chunk', () => {
-  fc.assert(
+test('createCachedSearch agrees with a full search, and after an update reads only the changed chunk', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(120), fc.boolean()), { maxLength: 60 }), (updates) => {
       let reads = 0;
       const hasTrue = createCachedSearch<boolean>((value) => {

@@ -145,7 +145,7 @@ export function changedKeys<T>(
   const keys: number[] = [];
   if (oldChunks === newChunks) return keys;
   const shared = countSharedChunks(oldChunks, newChunks);
-  for (let i = shared, j = shared; i < oldChunks.length || j < newChunks.length; ) {
+  for (let i = shared, j = shared; i < oldChunks.length || j < newChunks.length;) {
     const [a, b] = [oldChunks[i], newChunks[j]];
     const base = Math.min(a?.base ?? Number.POSITIVE_INFINITY, b?.base ?? Number.POSITIVE_INFINITY);
     const [isInA, isInB] = [a?.base === base, b?.base === base];

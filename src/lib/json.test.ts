@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalJson, isJsonEqual } from './json';
 
 const json = fc.jsonValue({ maxDepth: 3 });
 
-test('plain data is equal exactly when its JSON with sorted keys is', () => {
+test('plain data is equal exactly when its JSON with sorted keys is', async () => {
   const text = (value: unknown): string =>
     JSON.stringify(value, (_key, held: unknown) =>
       typeof held === 'object' && held !== null && !Array.isArray(held)
@@ -13,7 +13,7 @@ test('plain data is equal exactly when its JSON with sorted keys is', () => {
           ? 0
           : held,
     );
-  fc.assert(
+  await fc.assert(
     fc.property(json, json, (a, b) => {
       expect(isJsonEqual(a, b)).toBe(text(a) === text(b));
       expect(canonicalJson(a)).toBe(text(a));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
 import { JsonSyntaxError, parseJson, parseJsonAt, parseJsonLineAt } from './parseJson';
@@ -11,8 +11,8 @@ function reasonOf(text: string): string {
   }
 }
 
-test('reads what JSON.parse reads', { tags: ['slow'] }, () => {
-  fc.assert(
+test('reads what JSON.parse reads', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(fc.json({ maxDepth: 5 }), fc.boolean(), (json, isSpaced) => {
       const value = JSON.parse(json);
       expect(parseJson(isSpaced ? JSON.stringify(value, null, '\t') : json)).toEqual(value);
@@ -22,7 +22,7 @@ test('reads what JSON.parse reads', { tags: ['slow'] }, () => {
   expect(Object.keys(parseJson('{"__proto__":{"a":1}}') as object)).toEqual(['__proto__']);
 });
 
-test('rejects what JSON.parse rejects, and duplicate keys', { tags: ['slow'] }, () => {
+test('rejects what JSON.parse rejects, and duplicate keys', { tags: ['slow'] }, async () => {
   const piece = fc.constantFrom(
     ...'{}[]:,"\\',
     '"a"',
@@ -34,7 +34,7 @@ test('rejects what JSON.parse rejects, and duplicate keys', { tags: ['slow'] }, 
     ' ',
     '\n',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const text = pieces.join('');
       const reason = reasonOf(text);
@@ -111,8 +111,8 @@ describe('a line that may go to the native parser', () => {
   const rest = fc.constantFrom('', '', ',', ' \r\n{}', '}', ' {}', ' done');
   const cut = fc.option(fc.nat(60), { freq: 2 });
 
-  testCases('gives the value, end and error of our own reader', 20_000, (numRuns) => {
-    fc.assert(
+  testCases('gives the value, end and error of our own reader', 20_000, async (numRuns) => {
+    await fc.assert(
       fc.property(object, rest, cut, (json, rest, cut) => {
         const text = `log: ${cut === null ? json : json.slice(0, cut) + json.slice(cut + 1)}${rest}`;
         expect(getOutcome(parseJsonLineAt, text, 5)).toEqual(getOutcome(parseJsonAt, text, 5));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomChance, randomIntBetween } from './random';
 
@@ -10,8 +10,8 @@ const rolls = (seed: number, count: number) =>
   Array.from({ length: count }, (_, i) => keyedHash(seed, 2, i));
 
 describe('a keyed hash', () => {
-  test('is an unsigned word, the same every time', () => {
-    fc.assert(
+  test('is an unsigned word, the same every time', async () => {
+    await fc.assert(
       fc.property(fc.array(part), (parts) => {
         const hash = keyedHash(...parts);
         expect(hash).toBe(keyedHash(...parts));
@@ -44,8 +44,8 @@ describe('a keyed hash', () => {
 });
 
 describe('a random value', () => {
-  test('stays in its range, both ends included', () => {
-    fc.assert(
+  test('stays in its range, both ends included', async () => {
+    await fc.assert(
       fc.property(word, fc.nat(), fc.nat({ max: 1_000_000 }), (roll, low, width) => {
         const drawn = randomIntBetween(roll, low, low + width);
         expect(Number.isInteger(drawn)).toBe(true);
@@ -69,8 +69,8 @@ describe('a random value', () => {
     expect(Math.abs(happened / 20_000 - probability)).toBeLessThan(0.012);
   });
 
-  test('never happens at 0 and always at 1', () => {
-    fc.assert(
+  test('never happens at 0 and always at 1', async () => {
+    await fc.assert(
       fc.property(word, (roll) => {
         expect([randomChance(roll, 0), randomChance(roll, 1)]).toEqual([false, true]);
       }),

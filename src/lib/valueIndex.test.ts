@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { deleteKeysBelow, emptyIntMap, findLastKey, setAt } from './intMap';
 import { createValueIndex } from './valueIndex';
 
-test('agrees with a scan while maps grow, shrink and branch', () => {
+test('agrees with a scan while maps grow, shrink and branch', async () => {
   const values = ['a', 'b', 'c', 'd'];
   const change = fc.tuple(fc.nat(3), fc.nat(60), fc.constantFrom(null, ...values));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 40, size: 'max' }), (changes) => {
       const find = createValueIndex<string>();
       const maps = [emptyIntMap<string>()];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createHistory, type History, ROOT_SNAPSHOT_ID, type SnapshotId } from './history';
 
@@ -184,14 +184,14 @@ describe('a long history', () => {
   });
 });
 
-test('any snapshot of any tree has the state of a fresh replay', () => {
+test('any snapshot of any tree has the state of a fresh replay', async () => {
   // Each pair gives the snapshot to extend and the number of events to add.
   const plan = fc.array(fc.tuple(fc.nat(), fc.integer({ min: 1, max: 300 }), fc.nat({ max: 2 })), {
     minLength: 1,
     maxLength: 12,
   });
   const snapshots = fc.array(fc.nat(), { minLength: 1, maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(plan, snapshots, (runs, asked) => {
       const step = (state: number, event: number) => (Math.imul(state, 31) + event) | 0;
       const history = createHistory<number, number, number>(1, {

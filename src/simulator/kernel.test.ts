@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ImpossibleEvent } from './events';
 import { microsToMs } from './time';
@@ -572,8 +572,8 @@ function worldsOf(start: ToyWorld, plan: readonly (readonly [number, number])[])
 }
 
 describe('for any sequence of events,', () => {
-  test('a world that went through JSON has the same future', { tags: ['slow'] }, () => {
-    fc.assert(
+  test('a world that went through JSON has the same future', { tags: ['slow'] }, async () => {
+    await fc.assert(
       fc.property(fc.nat(), networkConditions, turns, turns, (seed, conditions, past, future) => {
         const { world } = worldsOf(createToyWorld({ seed, weather: conditions }), past);
         const copy = JSON.parse(JSON.stringify(world)) as ToyWorld;
@@ -583,8 +583,8 @@ describe('for any sequence of events,', () => {
     );
   });
 
-  test('time never runs backwards, queues stay sorted, message ids are never used twice', () => {
-    fc.assert(
+  test('time never runs backwards, queues stay sorted, message ids are never used twice', async () => {
+    await fc.assert(
       fc.property(fc.nat(), networkConditions, turns, (seed, conditions, plan) => {
         for (const { before, after: now } of worldsOf(
           createToyWorld({ seed, weather: conditions }),
@@ -603,8 +603,8 @@ describe('for any sequence of events,', () => {
     );
   });
 
-  test('every waiting event is possible, and next is the earliest one', () => {
-    fc.assert(
+  test('every waiting event is possible, and next is the earliest one', async () => {
+    await fc.assert(
       fc.property(fc.nat(), networkConditions, turns, (seed, conditions, plan) => {
         const { world } = worldsOf(createToyWorld({ seed, weather: conditions }), plan);
         const statusOf = (address) => world.nodes.find((node) => node.address === address).status;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 import {
@@ -58,8 +58,8 @@ describe('quotation marks', () => {
     return table.rows.map(({ student, cells }) => [student, cells.at(-1)]);
   }
 
-  test('typed anywhere, they leave each row its own link, or the line is named', () => {
-    fc.assert(
+  test('typed anywhere, they leave each row its own link, or the line is named', async () => {
+    await fc.assert(
       fc.property(comments('"', 'a', ' '), delimiters, (texts, delimiter) => {
         const rows = toRows(texts);
         const read = readOwners([HEADER, ...rows].map((row) => row.join(delimiter)).join('\n'));
@@ -70,8 +70,8 @@ describe('quotation marks', () => {
     );
   });
 
-  test('written by a spreadsheet, they are never refused', () => {
-    fc.assert(
+  test('written by a spreadsheet, they are never refused', async () => {
+    await fc.assert(
       fc.property(comments('"', 'a', ' ', ',', ';', '\n'), delimiters, (texts, delimiter) => {
         const rows = toRows(texts);
         const text = stringify([HEADER, ...rows], { delimiter });

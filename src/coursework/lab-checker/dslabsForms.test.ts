@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
 import { check, fixture, logged, outline } from './dslabsLogs.testkit';
@@ -110,20 +110,24 @@ describe('the votes in a promise', () => {
   });
 });
 
-testCases('local deliveries and chosen entries without ballots accuse no one', 150, (numRuns) => {
-  fc.assert(
-    fc.property(fc.nat({ max: 100_000 }), (seed) => {
-      const original = runDslabsSolution(seed, undefined, 150);
-      const text = original
-        .replace(/ballot=Ballot\([^)]*\), status=CHOSEN/g, 'ballot=null, chosen=true')
-        .replace(
-          /MessageSend\((\w+) -> \[.*?\], (P[12]a.*)\)/g,
-          `$&\n${logged('Receive', '$1 -> $1, $2')}`,
-        );
-      const run = check(text);
-      expect(outline(run)).toBe(outline(check(original)));
-      expect(run.notes.filter((note) => /not checked|leaves its vote/.test(note))).toEqual([]);
-    }),
-    { numRuns },
-  );
-});
+testCases(
+  'local deliveries and chosen entries without ballots accuse no one',
+  150,
+  async (numRuns) => {
+    await fc.assert(
+      fc.property(fc.nat({ max: 100_000 }), (seed) => {
+        const original = runDslabsSolution(seed, undefined, 150);
+        const text = original
+          .replace(/ballot=Ballot\([^)]*\), status=CHOSEN/g, 'ballot=null, chosen=true')
+          .replace(
+            /MessageSend\((\w+) -> \[.*?\], (P[12]a.*)\)/g,
+            `$&\n${logged('Receive', '$1 -> $1, $2')}`,
+          );
+        const run = check(text);
+        expect(outline(run)).toBe(outline(check(original)));
+        expect(run.notes.filter((note) => /not checked|leaves its vote/.test(note))).toEqual([]);
+      }),
+      { numRuns },
+    );
+  },
+);

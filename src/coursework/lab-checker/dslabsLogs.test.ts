@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
 import { checkFiles } from './checkFiles';
@@ -110,20 +110,24 @@ function findBuggyLogs(bug: PlantedBug, property: string, count: number): string
   return logs;
 }
 
-testCases('a correct solution is never accused, and its leaders are checked', 200, (numRuns) => {
-  let checked = 0;
-  fc.assert(
-    fc.property(seeds, (seed) => {
-      const run = check(runDslabsSolution(seed, undefined, 150));
-      expect([...run.violations, ...run.possibleViolations]).toEqual([]);
-      expect(run.notes.filter((note) => /highest vote|count replies/.test(note))).toEqual([]);
-      expect(run.reasons.filter(({ code }) => code !== 'no-agreement')).toEqual([]);
-      if (run.checked.includes('SD-P2c')) checked++;
-    }),
-    { numRuns },
-  );
-  expect(checked).toBeGreaterThan(numRuns * 0.9);
-});
+testCases(
+  'a correct solution is never accused, and its leaders are checked',
+  200,
+  async (numRuns) => {
+    let checked = 0;
+    await fc.assert(
+      fc.property(seeds, (seed) => {
+        const run = check(runDslabsSolution(seed, undefined, 150));
+        expect([...run.violations, ...run.possibleViolations]).toEqual([]);
+        expect(run.notes.filter((note) => /highest vote|count replies/.test(note))).toEqual([]);
+        expect(run.reasons.filter(({ code }) => code !== 'no-agreement')).toEqual([]);
+        if (run.checked.includes('SD-P2c')) checked++;
+      }),
+      { numRuns },
+    );
+    expect(checked).toBeGreaterThan(numRuns * 0.9);
+  },
+);
 
 describe('a print inside a line', () => {
   const prints = fc.tuple(
@@ -139,9 +143,9 @@ describe('a print inside a line', () => {
     fc.constantFrom('', '\n'),
   );
 
-  testCases('never gets a correct solution accused', 1_000, (numRuns) => {
+  testCases('never gets a correct solution accused', 1_000, async (numRuns) => {
     let named = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, prints, fc.noBias(fc.nat()), (seed, print, place) => {
         const text = runDslabsSolution(seed) + runDslabsSolution(seed + 1, undefined, 20);
         const at = place % text.length;
@@ -209,20 +213,24 @@ function followAdvice(
 }
 
 describe('a field with an unknown name', () => {
-  testCases('never gets a correct solution accused, and its advice ends well', 300, (numRuns) => {
-    fc.assert(
-      fc.property(seeds, fc.constantFrom(...FIELDS), (seed, [owner, field]) => {
-        const original = runDslabsSolution(seed, undefined, 100);
-        const text = rename(original, owner, field);
-        const { violations, verdict, summary } = check(text);
-        expect(violations).toEqual([]);
-        if (check(original).verdict !== 'ok') return;
-        if (verdict !== 'ok') expect(summary).toContain('"thing"');
-        expect(followAdvice(text).verdict).toBe('ok');
-      }),
-      { numRuns },
-    );
-  });
+  testCases(
+    'never gets a correct solution accused, and its advice ends well',
+    300,
+    async (numRuns) => {
+      await fc.assert(
+        fc.property(seeds, fc.constantFrom(...FIELDS), (seed, [owner, field]) => {
+          const original = runDslabsSolution(seed, undefined, 100);
+          const text = rename(original, owner, field);
+          const { violations, verdict, summary } = check(text);
+          expect(violations).toEqual([]);
+          if (check(original).verdict !== 'ok') return;
+          if (verdict !== 'ok') expect(summary).toContain('"thing"');
+          expect(followAdvice(text).verdict).toBe('ok');
+        }),
+        { numRuns },
+      );
+    },
+  );
 
   for (const [bug, property] of BUGS)
     testCases(`never hides that a solution ${bug}`, 10, (count) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
 import { check, FIELDS, fixture, logged, outline, rename } from './dslabsLogs.testkit';
@@ -160,9 +160,9 @@ function disguise(original: string, { renamed, counted, counter, start, sendsEnt
 }
 
 describe('following the advice on counters and renamed fields', () => {
-  testCases('never gets a correct solution accused', 300, (numRuns) => {
+  testCases('never gets a correct solution accused', 300, async (numRuns) => {
     let helped = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(disguises, (choices) => {
         const verdicts = listReachableVerdicts(disguise(runDslabsSolution(choices.seed), choices));
         expect([...verdicts]).not.toContain('violation');
@@ -173,9 +173,9 @@ describe('following the advice on counters and renamed fields', () => {
     expect(helped).toBeGreaterThan(numRuns / 3);
   });
 
-  testCases('never passes two values in one ballot', 300, (numRuns) => {
+  testCases('never passes two values in one ballot', 300, async (numRuns) => {
     let found = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(disguises, (choices) => {
         const correct = runDslabsSolution(choices.seed);
         const planted = correct.replace(/(.*MessageSend.*P2a.*value=)\w+(.*\n)/, '$&$1pine$2');

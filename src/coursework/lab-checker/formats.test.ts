@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { runToLogLines, toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
 import { toRecordedRun } from '#testing/engine/export/runs.testkit';
@@ -165,7 +165,7 @@ describe('no ballot format, value format or initial state gets a correct run acc
       printInGo,
     ],
   ])
-    testCases(name, 80, (numRuns) => {
+    testCases(name, 80, async (numRuns) => {
       const clusters = fc.record({
         protocol: fc.constantFrom(...protocols),
         peers: fc.integer({ min: 2, max: 5 }),
@@ -174,7 +174,7 @@ describe('no ballot format, value format or initial state gets a correct run acc
         network: arbitraryNetwork([1, 3], 0.3),
       });
       const checked = new Set();
-      fc.assert(
+      await fc.assert(
         fc.property(clusters, arbitraryDelayedTurns(30, 15), styles, (cluster, turns, drawn) => {
           const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
           const lines = toLines(run);

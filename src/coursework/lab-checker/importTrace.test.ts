@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeItf } from '#engine/export/itf/write';
 import {
@@ -83,9 +83,9 @@ test('TLC’s traces and Quint’s field names import like Apalache’s', { tags
   }
 });
 
-test('runs exported as ITF import without violations', { tags: ['slow'] }, () => {
+test('runs exported as ITF import without violations', { tags: ['slow'] }, async () => {
   let chosen = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyRun, (run) => {
       const judgement = checkImportedTrace(expectSingleTrace(importTraceText(writeItf(run).text)));
       expect(judgement.violations).toEqual([]);

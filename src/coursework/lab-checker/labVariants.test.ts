@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
 import { checkFiles } from './checkFiles';
@@ -14,9 +14,9 @@ function check(variants, seed) {
   return { ...log.verdict.runs[0], checkedRun: log.runs[0], ...truth };
 }
 
-testCases('no combination of safe variants is accused', 600, (numRuns) => {
+testCases('no combination of safe variants is accused', 600, async (numRuns) => {
   let passed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.subarray(SAFE_VARIANTS),
       fc.subarray([...STYLES, ...BALLOT_NAMES]),
@@ -47,9 +47,9 @@ const arbitraryLeader = (...styles) =>
     )
     .map((lists) => ['multi-paxos', ...lists.flat()]);
 
-testCases('a correct leader that decides a value is ok, in any form', 600, (numRuns) => {
+testCases('a correct leader that decides a value is ok, in any form', 600, async (numRuns) => {
   const styles = ['peer-field-first', 'lower-peer-wins', 'file-per-peer'];
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryLeader(...styles), fc.nat(), (variants, seed) => {
       const { verdict, notes, checkedRun, hasTwoValues, wrongLines } = check(variants, seed);
       expect([hasTwoValues, wrongLines]).toEqual([false, []]);
@@ -65,8 +65,8 @@ testCases('a correct leader that decides a value is ok, in any form', 600, (numR
 });
 
 for (const bug of ['hide-vote', 'lowest-vote-wins', 'stale-promise'])
-  testCases(`${bug} gets a violation, or a note that cites its line`, 100, (numRuns) => {
-    fc.assert(
+  testCases(`${bug} gets a violation, or a note that cites its line`, 100, async (numRuns) => {
+    await fc.assert(
       fc.property(arbitraryLeader(), fc.nat(), (forms, seed) => {
         const variants = [bug, ...forms];
         fc.pre(playLab(variants, seed).wrongLines.length > 0);
@@ -102,8 +102,8 @@ const arbitraryCase = (rows) =>
     .tuple(fc.constantFrom(...rows), fc.subarray(STYLES))
     .map(([[variants], styles]) => [...variants, ...styles]);
 
-testCases('a safe exception is never said to violate safety', 200, (numRuns) => {
-  fc.assert(
+testCases('a safe exception is never said to violate safety', 200, async (numRuns) => {
+  await fc.assert(
     fc.property(arbitraryCase(SAFE_EXCEPTIONS), fc.nat(), (variants, seed) => {
       const { hasTwoValues, violations, possibleViolations } = check(variants, seed);
       expect(hasTwoValues).toBe(false);
@@ -151,8 +151,8 @@ test.each(BUGS)(
   },
 );
 
-testCases('a run in which two values are chosen is never ok', 300, (numRuns) => {
-  fc.assert(
+testCases('a run in which two values are chosen is never ok', 300, async (numRuns) => {
+  await fc.assert(
     fc.property(arbitraryCase(BUGS), fc.nat(), (variants, seed) => {
       // Without a peer's votes for its own proposals, a log may show no trace of the second value.
       const logged = variants.filter((it) => it !== 'unlogged-self-calls');

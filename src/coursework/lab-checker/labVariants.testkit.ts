@@ -232,7 +232,7 @@ export function playLab(variants, seed) {
     for (const slot of slots) log(peer, 'forget', { slot });
   }
 
-  for (let attempts = 0; attempts < ATTEMPTS || inFlight.length > 0; ) {
+  for (let attempts = 0; attempts < ATTEMPTS || inFlight.length > 0;) {
     if (attempts < ATTEMPTS && (inFlight.length === 0 || random() < 0.09)) {
       attempts++;
       start(peers[attempts === 1 && is('first-leader-skips-phase-1') ? 0 : pick(PROPOSERS)]);

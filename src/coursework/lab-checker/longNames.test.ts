@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkFiles } from './checkFiles';
 import { shortenLongValues } from './input/shortenValues';
@@ -28,8 +28,8 @@ const writeRound = (peers, voters, ballot) =>
     .map((line) => `${shortenLongValues(JSON.stringify(line))}\n`)
     .join('');
 
-test('peers are told apart by their whole names, however long', () => {
-  fc.assert(
+test('peers are told apart by their whole names, however long', async () => {
+  await fc.assert(
     fc.property(similarNames(2_000), (peers) => {
       expect(check(writeRound(peers, peers.slice(1), 1)).verdict).toBe('ok');
       expect(check(writeRound(peers, peers.slice(2), 1)).verdict).toBe('violation');
@@ -62,13 +62,13 @@ function writeModelTrace(acceptors) {
   return JSON.stringify({ vars: ['maxBal', 'maxVBal', 'maxVal', 'msgs'], states });
 }
 
-test('the acceptors of a model are told apart by their whole values', () => {
+test('the acceptors of a model are told apart by their whole values', async () => {
   const forms = fc.constantFrom(
     (name) => name,
     (name) => ({ host: name }),
     (name) => ({ tag: 'Acceptor', value: name }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(similarNames(2_000), forms, (names, toValue) => {
       const result = check(writeModelTrace(names.map(toValue)));
       expect([result.verdict, new Set(result.names).size]).toEqual(['ok', 3]);

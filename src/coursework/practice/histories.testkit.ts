@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatTable, getSubsets, type VoteTable } from './table';
 
 interface World {

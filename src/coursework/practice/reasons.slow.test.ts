@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { allTables, enumerate, highestOf, tables } from './histories.testkit';
@@ -125,9 +125,9 @@ function checkConditions(table: VoteTable, reason: Reason): void {
   }
 }
 
-test('every reason meets its conditions', () => {
+test('every reason meets its conditions', async () => {
   const kinds = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(tables(7), (table) => {
       for (const reason of findProofs(table)) {
         checkConditions(table, reason);
@@ -139,12 +139,12 @@ test('every reason meets its conditions', () => {
   expect(kinds.size).toBe(4);
 });
 
-test('an enumeration of all histories gets stuck by the ballot that a reason names', () => {
+test('an enumeration of all histories gets stuck by the ballot that a reason names', async () => {
   // Random tables rarely have a conflict, so these are all those with three different ballots.
   const distinct = allTables(3, 6, ['x', 'y', 'z']).filter(
     ([a, b, c]) => a?.value === 'x' && b && c && a.ballot < b.ballot && b.ballot < c.ballot,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(tables(5), (table) => {
       const [first] = findProofs(table);
       if (first) expect(enumerate(table).stuckAt).toBeLessThanOrEqual(first.ballot);
@@ -160,7 +160,7 @@ test('exactly the tables that a search of single messages reaches have no reason
   );
 });
 
-test('no reason holds for a table that the real machines reach', () => {
+test('no reason holds for a table that the real machines reach', async () => {
   const runs = fc.integer({ min: 3, max: 5 }).chain((size) => {
     const round = fc.record({
       value: fc.constantFrom('x', 'y', 'z'),
@@ -169,7 +169,7 @@ test('no reason holds for a table that the real machines reach', () => {
     });
     return fc.tuple(fc.constant(size), fc.array(round, { minLength: 4, maxLength: 9 }));
   });
-  fc.assert(
+  await fc.assert(
     fc.property(runs, ([size, rounds]) => {
       const steps = rounds.flatMap(({ value, promisers, voters }, i): Step[] => [
         { kind: 'prepare', ballot: i + 1, value, to: promisers },

@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { scaleCount } from '#testing/lib/scale.testkit';
@@ -67,8 +67,8 @@ test('names two values in one ballot', () => {
   );
 });
 
-function checkAgainstEnumeration(maxBallot: number, numRuns: number): void {
-  fc.assert(
+async function checkAgainstEnumeration(maxBallot: number, numRuns: number): Promise<void> {
+  await fc.assert(
     fc.property(tables(maxBallot), (table) => {
       const { worlds, stuckAt } = enumerate(table);
       const { impossibleBallot, history, frames, chosenIn, reason, votes, proposals } =
@@ -111,8 +111,8 @@ describe('every history agrees with an enumeration of all histories', () => {
 
 test('with ballots up to 999, histories replay, and wider gaps never rule a table out', {
   tags: ['slow'],
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(tables(9), (table) => {
       const wide = table.map((vote) => vote && { ...vote, ballot: vote.ballot * 111 });
       const { reason, votes, history } = answerTable(wide);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   anyRun,
@@ -63,9 +63,9 @@ function objections(events: readonly ChromeTraceEvent[]): string[] {
 
 test('the trace of any run is valid: slices nest, pairs are complete, arrows have ends', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   let [slices, flows, away] = [0, 0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(anyRun, (run) => {
       const { text, told } = writeChromeTrace(run);
       const events = eventsIn(text);
@@ -110,9 +110,9 @@ describe('any text is handled:', () => {
   });
 });
 
-test('a run with user actions stays valid wherever it is cut off', { tags: ['slow'] }, () => {
+test('a run with user actions stays valid wherever it is cut off', { tags: ['slow'] }, async () => {
   let cut = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyRun, fc.integer({ min: 4_000, max: 30_000 }), (run, max) => {
       const { text, told, of } = writeChromeTrace(run, max);
       if (text === '') return;

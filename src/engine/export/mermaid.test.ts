@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   anyRun,
@@ -56,9 +56,9 @@ test('notes each chosen value and the servers that learn it', () => {
   expect(multi).toMatch(/ {2}Note over S1,C2: chosen in slot 1: put\(v, v\), at 1\.S\d\n/);
 });
 
-testCases('every line of any run is valid Mermaid', 100, (numRuns) => {
+testCases('every line of any run is valid Mermaid', 100, async (numRuns) => {
   let lines = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyRun, (run) => {
       const { text } = writeMermaid(run);
       expect(strangeLines(text)).toEqual([]);

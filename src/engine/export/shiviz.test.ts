@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatAddress } from '#simulator/address';
 import {
@@ -19,9 +19,9 @@ import { findShiVizErrors, happenedBefore, type LoggedEvent, parseShiViz } from 
 const logOf = (run: RecordedRun, describeStep = describeByRuleIds) =>
   parseShiViz(roundTripUtf8(writeShiViz(run, describeStep).text));
 
-test('the log of any run is valid for ShiViz', { tags: ['slow'] }, () => {
+test('the log of any run is valid for ShiViz', { tags: ['slow'] }, async () => {
   let events = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyRun, (run) => {
       const log = logOf(run);
       expect(findShiVizErrors(log)).toEqual([]);
@@ -44,9 +44,9 @@ function eventOf(log: readonly LoggedEvent[], text: string): LoggedEvent {
   return found[0] as LoggedEvent;
 }
 
-test('every send is a cause of its receipt', { tags: ['slow'] }, () => {
+test('every send is a cause of its receipt', { tags: ['slow'] }, async () => {
   let received = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyRun, (run) => {
       const senders = new Map<number, string | undefined>();
       const originals = new Map<number, number>();

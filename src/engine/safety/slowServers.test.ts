@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
@@ -22,9 +22,9 @@ const PLAN = fc.record({
   turns: fc.array(arbitraryTurn(VERBS, 60), { minLength: 8, maxLength: 16 }),
 });
 
-function checkRuns(protocol, runCount: number): void {
+async function checkRuns(protocol, runCount: number): Promise<void> {
   let answerCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(PLAN, ({ turns, ...cluster }) => {
       const start = scenario([{ slow: ['S2'] }], { protocol, clerks: 2, ...cluster });
       const walk = new CheckedWalk(createRun(start));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { parseHistory } from '#coursework/lab-checker/histories/parseHistory';
 import type { ClerkCall } from '#protocols/api/clerkCalls';
@@ -97,10 +97,10 @@ describe.each(PROTOCOLS)('$name', ({ name: protocol, serviceBugs }) => {
     broken: fc.oneof(fc.constantFrom([], ...bugs), fc.constantFrom([], ...staleReads)),
   });
 
-  testCases('linearizability follows the order of events', 120, (numRuns) => {
+  testCases('linearizability follows the order of events', 120, async (numRuns) => {
     let [answers, failures] = [0, 0];
     const arbitraryTurns = fc.array(arbitraryTurn, { minLength: 5, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryCluster, arbitraryTurns, (cluster, turns) => {
         for (const [snapshot, calls] of play(cluster, turns)) {
           const isValid = hasValidOrder(calls);

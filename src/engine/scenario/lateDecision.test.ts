@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ClusterEvent, ClusterMessage } from '#protocols/api/world';
 import { isSameBallot } from '#protocols/shared/ballot';
@@ -81,7 +81,7 @@ const cast = fc
 
 test('random runs of nine servers with a late decision and some dropped messages', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   const plan = fc.record({
     cast,
     lost: fc.array(fc.nat({ max: 60 }), { maxLength: 2 }),
@@ -89,7 +89,7 @@ test('random runs of nine servers with a late decision and some dropped messages
     network: arbitraryNetwork([1, 200], 0.2),
     turns: fc.array(arbitraryTurn(COMMON_USER_VERBS, 12), { maxLength: 12 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(plan, ({ cast, lost, seed, network, turns }) => {
       const { before, after } = createLateDecisionScript(cast);
       const script = [...before, ...after].filter((_, i) => !lost.includes(i));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ClusterWorld } from '#protocols/api/world';
 import {
@@ -65,9 +65,9 @@ function callOfLibrary({ nodes }: ClusterWorld, { pick, other }: Turn): UntimedC
 }
 
 /** Returns the total number of steps. */
-function inRuns(cluster: object): number {
+async function inRuns(cluster: object): Promise<number> {
   let steps = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(plan, ({ turns, ...drawn }) => {
       const run = createRun(scenario([], { ...drawn, ...cluster }));
       let snapshot = run.initial;
@@ -99,10 +99,10 @@ const HARMLESS = (['basic', 'multi', 'pmmc'] as const).flatMap((protocol) =>
 );
 
 describe('breaks nothing:', () => {
-  test.each(HARMLESS)('%s %s, edition %i', (protocol, id, edition) => {
+  test.each(HARMLESS)('%s %s, edition %i', async (protocol, id, edition) => {
     const isOfService = !getAvailableBugs({ protocol, clerks: 0 }).some((rule) => rule.id === id);
     const clerks = protocol !== 'basic' || isOfService ? 2 : 0;
-    expect(inRuns({ protocol, clerks, edition, broken: [id] })).toBeGreaterThan(
+    expect(await inRuns({ protocol, clerks, edition, broken: [id] })).toBeGreaterThan(
       scaleMinimum(RUNS * 30),
     );
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
 import { getClusterKernel } from '#protocols/registry/kernels';
@@ -141,7 +141,7 @@ describe('randomness is keyed, not consumed:', () => {
   test.each<Protocol>(['basic', 'multi'])(
     '%s: dropping one message changes nothing outside of its future',
     { tags: ['slow'] },
-    (protocol) => {
+    async (protocol) => {
       let compared = 0;
       const cluster = fc.integer({ min: 2, max: 6 }).chain((peers) =>
         fc.record({
@@ -151,7 +151,7 @@ describe('randomness is keyed, not consumed:', () => {
           errands: arbitraryActions(peers)[protocol],
         }),
       );
-      fc.assert(
+      await fc.assert(
         fc.property(
           cluster,
           fc.nat(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getFiredRules, getSentMessages } from '#testing/protocols/effects.testkit';
 import { ballot, ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
@@ -184,7 +184,7 @@ test('every reply reports which rule fired', () => {
   ]);
 });
 
-test('matches the pseudocode for any sequence of requests', () => {
+test('matches the pseudocode for any sequence of requests', async () => {
   const number = fc.record({ round: fc.nat({ max: 4 }), server: fc.integer({ min: 1, max: 3 }) });
   const request: fc.Arbitrary<AcceptorEvent> = fc.oneof(
     fc.record({ type: fc.constant('PREPARE' as const), from: fc.constant(ASKER), ballot: number }),
@@ -195,7 +195,7 @@ test('matches the pseudocode for any sequence of requests', () => {
       value: fc.constantFrom('x', 'y'),
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(request, { maxLength: 30 }), (requests) => {
       let state = INITIAL_ACCEPTOR;
       let np: Ballot | null = null;

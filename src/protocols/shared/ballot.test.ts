@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
 import {
@@ -30,8 +30,8 @@ describe('ballots', () => {
     expect(Math.sign(compareBallots(ballotOrNone(a), ballotOrNone(b)))).toBe(order);
   });
 
-  test('are totally ordered', () => {
-    fc.assert(
+  test('are totally ordered', async () => {
+    await fc.assert(
       fc.property(perhapsBallot, perhapsBallot, perhapsBallot, (a, b, c) => {
         expect(Math.sign(compareBallots(a, b))).toBe(-Math.sign(compareBallots(b, a)) + 0);
         if (compareBallots(a, b) <= 0 && compareBallots(b, c) <= 0)
@@ -52,8 +52,8 @@ describe('ballots', () => {
     expect(formatBallot(nextBallot(Number(server.slice(1)), ballotOrNone(seen)))).toBe(next);
   });
 
-  test('the next ballot is the server’s smallest above every ballot seen', () => {
-    fc.assert(
+  test('the next ballot is the server’s smallest above every ballot seen', async () => {
+    await fc.assert(
       fc.property(perhapsBallot, fc.integer({ min: 1, max: 9 }), (seen, server) => {
         const next = nextBallot(server, seen);
         const below: Ballot = { round: next.round - 1, server };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { type AnyStateMachine, createActor, StateMachine, transition } from 'xstate';
 import { isJsonEqual } from '#lib/json';
@@ -162,12 +162,12 @@ describe('the stepper matches XState:', () => {
       follower('backoff'),
       arbitraries.leaderEvent,
     ],
-  ])('%s', { tags: ['slow'] }, (_name, role, initial, event, unreached = []) => {
+  ])('%s', { tags: ['slow'] }, async (_name, role, initial, event, unreached = []) => {
     const history = fc.array(event, { maxLength: 40, size: 'max' });
-    fc.assert(fc.property(history, (events) => expectAllTheSame(role, initial, events)));
+    await fc.assert(fc.property(history, (events) => expectAllTheSame(role, initial, events)));
     // Fixed histories, to check that the generator reaches every state.
     const reached = new Set<string>();
-    for (const events of fc.sample(history, { seed: 1, numRuns: 300 })) {
+    for (const events of await fc.sample(history, { seed: 1, numRuns: 300 })) {
       events.reduce((state, next) => {
         reached.add(state.value);
         return role.step(state, next).state;

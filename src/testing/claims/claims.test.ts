@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '#engine/scenario/format/index';
 import { createRun, type Snapshot } from '#engine/scenario/run';
@@ -109,13 +109,13 @@ function getAction(snapshot: Snapshot, turn: RandomTurn<Verb>): UntimedClusterEv
   }
 }
 
-function playRandomRuns(
+async function playRandomRuns(
   checker: SentenceChecker,
   numRuns: number,
   actions: readonly Verb[],
   clusters: readonly object[],
-): void {
-  fc.assert(
+): Promise<void> {
+  await fc.assert(
     fc.property(
       arbitraryClerkPlan(actions, 25),
       fc.constantFrom(...clusters),
@@ -139,16 +139,18 @@ function playRandomRuns(
 /** The lessons of all protocols that enable no bugs. */
 const lessons = () => LESSON_IDS.map(loadBundled).filter(({ cluster }) => !cluster.broken?.length);
 
-test('every sentence is true, and every phrase was used', { tags: ['slow'] }, () => {
+test('every sentence is true, and every phrase was used', { tags: ['slow'] }, async () => {
   const checker = new SentenceChecker();
   for (const scenario of [...lessons(), ...RARE_SCENARIOS])
     for (const ruleSentence of collectRuleSentences(scenario)) checker.judge(ruleSentence);
-  playRandomRuns(checker, 250, ACTIONS, CLUSTERS);
-  playRandomRuns(checker, 200, PMMC_ACTIONS, PMMC_CLUSTERS);
-  playRandomRuns(checker, 50, PMMC_ACTIONS, EDITION_3_CLUSTERS);
-  playRandomRuns(checker, 15, ACTIONS, [{ protocol: 'multi', edition: 3, preemption: 'pre-vote' }]);
-  playRandomRuns(checker, 30, ACTIONS, [{ protocol: 'multi', edition: 3, sync: 'logs' }]);
-  playRandomRuns(checker, 20, ACTIONS, [{ protocol: 'multi', timers: { election: 200 } }]);
+  await playRandomRuns(checker, 250, ACTIONS, CLUSTERS);
+  await playRandomRuns(checker, 200, PMMC_ACTIONS, PMMC_CLUSTERS);
+  await playRandomRuns(checker, 50, PMMC_ACTIONS, EDITION_3_CLUSTERS);
+  await playRandomRuns(checker, 15, ACTIONS, [
+    { protocol: 'multi', edition: 3, preemption: 'pre-vote' },
+  ]);
+  await playRandomRuns(checker, 30, ACTIONS, [{ protocol: 'multi', edition: 3, sync: 'logs' }]);
+  await playRandomRuns(checker, 20, ACTIONS, [{ protocol: 'multi', timers: { election: 200 } }]);
   expect(checker.falsehoods).toEqual([]);
   expect(checker.unsaid).toEqual([]);
   expect(checker.sentences).toBeGreaterThan(90_000);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { emptyIntMap, type IntMap, setAt } from '#lib/intMap';
 import type { Address } from '#simulator/address';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createRun } from '#engine/scenario/run';
 import { getSlotStatus } from '#protocols/registry/serverQueries';
@@ -46,9 +46,9 @@ export function testKeyValue(effort: Effort): void {
     ['of edition 3, with all that goes beyond the lab', LATEST],
   ] as const)(
     'random runs %s: linearizable, safe at every step, pure, and live once healed',
-    (_name, settings) => {
+    async (_name, settings) => {
       let [steps, calls, twice, filled, forgot] = [0, 0, 0, 0, 0];
-      fc.assert(
+      await fc.assert(
         fc.property(plan, ({ turns, ...cluster }) => {
           const walk = new CheckedWalk(createRun(scenario([], { ...cluster, ...settings })));
           for (const turn of turns) {
@@ -90,8 +90,8 @@ export function testKeyValue(effort: Effort): void {
     },
   );
 
-  test('edition 2: a Start far ahead blocks no server', () => {
-    fc.assert(
+  test('edition 2: a Start far ahead blocks no server', async () => {
+    await fc.assert(
       fc.property(plan, fc.nat({ max: 9 }), ({ turns, ...cluster }, when) => {
         const walk = new CheckedWalk(createRun(scenario([], { ...cluster, edition: 2 })));
         turns.forEach(({ verb, rest, pick, other }, i) => {
@@ -124,8 +124,8 @@ export function testKeyValue(effort: Effort): void {
       }),
     });
 
-    test('no no-op is ever chosen, however many clerks compete, and every call returns', () => {
-      fc.assert(
+    test('no no-op is ever chosen, however many clerks compete, and every call returns', async () => {
+      await fc.assert(
         fc.property(calm, ({ calls, delay, ...cluster }) => {
           const walk = new CheckedWalk(createRun(scenario([], { ...cluster, network: { delay } })));
           for (const [pick, other] of calls) walk.act(createUniqueCall(walk.snapshot, pick, other));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createRun, type Snapshot } from '#engine/scenario/run';
 import { forEachEntry, getAt } from '#lib/intMap';
@@ -124,9 +124,9 @@ export function testLibrary(effort: Effort): void {
     ['of edition 3', { edition: 3 }],
     ['that tell decisions until answered', { announce: 'until-answered' }],
     ['that tell what all are done with', { tellDone: 'all' }],
-  ])('random runs %s: safe at every step, pure, and live once healed', (_name, settings) => {
+  ])('random runs %s: safe at every step, pure, and live once healed', async (_name, settings) => {
     let [steps, competed, forgot] = [0, 0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(plan, ({ turns, ...cluster }) => {
         const walk = new LibraryWalk(createRun(scenario([], { ...cluster, ...settings })));
         for (const turn of turns) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '#engine/safety/recordFacts';
 import { createRun, type Snapshot } from '#engine/scenario/run';
@@ -158,14 +158,14 @@ function isSettled(snapshot: Snapshot): boolean {
 }
 
 /** Plays random runs with these settings and passes each to the callback. */
-function inRuns(
+async function inRuns(
   effort: Effort,
   numRuns: number,
   setUp: object,
   checkWalk: (walk: CheckedWalk) => void,
-): RuleCounts {
+): Promise<RuleCounts> {
   const counts = new RuleCounts();
-  fc.assert(
+  await fc.assert(
     fc.property(plan, ({ turns, ...drawn }: Plan) => {
       const cluster = { protocol: 'multi', ...drawn, ...setUp };
       const walk = new RuleCountingWalk(createRun(scenario([], cluster)), counts);
@@ -247,8 +247,8 @@ function isServedByTheRest(snapshot: Snapshot): boolean {
 }
 
 export function testMultiPaxos(effort: Effort): void {
-  test('random runs: linearizable, safe at every step, pure, and live once healed', () => {
-    const counts = inRuns(effort, 200, {}, (walk) => {
+  test('random runs: linearizable, safe at every step, pure, and live once healed', async () => {
+    const counts = await inRuns(effort, 200, {}, (walk) => {
       expectHealed(walk, isSettled);
       expectStable(walk);
     });
@@ -265,15 +265,15 @@ export function testMultiPaxos(effort: Effort): void {
   });
 
   describe('is equally safe with other settings:', () => {
-    test('runs in which a preempted leader backs off; live, though they may go on preempting each other', () => {
-      const counts = inRuns(effort, 50, { preemption: 'backoff' }, (walk) =>
+    test('runs in which a preempted leader backs off; live, though they may go on preempting each other', async () => {
+      const counts = await inRuns(effort, 50, { preemption: 'backoff' }, (walk) =>
         expectHealed(walk, isServed),
       );
       effort.expectAtLeast(counts.of('leader.stepDown'), 100);
     });
 
-    test('runs with pre-votes', () => {
-      const counts = inRuns(effort, 50, { preemption: 'pre-vote' }, (walk) => {
+    test('runs with pre-votes', async () => {
+      const counts = await inRuns(effort, 50, { preemption: 'pre-vote' }, (walk) => {
         expectHealed(walk, isSettled);
         expectStable(walk);
       });
@@ -281,16 +281,24 @@ export function testMultiPaxos(effort: Effort): void {
       effort.expectAtLeast(counts.of('leader.lead'), 50);
     });
 
-    test.each(['call', 'message'])('runs of edition 3 with pre-vote and toSelf %s', (toSelf) => {
-      const counts = inRuns(effort, 50, { edition: 3, preemption: 'pre-vote', toSelf }, (walk) => {
-        expectMajorityServes(walk);
-        expectHealed(walk, isSettled);
-      });
-      effort.expectAtLeast(counts.of('leader.noQuorum'), 20);
-    });
+    test.each(['call', 'message'])(
+      'runs of edition 3 with pre-vote and toSelf %s',
+      async (toSelf) => {
+        const counts = await inRuns(
+          effort,
+          50,
+          { edition: 3, preemption: 'pre-vote', toSelf },
+          (walk) => {
+            expectMajorityServes(walk);
+            expectHealed(walk, isSettled);
+          },
+        );
+        effort.expectAtLeast(counts.of('leader.noQuorum'), 20);
+      },
+    );
 
-    test('runs in which it runs phase 1 again at once, which may never end', () => {
-      const counts = inRuns(effort, 50, { preemption: 'retry' }, (walk) => {
+    test('runs in which it runs phase 1 again at once, which may never end', async () => {
+      const counts = await inRuns(effort, 50, { preemption: 'retry' }, (walk) => {
         walk.rest(300);
         expectLinearizable(walk.snapshot);
       });
@@ -302,8 +310,8 @@ export function testMultiPaxos(effort: Effort): void {
       { edition: 1 },
       { edition: 3 },
       { edition: 3, preemption: 'pre-vote', toSelf: 'message' },
-    ])('runs in which servers exchange logs, with %j', (settings) => {
-      const counts = inRuns(effort, 50, { ...settings, sync: 'logs' }, (walk) => {
+    ])('runs in which servers exchange logs, with %j', async (settings) => {
+      const counts = await inRuns(effort, 50, { ...settings, sync: 'logs' }, (walk) => {
         expectHealed(walk, isSettled);
         expectStable(walk);
       });
@@ -311,15 +319,15 @@ export function testMultiPaxos(effort: Effort): void {
       effort.expectAtLeast(counts.of('leader.lead'), 50);
     });
 
-    test('runs in which servers write to themselves too', () => {
-      const counts = inRuns(effort, 30, { toSelf: 'message' }, (walk) =>
+    test('runs in which servers write to themselves too', async () => {
+      const counts = await inRuns(effort, 30, { toSelf: 'message' }, (walk) =>
         expectHealed(walk, isSettled),
       );
       effort.expectAtLeast(counts.of('leader.decide'), 100);
     });
   });
 
-  test('runs in which a server restarts without its disk, and another one crashes', () => {
+  test('runs in which a server restarts without its disk, and another one crashes', async () => {
     const counts = new RuleCounts();
     const drawn = fc.record({
       peers: fc.integer({ min: 3, max: 5 }),
@@ -358,7 +366,7 @@ export function testMultiPaxos(effort: Effort): void {
       mustBe(isServedByTheRest);
       expectLinearizable(walk.snapshot);
     });
-    fc.assert(runs, effort.runs(20));
+    await fc.assert(runs, effort.runs(20));
     effort.expectAtLeast(counts.of('leader.leaveLead'), 5);
     effort.expectAtLeast(counts.of('learner.lost'), 100);
   });

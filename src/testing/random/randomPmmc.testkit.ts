@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createRun, type Snapshot } from '#engine/scenario/run';
 import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
@@ -75,12 +75,12 @@ function play(walk: PmmcWalk, turn: RandomTurn<Verb>): void {
   }
 }
 
-function inRuns(
+async function inRuns(
   runs: ReturnType<Effort['runs']>,
   settings: object,
   verbs: readonly Verb[],
   checkWalk: (walk: PmmcWalk) => void,
-): RuleCounts {
+): Promise<RuleCounts> {
   const counts = new RuleCounts();
   const property = fc.property(plan, ({ turns, roles: picks, ...drawn }) => {
     const servers = Array.from({ length: drawn.peers }, (_, i) => i + 1);
@@ -100,7 +100,7 @@ function inRuns(
     checkWalk(walk);
     expectLinearizable(walk.snapshot);
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
   return counts;
 }
 
@@ -159,9 +159,9 @@ function expectRecovery(walk: PmmcWalk): void {
 }
 
 export function testPmmc(effort: Effort): void {
-  test('edition 3 is safe, and finishes its work once healed', () => {
+  test('edition 3 is safe, and finishes its work once healed', async () => {
     let retired = 0;
-    const counts = inRuns(effort.runs(400), { edition: 3 }, VERBS, (walk) => {
+    const counts = await inRuns(effort.runs(400), { edition: 3 }, VERBS, (walk) => {
       expectRecovery(walk);
       retired += walk.retired.size;
     });
@@ -180,22 +180,25 @@ export function testPmmc(effort: Effort): void {
       effort.expectAtLeast(counts.of(rule), 100);
   });
 
-  test('edition 3 reads under a lease, also after reconfigurations', () => {
+  test('edition 3 reads under a lease, also after reconfigurations', async () => {
     const settings = { edition: 3, window: 1, improvements: ['lease'] };
-    const counts = inRuns(effort.runs(100), settings, VERBS, expectRecovery);
+    const counts = await inRuns(effort.runs(100), settings, VERBS, expectRecovery);
     effort.expectAtLeast(counts.of('replica.readLocally'), 30);
   });
 
-  test('edition 3 is safe when preempted leaders retry at once, which may never end', () => {
-    const counts = inRuns(effort.runs(50), { edition: 3, preemption: 'retry' }, VERBS, (walk) =>
-      walk.rest(300),
+  test('edition 3 is safe when preempted leaders retry at once, which may never end', async () => {
+    const counts = await inRuns(
+      effort.runs(50),
+      { edition: 3, preemption: 'retry' },
+      VERBS,
+      (walk) => walk.rest(300),
     );
     effort.expectAtLeast(counts.of('leader.preempted'), 100);
   });
 
-  test('edition 2 is safe, and serves its clients once every server is back', () => {
+  test('edition 2 is safe, and serves its clients once every server is back', async () => {
     const verbs = VERBS.filter((verb) => verb !== 'replaceMembers' && verb !== 'loseDisk');
-    inRuns(effort.runs(100), { edition: 2 }, verbs, (walk) => {
+    await inRuns(effort.runs(100), { edition: 2 }, verbs, (walk) => {
       walk.heal();
       callOnceMore(walk);
       expectDone(walk, getOutstandingCalls);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Run, Snapshot } from '#engine/scenario/run';
 import { REQUIRED_SERVER_STATUS } from '#engine/scenario/stepEvents';

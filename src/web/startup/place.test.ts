@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { getDraftSlides } from '#engine/history/lessonDraft';
 import { COURSE_LESSONS, COURSE_PARTS } from '#engine/scenario/course/course';
@@ -388,7 +388,7 @@ describe('whatever the user does, a reload shows the same place and no edit is l
   }
 
   test('in random walks', { tags: ['slow'] }, () =>
-    fc.assert(fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 16 }), walk), {
+    fc.assert(fc.property(fc.array(step, { minLength: 12, maxLength: 16 }), walk), {
       numRuns: scaleCount(25),
       endOnFailure: true,
     }),

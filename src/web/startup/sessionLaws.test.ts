@@ -5,7 +5,7 @@
  * in `uses.testkit.ts`, and shrinks to its own counterexample. `LAW_RUNS=500` searches deeper.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { comparePositions } from '#engine/history/lessonDraft';
 import { encodeHomeworkLink } from '#engine/scenario/exercise/homework';
@@ -596,7 +596,7 @@ function check(
   const steps = fc.array(sequences, { maxLength, size: 'max' }).map((all) => all.flat());
   const more = fc.array(stepsOf(...actions, moves), { maxLength: 5 });
   return fc.assert(
-    fc.asyncProperty(steps, stepsOf(...actions), more, async (steps, action, more) => {
+    fc.property(steps, stepsOf(...actions), more, async (steps, action, more) => {
       freeStorage();
       localStorage.clear();
       let tab = await open();

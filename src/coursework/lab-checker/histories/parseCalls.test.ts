@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_FILE_BYTES } from '#engine/scenario/format/limits';
 import { parseHistory } from './parseHistory';
@@ -152,7 +152,7 @@ describe('is rejected, with line and reason:', () => {
     expect(reasonOf(' '.repeat(MAX_FILE_BYTES))).toBe('the file is empty');
   });
 
-  test('anything else, without throwing', { tags: ['slow'] }, () => {
+  test('anything else, without throwing', { tags: ['slow'] }, async () => {
     const field = fc.oneof(fc.jsonValue(), fc.constantFrom('get', 'put', 'cas', 0, 1, null));
     const keys = Object.fromEntries(Object.keys(CAS).map((key) => [key, field]));
     const line = fc.oneof(
@@ -160,7 +160,7 @@ describe('is rejected, with line and reason:', () => {
       fc.json(),
       fc.string(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line), (texts) => {
         const read = parseHistory(texts.join('\n'));
         if (!read.ok) expect(read.reason).toMatch(/^[^\n]+$/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readLogs } from './readLog';
 import { shortenLongValues } from './shortenValues';
@@ -86,8 +86,8 @@ describe('long values', () => {
     bytes: (value) => `0 -> 1 AcceptArgs {V:[${[...Buffer.from(value)].join(' ')}]}`,
   };
 
-  test.each(Object.entries(forms))('in a %s stay equal or different', (_name, write) => {
-    fc.assert(
+  test.each(Object.entries(forms))('in a %s stay equal or different', async (_name, write) => {
+    await fc.assert(
       fc.property(fc.nat(long.length - 1), (at) => {
         const changed = `${long.slice(0, at)}x${long.slice(at + 1)}`;
         const [a, b] = [long, changed].map((value) => shortenLongValues(write(value)));

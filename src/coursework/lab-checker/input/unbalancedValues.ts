@@ -51,7 +51,7 @@ export function shortenUnbalancedValues(line: string): string {
 function splitAtLongValues(line: string): string[] {
   const parts: string[] = [];
   let kept = 0;
-  for (let field = findValueField(line, 0); field; ) {
+  for (let field = findValueField(line, 0); field;) {
     const { start, endPattern } = field;
     endPattern.lastIndex = start;
     const end = endPattern.exec(line)?.index;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runToLogLines } from '#testing/coursework/lab-checker/logLines.testkit';
 import { toRecordedRun } from '#testing/engine/export/runs.testkit';
@@ -53,29 +53,33 @@ const servers = fc.record({
 });
 
 describe.each(Object.entries(LOG_FORMATTERS))('%s', (name, write) => {
-  testCases('a correct implementation passes, whichever lines are missing', RUNS, (numRuns) => {
-    let lines = 0;
-    fc.assert(
-      fc.property(
-        servers,
-        arbitraryDelayedTurns(30, 15),
-        fc.nat({ max: 4 }),
-        fc.oneof(fc.constant(0), fc.nat({ max: 40 })),
-        fc.infiniteStream(fc.nat({ max: 9 })),
-        (cluster, turns, lost, begin, random) => {
-          const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
-          const networkLines = runToLogLines(run).filter(isNetworkMessage).slice(begin);
-          const kept = networkLines.filter(() => random.next().value >= lost);
-          if (kept.length === 0) return;
-          lines += kept.length;
-          const text = ['=== RUN   TestBasic', ...kept.map(write), '  ... Passed'].join('\n');
-          expect(checkWithPreset(text, name)).toEqual([]);
-        },
-      ),
-      { numRuns },
-    );
-    expect(lines).toBeGreaterThan((1_000 * numRuns) / RUNS);
-  });
+  testCases(
+    'a correct implementation passes, whichever lines are missing',
+    RUNS,
+    async (numRuns) => {
+      let lines = 0;
+      await fc.assert(
+        fc.property(
+          servers,
+          arbitraryDelayedTurns(30, 15),
+          fc.nat({ max: 4 }),
+          fc.oneof(fc.constant(0), fc.nat({ max: 40 })),
+          fc.iterator(fc.nat({ max: 9 }), { minLength: Infinity }),
+          (cluster, turns, lost, begin, random) => {
+            const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
+            const networkLines = runToLogLines(run).filter(isNetworkMessage).slice(begin);
+            const kept = networkLines.filter(() => random.next().value >= lost);
+            if (kept.length === 0) return;
+            lines += kept.length;
+            const text = ['=== RUN   TestBasic', ...kept.map(write), '  ... Passed'].join('\n');
+            expect(checkWithPreset(text, name)).toEqual([]);
+          },
+        ),
+        { numRuns },
+      );
+      expect(lines).toBeGreaterThan((1_000 * numRuns) / RUNS);
+    },
+  );
 
   test('an acceptor that breaks its promise is found at its line', () => {
     const networkLines = {
@@ -98,10 +102,10 @@ describe.each(Object.entries(LOG_FORMATTERS))('%s', (name, write) => {
   });
 });
 
-testCases('the simulator’s leaders pass in a whole DSLabs log', 150, (numRuns) => {
+testCases('the simulator’s leaders pass in a whole DSLabs log', 150, async (numRuns) => {
   const name = 'DSLabs, --log-level FINEST';
   let judged = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(servers, arbitraryDelayedTurns(30, 15), (cluster, turns) => {
       const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
       const lines = runToLogLines(run).filter(isNetworkMessage).map(LOG_FORMATTERS[name]);

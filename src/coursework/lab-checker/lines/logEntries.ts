@@ -113,7 +113,7 @@ function* readMixedText(text: string, error: JsonSyntaxError): Generator<Classif
 
 /** Unlike `split`, does not keep all lines in memory at once. */
 export function* splitLines(text: string): Generator<string> {
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const end = text.indexOf('\n', start);
     const content = text.slice(start, end < 0 ? text.length : end);
     start += content.length + 1;
@@ -161,7 +161,7 @@ function* readDocument(text: string): Generator<ClassifiedLine> {
   let [at, line] = [0, 1];
   const skip = () => {
     const start = at;
-    for (filler.lastIndex = at; filler.test(text); ) at = filler.lastIndex;
+    for (filler.lastIndex = at; filler.test(text);) at = filler.lastIndex;
     line += countNewlines(text.slice(start, at));
   };
   skip();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderPhrase as written } from '#protocols/shared/phrase';
 import {
@@ -38,9 +38,9 @@ const servers = fc.record({
 
 describe('a correct implementation violates nothing, whichever end logs its messages:', () => {
   for (const written of ['both', 'sender', 'receiver'] satisfies LoggedBy[])
-    testCases(written, 120, (numRuns) => {
+    testCases(written, 120, async (numRuns) => {
       const times = new Map<string, number>();
-      fc.assert(
+      await fc.assert(
         fc.property(servers, arbitraryDelayedTurns(30, 15), (cluster, turns) => {
           const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
           const lines = runToLogLines(run, written);

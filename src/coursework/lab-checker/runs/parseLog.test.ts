@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderPhrase as written } from '#protocols/shared/phrase';
 import { expectSingleTrace, parseLogText } from '#testing/coursework/lab-checker/logLines.testkit';
@@ -188,10 +188,10 @@ const samples = ['right', 'wrong'].map((name) =>
 );
 
 describe('any text is parsed or rejected without throwing:', () => {
-  test('samples with a corrupted line', { tags: ['slow'] }, () => {
+  test('samples with a corrupted line', { tags: ['slow'] }, async () => {
     let [good, bad] = [0, 0];
     const mutation = fc.tuple(fc.nat(), fc.nat(), fc.nat({ max: 9 }), fc.string({ maxLength: 6 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...samples), mutation, (text, [nth, at, length, put]) => {
         const lines = text.split('\n');
         const i = nth % lines.length;
@@ -211,9 +211,9 @@ describe('any text is parsed or rejected without throwing:', () => {
 
   test('samples with shuffled, dropped and duplicated lines are checked as they are', {
     tags: ['slow'],
-  }, () => {
+  }, async () => {
     let broken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...samples),
         fc.array(fc.nat(), { maxLength: 8 }),
@@ -244,7 +244,7 @@ describe('any text is parsed or rejected without throwing:', () => {
     expect(broken).toBeGreaterThan(scaleMinimum(200));
   });
 
-  testCases('objects with valid keys and arbitrary values', 2_000, (numRuns) => {
+  testCases('objects with valid keys and arbitrary values', 2_000, async (numRuns) => {
     const anything = fc.oneof(
       fc.constantFrom('S1', 'S2', 'S3', 0, 1, '1.S1', '2.S3', null, true, [], {}, 1e300, -0),
       fc.constantFrom(...HOSTILE_TEXTS),
@@ -271,7 +271,7 @@ describe('any text is parsed or rejected without throwing:', () => {
       fc.dictionary(fc.constantFrom(...keys), anything, { maxKeys: 8 }),
     );
     const likely = line.map(([kind, fields]) => JSON.stringify({ ...base, ...fields, kind }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(likely, { minLength: 1, maxLength: 3 }), (lines) =>
         expectClean(parseLogText(lines.join('\n'))),
       ),
@@ -279,8 +279,8 @@ describe('any text is parsed or rejected without throwing:', () => {
     );
   });
 
-  testCases('texts', 2_000, (numRuns) => {
-    fc.assert(
+  testCases('texts', 2_000, async (numRuns) => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => expectClean(parseLogText(text))),
       {
         numRuns,

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkFiles } from '../checkFiles';
 
@@ -87,12 +87,12 @@ test('a leader may put a value in any slot', () => {
     expect(check(declare(), run)).toMatchObject({ verdict: 'ok', validity: { status: 'warning' } });
 });
 
-test('validity follows the starts of generated runs, and changes nothing else unless violated', () => {
+test('validity follows the starts of generated runs, and changes nothing else unless violated', async () => {
   const values = fc.constantFrom('a', 'b', { op: 'put' });
   const starts = fc.array(fc.tuple(fc.constantFrom(0, 1, undefined), values), { maxLength: 5 });
   const decisions = fc.array(fc.option(values), { minLength: 1, maxLength: 2 });
   const seen = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(starts, decisions, fc.boolean(), (started, decided, isComplete) => {
       const lines = [declare(isComplete), ...decided.flatMap((value, seq) => round(seq, value))];
       const wasStarted = (value, seq) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answerTable } from '../answer';
 import { describeReason } from '../reasonText';
@@ -269,7 +269,9 @@ test.each([
   expect(reason && describeReason(reason, formatBallot)).toBe(expected);
 });
 
-test('any table reads the same in every mix of notation and layout', { tags: ['slow'] }, () => {
+test('any table reads the same in every mix of notation and layout', {
+  tags: ['slow'],
+}, async () => {
   type Vote = { ballot: string; value: string };
   const notations: ((vote: Vote) => string)[] = [
     ({ ballot, value }) => `${ballot}:${value}`,
@@ -303,7 +305,7 @@ test('any table reads the same in every mix of notation and layout', { tags: ['s
     round: fc.integer({ min: 0, max: 12 }),
     value: fc.constantFrom('x', 'Ann', 'v1', 'A', 'b', 'β'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.option(vote, { freq: 3 }), { minLength: 3, maxLength: 5 }),
       fc.constantFrom('', '.2', '.S3'),

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   anyRun,
@@ -39,9 +39,9 @@ const statesOf = ({ initial, steps }: RecordedRun) =>
   [initial, ...steps.map(({ after }) => after)].map(snapshotToItfState);
 
 describe('a run written as ITF', () => {
-  test('reads back as the same states, runs of both protocols', () => {
+  test('reads back as the same states, runs of both protocols', async () => {
     let states = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyRun, (run) => {
         const { text, told, of } = writeItf(run);
         const trace = traceIn(text);
@@ -173,8 +173,8 @@ const { value: anyValue } = fc.letrec<{ value: ItfValue }>((tie) => {
 });
 
 describe('values', () => {
-  test('round-trip', () => {
-    fc.assert(
+  test('round-trip', async () => {
+    await fc.assert(
       fc.property(anyValue, (value) => {
         const back = decodeItf(JSON.parse(JSON.stringify(encodeItf(value))), '');
         expect(toCanonicalItfString(back)).toBe(toCanonicalItfString(value));
@@ -253,7 +253,7 @@ describe('any file is read or rejected without throwing:', () => {
     if (!read.ok && pointer !== '/vars/0') expect(read.pointer).toBe(pointer);
   });
 
-  test('corrupted files', () => {
+  test('corrupted files', async () => {
     const { text } = writeItf(createStartRun('apple'));
     const mutation = fc.tuple(
       fc.nat({ max: text.length }),
@@ -261,7 +261,7 @@ describe('any file is read or rejected without throwing:', () => {
       fc.string({ maxLength: 6 }),
     );
     let [good, bad] = [0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(mutation, ([at, length, put]) => {
         const read = parseItf(text.slice(0, at) + put + text.slice(at + length));
         if (read.ok) good++;

@@ -25,7 +25,7 @@ function openSandbox(protocol: string, peers = 3, preemption = 'wait', seed = 1,
   const holdUp = () => findHoldUp(run, state().snapshot);
   function play(ms: number): void {
     const time = world().now + ms * 1000;
-    for (let before = -1; before < state().eventIndex && world().now < time; ) {
+    for (let before = -1; before < state().eventIndex && world().now < time;) {
       before = state().eventIndex;
       session.playback.runUntil({ time });
       while (state().playing) frames(1);

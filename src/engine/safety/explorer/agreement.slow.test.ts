@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '#lib/json';
 import {
@@ -96,9 +96,9 @@ function endOf<N, M, G>(
 }
 
 describe('random systems', () => {
-  test('have the same states and shortest violation in every search', () => {
+  test('have the same states and shortest violation in every search', async () => {
     const seen = { violated: 0, exhausted: 0, bounded: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(randomSystem, ({ system, limits }) => {
         const naive = naiveSearch(system, limits);
         const result = runSystemSearch(system, { ...BREADTH, limits });
@@ -121,9 +121,9 @@ describe('random systems', () => {
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(20);
   });
 
-  test('are violated by every path found, and walks find nothing shorter', () => {
+  test('are violated by every path found, and walks find nothing shorter', async () => {
     let found = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(randomSystem, fc.nat(), ({ system, limits }, seed) => {
         const shortest = runSystemSearch(system, { ...BREADTH, limits });
         const walks = { seed, count: 50 };
@@ -146,10 +146,10 @@ describe('random systems', () => {
     expect(found).toBeGreaterThan(50);
   });
 
-  test('end in the same state after reordering for readability', () => {
+  test('end in the same state after reordering for readability', async () => {
     let compared = 0;
     const sorted = (envelopes: readonly unknown[]) => envelopes.map(canonicalJson).sort();
-    fc.assert(
+    await fc.assert(
       fc.property(randomSystem, fc.nat(), ({ system, limits }, seed) => {
         const walks = { seed, count: 50 };
         const exploration = createActorSystemSearch(system, { now: () => 0, limits, walks });

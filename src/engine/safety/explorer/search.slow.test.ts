@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   runModelSearch,
@@ -94,9 +94,9 @@ test('removing ignored messages hides no node state', () => {
   expect(fewer?.met).toEqual(all?.met);
 });
 
-test('an incrementally updated fingerprint equals a recomputed one', () => {
+test('an incrementally updated fingerprint equals a recomputed one', async () => {
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(randomSystem, fc.nat(), ({ system, limits }, seed) => {
       const space = createActorSpace(system, limits);
       let [row, next] = [createStateRow(), createStateRow()];
@@ -280,9 +280,9 @@ describe('a path is reordered for readability', () => {
     expect(getReadingOrder([[], [], [0], [1], [2], [3], [4, 5]])).toEqual([0, 2, 4, 1, 3, 5, 6]);
   });
 
-  test('and is still valid, with the same result', () => {
+  test('and is still valid, with the same result', async () => {
     let reordered = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(randomSystem, ({ system, limits }) => {
         const exploration = createActorSystemSearch(system, { now, limits });
         exploration.run({});

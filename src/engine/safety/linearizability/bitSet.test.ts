@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createBitSet } from './bitSet';
 
 const SIZE = 70;
 
-test('two sets serialize equally exactly when they are equal', () => {
+test('two sets serialize equally exactly when they are equal', async () => {
   const toggles = fc.array(fc.nat({ max: SIZE - 1 }), { maxLength: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.boolean(), toggles, (beginsFull, indices) => {
       const bits = createBitSet(SIZE);
       const members = new Set<number>();

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createTextTable, EMPTY_TEXT_ID } from './textTable';
 
 const word = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 4 });
 
-test('equal texts have equal ids, however they were built', () => {
-  fc.assert(
+test('equal texts have equal ids, however they were built', async () => {
+  await fc.assert(
     fc.property(fc.array(word), fc.array(word), (left, right) => {
       const texts = createTextTable();
       const join = (parts: readonly string[]) =>

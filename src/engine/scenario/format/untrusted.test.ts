@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
 import { decodeScenario } from './decode';
@@ -93,20 +93,20 @@ test('the example is a scenario', () => {
 });
 
 describe('any input is decoded or rejected without throwing', () => {
-  test('any text', () => {
-    fc.assert(fc.property(fc.string({ maxLength: 200, unit: 'binary' }), decodesCleanly));
+  test('any text', async () => {
+    await fc.assert(fc.property(fc.string({ maxLength: 200, unit: 'binary' }), decodesCleanly));
   });
 
-  test('any JSON', () => {
-    fc.assert(fc.property(fc.json(), decodesCleanly));
+  test('any JSON', async () => {
+    await fc.assert(fc.property(fc.json(), decodesCleanly));
   });
 
-  testCases('any script of arbitrary steps', 500, (numRuns) => {
+  testCases('any script of arbitrary steps', 500, async (numRuns) => {
     const step = fc.oneof(
       fc.jsonValue(),
       fc.dictionary(fc.constantFrom(...SCRIPT_VERBS, 'repeat', 'at'), awkward, { maxKeys: 2 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step), (script) =>
         decodesCleanly(JSON.stringify({ ...example, script })),
       ),
@@ -114,8 +114,8 @@ describe('any input is decoded or rejected without throwing', () => {
     );
   });
 
-  testCases('a scenario with one part replaced', 1000, (numRuns) => {
-    fc.assert(
+  testCases('a scenario with one part replaced', 1000, async (numRuns) => {
+    await fc.assert(
       fc.property(fc.constantFrom(...paths), awkward, (path, value) =>
         decodesCleanly(JSON.stringify(changed(example, path, () => value))),
       ),
@@ -123,9 +123,9 @@ describe('any input is decoded or rejected without throwing', () => {
     );
   });
 
-  testCases('a scenario with one character replaced', 1000, (numRuns) => {
+  testCases('a scenario with one character replaced', 1000, async (numRuns) => {
     const place = fc.nat(text.length);
-    fc.assert(
+    await fc.assert(
       fc.property(place, fc.string({ maxLength: 2 }), (at, by) =>
         decodesCleanly(text.slice(0, at) + by + text.slice(at + 1)),
       ),

@@ -103,7 +103,7 @@ export function* searchPuzzle(
   function* search(start: Position, faults: readonly Deviation[]): Generator<PuzzleRun> {
     yield { faults, playToHorizon: () => playToHorizon(start) };
     if (faults.length === maxFaults) return;
-    for (let position: Position | null = start; position; ) {
+    for (let position: Position | null = start; position;) {
       const next: ClusterEvent | null = getNext(position, withinMs);
       for (const happening of listFaults(position, next)) {
         const deviation = { eventIndex: position.eventIndex, late: 0, happening };

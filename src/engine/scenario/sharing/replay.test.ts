@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyedHash } from '#lib/random';
 import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
@@ -84,10 +84,10 @@ function expectReplays(run: Run, history: Tree, asked: readonly SnapshotId[]) {
 describe('a run is its scenario and its deviations:', () => {
   test('the snapshots in forked histories equal a replay from the start', {
     tags: ['slow'],
-  }, () => {
+  }, async () => {
     const total = { slots: 0, forks: 0, deviations: 0 };
     const picks = fc.array(fc.nat({ max: 1_000_000 }), { minLength: 80, maxLength: 80 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         arbitraryCluster,
         arbitraryDelayedTurns(25, 25),
@@ -272,11 +272,11 @@ describe('any deviation either happens or ends the replay with a reason:', () =>
   });
 
   for (const protocol of ['basic', 'multi'])
-    testCases(`under ${protocol}`, 100, (numRuns) => {
+    testCases(`under ${protocol}`, 100, async (numRuns) => {
       const done = { events: 0, refused: 0 };
       const set = fc.constantFrom({}, { clerks }, { clerks, delivery: 'manual' });
       const drawn = fc.array(deviation, { minLength: 1, maxLength: 40, size: 'max' });
-      fc.assert(
+      await fc.assert(
         fc.property(set, drawn, (cluster, turns) => {
           const hostile = createRun(scenarioWithCluster({ protocol, peers, ...cluster }), {
             lenient: true,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getAt } from '#lib/intMap';
 import { describeMessage } from '#protocols/registry/presenters';
@@ -262,9 +262,9 @@ const TURNS = fc.array(arbitraryTurn([...repeatVerb(8, 'put'), ...COMMON_USER_VE
   maxLength: 14,
 });
 
-function checkRuns(protocol, numRuns) {
+async function checkRuns(protocol, numRuns) {
   const checked = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(TURNS, fc.boolean(), fc.nat(), (turns, hasBug, pick) => {
       const sandbox = openTestSandbox({ protocol, clerks: 2 });
       const { session, state, put } = sandbox;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CLERK_ADDRESS_BASE } from '#simulator/address';
 import {
@@ -51,16 +51,16 @@ describe('an operation as a log entry', () => {
     expect(encodeOperation({ op: 'get', key: 'k', value: '', ...tagged })).toBe('get("k") C1.3');
   });
 
-  test('round-trips exactly, whatever text it holds', () => {
-    fc.assert(
+  test('round-trips exactly, whatever text it holds', async () => {
+    await fc.assert(
       fc.property(operation, (written) => {
         expect(decodeOperation(encodeOperation(written))).toEqual(written);
       }),
     );
   });
 
-  test('differs from that of any other operation', () => {
-    fc.assert(
+  test('differs from that of any other operation', async () => {
+    await fc.assert(
       fc.property(operation, operation, (a, b) => {
         const same = JSON.stringify(a) === JSON.stringify(b);
         expect(encodeOperation(a) === encodeOperation(b)).toBe(same);
@@ -102,8 +102,8 @@ describe('no operation is decoded from', () => {
     expect(decodeOperation(entry)).toBeNull();
   });
 
-  test('any other text, and decoding never throws', () => {
-    fc.assert(
+  test('any other text, and decoding never throws', async () => {
+    await fc.assert(
       fc.property(text, (entry) => {
         expect(decodeOperation(entry)).toBeNull();
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type AnyStateMachine, createActor, transition } from 'xstate';
 import type { Outbox, RoleState, RoleStepper } from '#simulator/stepper';
@@ -79,9 +79,9 @@ test.each<[string, AnyRole, RoleState<object>, fc.Arbitrary<AnyEvent>]>([
     clerkEvent,
   ],
   ['replica', replicaRole as never, replicaRole.initial(createReplicaContext(40)), replicaEvent],
-])('the stepper matches XState: %s', (_name, role, initial, event) => {
+])('the stepper matches XState: %s', async (_name, role, initial, event) => {
   const reached = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event, { maxLength: 30, size: 'max' }), (events) => {
       let state = initial;
       for (const next of events) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { KvOperation } from './operation';
 import {
@@ -102,7 +102,7 @@ describe('the session table', () => {
   });
 });
 
-test('matches an independently computed map', () => {
+test('matches an independently computed map', async () => {
   const op = fc.constantFrom('get' as const, 'put' as const, 'append' as const);
   const key = fc.constantFrom('a', 'b', '__proto__', 'constructor', '');
   const clerk = fc.constantFrom(C1, C2);
@@ -113,7 +113,7 @@ test('matches an independently computed map', () => {
     clerk,
     id: fc.integer({ min: 1, max: 12 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry), (entries) => {
       let state = EMPTY_KV_STATE;
       const map = new Map<string, string>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ExportResult } from '#engine/export/boundedBuffer';
 import type { RecordedRun, RecordedStep, StepDescriber } from '#engine/export/recordedRun';
 import type { Scenario } from '#engine/scenario/format/index';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import type { Scenario } from '#engine/scenario/format/index';
 import { createRun, type Run, type Snapshot } from '#engine/scenario/run';

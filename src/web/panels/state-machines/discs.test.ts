@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { getStripRoles } from '#engine/session/views/stripRoles';
 import { getSubject } from '#engine/session/views/subject';
@@ -131,9 +131,9 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
   testCases(
     `${protocol}: every disc stands on its machine's real state, and no state moves`,
     20,
-    (numRuns) => {
+    async (numRuns) => {
       const bugs = getProtocol(protocol).bugs.flatMap(({ rules }) => rules);
-      fc.assert(
+      await fc.assert(
         fc.property(
           TURNS,
           fc.constantFrom(3, 4, 5, 9),

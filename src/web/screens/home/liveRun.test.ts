@@ -28,7 +28,7 @@ function start() {
   const sentence = () => run.getSentence(state());
   function play(seconds, onChange = () => {}) {
     let read = null;
-    for (const end = now + 1000 * seconds; now < end; ) {
+    for (const end = now + 1000 * seconds; now < end;) {
       now += FRAME_MS;
       for (const callback of requested.splice(0)) callback(now);
       // Home, too, is drawn again only when the state has changed.

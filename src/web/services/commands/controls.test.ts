@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyRemedy } from '#engine/session/playback/userActions';
 import { getNewRunOptions, openNewRun, startOver } from '#engine/session/sandbox/newRun';
@@ -46,7 +46,7 @@ describe('a fault', () => {
       size: 'max',
     });
     return fc.assert(
-      fc.asyncProperty(faults, async (steps) => {
+      fc.property(faults, async (steps) => {
         const page = await openFive();
         const getCuts = () => page.state().snapshot.world.cuts;
         for (const [fault, n] of steps) {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { decodeScenario } from '#engine/scenario/format/index';
 import type { Snapshot } from '#engine/scenario/run';
@@ -75,7 +75,7 @@ describe.each(['basic', 'multi', 'pmmc'])('in %s', (protocol) => {
       maxLength: 14,
     });
     await fc.assert(
-      fc.asyncProperty(steps, async (uses) => {
+      fc.property(steps, async (uses) => {
         const page = await openTestPage(`view=sandbox&protocol=${protocol}`);
         for (const [name, n] of uses) USES[name](page, n);
         const { text, scenario, ending } = recordFile(page.session);

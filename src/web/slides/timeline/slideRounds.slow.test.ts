@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { boxesOverlap } from '#lib/geometry';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
@@ -130,12 +130,12 @@ describe('a label stays within its round', () => {
     expect(frames.flatMap(listStrayLabels)).toEqual([]);
   });
 
-  test('in generated scenarios', () => {
+  test('in generated scenarios', async () => {
     const staysWithin = fc.property(ROUNDS, (rounds) => {
       const frames = layoutRun(createRounds(rounds));
       expect(frames).toHaveLength(rounds.proposers.length);
       expect(frames.flatMap(listStrayLabels)).toEqual([]);
     });
-    fc.assert(staysWithin, { numRuns: scaleCount(24) });
+    await fc.assert(staysWithin, { numRuns: scaleCount(24) });
   });
 });

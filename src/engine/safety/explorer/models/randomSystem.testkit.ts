@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ActorSystem, MoveKind, NodeMove, NodeReaction } from '../actorSystem';
 import type { SearchLimits } from '../limits';
 

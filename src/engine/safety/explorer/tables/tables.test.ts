@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '#lib/json';
 import { createFingerprinter } from '../actors/fingerprinter';
@@ -11,9 +11,9 @@ import { createVisitedSet } from './visitedSet';
 const lane = fc.oneof(fc.integer({ min: -3, max: 3 }), fc.integer());
 
 describe('the set of fingerprints', () => {
-  test('is a set, however full it gets', { tags: ['slow'] }, () => {
+  test('is a set, however full it gets', { tags: ['slow'] }, async () => {
     const fingerprint = fc.tuple(lane, lane).filter(([high, low]) => (high | low) !== 0);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fingerprint, { maxLength: 3_000, size: 'max' }), (all) => {
         const visited = createVisitedSet();
         const model = new Set<string>();
@@ -41,8 +41,8 @@ describe('the set of fingerprints', () => {
   });
 });
 
-test('the map of pairs is a map', { tags: ['slow'] }, () => {
-  fc.assert(
+test('the map of pairs is a map', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(fc.tuple(lane, lane, fc.nat()), {
         selector: ([a, b]) => `${a} ${b}`,
@@ -75,26 +75,30 @@ describe('the frontier', () => {
   test.each<[name: string, make: () => Frontier, next: (all: unknown[]) => unknown]>([
     ['queue', createQueueFrontier, (all) => all.shift()],
     ['stack', createStackFrontier, (all) => all.pop()],
-  ])('as a %s returns the entries that were added', { tags: ['slow'] }, (_name, make, next) => {
-    fc.assert(
-      fc.property(fc.array(operation, { maxLength: 600, size: 'max' }), (operations) => {
-        const frontier = make();
-        const model: unknown[] = [];
-        operations.forEach((it, i) => {
-          if (it === 'take') {
-            if (model.length > 0) expect(taken(frontier)).toEqual(next(model));
-            return;
-          }
-          frontier.put(rowOf(it), i, 2 * i);
-          model.push([it, i, 2 * i]);
-          expect(frontier.size).toBe(model.length);
-        });
-        while (model.length > 0) expect(taken(frontier)).toEqual(next(model));
-        expect(frontier.size).toBe(0);
-      }),
-      { numRuns: 30 },
-    );
-  });
+  ])(
+    'as a %s returns the entries that were added',
+    { tags: ['slow'] },
+    async (_name, make, next) => {
+      await fc.assert(
+        fc.property(fc.array(operation, { maxLength: 600, size: 'max' }), (operations) => {
+          const frontier = make();
+          const model: unknown[] = [];
+          operations.forEach((it, i) => {
+            if (it === 'take') {
+              if (model.length > 0) expect(taken(frontier)).toEqual(next(model));
+              return;
+            }
+            frontier.put(rowOf(it), i, 2 * i);
+            model.push([it, i, 2 * i]);
+            expect(frontier.size).toBe(model.length);
+          });
+          while (model.length > 0) expect(taken(frontier)).toEqual(next(model));
+          expect(frontier.size).toBe(0);
+        }),
+        { numRuns: 30 },
+      );
+    },
+  );
 });
 
 function rowOf(ids: readonly number[]): StateRow {
@@ -124,8 +128,8 @@ describe('the fingerprint of plain data', () => {
     ]);
   }
 
-  test('is the same for the same data', () => {
-    fc.assert(
+  test('is the same for the same data', async () => {
+    await fc.assert(
       fc.property(data, (value) => {
         const print = createFingerprinter().of(value);
         const digester = createFingerprinter();
@@ -136,7 +140,7 @@ describe('the fingerprint of plain data', () => {
     );
   });
 
-  test('differs for different data, however similar', { tags: ['slow'] }, () => {
+  test('differs for different data, however similar', { tags: ['slow'] }, async () => {
     const digester = createFingerprinter();
     const texts = new Map<string, string>();
     const nearlySame = fc.oneof(
@@ -145,7 +149,7 @@ describe('the fingerprint of plain data', () => {
       fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.nat({ max: 3 })),
       fc.double({ noNaN: true, noDefaultInfinity: true }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(nearlySame, (value) => {
         const { high, low } = digester.of(value);
         const text = canonicalJson(value);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyedHash } from '#lib/random';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
@@ -100,7 +100,7 @@ testCases(
   60,
   async (numRuns) => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         arbitraryCluster,
         arbitraryDelayedTurns(15, 10),
         fc.nat(),

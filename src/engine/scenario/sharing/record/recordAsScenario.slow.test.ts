@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
@@ -50,9 +50,9 @@ function expectTheSame(
 const HEAVY = ['d11-garbage.json', 't-k02-done.json', 't-p05-forget-memory.json'];
 
 describe('a recording reproduces the run:', () => {
-  test('random interactive runs of both protocols', () => {
+  test('random interactive runs of both protocols', async () => {
     let actions = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryCluster, arbitraryDelayedTurns(25, 12), (cluster, turns) => {
         const lecture = playInteractiveRun(scenarioWithCluster(cluster), turns);
         actions += lecture.path.deviations.length;

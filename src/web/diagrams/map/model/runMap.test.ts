@@ -1,5 +1,5 @@
 import { cumsum, range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { layoutTimeline } from '../../timeline/layout/layout';
@@ -111,11 +111,11 @@ function createSource(requestedAt, actions, length) {
 
 test('labels are in order, never overlap or leave the slider, and read few events', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   const gap = fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 300 }));
   const step = fc.record({ gap, isFault: fc.boolean() });
   const runs = fc.oneof(fc.array(step), fc.array(step, { maxLength: 2000, size: 'max' }));
-  fc.assert(
+  await fc.assert(
     fc.property(runs, fc.integer({ min: 10, max: 120 }), (steps, width) => {
       const events = [...cumsum(steps, (one) => one.gap)];
       const select = (isFault) => events.filter((_, i) => steps[i].isFault === isFault);

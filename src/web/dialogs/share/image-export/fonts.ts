@@ -22,8 +22,13 @@ interface FontFaceInfo {
  */
 export async function getEmbeddedFontCss(text: string, families: string): Promise<string> {
   const codePoints = [...new Set(text)].map((codePoint) => codePoint.codePointAt(0) as number);
-  const faces = facesOf(document.styleSheets).filter(
-    ({ family, has }) => families.includes(family) && codePoints.some(has),
+  const named = facesOf(document.styleSheets).filter(({ family }) => families.includes(family));
+  // Every subset has the space. As in CSS, a family's last face with a character supplies it.
+  const faces = named.filter((face) =>
+    codePoints.some(
+      (codePoint) =>
+        face === named.findLast(({ family, has }) => family === face.family && has(codePoint)),
+    ),
   );
   try {
     const rules = await Promise.all(faces.map(ruleOf));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getAnsweredQuestionsAtSlide } from '#engine/history/questions';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
@@ -70,7 +70,7 @@ const describe = (at, question, answered) =>
 test('a deck has its title, and then what each press of Next shows', async () => {
   const entries = fc.array(fc.option(steps), { minLength: 1, maxLength: 3 });
   await fc.assert(
-    fc.asyncProperty(entries, fc.boolean(), async (all, isAlone) => {
+    fc.property(entries, fc.boolean(), async (all, isAlone) => {
       const beats = all.map((one, i) =>
         one ? { scenario: createLesson(one, `Run ${i}`) } : { heading: 'Text', text: 'Words.' },
       );

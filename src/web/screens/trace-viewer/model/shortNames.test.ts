@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shortenPeerNames } from './shortNames';
 
@@ -11,8 +11,10 @@ test.each([
   expect(shortenPeerNames(['1', '2', '3'].map((n) => form.replace('#', n)))[0]).toBe(first);
 });
 
-test('different peers never get the same heading', () => {
+test('different peers never get the same heading', async () => {
   const parts = fc.array(fc.constantFrom('a', 'b', 'x'.repeat(20)), { maxLength: 6 });
   const names = fc.uniqueArray(parts.map((it) => it.join('')));
-  fc.assert(fc.property(names, (given) => new Set(shortenPeerNames(given)).size === given.length));
+  await fc.assert(
+    fc.property(names, (given) => new Set(shortenPeerNames(given)).size === given.length),
+  );
 });

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test } from 'vitest';
@@ -36,8 +36,8 @@ const slides = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-test('every part has a type, every relation leads to a part, and text stays text', () => {
-  fc.assert(
+test('every part has a type, every relation leads to a part, and text stays text', async () => {
+  await fc.assert(
     fc.property(slides, (wanted) => {
       const files = unzipSync(writePptx(wanted.map(createSlide), SIZE));
       const paths = Object.keys(files);
