@@ -33,6 +33,7 @@ const LEAST_STRIP_WIDTH = 0.6;
 const CHIP_SHARE = 0.25;
 /** The width that the chips keep from the empty last column, in em. */
 const WIDTH_BEFORE_SPARE = 9;
+const ROUNDING = 0.001;
 
 export interface ChipOptions {
   /** The columns that the user has opened or the caption names, the most important first. */
@@ -131,9 +132,9 @@ export function selectChips(
     ...(stubWidth > 0 ? [toStrip(stub, stubWidth, gap)] : []),
     ...divideSpan(held, slotsWidth - stubWidth - endRoom, wanted, room),
   ];
-  const usual = listTracks(
-    hasSpare ? Math.max(getSpareRoom(layout), ...listEndRooms(model, room)) : 0,
-  );
+  const endRoom = Math.max(getSpareRoom(layout), ...listEndRooms(model, room));
+  // The empty column takes no room from the wanted cells.
+  const usual = listTracks(hasSpare ? Math.min(freeWidth - ROUNDING, endRoom) : 0);
   const tracks = hasRoomForMins(model, room, usual)
     ? usual
     : listTracks(measureMinLabels(model, room));
