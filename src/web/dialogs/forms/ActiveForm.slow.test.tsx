@@ -7,7 +7,7 @@ import { renderWithSession, stepTimes } from '../../../testing/web/services/rend
 import { preloadPart } from '../../hooks/useDownload';
 import { useSession } from '../../hooks/useSession';
 import { SERVER_COMMANDS } from '../../services/commands/clusterCommands';
-import { ActiveForm, loadSettingsForm } from './ActiveForm';
+import { ActiveForm, loadClusterForm } from './ActiveForm';
 
 function OpenForm(): ReactNode {
   const form = useSession((state) => state.form);
@@ -15,7 +15,7 @@ function OpenForm(): ReactNode {
 }
 
 async function renderForms(cluster: object = {}) {
-  await preloadPart(loadSettingsForm);
+  await preloadPart(loadClusterForm);
   const { session, act } = await renderWithSession(
     <OpenForm />,
     { delivery: 'auto', ...cluster },
