@@ -188,8 +188,21 @@ test('one status region says how many results there are', async ({ page }) => {
   await expect(sheet(page).getByRole('status').locator('*')).toHaveCount(0);
 });
 
+test('what is typed while Search is on its way begins the query', async ({ page }) => {
+  const { promise: arrival, resolve: arrive } = Promise.withResolvers();
+  await page.route(/LibraryDialog.*\.js$/, (route) => arrival.then(() => route.continue()));
+  const field = await openSearch(page);
+  await page.keyboard.type('stale r');
+  arrive();
+  await expect(field).toBeFocused();
+  await page.keyboard.type('ead');
+  await expect(field).toHaveValue('stale read');
+  await expect(page).toHaveURL(/#view=sandbox$/);
+});
+
 test('an input method keeps its keys while it composes', async ({ page }) => {
   const field = await openSearch(page);
+  await expect(field).toBeFocused();
   const input = await page.context().newCDPSession(page);
   await input.send('Input.imeSetComposition', { text: 'hole', selectionStart: 4, selectionEnd: 4 });
   await expect(chosen(page)).toContainText('Holes and no-ops');

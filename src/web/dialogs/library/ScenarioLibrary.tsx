@@ -1,17 +1,35 @@
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useDownload, usePrefetch } from '../../hooks/useDownload';
 import { useSessionPart } from '../../hooks/useSession';
+import type { LibraryMode } from '../../services/layout';
 import { loadSearchCommands } from './useSearchCommands';
 
 export const loadLibraryDialog = () => import('./LibraryDialog');
 
 /** Shows the library dialog when it is requested. No first screen needs it, so it is downloaded in the background. */
-export function ScenarioLibrary() {
+export function ScenarioLibrary(): ReactNode {
   const layout = useSessionPart('layout');
-  const choosing = useStore(layout, (present) => present.libraryMode);
-  const close = (): void => layout.setState({ libraryMode: null });
-  const code = useDownload(choosing ? loadLibraryDialog : null, close);
+  const from = useStore(layout, (present) => present.libraryMode);
   usePrefetch(loadLibraryDialog);
   usePrefetch(loadSearchCommands);
-  return choosing && code && <code.LibraryDialog from={choosing} onClose={close} />;
+  return from && <Search from={from} onClose={() => layout.setState({ libraryMode: null })} />;
+}
+
+/** What is typed before the dialog has arrived begins its query, and presses no shortcut. */
+function Search(props: { readonly from: LibraryMode; onClose(): void }): ReactNode {
+  const code = useDownload(loadLibraryDialog, props.onClose);
+  const [typed, setTyped] = useState('');
+  useEffect(() => {
+    if (code) return;
+    function collect(event: KeyboardEvent): void {
+      if (event.key.length > 1 || event.ctrlKey || event.metaKey) return;
+      event.preventDefault();
+      event.stopPropagation();
+      setTyped((text) => text + event.key);
+    }
+    window.addEventListener('keydown', collect, true);
+    return () => window.removeEventListener('keydown', collect, true);
+  }, [code]);
+  return code && <code.LibraryDialog {...props} typed={typed} />;
 }
