@@ -272,6 +272,12 @@ test('without its embedded font, no text of a picture collides or is cut off', a
 }) => {
   const scope = new Paxoscope(page);
   const alone = await context.newPage();
+  const hasArial = await alone.evaluate(() => {
+    const canvas = document.createElement('canvas').getContext('2d');
+    canvas.font = '20px Arial, Helvetica, "Liberation Sans", monospace';
+    return canvas.measureText('i').width < canvas.measureText('m').width;
+  });
+  test.skip(!hasArial, 'This machine has neither Arial nor a font of its widths.');
   await page.goto('./#view=sandbox');
   for (const experiment of ['Make a hole', 'Race two proposers', 'Block garbage collection']) {
     await scope.button(experiment).click();

@@ -32,10 +32,10 @@ for (const [input, viewport] of [
       await expect(
         live.getByRole('button', { name: 'S3 in the timeline: crash it' }),
       ).toBeInViewport({ ratio: 1 });
-      await visitor.activate(live.getByRole('button', { name: 'S3 in the timeline: crash it' }));
+      const crash = live.getByRole('button', { name: 'S3 in the timeline: crash it' });
       // A first tap only says what the second will do.
-      if (input === 'touch')
-        await live.getByRole('button', { name: 'S3 in the timeline: crash it' }).tap();
+      if (input === 'touch') await crash.tap();
+      await visitor.activate(crash);
       await expect(live).toContainText('S3 crash');
       await visitor.playUntil(live.getByText(says.stillMajority({ servers: 'S1 and S2' })));
       await visitor.expectAccessible();
