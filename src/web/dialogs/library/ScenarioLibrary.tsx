@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useDownload, usePrefetch } from '../../hooks/useDownload';
 import { useSessionPart } from '../../hooks/useSession';
@@ -20,7 +20,7 @@ export function ScenarioLibrary(): ReactNode {
 function Search(props: { readonly from: LibraryMode; onClose(): void }): ReactNode {
   const code = useDownload(loadLibraryDialog, props.onClose);
   const [typed, setTyped] = useState('');
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (code) return;
     function collect(event: KeyboardEvent): void {
       if (event.key.length > 1 || event.ctrlKey || event.metaKey) return;
