@@ -329,9 +329,12 @@ for (const protocol of PROTOCOL_NAMES)
       // The lanes and a low sidebar have room for three, and the menu has the others.
       const isLaptop = viewport.width >= 1280;
       const hasRoomForAll = isLaptop && viewport.height >= 720;
-      for (const { title, summary } of getExperiments(protocol).filter(
-        ({ id }) => hasRoomForAll || ['race', 'hole', 'garbageCollection'].includes(id),
-      )) {
+      // Only basic Paxos has a ninth entry, which is the first to move to the menu.
+      const isListed = ({ id }) =>
+        hasRoomForAll
+          ? id !== 'duel' || viewport.height >= 900
+          : ['race', 'hole', 'garbageCollection'].includes(id);
+      for (const { title, summary } of getExperiments(protocol).filter(isListed)) {
         await expect(scope.button(title)).toBeInViewport({ ratio: 1 });
         await expect(scope.button(title)).toHaveAccessibleDescription(summary);
         if (isLaptop && viewport.height >= 768)

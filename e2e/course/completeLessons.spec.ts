@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { COURSE_LESSONS, getTextsAfter } from '../../src/engine/scenario/course/course';
 import type { SlideText } from '../../src/engine/scenario/course/types';
+import { tapOnce } from '../support/tap';
 import { expect, test } from '../support/test';
 import { Visitor } from '../support/visitor';
 
@@ -87,8 +88,10 @@ for (const [input, viewport, numbers] of [
 
           const exercise = user.panel('Exercise');
           const actions = id.endsWith('-exercise') ? SOLUTIONS[number] : (WARM_UPS[id] ?? []);
-          for (const action of actions)
-            await user.activate(exercise.getByRole('button', { name: new RegExp(`^${action}`) }));
+          for (const action of actions) {
+            const button = exercise.getByRole('button', { name: new RegExp(`^${action}`) });
+            await (input === 'touch' ? tapOnce(button) : user.activate(button));
+          }
           if (actions.length > 0)
             await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(
               id in WARM_UPS ? 'Solved' : 'as few as the best known solution',

@@ -1,7 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { axe } from './axe';
 import { Paxoscope } from './paxoscope';
-import { tapOnce } from './tap';
 import { expect } from './test';
 
 type Input = 'mouse' | 'touch' | 'keyboard';
@@ -19,7 +18,7 @@ export class Visitor extends Paxoscope {
   async activate(control: Locator): Promise<void> {
     this.activations++;
     if (this.input === 'mouse') return control.click();
-    if (this.input === 'touch') return tapOnce(control);
+    if (this.input === 'touch') return control.tap();
     await expect(control).toBeVisible();
     for (let i = 0; i < 120; i++) {
       if (await control.evaluate((element) => element === document.activeElement))
