@@ -51,7 +51,9 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           // With five servers, a duel's late messages make nine columns, too narrow for the tallies' dots.
           if (experiment.id === 'duel' && experiment.peers === 5) continue;
           const panels = layout.columns.filter(({ column }) => hasPanel(column));
-          expect(panels.length, picture).toBeLessThanOrEqual(8);
+          // A late decision has a column besides, without which its server would seem to lack the slot.
+          const lateCount = panels.some(({ column }) => / learns /.test(column.name)) ? 1 : 0;
+          expect(panels.length - lateCount, picture).toBeLessThanOrEqual(8);
 
           const lackingDots = panels.filter(({ column, dots }) => column.tally && !dots);
           expect(lackingDots.map(({ column }) => column.name)).toEqual([]);
