@@ -52,7 +52,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
           if (experiment.id === 'duel' && experiment.peers === 5) continue;
           const panels = layout.columns.filter(({ column }) => hasPanel(column));
           // A late decision has a column besides, without which its server would seem to lack the slot.
-          const lateCount = panels.some(({ column }) => / learns /.test(column.name)) ? 1 : 0;
+          const lateCount = panels.some(({ column }) => / learns? /.test(column.name)) ? 1 : 0;
           expect(panels.length - lateCount, picture).toBeLessThanOrEqual(8);
 
           const lackingDots = panels.filter(({ column, dots }) => column.tally && !dots);
