@@ -192,12 +192,13 @@ test('what is typed while Search is on its way begins the query', async ({ page 
   const { promise: arrival, resolve: arrive } = Promise.withResolvers();
   await page.route(/LibraryDialog.*\.js$/, (route) => arrival.then(() => route.continue()));
   const field = await openSearch(page);
-  await page.keyboard.type('stale r');
+  await page.keyboard.type('garbage c');
   arrive();
   await expect(field).toBeFocused();
-  await page.keyboard.type('ead');
-  await expect(field).toHaveValue('stale read');
-  await expect(page).toHaveURL(/#view=sandbox$/);
+  await page.keyboard.type('ollection');
+  await expect(field).toHaveValue('garbage collection');
+  // G is the shortcut of Go to event.
+  await expect(page.getByRole('dialog')).toHaveCount(1);
 });
 
 test('an input method keeps its keys while it composes', async ({ page }) => {

@@ -1,5 +1,6 @@
-import { type ReactNode, useLayoutEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
+import { useWindowKeys } from '../../design-system/useWindowKeys';
 import { useDownload, usePrefetch } from '../../hooks/useDownload';
 import { useSessionPart } from '../../hooks/useSession';
 import type { LibraryMode } from '../../services/layout';
@@ -20,16 +21,13 @@ export function ScenarioLibrary(): ReactNode {
 function Search(props: { readonly from: LibraryMode; onClose(): void }): ReactNode {
   const code = useDownload(loadLibraryDialog, props.onClose);
   const [typed, setTyped] = useState('');
-  useLayoutEffect(() => {
-    if (code) return;
-    function collect(event: KeyboardEvent): void {
-      if (event.key.length > 1 || event.ctrlKey || event.metaKey) return;
-      event.preventDefault();
-      event.stopPropagation();
-      setTyped((text) => text + event.key);
-    }
-    window.addEventListener('keydown', collect, true);
-    return () => window.removeEventListener('keydown', collect, true);
-  }, [code]);
+  function type(event: KeyboardEvent): void {
+    if (event.key === 'Escape') props.onClose();
+    if (event.key.length > 1 || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setTyped((text) => text + event.key);
+  }
+  useWindowKeys((event) => !code && type(event), { capture: true, isExclusive: !code });
   return code && <code.LibraryDialog {...props} typed={typed} />;
 }
