@@ -27,8 +27,7 @@ import { getPartitionGroups } from '../snapshot/partitionGroups';
  * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds
  * how the cluster stood after it, so that any part of a long run can be drawn without a replay.
  */
-export type SlotEvent =
-  ProposalEvent | IgnoredEvent | DecisionEvent | StatusEvent | NetworkEvent | QuietEvent;
+export type SlotEvent = ProposalEvent | DecisionEvent | StatusEvent | NetworkEvent | QuietEvent;
 
 interface BaseEvent {
   readonly eventIndex: number;
@@ -43,13 +42,6 @@ export interface ProposalEvent extends BaseEvent {
   readonly value: Value;
   /** Some server knew the decision already, so the round can only help to catch up. */
   readonly isRedundant: boolean;
-}
-
-/** A server is asked to propose in a slot that it has decided or forgotten, and starts no round. */
-export interface IgnoredEvent extends BaseEvent {
-  readonly kind: 'ignored';
-  readonly server: Address;
-  readonly proposal: Pick<ProposalEvent, 'slot' | 'value'>;
 }
 
 export interface DecisionEvent extends BaseEvent {
@@ -138,8 +130,7 @@ export function findSlotEvents(
 ): readonly SlotEvent[] {
   const { eventIndex, event, outcome, after, notables, changesNetwork } = step;
   const proposals = findProposals(step);
-  const ignored = findIgnoredProposals(step);
-  if (notables.length + proposals.length + ignored.length === 0 && !changesNetwork) return [];
+  if (notables.length + proposals.length === 0 && !changesNetwork) return [];
 
   const decisions = notables.includes('decide') ? findDecisions(step) : [];
   const restarted = event.type === 'restart' ? event.node : null;
@@ -153,7 +144,7 @@ export function findSlotEvents(
     minHeldBy: findMinHolders(after, servers, min, previous, settings),
   };
 
-  const happenings: Happening[] = [...ignored];
+  const happenings: Happening[] = [];
   const replacedCuts = event.type === 'partition' ? listMendedLinks(step) : [];
   if (changesNetwork)
     happenings.push({ kind: 'network', ...(replacedCuts.length > 0 && { replacedCuts }) });
@@ -223,15 +214,6 @@ export function findProposals({
   return [...values].map(([slot, value]) => {
     const isRedundant = getSlotFacts(after.facts, slot).learned.length > 0;
     return { kind: 'proposal', server, slot, value, isRedundant };
-  });
-}
-
-function findIgnoredProposals({ event, outcome }: MarkedStep): WithoutBase<IgnoredEvent>[] {
-  if (event.type !== 'call') return [];
-  return outcome.explanations.flatMap(({ rule, because }) => {
-    if (rule !== 'library.startForgotten' && rule !== 'library.startDecided') return [];
-    const proposal = { slot: Number(because.seq), value: String(because.value) };
-    return { kind: 'ignored', server: event.node, proposal };
   });
 }
 

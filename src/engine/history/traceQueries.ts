@@ -4,6 +4,7 @@ import { bisector } from 'd3-array';
 import { getMainHarm } from '../safety/mainViolation';
 import type { Lapse } from '../scenario/lapse';
 import type { Snapshot } from '../scenario/run';
+import type { LibraryCall } from './libraryCalls';
 import type { RunTrace, TracedMessage } from './runTrace';
 import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace';
 
@@ -104,3 +105,10 @@ export const wasMessageTouched = (trace: RunTrace, first: number, last: number):
   listActionsBetween(trace, first, last).some(
     (at) => listFaultsBetween(trace, at, at).length === 0,
   );
+
+/** The latest call of Start or Done up to the cursor. */
+export const findLatestCall = ({
+  trace,
+  eventIndex,
+}: Omit<Position, 'snapshot'>): LibraryCall | undefined =>
+  listBetween(trace.libraryCalls, 0, eventIndex, 1)[0];

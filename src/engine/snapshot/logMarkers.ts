@@ -80,3 +80,7 @@ export const getHighestMin = (snapshot: Snapshot): number =>
   Math.max(
     ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
   );
+
+/** Whether the user or a script has called Done. In a run with clients, the servers call it themselves. */
+export const hasCalledDone = ({ world, facts }: Snapshot): boolean =>
+  world.clerks.length === 0 && facts.done.some((seq) => seq >= 0);

@@ -12,6 +12,7 @@ import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { formatValue } from '#protocols/shared/ruleText';
 import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
 import { COPY_CLAIMS } from './copies.testkit';
+import { LIBRARY_CLAIMS } from './library.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 import { SPEED_CLAIMS } from './speed.testkit';
 import { TIMER_CLAIMS } from './timers.testkit';
@@ -397,7 +398,11 @@ const SLOT_CLAIMS = {
     wasAppliedOnce(run, value),
   'VALUE is decided in SLOTS, but SLOTS IS still (?:a hole|holes)': (run, value, slot, holes) =>
     holds(run, slot, value) &&
-    listSlots(holes).every((hole) => hole < slot && run.slots[hole].learned.length === 0),
+    listSlots(holes).every(
+      (hole) =>
+        run.slots[hole].learned.length === 0 &&
+        run.slots.slice(hole).some(({ learned }) => learned.length > 0),
+    ),
   'SLOTS IS still (?:a hole|holes)': (run, holes) =>
     listSlots(holes).every(
       (hole) =>
@@ -996,6 +1001,7 @@ const CLAIMS = [
     .flatMap(Object.entries)
     .map(([wording, check]) => [toPattern(wording), check]),
   ...CONTEST_CLAIMS,
+  ...LIBRARY_CLAIMS,
   LOST_SLOT_CLAIM,
 ];
 

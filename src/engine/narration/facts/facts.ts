@@ -24,7 +24,8 @@ export interface MinView {
 export interface SlotsHeld {
   readonly kind: 'slotsHeld';
   readonly observer: Address;
-  readonly slots: readonly number[];
+  readonly first: number;
+  readonly last: number;
   readonly holders: readonly Address[];
 }
 

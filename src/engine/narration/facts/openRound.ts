@@ -1,4 +1,4 @@
-import type { IgnoredEvent, SlotEvent } from '../../history/slotTrace';
+import type { SlotEvent } from '../../history/slotTrace';
 import {
   countRequests,
   countSlotEvents,
@@ -73,16 +73,4 @@ export function findAttemptedSlot({
   const [attempt] = sliceBetween(trace.attempts, ({ startedAt }) => startedAt, 0, eventIndex, 1);
   const isCurrent = attempt && attempt.succeededAt >= getRequestedAt(trace, eventIndex);
   return isCurrent ? attempt.slot : null;
-}
-
-/** The user's latest action, if that was a proposal which its server ignored. */
-export function findIgnoredProposal({
-  trace,
-  eventIndex,
-}: Omit<Position, 'snapshot'>): IgnoredEvent | undefined {
-  const proposedAt = getRequestedAt(trace, eventIndex);
-  const event = trace.slotEvents[countSlotEvents(trace.slotEvents, proposedAt) - 1];
-  if (event?.kind !== 'ignored' || event.eventIndex !== proposedAt) return undefined;
-  const hasActedSince = trace.actions.some((at) => at > proposedAt && at <= eventIndex);
-  return hasActedSince ? undefined : event;
 }

@@ -246,7 +246,7 @@ test('a proposal in a forgotten instance is said to be ignored', () => {
   start(run, 2, 'Z');
   run.rest();
   expect(run.caption()).toBe(
-    'S2 does not propose Z in instance 0: it has garbage-collected everything below instance 2.',
+    'S2 calls Start(0, Z). The call is ignored, because instance 0 is below S2’s Min, 2.',
   );
 });
 

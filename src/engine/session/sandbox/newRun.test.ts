@@ -12,8 +12,14 @@ import { chooseRoute, DEFAULT_REQUEST_OPTIONS } from '../state/requestOptions';
 import { createEmptyScenario, createSandboxScenario, openNewRun, startOver } from './newRun';
 
 test.each([
-  [{ protocol: 'basic', peers: 1, clerks: 0, preemption: 'wait' }, { tellDone: 'all' }],
-  [{ protocol: 'basic', peers: 9, clerks: 3, preemption: 'wait' }, { announce: 'until-answered' }],
+  [
+    { protocol: 'basic', peers: 1, clerks: 0, preemption: 'wait' },
+    { announce: 'once', tellDone: 'own' },
+  ],
+  [
+    { protocol: 'basic', peers: 9, clerks: 3, preemption: 'wait' },
+    { announce: 'until-answered', tellDone: 'all' },
+  ],
   [{ protocol: 'multi', peers: 5, clerks: 0, preemption: 'retry' }, { preemption: 'retry' }],
 ] as const)('a new run is idle and can be saved as a file: %o', (asked, settings) => {
   const begun = createEmptyScenario(asked);

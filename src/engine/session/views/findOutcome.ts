@@ -11,7 +11,6 @@ import { cite, type Statement } from '../../narration/facts/evidence';
 import { type ExplainedRun, explainRun } from '../../narration/facts/explainRun';
 import { getAnswerEvidence } from '../../narration/facts/focus/outcomeEvidence';
 import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/focus/outcomeScope';
-import { findIgnoredProposal } from '../../narration/facts/openRound';
 import { describeHarm } from '../../narration/sentences/describeHarm';
 import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
@@ -86,12 +85,6 @@ export function findOutcome(state: SessionState): Outcome | null {
   // What the servers did afterwards is beside the point.
   if (harm) return cite(describeHarm(harm, state), { slot: harm.proof.position });
   const source = { ...explanation, trace, records, eventIndex, snapshot };
-  const ignored = findIgnoredProposal(source);
-  if (ignored) {
-    const headline = records.narrationAt(ignored.eventIndex)?.headline;
-    const server = records.recordAt(ignored.eventIndex)?.node ?? null;
-    return headline ? cite(headline, { server, slot: ignored.proposal.slot }) : null;
-  }
   const known = OUTCOMES.get(snapshot);
   const scope = known?.scope ?? findScope(source, records);
   const outcome = known ? known.outcome : (describePuzzleGoal(scope) ?? describeOutcome(scope));

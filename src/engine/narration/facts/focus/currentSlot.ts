@@ -1,7 +1,7 @@
 import { getHighestSlot } from '../../../snapshot/logCells';
 import { findLatestContest } from '../ballots/contest';
 import { explainRun } from '../explainRun';
-import { findIgnoredProposal, findLaterSlot } from '../openRound';
+import { findLaterSlot } from '../openRound';
 import type { RunSource } from '../recentEvents';
 import { choosePicture } from './choosePicture';
 import type { PictureName } from './pictures';
@@ -11,8 +11,6 @@ import type { PictureName } from './pictures';
  * ballots until ballots compete in a later one.
  */
 export function findCurrentSlot(source: RunSource, picture: PictureName): number {
-  const ignored = picture === 'instances' && findIgnoredProposal(source);
-  if (ignored) return ignored.proposal.slot;
   if (picture === 'ballots') {
     const contested = findLatestContest(source)?.slot ?? choosePicture(source).contestedSlot;
     if (contested !== null) return contested;

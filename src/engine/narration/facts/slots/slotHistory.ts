@@ -85,15 +85,14 @@ export interface UnfinishedEntry {
   readonly chosenAt?: number;
 }
 
-/** A proposal that got no round: its server ignored it, or a PMMC leader took up another replica's. */
+/** A PMMC replica's proposal that got no round, because the leader took up another replica's. */
 export interface RefusedEntry {
   readonly kind: 'refused';
-  readonly reason: 'ignored' | 'lost';
   readonly server: Address;
   readonly slot: number;
   readonly value: Value;
   readonly eventIndex: number;
-  /** The event from which the refusal is known. For a lost proposal, that is its slot's decision. */
+  /** The event from which the refusal is known, which is the slot's decision. */
   readonly refusedAt: number;
 }
 
@@ -229,7 +228,6 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
       drawn.add(own);
       return {
         kind: 'refused',
-        reason: 'lost',
         server,
         slot,
         value: own,
@@ -351,17 +349,6 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
         const position = opensEntry(event) ? addFirstDecision(event) : addLaterDecision(event);
         lanes.addMark(event.server, position);
         return position;
-      }
-      if (event.kind === 'ignored') {
-        const { server, proposal, eventIndex } = event;
-        return push({
-          kind: 'refused',
-          reason: 'ignored',
-          server,
-          ...proposal,
-          eventIndex,
-          refusedAt: eventIndex,
-        });
       }
       if (event.kind === 'proposal') {
         proposals.push(event);

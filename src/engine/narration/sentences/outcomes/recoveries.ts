@@ -14,6 +14,7 @@ import { getStanding, MAX_SLOT_EVENTS, sliceBetween } from '../../../history/tra
 import type { Snapshot } from '../../../scenario/run';
 import { listConnected, listServers } from '../../../snapshot/connectedServers';
 import { hasYetToApply } from '../../../snapshot/logMarkers';
+import { isMissing } from '../../../snapshot/missingSlots';
 import { isUp } from '../../../snapshot/obstacles';
 import { getLeaders } from '../../../snapshot/requestOutlook';
 import { findConnectedLeader } from '../../facts/busyRunQueries';
@@ -341,22 +342,21 @@ export function describeLostDisk({ snapshot }: Pick<OutcomeScope, 'snapshot'>): 
 /** The running servers that lack decisions. Null if all of them are cut off, since it is plain that those fall behind. */
 export function describeLags(scope: OutcomeScope): Sentence {
   const { snapshot } = scope;
-  const lags = sort(
-    listOpenLags(scope).filter(({ server }) => isUp(snapshot.world, server)),
-    ({ server }) => server,
-  );
+  // After an early Done, a server can forget a slot that it never learned. It then no longer waits for that slot.
+  const lags = sort(listOpenLags(scope), ({ server }) => server)
+    .map((lag) => ({
+      server: lag.server,
+      slots: listLackingSlots(lag).filter((slot) => isMissing(snapshot, lag.server, slot)),
+    }))
+    .filter(({ server, slots }) => slots.length > 0 && isUp(snapshot.world, server));
   const connected = listConnected(snapshot);
   const main = lags.find(({ server }) => connected.includes(server));
   if (!main) return null;
-  const evidence = {
-    server: main.server,
-    slot: listLackingSlots(main)[0] ?? null,
-    state: 'cells',
-  } as const;
+  const { slots } = main;
+  const evidence = { server: main.server, slot: slots[0] ?? null, state: 'cells' } as const;
   const servers = lags.map(({ server }) => server);
   const wait = describeWait(snapshot, servers);
-  const slots = listLackingSlots(main);
-  if (lags.some((lag) => String(listLackingSlots(lag)) !== String(slots)))
+  if (lags.some((lag) => String(lag.slots) !== String(slots)))
     return cite(phrase`${formatServers(servers)} are still behind the others${wait}`, evidence);
   const values = slots.length === 1 ? 'value' : 'values';
   return cite(

@@ -61,13 +61,21 @@ test('routine instances are folded before an older fault', { tags: ['slow'] }, (
   expect(listNames(layout)[0]).toBe('S3 crashed');
 });
 
-test('a proposal in a forgotten instance is drawn as ignored, and is the current one', () => {
+test('a proposal in a forgotten instance is a mark on its lane, and adds no band and no column', () => {
   const run = openRun({});
   for (const value of 'xyz') put(run, value);
+  const listParts = () => [
+    listBandNames(run.layout('messages')),
+    listNames(run.layout('instances')),
+  ];
+  const before = listParts();
   start(run, 2, 'Z');
   run.rest();
-  expect(listNames(run.layout()).at(-1)).toBe('Instance 0, ignored: Z, proposed by S2');
-  expect(run.state().getCurrentSlot()).toBe(0);
+  expect(listParts()).toEqual(before);
+  const texts = run
+    .layout('messages')
+    .labels.map(({ request }) => request.rows.flat().map(({ text }) => text));
+  expect(texts).toContainEqual(['Start(0, Z)', 'ignored']);
 });
 
 test('a PMMC proposal that has lost its slot is drawn', () => {

@@ -51,12 +51,12 @@ export interface UnfinishedOptions {
 }
 
 export function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Column {
-  const { reason, server, slot, value, eventIndex, refusedAt } = entry;
+  const { server, slot, value, eventIndex, refusedAt } = entry;
   const { terms } = source;
   const chip = getChip(source, value);
   const column: Column = {
-    key: `${reason} ${slot} ${eventIndex}`,
-    name: `${terms.Position} ${slot}, ${reason}: ${formatValueLabel(value)}, proposed by ${formatAddress(server)}`,
+    key: `lost ${slot} ${eventIndex}`,
+    name: `${terms.Position} ${slot}, lost: ${formatValueLabel(value)}, proposed by ${formatAddress(server)}`,
     firstStep: eventIndex,
     lastStep: eventIndex,
     heading: [[chip]],
@@ -69,11 +69,8 @@ export function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Col
   if (hasTurningPoint(source, eventIndex, refusedAt))
     return { ...column, footer: [{ text: 'unfinished' }] };
   // This stands on the proposer's lane, since a footer would be read as a label on the last one.
-  const label = [
-    { text: `${reason === 'ignored' ? 'ignored in' : `lost ${terms.position}`} ${slot}` },
-  ];
-  const isEmphasized = reason === 'ignored';
-  return { ...column, marks: [{ lane: server, kind: 'proposed', label, isEmphasized }] };
+  const label = [{ text: `lost ${terms.position} ${slot}` }];
+  return { ...column, marks: [{ lane: server, kind: 'proposed', label }] };
 }
 
 const getProposerMark = (lane: Address, slot: number): ColumnMark => ({

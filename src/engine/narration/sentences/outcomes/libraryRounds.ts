@@ -1,0 +1,68 @@
+/* What came of the round that a call of Start began, in a run that is about the Paxos library. */
+
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { phrase } from '#protocols/shared/phrase';
+import { formatServers, nameNewValue } from '#protocols/shared/ruleText';
+import { formatAddress } from '#simulator/address';
+import { beginsRound } from '../../../history/libraryCalls';
+import { findLatestCall } from '../../../history/traceQueries';
+import { isAboutLibrary } from '../../../scenario/runKinds';
+import { listServers } from '../../../snapshot/connectedServers';
+import { getLogProgress, hasCalledDone } from '../../../snapshot/logMarkers';
+import { cite } from '../../facts/evidence';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope';
+import { hasOrHave, type Sentence } from './names';
+
+/**
+ * Says what the round of the latest Start has done for its caller's Min, once the user has called
+ * Done somewhere. Done values travel only on a round's messages, so this is when Min can move.
+ */
+export function describeMinAfterStart(scope: OutcomeScope): Sentence {
+  const { snapshot, records, decisions, hasBug, run } = scope;
+  if (hasBug || !isAboutLibrary(run.scenario) || !hasCalledDone(snapshot)) return null;
+  const call = findLatestCall(scope);
+  if (!call || !beginsRound(call)) return null;
+  const { server, seq } = call;
+  const before = records.snapshotAt(call.eventIndex);
+  const decision = decisions.find(({ slot }) => slot === seq);
+  if (!before || !decision) return null;
+  const name = formatAddress(server);
+  const servers = listServers(snapshot);
+  const min = getLogProgress(snapshot, server).firstKept;
+  const result = phrase`${nameNewValue(decision.value)} is decided in instance ${seq}`;
+  const evidence = { server, slot: seq, state: 'min' } as const;
+  const minBefore = getLogProgress(before, server).firstKept;
+  if (min > minBefore)
+    return cite(
+      phrase`${result}, and ${name} has now heard every server’s Done, so its Min is ${min}`,
+      evidence,
+    );
+  const silent = servers.filter((one) => (snapshot.facts.done[one - 1] ?? -1) < min);
+  if (min < minBefore || silent.length === 0 || silent.length === servers.length) return null;
+  const wanted = min === 0 ? 'Done' : `Done(${min})`;
+  return cite(
+    phrase`${result}, but ${name}’s Min stays ${min}, because ${formatServers(silent)} ${hasOrHave(silent)} not called ${wanted}`,
+    evidence,
+  );
+}
+
+/** Says who has decided the value of the latest round. Without a client, no reply ends that round. */
+export function describeDecidedStart({ snapshot, decisions, run }: OutcomeScope): Sentence {
+  const decision = decisions.at(-1);
+  if (!decision || !isAboutLibrary(run.scenario)) return null;
+  const { server, slot, value } = decision;
+  const { learned } = getSlotFacts(snapshot.facts, slot);
+  const servers = listServers(snapshot);
+  const deciders = servers.filter((address) =>
+    learned.some((one) => one.server === address && one.value === value),
+  );
+  const subject =
+    deciders.length === servers.length
+      ? phrase`every server has`
+      : phrase`only ${formatServers(deciders)} ${hasOrHave(deciders)}`;
+  return cite(phrase`${subject} decided ${nameNewValue(value)} in instance ${slot}`, {
+    server,
+    slot,
+    state: 'cells',
+  });
+}

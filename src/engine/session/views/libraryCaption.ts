@@ -1,0 +1,29 @@
+/* The captions for the calls of the Paxos library. */
+
+import { isShownAsCall } from '../../history/libraryCalls';
+import { findLatestCall } from '../../history/traceQueries';
+import { describeLibraryCall } from '../../narration/sentences/describeLibraryCall';
+import { describeStatus } from '../../narration/sentences/describeStatus';
+import type { Outcome } from '../../narration/sentences/outcome';
+import type { CaptionEvidence } from './captionEvidence';
+import { type CaptionMoment, getToldStep } from './captionMoment';
+
+/** The answer of the Status that the user has just called. */
+export function tellStatus({ state: { statusCall, snapshot } }: CaptionMoment): Outcome | null {
+  return statusCall && describeStatus(statusCall, snapshot);
+}
+
+/** The caption of a Start or a Done, while that call is the event that the caption is about. */
+export function tellLibraryCall(moment: CaptionMoment): Outcome | null {
+  const { records, eventIndex, scenario } = moment.state;
+  const call = findLatestCall(moment.state);
+  if (!call || !isShownAsCall(call, scenario)) return null;
+  if (call.eventIndex !== eventIndex && call.eventIndex !== getToldStep(moment)) return null;
+  const before = records.snapshotAt(call.eventIndex - 1);
+  const after = records.snapshotAt(call.eventIndex);
+  // If the call breaks a safety property, the violation is the more important news.
+  if (!before || !after || after.violations.length > before.violations.length) return null;
+  const { text, evidence } = describeLibraryCall(call, before, after);
+  const placed: CaptionEvidence = { ...evidence, eventIndex: call.eventIndex };
+  return { text, evidence: placed };
+}
