@@ -10,8 +10,6 @@ interface SlotTerms {
   /** Labels for a slot that holds nothing yet, and for a garbage-collected one. */
   readonly untouched: string;
   readonly forgotten: string;
-  /** Tells the user how to fill an empty log. */
-  readonly emptyLogHint: string;
 }
 
 /** The terms used for a protocol's log, with one for every cell state. */

@@ -13,7 +13,6 @@ export const basicPresenter: Presenter<BasicTypes> = {
     first: 0,
     untouched: 'untouched',
     forgotten: 'forgotten',
-    emptyLogHint: 'Choose Propose… in a server’s menu.',
   }),
   describeMessage,
   getMessageFields,

@@ -1,10 +1,15 @@
 import { useShallow } from 'zustand/react/shallow';
+import type { Session } from '#engine/session/session';
 import type { LogFieldId } from '../../diagrams/log/model/logSource';
 import { createKeptState } from '../../hooks/createKeptState';
 import { useSession, useSessionPart, useShowsAllDetails } from '../../hooks/useSession';
 import { type FieldSettings, listLogFields } from './logFieldChoice';
 
 const useToggled = createKeptState<FieldSettings['toggled']>({});
+
+/** Switches a field of the sandbox's log on, as its item in *More* does. */
+export const showLogField = ({ store }: Pick<Session, 'store'>, id: LogFieldId): void =>
+  useToggled.getStore(store).setState({ [id]: true });
 
 interface LogFieldChoice extends FieldSettings {
   readonly fields: readonly LogFieldId[];
