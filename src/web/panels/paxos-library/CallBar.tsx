@@ -1,0 +1,126 @@
+import { type FormEvent, memo, type ReactElement } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { getLogProgress } from '#engine/snapshot/logMarkers';
+import { type Address, formatAddress } from '#simulator/address';
+import { useIsNewRun } from '../../hooks/useIsNewRun';
+import { useSession } from '../../hooks/useSession';
+import { Field } from '../key-value/Field';
+import { type CallName, useCallForm } from './useCallForm';
+import '../key-value/requestBar.css';
+import './callBar.css';
+
+const CALL_NAMES: readonly CallName[] = ['Start', 'Status', 'Done'];
+/** A larger cluster has its servers in a drop-down list. */
+const MAX_SERVER_BUTTONS = 5;
+
+interface CallBarProps {
+  /** On the sheet, Start is the primary button only until there is something to play. */
+  readonly isOnFrame?: boolean;
+}
+
+/** Calls Start, Status or Done of the MIT lab's Paxos library at one server, and shows that server's Min and Max. */
+export const CallBar = memo(function CallBar({ isOnFrame = false }: CallBarProps): ReactElement {
+  const { server, seq, value, askedSeq, error, pick, change, call } = useCallForm();
+  const isStartPrimary = useIsNewRun() || isOnFrame;
+
+  function onSubmit(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault();
+    const { submitter } = event.nativeEvent as SubmitEvent;
+    call(CALL_NAMES.find((name) => name === submitter?.dataset.call) ?? 'Start');
+  }
+
+  return (
+    <section className="request-bar call-bar" aria-label="Call the library">
+      <ServerChoice chosen={server} onPick={pick} />
+      <form className="key-value-form" onSubmit={onSubmit}>
+        <div className="key-value-row">
+          <Field label="Seq" value={seq} onChange={(text) => change({ seq: text })} />
+          <Field
+            label="Value"
+            value={value}
+            maxLengthBesideLabel={6}
+            onChange={(text) => change({ value: text })}
+          />
+        </div>
+        <div className="key-value-row">
+          {CALL_NAMES.map((name) => (
+            <button
+              key={name}
+              type="submit"
+              className={isStartPrimary && name === 'Start' ? 'button button-primary' : 'button'}
+              data-call={name}
+            >
+              <span translate="no">
+                {name === 'Start' || askedSeq === seq ? name : `${name} ${askedSeq}`}
+              </span>
+            </button>
+          ))}
+        </div>
+        {error && (
+          <p className="form-error" role="alert">
+            {error}
+          </p>
+        )}
+      </form>
+      <Bounds server={server} />
+    </section>
+  );
+});
+
+interface ServerChoiceProps {
+  readonly chosen: Address;
+  onPick(server: Address): void;
+}
+
+function ServerChoice({ chosen, onPick }: ServerChoiceProps): ReactElement {
+  const servers = useSession(
+    useShallow(({ snapshot }) => snapshot.world.nodes.map(({ address }) => address)),
+  );
+  if (servers.length > MAX_SERVER_BUTTONS)
+    return (
+      <select
+        className="select call-servers"
+        aria-label="Server to call"
+        value={chosen}
+        onChange={({ target }) => onPick(Number(target.value))}
+      >
+        {servers.map((server) => (
+          <option key={server} value={server}>
+            {formatAddress(server)}
+          </option>
+        ))}
+      </select>
+    );
+  return (
+    <fieldset className="call-servers" aria-label="Server to call">
+      {servers.map((server) => (
+        <button
+          key={server}
+          type="button"
+          className="button"
+          aria-pressed={server === chosen}
+          onClick={() => onPick(server)}
+        >
+          {formatAddress(server)}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+/** What a server's Min() and Max() return. Max is -1 until the server has heard of an instance, as in the lab. */
+function Bounds({ server }: { readonly server: Address }): ReactElement {
+  const { firstKept, lastHeard } = useSession(
+    useShallow(({ snapshot }) => getLogProgress(snapshot, server)),
+  );
+  return (
+    <p className="call-bounds" title={`What Min() and Max() return at ${formatAddress(server)}`}>
+      <span translate="no">
+        Min <b>{firstKept}</b>
+      </span>{' '}
+      <span translate="no">
+        Max <b>{lastHeard ?? -1}</b>
+      </span>
+    </p>
+  );
+}
