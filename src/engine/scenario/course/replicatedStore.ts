@@ -138,6 +138,7 @@ export const REPLICATED_STORE: CoursePart = {
         'mit-paxos/t-p03-forget',
         'mit-kvpaxos/t-k02-done',
       ],
+      offersLibrary: true,
     },
   ],
 };

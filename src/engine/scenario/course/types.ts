@@ -79,6 +79,8 @@ export interface CourseLesson extends LessonContent {
   readonly related: readonly string[];
   /** Its recap also links to *Be the network*. */
   readonly offersBeTheNetwork?: true;
+  /** Whether its recap leads to the sandbox's *Paxos library alone*. */
+  readonly offersLibrary?: true;
 }
 
 export interface CoursePart {

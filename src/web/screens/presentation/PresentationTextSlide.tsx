@@ -5,6 +5,7 @@ import { findLesson, type NumberedLesson } from '#engine/scenario/course/course'
 import { hasFollowingSlide } from '#engine/session/lesson/playlistPlayer';
 import type { TextSlide } from '#engine/session/lesson/playlistSlides';
 import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
+import { OpenLibraryButton } from '../../components/buttons/OpenLibraryButton';
 import { BREAKPOINTS } from '../../design-system/breakpoints';
 import { LessonPicture } from '../../design-system/LessonPicture';
 import { useMediaQuery } from '../../design-system/useMediaQuery';
@@ -101,6 +102,7 @@ function RelatedScenarios({ lesson }: { readonly lesson: NumberedLesson }) {
           {getRelatedLinkText(entry)}
         </button>
       ))}
+      {lesson.offersLibrary && <OpenLibraryButton />}
       {lesson.offersBeTheNetwork && (
         <button type="button" className="button" onClick={beTheNetwork}>
           {BE_THE_NETWORK_TITLE}
