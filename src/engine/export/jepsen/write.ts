@@ -1,3 +1,4 @@
+import { listAllCalls } from '#protocols/api/historyVariables';
 import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from '../boundedBuffer';
 import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
 import { type JepsenEvent, toJepsenEvents } from './events';
@@ -36,7 +37,7 @@ interface Notation {
 
 function write(run: RecordedRun, maxBytes: number, notation: Notation): ExportResult {
   const { facts, world } = getFinalSnapshot(run);
-  const events = toJepsenEvents(facts.calls, world.now);
+  const events = toJepsenEvents(listAllCalls(facts), world.now);
   const { open, between, close, entry } = notation;
   const buffer = createBoundedBuffer(maxBytes - open.length - close.length);
   let writtenCount = 0;

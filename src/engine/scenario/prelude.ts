@@ -1,0 +1,109 @@
+/* Plays a scenario's prelude, which gives a run that begins with a log a real history. */
+
+import { type ClerkCall, createCall } from '#protocols/api/clerkCalls';
+import type { ClusterOutcome, ClusterWorld } from '#protocols/api/world';
+import { getClusterKernel } from '#protocols/registry/kernels';
+import { getProtocol } from '#protocols/registry/protocols';
+import { decodeOperation } from '#protocols/shared/kv/index';
+import { createInitialFacts, type HistoryVariables, recordFacts } from '../safety/recordFacts';
+import { createSafetyChecker } from '../safety/safetyChecker';
+import type { ClusterSettings, Scenario, Step } from './format';
+import { FORMER_CLERKS } from './format/limits';
+import { createInitialWorld } from './initialWorld';
+import { getStepAction } from './stepEvents';
+
+/** The state after a prelude, or before its first step that fails. */
+export interface PlayedPrelude {
+  readonly world: ClusterWorld;
+  readonly facts: HistoryVariables;
+  /** What each step did. */
+  readonly outcomes: readonly ClusterOutcome[];
+  readonly failure: { readonly step: number; readonly reason: string } | null;
+}
+
+/** Whether a protocol's runs can have a prelude. PMMC's cannot, because its servers campaign as soon as they start. */
+export const allowsPrelude = (protocol: ClusterSettings['protocol']): boolean =>
+  getProtocol(protocol).commandRole !== 'replica';
+
+/**
+ * The world in which a prelude begins. Its servers are correct and its network is reliable, so that
+ * the prelude leads to the same log whichever bugs and network conditions the run has.
+ */
+export const createPreludeWorld = (cluster: ClusterSettings): ClusterWorld =>
+  createInitialWorld({
+    ...cluster,
+    broken: [],
+    delivery: 'auto',
+    storage: 'durable',
+    network: { ...cluster.network, loss: 0, replyLoss: 0, duplicate: 0 },
+  });
+
+const playedPreludes = new WeakMap<
+  readonly Step[],
+  { readonly cluster: ClusterSettings; readonly played: PlayedPrelude }
+>();
+
+/** The result of the scenario's prelude, or null if it has none. It is cached, since views create many runs of one scenario. */
+export function getPlayedPrelude({
+  cluster,
+  prelude,
+}: Pick<Scenario, 'cluster' | 'prelude'>): PlayedPrelude | null {
+  if (!prelude) return null;
+  const known = playedPreludes.get(prelude);
+  if (known?.cluster === cluster) return known.played;
+  const played = playPrelude(cluster, prelude);
+  playedPreludes.set(prelude, { cluster, played });
+  return played;
+}
+
+function playPrelude(cluster: ClusterSettings, prelude: readonly Step[]): PlayedPrelude {
+  const kernel = getClusterKernel(cluster);
+  const checker = createSafetyChecker(cluster.protocol, cluster.clerks > 0);
+  const outcomes: ClusterOutcome[] = [];
+  let world = createPreludeWorld(cluster);
+  let facts = createPreludeFacts(cluster, prelude);
+  let checks = checker.initial;
+
+  /** Returns the reason if the step fails. */
+  function play(step: Step): string | null {
+    const action = getStepAction(step, world) ?? { refused: 'it is not an action' };
+    if ('refused' in action) return action.refused;
+    const { event } = action;
+    const { world: after, outcome } = kernel.step(world, event);
+    const observed = { before: world, event, outcome, after };
+    world = after;
+    facts = recordFacts(facts, observed);
+    checks = checker.step(checks, observed, facts);
+    outcomes.push(outcome);
+    const [violation] = checks.violations;
+    return violation ? `it violates the property ${violation.property}` : null;
+  }
+
+  let failure: PlayedPrelude['failure'] = null;
+  for (const [step, action] of prelude.entries()) {
+    const reason = play(action);
+    if (reason !== null) failure = { step, reason };
+    if (failure) break;
+  }
+  // The run has its own settings and no messages. Only the nodes and their timers carry over.
+  const { nodes, timers } = world;
+  return {
+    world: { ...createInitialWorld(cluster), nodes, timers, wires: [], sent: 0 },
+    facts,
+    outcomes,
+    failure,
+  };
+}
+
+/** Records each request that the prelude proposes as the unanswered call of a client that has left. */
+function createPreludeFacts(cluster: ClusterSettings, prelude: readonly Step[]): HistoryVariables {
+  const values = prelude.flatMap(({ verb, arg }) =>
+    verb === 'start' || verb === 'propose' ? [arg.value] : [],
+  );
+  const formerCalls = [...new Set(values)]
+    .flatMap((value) => decodeOperation(value) ?? [])
+    .map((operation, rank): ClerkCall => createCall(operation, 0, rank));
+  if (formerCalls.length === 0) return createInitialFacts(cluster.peers, cluster.clerks);
+  const facts = createInitialFacts(cluster.peers, FORMER_CLERKS.last);
+  return { ...facts, formerCalls, nextRank: formerCalls.length };
+}
