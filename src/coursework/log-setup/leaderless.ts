@@ -1,0 +1,80 @@
+/* Builds a log in basic Paxos. Each instance is built alone, with one round for each ballot of the plan. */
+
+import { least } from 'd3-array';
+import { getProposal, getSlotState, isProposingInSlot } from '#protocols/registry/serverQueries';
+import { type Ballot, compareBallots, nextBallot } from '#protocols/shared/ballot';
+import type { Driver } from './driver';
+import { getLabel } from './log';
+import {
+  type Goal,
+  getDecidedLabel,
+  getLabelAt,
+  hidesVote,
+  listQuorums,
+  pickLabel,
+  showsVote,
+  type Turn,
+} from './plans';
+
+/** Makes the ballot's owner propose, and retry until it sends the prepares of that ballot. */
+function beginRound(driver: Driver, { slot, toValue }: Goal, ballot: Ballot, label: string): void {
+  const node = ballot.server;
+  const isBehind = (): boolean =>
+    compareBallots(getSlotState(driver.getState(node), slot)?.promised ?? null, ballot) < 0;
+  if (!isBehind()) return;
+  const state = driver.getState(node);
+  // A running proposer would keep its own value.
+  if (state && isProposingInSlot(state, slot)) driver.reboot(node);
+  driver.act({ type: 'call', node, request: { type: 'start', seq: slot, value: toValue(label) } });
+  while (isBehind()) driver.fire(node, `retry ${slot}`);
+}
+
+/** Plays one ballot, whose accept reaches only the servers that need it. Returns false if it cannot carry the wanted value. */
+export function playRound(driver: Driver, goal: Goal, { ballot, isEager }: Turn): boolean {
+  const { slot, cells } = goal;
+  const owner = ballot.server;
+  const label = pickLabel(driver, goal, ballot);
+  if (label === undefined) return false;
+  const decides = cells[owner - 1]?.isDecided === true && label === getDecidedLabel(goal);
+  const voters = driver.servers.filter(
+    (server) =>
+      showsVote(cells[server - 1], ballot, label) ||
+      (hidesVote(cells[server - 1], ballot) && (decides || isEager || server === owner)),
+  );
+  return listQuorums(driver, owner, true).some((quorum) =>
+    driver.attempt(() => {
+      beginRound(driver, goal, ballot, label);
+      for (const to of quorum) driver.deliver('prepare', { to, slot, ballot });
+      if (!voters.includes(owner)) {
+        // A proposer votes for its own value, unless a higher prepare reaches it between its phases.
+        const others = driver.servers.filter((one) => one !== owner && !voters.includes(one));
+        const higher = least(
+          others.map((one) => nextBallot(one, ballot)),
+          compareBallots,
+        );
+        if (!higher) return false;
+        beginRound(driver, goal, higher, getLabelAt(goal, higher) ?? label);
+        driver.deliver('prepare', { to: owner, slot, ballot: higher });
+      }
+      for (const from of quorum) driver.deliver('promise', { from, slot, ballot });
+      const state = driver.getState(owner);
+      const proposal = state && getProposal(state, slot);
+      if (!proposal || getLabel(proposal.value) !== label) return false;
+      for (const to of voters) driver.deliver('accept', { to, slot, ballot });
+      return true;
+    }),
+  );
+}
+
+/** Lets the servers with a decided cell learn the value. This comes last, because a server that has decided begins no round. */
+export function announceDecision(driver: Driver, { slot, cells }: Goal): void {
+  const knowers = driver.servers.filter((server) => cells[server - 1]?.isDecided);
+  for (const kind of ['accepted', 'decided', 'ack'])
+    for (const to of knowers) driver.deliver(kind, { to, slot });
+}
+
+/** Lets each server apply what it has decided, so that its store agrees with its row. */
+export function applyDecisions(driver: Driver): void {
+  for (const { node, name } of driver.getWorld().timers)
+    if (name === 'poll') driver.fire(node, name);
+}

@@ -1,0 +1,49 @@
+import type { ClusterWorld } from '#protocols/api/world';
+import { getServerDataAt, getSlotState } from '#protocols/registry/serverQueries';
+import { type Ballot, isSameBallot } from '#protocols/shared/ballot';
+import type { Value } from '#protocols/shared/value';
+import { getLogEntryLabel } from '#protocols/shared/valueLabels';
+import type { Address } from '#simulator/address';
+
+/** What one server holds in one slot. */
+export interface Cell {
+  /** The value as the log shows it, such as `a=1`. */
+  readonly label: string;
+  /** The ballot in which the server last accepted the value. Null leaves the choice to the builder. */
+  readonly ballot: Ballot | null;
+  readonly isDecided: boolean;
+}
+
+/** One slot, with a cell for each server. Null is an empty cell. */
+export type Column = readonly (Cell | null)[];
+
+/** The state with which a run is to begin. */
+export interface WantedLog {
+  /** The slots, from the protocol's first on. */
+  readonly columns: readonly Column[];
+  readonly crashed: readonly Address[];
+  /** With a leader, the server that times out first. Null lets the last leader go on. */
+  readonly successor: Address | null;
+}
+
+/** The position of a cell in the grid. Columns count from 0 under every protocol. */
+export interface CellPlace {
+  readonly column: number;
+  readonly server: Address;
+}
+
+export const getLabel = (value: Value): string => getLogEntryLabel(value).text;
+
+/** What a server holds in a slot, in memory or, if it has crashed, on its disk. */
+export function readCell(world: ClusterWorld, server: Address, slot: number): Cell | null {
+  const { decided = null, vote } = getSlotState(getServerDataAt(world, server), slot) ?? {};
+  const value = decided ?? vote?.value;
+  if (value === undefined) return null;
+  const ballot = vote?.value === value ? vote.ballot : null;
+  return { label: getLabel(value), ballot, isDecided: decided !== null };
+}
+
+export const matchesCell = (held: Cell | null, wanted: Cell | null): boolean =>
+  held?.label === wanted?.label &&
+  held?.isDecided === wanted?.isDecided &&
+  (!wanted?.ballot || isSameBallot(wanted.ballot, held?.ballot ?? null));

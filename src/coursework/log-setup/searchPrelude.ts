@@ -1,0 +1,148 @@
+/*
+ * Searches for a prelude that leads real servers to a wanted log. The log's ballots are played in
+ * ascending order, and each accept reaches only the servers whose cells need it. If those ballots do
+ * not suffice, up to three are added.
+ */
+
+import { range, sort, sum } from 'd3-array';
+import type { ClusterSettings, Step } from '#engine/scenario/format/index';
+import { FORMER_CLERKS, MAX_PRELUDE_STEPS } from '#engine/scenario/format/limits';
+import { getPlayedPrelude } from '#engine/scenario/prelude';
+import { eventToStep } from '#engine/scenario/sharing/record/eventToStep';
+import type { ClusterWorld } from '#protocols/api/world';
+import { getProtocol } from '#protocols/registry/protocols';
+import type { Ballot } from '#protocols/shared/ballot';
+import { encodeOperation } from '#protocols/shared/kv/index';
+import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
+import { createDriver, type Driver } from './driver';
+import { announceDecision, applyDecisions, playRound } from './leaderless';
+import { type CellPlace, matchesCell, readCell, type WantedLog } from './log';
+import { type Goal, listBallots, listPlans, type Turn } from './plans';
+import { parseRequest } from './spelling';
+import { lacksLeadersVote, playTerm, settleLeader } from './withLeader';
+
+/** A prelude, and the cluster that it is written for. */
+export interface FoundPrelude {
+  readonly cluster: ClusterSettings;
+  readonly prelude: readonly Step[];
+}
+
+/** A search that failed, with the first cell that its closest plan missed. */
+interface Miss {
+  readonly missed: CellPlace;
+}
+
+const MAX_ADDED_BALLOTS = 3;
+
+/**
+ * Yields after each plan, so that the caller can keep the page responsive. A prelude is returned only
+ * if playing it, with all safety checks, gives exactly the wanted cells.
+ * @param maxPlans limits the work by a count, so that every computer gives the same answer
+ */
+export function* searchPrelude(
+  log: WantedLog,
+  base: ClusterSettings,
+  maxPlans: number,
+): Generator<void, FoundPrelude | Miss> {
+  const { hasLeader, first } = getProtocol(base.protocol);
+  const goals = listGoals(log, first);
+  let missed: CellPlace = { column: 0, server: 1 };
+
+  const listMisses = (world: ClusterWorld, some: readonly Omit<Goal, 'toValue'>[]): CellPlace[] =>
+    some.flatMap(({ slot, cells }) =>
+      world.nodes.flatMap(({ address: server }) =>
+        matchesCell(readCell(world, server, slot), cells[server - 1] ?? null)
+          ? []
+          : { column: slot - first, server },
+      ),
+    );
+
+  /** Keeps the first plan that reaches the goals, and returns its ballots. Plans with fewer ballots come first. */
+  function* tryPlans(
+    driver: Driver,
+    some: readonly Goal[],
+    play: (turn: Turn) => boolean,
+    finish?: () => void,
+  ): Generator<void, readonly Ballot[] | null> {
+    const owners = sort(driver.servers, (server) => -rateOwner(server, some));
+    let [tried, fewestMisses] = [0, Number.POSITIVE_INFINITY];
+    for (const count of range(MAX_ADDED_BALLOTS + 1))
+      for (const ballots of listPlans(listBallots(some), count, owners))
+        for (const isEager of ballots.length > 1 ? [false, true] : [false]) {
+          if (tried++ > maxPlans) return null;
+          const isReached = driver.attempt(() => {
+            ballots.every((ballot, i) => play({ ballot, later: ballots.slice(i + 1), isEager }));
+            finish?.();
+            const misses = listMisses(driver.getWorld(), some);
+            if (misses.length < fewestMisses) missed = misses[0] ?? missed;
+            fewestMisses = Math.min(fewestMisses, misses.length);
+            return misses.length === 0;
+          });
+          if (isReached) return ballots;
+          yield;
+        }
+    return null;
+  }
+
+  function* buildWithLeader(driver: Driver, callsSelf: boolean): Generator<void, boolean> {
+    const play = (turn: Turn): boolean => playTerm(driver, goals, turn, callsSelf);
+    const ballots = yield* tryPlans(driver, goals, play);
+    const last = ballots?.at(-1);
+    if (last) settleLeader(driver, log, goals, last);
+    return ballots !== null;
+  }
+
+  function* buildWithoutLeader(driver: Driver): Generator<void, boolean> {
+    for (const goal of goals) {
+      const play = (turn: Turn): boolean => playRound(driver, goal, turn);
+      const finish = (): void => announceDecision(driver, goal);
+      if (!(yield* tryPlans(driver, [goal], play, finish))) return false;
+    }
+    applyDecisions(driver);
+    return true;
+  }
+
+  // The sandbox's usual leader votes for all that it proposes. One that sends itself messages can lose them.
+  const mayCallSelf = !hasLeader || !goals.some(lacksLeadersVote);
+  for (const toSelf of ['call', 'message'] as const) {
+    if (toSelf === 'call' ? !mayCallSelf : !hasLeader) continue;
+    const cluster = { ...base, toSelf };
+    const driver = createDriver(cluster);
+    const build = hasLeader
+      ? buildWithLeader(driver, toSelf === 'call')
+      : buildWithoutLeader(driver);
+    if (!(yield* build)) continue;
+    for (const node of log.crashed) driver.act({ type: 'crash', node });
+    const prelude = toPrelude(driver);
+    const played = prelude && getPlayedPrelude({ cluster, prelude });
+    const slotAfter = { slot: first + goals.length, cells: [] };
+    if (played && !played.failure && listMisses(played.world, [...goals, slotAfter]).length === 0)
+      return { cluster, prelude };
+  }
+  return { missed };
+}
+
+/** A server is a likelier owner of an added ballot the more it has decided, and the fewer of its cells are empty. */
+const rateOwner = (server: Address, goals: readonly Goal[]): number =>
+  sum(goals, ({ cells }) => Number(cells[server - 1]?.isDecided ?? -2));
+
+/** The goals up to the last used slot. Each request comes from a client of its own, so that none counts as a duplicate. */
+function listGoals({ columns }: WantedLog, first: number): readonly Goal[] {
+  let clerk = CLERK_ADDRESS_BASE + FORMER_CLERKS.first;
+  const used = columns.slice(0, 1 + columns.findLastIndex((cells) => cells.some(Boolean)));
+  return used.map((cells, column) => {
+    const values = new Map<string, string>();
+    for (const label of new Set(cells.flatMap((cell) => cell?.label ?? []))) {
+      const request = parseRequest(label);
+      if (request) values.set(label, encodeOperation({ ...request, clerk: clerk++, id: 1 }));
+    }
+    return { slot: first + column, cells, toValue: (label) => values.get(label) ?? label };
+  });
+}
+
+/** The driver's events as steps, or null if a scenario file cannot hold them. */
+function toPrelude({ history }: Driver): readonly Step[] | null {
+  if (history.length > MAX_PRELUDE_STEPS) return null;
+  const steps = history.map(({ event, before }) => eventToStep(event, before));
+  return steps.every((step) => typeof step !== 'string') ? steps : null;
+}

@@ -1,0 +1,191 @@
+/* Builds a log in Multi-Paxos. Each ballot of the plan is one term, in which its owner is elected, proposes and decides. */
+
+import { getProtocolOf } from '#protocols/registry/protocols';
+import {
+  getFirstRetainedSlot,
+  getLastExecutedSlot,
+  getProposal,
+  getSlotState,
+  isLeading,
+} from '#protocols/registry/serverQueries';
+import { type Ballot, compareBallots, isSameBallot } from '#protocols/shared/ballot';
+import { NO_OP } from '#protocols/shared/value';
+import type { Address } from '#simulator/address';
+import type { Driver } from './driver';
+import { getLabel, type WantedLog } from './log';
+import {
+  type Goal,
+  getDecidedLabel,
+  getLabelAt,
+  hidesVote,
+  listQuorums,
+  listUnplacedLabels,
+  pickLabel,
+  showsVote,
+  type Turn,
+} from './plans';
+
+const CHECK_TIMER = 'heartbeatCheck';
+
+/** Times the owner out until it campaigns with this ballot. Only a restart makes it give up a round. */
+function campaign(driver: Driver, ballot: Ballot): boolean {
+  const node = ballot.server;
+  for (;;) {
+    const state = driver.getState(node);
+    const own = (state && getProtocolOf(state).getCampaign(state)?.ballot) ?? null;
+    if (compareBallots(own, ballot) >= 0) return isSameBallot(own, ballot);
+    if (own) driver.reboot(node);
+    driver.fire(node, CHECK_TIMER);
+    driver.fire(node, CHECK_TIMER);
+  }
+}
+
+/** Whether the server has decided only what its row shows, and has forgotten nothing. */
+function knowsNoMore(driver: Driver, goals: readonly Goal[], server: Address): boolean {
+  const state = driver.getState(server);
+  return (
+    state !== null &&
+    getFirstRetainedSlot(state) === 1 &&
+    goals.every(
+      ({ slot, cells }) => cells[server - 1]?.isDecided || !getSlotState(state, slot)?.decided,
+    )
+  );
+}
+
+function getProposedLabel(driver: Driver, server: Address, slot: number): string | null {
+  const state = driver.getState(server);
+  const proposal = state && getProposal(state, slot);
+  return proposal && getLabel(proposal.value);
+}
+
+/**
+ * Plays one term. Returns false if no majority elects the owner in a way that keeps the wanted cells possible.
+ * @param callsSelf whether a leader votes for its own proposals at once, instead of sending itself messages
+ */
+export function playTerm(
+  driver: Driver,
+  goals: readonly Goal[],
+  turn: Turn,
+  callsSelf: boolean,
+): boolean {
+  const { ballot, later, isEager } = turn;
+  const owner = ballot.server;
+  const knows = (server: Address, { slot }: Goal): boolean =>
+    driver.getCell(server, slot)?.isDecided === true;
+  const isToDecide = (goal: Goal): boolean =>
+    goal.cells[owner - 1]?.isDecided === true &&
+    (isEager || !later.some(({ server }) => server === owner)) &&
+    !knows(owner, goal);
+  function countValuesToCome(goal: Goal): number {
+    const unplaced = listUnplacedLabels(driver, goal);
+    return unplaced.length && new Set([...unplaced, getDecidedLabel(goal) ?? unplaced[0]]).size;
+  }
+  const isDue = (goal: Goal): boolean =>
+    getLabelAt(goal, ballot) !== undefined ||
+    countValuesToCome(goal) > (isEager ? 0 : later.length) ||
+    isToDecide(goal);
+  const due = goals.filter(isDue);
+  const labels = goals.map((goal) => pickLabel(driver, goal, ballot) ?? NO_OP);
+
+  function elect(quorum: readonly Address[]): boolean {
+    if (!campaign(driver, ballot)) return false;
+    for (const to of quorum) driver.deliver('p1a', { to, ballot });
+    for (const from of quorum) driver.deliver('p1b', { from, ballot });
+    const state = driver.getState(owner);
+    if (!state || !isLeading(state) || !knowsNoMore(driver, goals, owner)) return false;
+    // A leader takes the slots in order, so it also proposes in those that nobody is to see.
+    for (const [i, goal] of goals.slice(0, due.at(-1)?.slot ?? 0).entries())
+      if (getProposedLabel(driver, owner, goal.slot) === null && !knows(owner, goal)) {
+        const value = goal.toValue(labels[i] as string);
+        driver.act({ type: 'call', node: owner, request: { type: 'propose', value } });
+      }
+    return goals.every((goal) => {
+      const proposed = getProposedLabel(driver, owner, goal.slot);
+      const own = goal.cells[owner - 1];
+      const mayVote = (label: string): boolean =>
+        showsVote(own, ballot, label) ||
+        hidesVote(own, ballot) ||
+        (!!own && !own.ballot && later.length > 0);
+      if (callsSelf && proposed !== null && !mayVote(proposed)) return false;
+      const isFixed = getLabelAt(goal, ballot) !== undefined;
+      if (!due.includes(goal) || (proposed === null && !isFixed)) return true;
+      return proposed === labels[goal.slot - 1];
+    });
+  }
+  if (!listQuorums(driver, owner, callsSelf).some((quorum) => driver.attempt(() => elect(quorum))))
+    return false;
+
+  for (const goal of goals) {
+    const { slot, cells } = goal;
+    const label = getProposedLabel(driver, owner, slot);
+    if (label === null) continue;
+    const decides = isToDecide(goal) && label === getDecidedLabel(goal);
+    const isWanted = due.includes(goal) || later.length === 0;
+    for (const to of driver.servers) {
+      const cell = cells[to - 1];
+      // A covered vote makes a majority, or keeps the next leader from taking the slot for a gap.
+      const isCovered = hidesVote(cell, ballot) && (decides || (isEager && cell?.label === label));
+      if (!isCovered && !(isWanted && showsVote(cell, ballot, label))) continue;
+      driver.deliver('p1a', { to, ballot });
+      driver.deliver('p2a', { to, slot, ballot });
+    }
+  }
+  // A heartbeat after each decision lets every follower learn as much as its row shows.
+  let announced = 0;
+  for (const goal of [null, ...goals]) {
+    if (goal && isToDecide(goal)) driver.deliver('p2b', { to: owner, slot: goal.slot, ballot });
+    const state = driver.getState(owner);
+    const executed = (state && getLastExecutedSlot(state)) ?? 0;
+    if (executed > announced) driver.fire(owner, 'heartbeat');
+    announced = executed;
+  }
+  if (isEager || later.length === 0) teachFollowers(driver, goals);
+  return true;
+}
+
+/** Delivers each heartbeat, of any term, from which a follower learns decisions that its row shows and no others. */
+function teachFollowers(driver: Driver, goals: readonly Goal[]): void {
+  for (const { id, from, to } of driver.findMessages('heartbeat').reverse()) {
+    const count = (): number =>
+      goals.filter(({ slot }) => driver.getCell(to, slot)?.isDecided).length;
+    const before = count();
+    const hear = (replies: boolean): boolean => {
+      driver.act({ type: 'deliver', wire: id });
+      const reply =
+        replies && driver.findMessages('heartbeat-reply', { from: to, to: from }).at(-1);
+      if (reply) driver.act({ type: 'deliver', wire: reply.id });
+      driver.deliver('decision', { to });
+      return count() > before && knowsNoMore(driver, goals, to) && knowsNoMore(driver, goals, from);
+    };
+    if (!driver.attempt(() => hear(true))) driver.attempt(() => hear(false));
+  }
+}
+
+/** Whether some leader has passed over this slot, or has proposed in it without voting. A leader that calls itself cannot do either. */
+export const lacksLeadersVote = ({ cells }: Goal): boolean =>
+  !cells.some(Boolean) ||
+  cells.some((cell) => {
+    if (!cell?.ballot) return false;
+    const own = cells[cell.ballot.server - 1];
+    return !own || (own.ballot !== null && compareBallots(own.ballot, cell.ballot) < 0);
+  });
+
+/**
+ * Removes the state that the grid does not show. Every running server learns the last ballot, so at
+ * most one leads. That leader restarts if it is to be replaced, or if no cell has one of its proposals.
+ */
+export function settleLeader(
+  driver: Driver,
+  { crashed, successor }: WantedLog,
+  goals: readonly Goal[],
+  ballot: Ballot,
+): void {
+  const owner = ballot.server;
+  for (const to of driver.servers) if (!crashed.includes(to)) driver.deliver('p1a', { to, ballot });
+  const hasHiddenProposal = goals.some(({ slot, cells }) => {
+    const label = getProposedLabel(driver, owner, slot);
+    return label !== null && !cells.some((cell) => cell?.label === label);
+  });
+  const state = driver.getState(owner);
+  if (state && isLeading(state) && (hasHiddenProposal || successor)) driver.reboot(owner);
+}

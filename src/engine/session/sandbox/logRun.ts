@@ -1,0 +1,79 @@
+/* The run that begins with a log from *Set up a log*. */
+
+import { isJsonEqual } from '#lib/json';
+import type { ProtocolName } from '#protocols/api/settings';
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatAddress } from '#simulator/address';
+import type { ClusterSettings, Scenario } from '../../scenario/format';
+import type { TypedLog } from '../../scenario/format/types';
+import { createRun } from '../../scenario/run';
+import { isOwnRun, isUnscripted } from '../../scenario/runKinds';
+import { getLeaders } from '../../snapshot/requestOutlook';
+import type { Session } from '../session';
+import { SANDBOX_SPEED } from '../state/speed';
+import {
+  createNewRun,
+  createSandboxScenario,
+  getNewRunOptions,
+  getUsualTimers,
+  listConditionsSetAside,
+} from './newRun';
+
+/** The cluster for which a log is built. It has the sandbox's usual settings, which the builder relies on. */
+export function createLogCluster(protocol: ProtocolName, peers: number): ClusterSettings {
+  const { cluster } = createNewRun(createSandboxScenario(), { protocol, peers });
+  return { ...cluster, timers: getUsualTimers(protocol) };
+}
+
+export function createLogScenario(
+  built: Required<Pick<Scenario, 'cluster' | 'prelude'>>,
+  typedLog: TypedLog,
+): Scenario {
+  const { protocol, peers } = built.cluster;
+  const { label, hasLeader } = getProtocol(protocol);
+  const scenario = {
+    title: `A log of your own: ${label}, ${peers} servers`,
+    ...built,
+    script: [],
+    origin: [],
+    playback: { speed: SANDBOX_SPEED, typedLog },
+  };
+  const leadership = hasLeader ? ` ${describeLeadership(scenario, typedLog)}` : '';
+  return { ...scenario, summary: `Suppose the servers hold this.${leadership} What happens next?` };
+}
+
+function describeLeadership(scenario: Scenario, { successor }: TypedLog): string {
+  if (successor) return `${formatAddress(successor)} is about to start an election.`;
+  const [leader] = getLeaders(createRun(scenario).initial.world);
+  return leader ? `${formatAddress(leader)} leads.` : 'No server leads.';
+}
+
+/** Replaces the open run with a paused one, and says how its settings differ from the user's. */
+export function openLogRun(session: Session, scenario: Scenario): void {
+  const setAside = new Intl.ListFormat('en-GB').format(listSettingsSetAside(session, scenario));
+  const notes = [
+    ...(setAside ? [`This run does not use your ${setAside}.`] : []),
+    ...(scenario.cluster.toSelf === 'message'
+      ? ['In this run a leader sends messages to itself, because the log needs one to be lost.']
+      : []),
+  ];
+  session.playback.pause();
+  session.open(scenario, null);
+  if (notes.length > 0) session.notices.showToast(notes.join(' '), setAside !== '');
+}
+
+function listSettingsSetAside(session: Session, next: Scenario): readonly string[] {
+  const { scenario, snapshot } = session.store.getState();
+  const { clerks, preemption, sync } = getNewRunOptions(scenario);
+  const kept = { clerks: next.cluster.clerks, preemption: 'wait', sync: next.cluster.sync };
+  // The bugs and settings of a lesson or an experiment are not the user's.
+  const ownBugs = snapshot.world.broken?.filter(
+    (id) => isUnscripted(scenario) || !scenario.cluster.broken.includes(id),
+  );
+  const hasOwnSettings = isOwnRun(scenario) && !isJsonEqual({ clerks, preemption, sync }, kept);
+  return [
+    ...(ownBugs?.length ? ['bugs'] : []),
+    ...listConditionsSetAside(session, next.cluster),
+    ...(hasOwnSettings ? ['cluster settings'] : []),
+  ];
+}

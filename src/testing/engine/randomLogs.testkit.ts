@@ -1,0 +1,109 @@
+import { range } from 'd3-array';
+import { buildLog } from '#coursework/log-setup/buildLog';
+import { createRun } from '#engine/scenario/run';
+import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
+import { createLogCluster, createLogScenario } from '#engine/session/sandbox/logRun';
+import { getHighestSlot, getLogCell } from '#engine/snapshot/logCells';
+import { getSlotFacts } from '#protocols/api/historyVariables';
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatBallot } from '#protocols/shared/ballot';
+import { getLogEntryLabel } from '#protocols/shared/valueLabels';
+import { createPicker } from './randomFaults.testkit';
+
+export const LOG_PROTOCOLS = ['basic', 'multi'] as const;
+const SLOTS = 8;
+
+/** A grid from rows such as `A 1.S2 | _ | B!`, in which `!` marks a decided cell. */
+export function typeLog(rows: readonly string[], others = {}) {
+  const toCell = (text) => ({ text: text.trim().replace('!', ''), decided: text.includes('!') });
+  return { rows: rows.map((row) => row.split('|').map(toCell)), crashed: [], ...others };
+}
+
+/** The builder's answer for a grid. */
+export const build = (protocol, typed) =>
+  runGeneratorToEnd(buildLog(typed, createLogCluster(protocol, typed.rows.length)));
+
+/** The run that begins with a grid that is known to build. */
+export function buildScenario(protocol, typed) {
+  const built = build(protocol, typed);
+  if ('reason' in built) throw new Error(built.reason);
+  return createLogScenario(built, typed);
+}
+
+/** The grid that a user would type to copy the log on screen. It is read from the log's own cells, not by the builder's code. */
+export function copyLog(snapshot) {
+  const { first } = getProtocol(snapshot.protocol);
+  const { nodes } = snapshot.world;
+  function copyCell(server, slot) {
+    const { state, value, ballot } = getLogCell(snapshot, server, slot);
+    const chosen = getSlotFacts(snapshot.facts, slot).chosen[0]?.value;
+    const { text } = getLogEntryLabel((state === 'forgotten' ? chosen : value) ?? '');
+    if (state === 'accepted') return { text: `${text} ${formatBallot(ballot)}`, decided: false };
+    return state === 'decided' || state === 'forgotten'
+      ? { text, decided: true }
+      : { text: '', decided: false };
+  }
+  return {
+    rows: nodes.map(({ address }) => range(SLOTS).map((i) => copyCell(address, first + i))),
+    crashed: nodes.flatMap(({ address, status }) => (status === 'crashed' ? address : [])),
+  };
+}
+
+const hasRivals = ({ rows }) =>
+  range(SLOTS).some(
+    (i) => new Set(rows.map((row) => row[i].text.split(' ')[0]).filter(Boolean)).size > 1,
+  );
+
+/**
+ * The log at a random moment of a run with three clients, lost messages, crashes and early timeouts.
+ * Seeds alternate between three and five servers, and half of them prefer a moment with rival values in a slot.
+ */
+export function sampleLog(protocol, seed) {
+  const pick = createPicker(protocol, seed);
+  const peers = seed % 2 === 0 ? 3 : 5;
+  const loss = (10 + pick(35)) / 100;
+  const network = { delay: [2, 30], loss, replyLoss: loss / 2, duplicate: 0 };
+  const cluster = { ...createLogCluster(protocol, peers), clerks: 3, seed, network };
+  const script = range(3).map((clerk) => {
+    const calls = range(4).map((i) => ({
+      op: pick(['put', 'append', 'append']),
+      key: pick(['a', 'b']),
+      value: `${clerk}${i}`,
+      to: range(peers).map((j) => `S${1 + ((j + clerk) % peers)}`),
+    }));
+    return { verb: 'workload', arg: { clerk: `C${clerk + 1}`, calls } };
+  });
+  const run = createRun({ title: '', cluster, script, origin: [] });
+  const { first, hasLeader } = getProtocol(protocol);
+  const logs = [];
+  let snapshot = run.initial;
+  for (let i = 0; i < 120 * peers && getHighestSlot(snapshot) < first + SLOTS; i++) {
+    if (i % 5 === 0 && getSlotFacts(snapshot.facts, first).ballots.length > 0)
+      logs.push(copyLog(snapshot));
+    const { nodes, now: at } = snapshot.world;
+    const { address: node, status } = pick(nodes);
+    const dice = i < script.length ? 1000 : pick(1000);
+    let event = run.next(snapshot);
+    if (status === 'crashed' && dice < 60) event = { type: 'restart', node, at };
+    else if (status === 'up' && dice < 12) event = { type: 'crash', node, at };
+    else if (status === 'up' && hasLeader && dice < 120)
+      event = { type: 'fire', node, timer: 'heartbeatCheck', at };
+    if (!event) break;
+    snapshot = run.step(snapshot, event, []).state;
+  }
+  if (logs.length === 0) return sampleLog(protocol, seed + 100_000);
+  const contested = seed % 4 < 2 ? [] : logs.filter(hasRivals);
+  return pick(contested.length > 0 ? contested : logs);
+}
+
+/** A run that begins with a random log. With a leader, two seeds in three also name a server that takes over. */
+export function createRandomLogScenario(protocol, seed) {
+  const log = sampleLog(protocol, seed);
+  const running = range(1, log.rows.length + 1).filter((one) => !log.crashed.includes(one));
+  const takesOver = getProtocol(protocol).hasLeader && seed % 3 > 0 && running.length > 0;
+  const typed = { ...log, ...(takesOver && { successor: running[seed % running.length] }) };
+  const built = build(protocol, typed);
+  return 'reason' in built
+    ? createRandomLogScenario(protocol, seed + 100_000)
+    : createLogScenario(built, typed);
+}
