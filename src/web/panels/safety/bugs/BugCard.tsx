@@ -37,7 +37,7 @@ export const BugCard = memo(function BugCard({
           className="switch"
           checked={wrong}
           onCheckedChange={(on) => setBugEnabled(session, card.id, on)}
-          aria-describedby={`${id}-wrong`}
+          aria-describedby={`${id}-wrong ${id}-scope`}
         >
           <Switch.Thumb className="switch-thumb" />
         </Switch.Root>
@@ -63,6 +63,10 @@ export const BugCard = memo(function BugCard({
           title={`Its id in a scenario file: ${card.id}`}
         >
           <Subscripts text={card.summary} />
+        </p>
+        <p id={`${id}-scope`} className="bug-list-summary">
+          The switch applies from now on. It does not change what has already happened, so you may
+          need to send a new request.
         </p>
         <BrokenProperty card={card} />
         <MissingSetting bug={card} />

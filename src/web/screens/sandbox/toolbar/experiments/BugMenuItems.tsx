@@ -3,7 +3,7 @@ import { getBugLessonId } from '#engine/scenario/bugLesson';
 import { playExperiment } from '#engine/session/experiments/experiments';
 import { getFeaturedBugs } from '#engine/session/experiments/featuredBugs';
 import { toPhrase } from '#protocols/shared/phrase';
-import { MenuItem } from '../../../../design-system/Menu';
+import { MenuGroup, MenuItem } from '../../../../design-system/Menu';
 import { usePageSession, useSession } from '../../../../hooks/useSession';
 import { usePhraseFormatter } from '../../../../hooks/useVocabulary';
 import { showDetailsTab, showPanel } from '../../../../services/layout';
@@ -22,10 +22,14 @@ export function BugMenuItems(): ReactElement {
 
   return (
     <>
-      {getFeaturedBugs(protocol).map(({ id, title }) => (
-        <MenuItem key={id} label={text(toPhrase(title))} onSelect={() => void playBug(id)} />
-      ))}
-      <MenuItem label="All bugs…" onSelect={() => showDetailsTab(session.layout, 'bugs')} />
+      <MenuGroup title="See a bug in a prepared run, which replaces yours">
+        {getFeaturedBugs(protocol).map(({ id, title }) => (
+          <MenuItem key={id} label={text(toPhrase(title))} onSelect={() => void playBug(id)} />
+        ))}
+      </MenuGroup>
+      <MenuGroup title="Switch on a bug in your own run">
+        <MenuItem label="All bugs…" onSelect={() => showDetailsTab(session.layout, 'bugs')} />
+      </MenuGroup>
     </>
   );
 }
