@@ -1,0 +1,170 @@
+import { range } from 'd3-array';
+import { type FormEvent, type ReactElement, useEffect, useState } from 'react';
+import { buildLog, type Refusal } from '#coursework/log-setup/buildLog';
+import { PRESETS } from '#coursework/log-setup/presets';
+import type { Scenario } from '#engine/scenario/format/index';
+import { LOG_GRID } from '#engine/scenario/format/limits';
+import { startTimeBudget } from '#engine/session/playback/core/chunkedWork';
+import { createLogCluster, createLogScenario, openLogRun } from '#engine/session/sandbox/logRun';
+import type { ProtocolName } from '#protocols/api/settings';
+import { getProtocol } from '#protocols/registry/protocols';
+import { formatAddress } from '#simulator/address';
+import { Dialog } from '../../../design-system/Dialog';
+import { usePageSession, useSession } from '../../../hooks/useSession';
+import { LogGrid } from './LogGrid';
+import {
+  getFirstDraft,
+  LEADER_PROTOCOL,
+  LOG_PROTOCOLS,
+  type LogDraft,
+  toDraft,
+  toTypedLog,
+} from './logDraft';
+import './logSetupForm.css';
+
+/** Each run's unfinished grid, so that Escape or a click beside the dialog loses no typing. *Cancel* discards it. */
+const unfinishedDrafts = new WeakMap<Scenario, LogDraft>();
+
+/** Lets the user type the log with which a new run begins. */
+export function LogSetupForm(): ReactElement {
+  const session = usePageSession();
+  const scenario = useSession((state) => state.scenario);
+  const [draft, setDraft] = useState(
+    () => unfinishedDrafts.get(scenario) ?? getFirstDraft(scenario),
+  );
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const [isBuilding, setIsBuilding] = useState(false);
+  const typed = toTypedLog(draft);
+
+  useEffect(() => {
+    if (!isBuilding) return;
+    const log = toTypedLog(draft);
+    return runInSlices(buildLog(log, createLogCluster(draft.protocol, draft.size)), (result) => {
+      setIsBuilding(false);
+      if ('reason' in result) return setRefusal(result);
+      unfinishedDrafts.delete(scenario);
+      session.openForm(null);
+      openLogRun(session, createLogScenario(result, log));
+    });
+  }, [isBuilding, draft, scenario, session]);
+
+  function change(next: LogDraft): void {
+    unfinishedDrafts.set(scenario, next);
+    setDraft(next);
+    setRefusal(null);
+    setIsBuilding(false);
+  }
+
+  function begin(event: FormEvent): void {
+    event.preventDefault();
+    setRefusal(null);
+    setIsBuilding(true);
+  }
+
+  function cancel(): void {
+    unfinishedDrafts.delete(scenario);
+    session.openForm(null);
+  }
+
+  return (
+    <Dialog title="Set up a log" className="log-setup" onClose={() => session.openForm(null)}>
+      <form className="form" onSubmit={begin}>
+        <div className="log-setup-line">
+          {PRESETS.map(({ title, summary, log }) => (
+            <button
+              key={title}
+              type="button"
+              className="button"
+              title={summary}
+              onClick={() => change(toDraft(LEADER_PROTOCOL, log))}
+            >
+              {title}
+            </button>
+          ))}
+          <button
+            type="button"
+            className="button button-plain"
+            onClick={() => change(toDraft(draft.protocol, undefined, draft.size))}
+          >
+            Clear
+          </button>
+          <div className="log-setup-cluster">
+            <select
+              aria-label="Consensus protocol"
+              value={draft.protocol}
+              onChange={({ target }) =>
+                change({ ...draft, protocol: target.value as ProtocolName })
+              }
+            >
+              {LOG_PROTOCOLS.map(({ name, label }) => (
+                <option key={name} value={name}>
+                  {label}
+                </option>
+              ))}
+            </select>
+            <select
+              aria-label="Servers"
+              value={draft.size}
+              onChange={({ target }) => change({ ...draft, size: Number(target.value) })}
+            >
+              {LOG_GRID.sizes.map((size) => (
+                <option key={size} value={size}>
+                  {size} servers
+                </option>
+              ))}
+            </select>
+          </div>
+        </div>
+        <LogGrid {...{ draft, refusal }} onChange={change} onRefuse={setRefusal} />
+        <p className="log-setup-hint">
+          Type <code>a=1</code>, <code>append(a,2)</code>, <code>get a</code>, <code>no-op</code> or
+          a name such as <code>A</code>. A ballot may follow: <code>A 1.S2</code>. You can also
+          paste rows, with <code>_</code> for a hole.
+        </p>
+        <div className="log-setup-line">
+          {getProtocol(draft.protocol).hasLeader && (
+            <select
+              aria-label="Who leads next"
+              value={typed.successor ?? 0}
+              onChange={({ target }) =>
+                change({ ...draft, successor: Number(target.value) || null })
+              }
+            >
+              <option value={0}>The last leader goes on, if it can</option>
+              {range(1, draft.size + 1).map((server) => (
+                <option key={server} value={server} disabled={typed.crashed.includes(server)}>
+                  {formatAddress(server)} takes over
+                </option>
+              ))}
+            </select>
+          )}
+          <div className="form-actions">
+            <span role="status">{isBuilding && 'Looking for a run…'}</span>
+            <button type="button" className="button" onClick={cancel}>
+              Cancel
+            </button>
+            <button type="submit" className="button button-primary">
+              Begin here
+            </button>
+          </div>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Runs a generator a few milliseconds at a time, so that the page stays responsive. Returns a function that stops it. */
+function runInSlices<Result>(
+  work: Generator<void, Result>,
+  onEnd: (result: Result) => void,
+): () => void {
+  let timer = setTimeout(runSlice);
+  function runSlice(): void {
+    const hasTime = startTimeBudget({ now: () => performance.now() });
+    let step = work.next();
+    while (!step.done && hasTime()) step = work.next();
+    if (step.done) onEnd(step.value);
+    else timer = setTimeout(runSlice);
+  }
+  return () => clearTimeout(timer);
+}

@@ -1,0 +1,118 @@
+/* What the user has entered in *Set up a log*, and the edits that change it. */
+
+import { max, range } from 'd3-array';
+import type { CellPlace } from '#coursework/log-setup/log';
+import { type PastedRow, parseCell } from '#coursework/log-setup/spelling';
+import { BADGE_STYLE_COUNT } from '#engine/narration/facts/valueBadges';
+import type { Scenario } from '#engine/scenario/format/index';
+import { LOG_GRID } from '#engine/scenario/format/limits';
+import type { TypedCell, TypedLog } from '#engine/scenario/format/types';
+import { allowsPrelude } from '#engine/scenario/prelude';
+import type { ProtocolName } from '#protocols/api/settings';
+import { getProtocol, PROTOCOLS } from '#protocols/registry/protocols';
+import { NO_OP } from '#protocols/shared/value';
+import type { Address } from '#simulator/address';
+
+export interface LogDraft extends Omit<TypedLog, 'successor'> {
+  readonly protocol: ProtocolName;
+  /** The number of servers. Rows beyond it are kept, so that choosing fewer servers loses no text. */
+  readonly size: number;
+  readonly successor: Address | null;
+}
+
+export const LOG_PROTOCOLS = PROTOCOLS.filter(({ name }) => allowsPrelude(name));
+export const LEADER_PROTOCOL = LOG_PROTOCOLS.find(({ hasLeader }) => hasLeader)
+  ?.name as ProtocolName;
+
+const EMPTY_CELL: TypedCell = { text: '' };
+const EMPTY_LOG: TypedLog = { rows: [], crashed: [] };
+
+/** The smallest cluster that has this many servers, if there is one. */
+const findSize = (servers: number): number | undefined =>
+  LOG_GRID.sizes.find((size) => size >= servers);
+
+export function toDraft(
+  protocol: ProtocolName,
+  log = EMPTY_LOG,
+  servers = log.rows.length,
+): LogDraft {
+  const size = findSize(servers) ?? LOG_GRID.sizes[0];
+  return { ...log, protocol, size, successor: log.successor ?? null };
+}
+
+/** The log that was set up for this run, or else an empty grid for a cluster like the run's. */
+export function getFirstDraft({ cluster, prelude, playback }: Scenario): LogDraft {
+  const protocol = allowsPrelude(cluster.protocol) ? cluster.protocol : LEADER_PROTOCOL;
+  return toDraft(protocol, prelude && playback?.typedLog, cluster.peers);
+}
+
+export const getCell = ({ rows }: LogDraft, { server, column }: CellPlace): TypedCell =>
+  rows[server - 1]?.[column] ?? EMPTY_CELL;
+
+export function withCell(
+  draft: LogDraft,
+  { server, column }: CellPlace,
+  cell: TypedCell,
+): LogDraft {
+  const rows = range(Math.max(server, draft.rows.length)).map((i) => draft.rows[i] ?? []);
+  const row = range(LOG_GRID.slots).map((i) =>
+    i === column ? cell : getCell(draft, { server, column: i }),
+  );
+  return { ...draft, rows: rows.with(server - 1, row) };
+}
+
+/** Fills the grid from a cell on, with more servers if the rows need them. Returns a sentence if they do not fit. */
+export function withPastedRows(
+  draft: LogDraft,
+  from: CellPlace,
+  rows: readonly PastedRow[],
+): LogDraft | string {
+  const pasted = rows.flatMap(({ server, cells }, i) =>
+    cells.map((text, j) => ({ server: server || from.server + i, column: from.column + j, text })),
+  );
+  const used = pasted.filter(({ text }) => text !== '');
+  const size = findSize(Math.max(draft.size, max(used, ({ server }) => server) ?? 0));
+  if (!size || used.some(({ column }) => column >= LOG_GRID.slots))
+    return `Nothing was pasted, because the rows do not fit from this cell on. The grid has at most ${max(LOG_GRID.sizes)} rows of ${LOG_GRID.slots} cells.`;
+  return pasted
+    .filter(({ server, column }) => server <= size && column < LOG_GRID.slots)
+    .reduce<LogDraft>(
+      (all, { text, ...place }) => withCell(all, place, { ...getCell(all, place), text }),
+      { ...draft, size },
+    );
+}
+
+/** What the grid shows, without hidden rows or choices that do not apply. */
+export function toTypedLog(draft: LogDraft): TypedLog {
+  const { size, protocol, successor } = draft;
+  const rows = range(size).map((i) => {
+    const row = draft.rows[i] ?? [];
+    return row.slice(0, 1 + row.findLastIndex(({ text }) => text !== ''));
+  });
+  const crashed = [...new Set(draft.crashed)].filter((server) => server <= size);
+  const canTakeOver = successor !== null && successor <= size && !crashed.includes(successor);
+  return { rows, crashed, ...(canTakeOver && getProtocol(protocol).hasLeader && { successor }) };
+}
+
+/** How a cell is drawn. */
+export interface CellLook {
+  readonly state: 'empty' | 'unreadable' | 'accepted' | 'decided';
+  /** The value's colour, as `data-look` takes it. */
+  readonly colour?: number | 'none';
+}
+
+/** The look of each cell, by column and then by server. Values get their colours slot by slot, as they will in the run. */
+export function getCellLooks(draft: LogDraft): readonly (readonly CellLook[])[] {
+  const labels: string[] = [];
+  return range(LOG_GRID.slots).map((column) =>
+    range(1, draft.size + 1).map((server): CellLook => {
+      const cell = parseCell(getCell(draft, { server, column }), draft.size);
+      if (cell === null) return { state: 'empty' };
+      if (typeof cell === 'string') return { state: 'unreadable' };
+      const state = cell.isDecided ? 'decided' : 'accepted';
+      if (cell.label === NO_OP) return { state, colour: 'none' };
+      if (!labels.includes(cell.label)) labels.push(cell.label);
+      return { state, colour: labels.indexOf(cell.label) % BADGE_STYLE_COUNT };
+    }),
+  );
+}
