@@ -73,8 +73,17 @@ export function announceDecision(driver: Driver, { slot, cells }: Goal): void {
     for (const to of knowers) driver.deliver(kind, { to, slot });
 }
 
-/** Lets each server apply what it has decided, so that its store agrees with its row. */
-export function applyDecisions(driver: Driver): void {
+/**
+ * Removes the state that the grid does not show. A server restarts if it is still proposing in an
+ * instance where its cell is empty, and each server applies what it has decided.
+ */
+export function settleProposers(driver: Driver, goals: readonly Goal[]): void {
+  for (const server of driver.servers) {
+    const state = driver.getState(server);
+    const isHidden = ({ slot, cells }: Goal): boolean =>
+      state !== null && !cells[server - 1] && isProposingInSlot(state, slot);
+    if (goals.some(isHidden)) driver.reboot(server);
+  }
   for (const { node, name } of driver.getWorld().timers)
     if (name === 'poll') driver.fire(node, name);
 }

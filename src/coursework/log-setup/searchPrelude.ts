@@ -6,16 +6,16 @@
 
 import { range, sort, sum } from 'd3-array';
 import type { ClusterSettings, Step } from '#engine/scenario/format/index';
-import { FORMER_CLERKS, MAX_PRELUDE_STEPS } from '#engine/scenario/format/limits';
+import { MAX_PRELUDE_STEPS } from '#engine/scenario/format/limits';
 import { getPlayedPrelude } from '#engine/scenario/prelude';
 import { eventToStep } from '#engine/scenario/sharing/record/eventToStep';
 import type { ClusterWorld } from '#protocols/api/world';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { Ballot } from '#protocols/shared/ballot';
-import { encodeOperation } from '#protocols/shared/kv/index';
+import { encodeOperation, FORMER_CLERKS } from '#protocols/shared/kv/operation';
 import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
 import { createDriver, type Driver } from './driver';
-import { announceDecision, applyDecisions, playRound } from './leaderless';
+import { announceDecision, playRound, settleProposers } from './leaderless';
 import { type CellPlace, matchesCell, readCell, type WantedLog } from './log';
 import { type Goal, listBallots, listPlans, type Turn } from './plans';
 import { parseRequest } from './spelling';
@@ -98,7 +98,7 @@ export function* searchPrelude(
       const finish = (): void => announceDecision(driver, goal);
       if (!(yield* tryPlans(driver, [goal], play, finish))) return false;
     }
-    applyDecisions(driver);
+    settleProposers(driver, goals);
     return true;
   }
 

@@ -4,11 +4,10 @@ import { type ClerkCall, createCall } from '#protocols/api/clerkCalls';
 import type { ClusterOutcome, ClusterWorld } from '#protocols/api/world';
 import { getClusterKernel } from '#protocols/registry/kernels';
 import { getProtocol } from '#protocols/registry/protocols';
-import { decodeOperation } from '#protocols/shared/kv/index';
+import { decodeOperation, FORMER_CLERKS } from '#protocols/shared/kv/operation';
 import { createInitialFacts, type HistoryVariables, recordFacts } from '../safety/recordFacts';
 import { createSafetyChecker } from '../safety/safetyChecker';
 import type { ClusterSettings, Scenario, Step } from './format';
-import { FORMER_CLERKS } from './format/limits';
 import { createInitialWorld } from './initialWorld';
 import { getStepAction } from './stepEvents';
 

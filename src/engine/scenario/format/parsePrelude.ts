@@ -1,6 +1,5 @@
-import { decodeOperation } from '#protocols/shared/kv/index';
-import { CLERK_ADDRESS_BASE } from '#simulator/address';
-import { FORMER_CLERKS, MAX_PRELUDE_STEPS } from './limits';
+import { decodeOperation, FORMER_CLERKS, isFormerClerk } from '#protocols/shared/kv/operation';
+import { MAX_PRELUDE_STEPS } from './limits';
 import { ParseError } from './parseError';
 import { parseSteps } from './parseSteps';
 import type { ClusterSettings, ScriptVerb, Step } from './types';
@@ -30,8 +29,7 @@ function findStepError({ verb, arg, at }: Step): string | null {
   const request = (verb === 'start' || verb === 'propose') && decodeOperation(arg.value);
   if (!request) return null;
   const { first, last } = FORMER_CLERKS;
-  const clerk = request.clerk - CLERK_ADDRESS_BASE;
-  return clerk >= first && clerk <= last && request.id === 1
+  return isFormerClerk(request.clerk) && request.id === 1
     ? null
     : `a request in a prelude must end in one of C${first}.1 to C${last}.1`;
 }

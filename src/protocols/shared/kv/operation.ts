@@ -17,6 +17,16 @@ export interface KvOperation extends KvRequest {
   readonly id: number;
 }
 
+/**
+ * The numbers of the clients whose requests are in the log with which a run begins. These clients
+ * have left, and no client of a run has such a number.
+ */
+export const FORMER_CLERKS = { first: 31, last: 99 } as const;
+
+export const isFormerClerk = (clerk: Address): boolean =>
+  clerk >= CLERK_ADDRESS_BASE + FORMER_CLERKS.first &&
+  clerk <= CLERK_ADDRESS_BASE + FORMER_CLERKS.last;
+
 export { NO_OP } from '../value';
 
 const ENTRY_PATTERN = /^(get|put|append)\((.*)\) C([1-9]\d*)\.([1-9]\d*)$/s;

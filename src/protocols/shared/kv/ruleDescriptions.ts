@@ -12,7 +12,7 @@ import {
   type RuleDescriptions,
 } from '../ruleText';
 import type { Value } from '../value';
-import { decodeOperation } from './operation';
+import { decodeOperation, isFormerClerk } from './operation';
 import type { KvRuleFacts } from './ruleFacts';
 
 // All English descriptions of the rules of clerks and key/value servers.
@@ -87,10 +87,10 @@ export function describeKvRule(
 const formatCall = (encoded: Value | null): PhraseOrString =>
   encoded !== null ? nameValue(encoded) : 'a request';
 
-/** "C1’s request a=1", or an entry that no client sent. */
+/** "C1’s request a=1", or an entry that none of the run's clients sent. */
 function formatEntry(encoded: Value): PhraseOrString {
   const operation = decodeOperation(encoded);
-  return operation
+  return operation && !isFormerClerk(operation.clerk)
     ? phrase`${formatAddress(operation.clerk)}’s request ${nameValue(encoded)}`
     : nameNewValue(encoded);
 }
