@@ -1,0 +1,36 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+
+/** Page object for the dialog *Set up a log*. */
+export class LogSetup {
+  readonly scope: Paxoscope;
+  readonly dialog: Locator;
+
+  constructor(page: Page) {
+    this.scope = new Paxoscope(page);
+    this.dialog = page.getByRole('dialog', { name: 'Set up a log' });
+  }
+
+  /** Opens the dialog from the menu *More*, which every layout has. */
+  async open(): Promise<void> {
+    await this.scope.withControls(() => this.scope.choose('More', 'Set up a log…'));
+    await expect(this.dialog).toBeVisible();
+  }
+
+  /** A cell by its name, such as "S1, slot 2". */
+  cell(name: string): Locator {
+    return this.dialog.getByRole('textbox', { name, exact: true });
+  }
+
+  async begin(): Promise<void> {
+    await this.scope.button('Begin here').click();
+    await expect(this.dialog).toHaveCount(0);
+  }
+
+  async beginWithPreset(title: string, protocol = 'multi'): Promise<void> {
+    await this.open();
+    await this.scope.button(title).click();
+    await this.dialog.getByRole('combobox', { name: 'Consensus protocol' }).selectOption(protocol);
+    await this.begin();
+  }
+}
