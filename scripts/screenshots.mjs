@@ -29,6 +29,7 @@ const STILLS = {
   'presentation.png': lectureLayout,
   'puzzle.png': puzzle,
   'be-the-network.png': beTheNetwork,
+  'library.png': library,
   'messages.png': messages,
   'bands.png': bands,
   'ballots.png': ballots,
@@ -163,6 +164,16 @@ async function beTheNetwork() {
     'Deliver decided 2.S3, S3 to S1',
   ];
   for (const name of ['Be the network', 'Present', ...duel, ...decision]) await press(page, name);
+  await page.mouse.move(0, 0);
+  return page;
+}
+
+/** S1 and S2 have called Done, and Min waits for S3. */
+async function library() {
+  const page = await open('view=sandbox');
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('Paxos library alone');
+  for (const name of ['Start', 'Go to end', 'Done 0', 'S2', 'Done 0', 'Start', 'Go to end'])
+    await press(page, name);
   await page.mouse.move(0, 0);
   return page;
 }

@@ -41,8 +41,8 @@ test.each([
 test.each([
   [[3, 3, 0], 'S1 last heard Done 3 for S1 and S2, 0 for S3, so Min = lowest + 1 = 1.'],
   [[0, 0, 0], 'S1 last heard Done 0 for all, so Min = lowest + 1 = 1.'],
-  [[1, 0, null], 'S1 has no Done from S3, so Min stays 0.'],
-])('as a sentence, the sum of %j names the servers that decide Min', (known, text) => {
+  [[1, 0, null], 'S1 last heard Done 1 for S1, 0 for S2, none for S3, so Min stays 0.'],
+])('as a sentence, the sum of %j names each server', (known, text) => {
   expect(toSumNote(createSum(known)).text).toBe(text);
 });
 
