@@ -1,3 +1,4 @@
+import { says } from '../../src/testing/captions.testkit';
 import { Paxoscope } from '../support/paxoscope';
 import { expect, test } from '../support/test';
 
@@ -15,7 +16,7 @@ test('a new run starts with the chosen number of servers and survives a reload',
   await expect(form).toBeHidden();
   await expect(scope.server('S5, up')).toBeVisible();
   await expect(scope.button('Play')).toBeVisible();
-  await expect(scope.narration).toContainText('Choose Propose… at a server.');
+  await expect(scope.narration).toContainText(says.libraryIntroduced());
 
   await scope.choose('Actions for S5 in the table', /^Propose…/);
   const start = page.getByRole('dialog');

@@ -9,6 +9,10 @@ const put = (run) => run.call();
 const finish = (run) => run.goByPhase().map(({ caption }) => caption);
 const start = (node, seq, value) => (run) =>
   run.act({ type: 'call', node, request: { type: 'start', seq, value } });
+const done = (node, seq) => (run) =>
+  run.act({ type: 'call', node, request: { type: 'done', seq } });
+const status = (server, seq) => (run) => run.session.callStatus({ server, seq });
+const look = () => [];
 const stepUntil = (kind) => (run) => {
   const isInFlight = () =>
     run.state().snapshot.world.wires.some((one) => one.message.kind === kind);
@@ -35,6 +39,26 @@ const RUNS = [
   [{}, put, stepUntil('prepare'), crash(1), finish],
   [{}, put, stepUntil('accept'), crash(1), finish],
   [{ clerks: 0 }, start(1, 0, 'x'), stepUntil('accepted'), crash(1), start(3, 0, 'y'), finish],
+  [
+    { clerks: 0 },
+    look,
+    start(1, 0, 'x'),
+    finish,
+    status(1, 0),
+    start(1, 0, 'y'),
+    start(1, 5, 'z'),
+    finish,
+  ],
+  [
+    { clerks: 0 },
+    done(1, 0),
+    done(2, 0),
+    start(1, 1, 'x'),
+    finish,
+    done(3, 0),
+    start(1, 2, 'y'),
+    finish,
+  ],
   [{ protocol: 'multi' }, put, finish, put, finish, put, finish, crash(2), put, finish],
 ];
 

@@ -209,6 +209,22 @@ const GENERATORS = {
     const run = open({ clerks: 0 });
     run.wander(8, run.all, () => run.byPhase(pick([0, 1, 2, 12])));
   },
+  library(open, { pick, protocol }) {
+    if (protocol !== 'basic') return;
+    const run = open({ clerks: 0 });
+    function done() {
+      const seq = pick(3);
+      for (const node of run.faults.listUp()) {
+        if (pick(4) > 0) run.act({ type: 'call', node, request: { type: 'done', seq } });
+        run.look();
+      }
+    }
+    run.wander(14, [...run.common, done, done, done, done], () => {
+      run.byPhase(pick([0, 2, 12, 12]));
+      run.session.callStatus({ server: pick(run.faults.listUp()) ?? 1, seq: pick(4) });
+      run.look();
+    });
+  },
   bugs(open, { pick, protocol }) {
     const run = open({ clerks: 2 });
     const bugs = pick(2) ? getFeaturedBugs(protocol) : getAvailableBugs({ protocol, clerks: 2 });

@@ -163,3 +163,14 @@ test('a scenario’s whole title, or its id, finds it first', { tags: ['slow'] }
 test('the index is built once for a catalogue', () => {
   expect(getSearchIndex(catalogue)).toBe(getSearchIndex(catalogue));
 });
+
+test.each(['Start', 'Status', 'Done', 'Min', 'Max', 'library'])(
+  '"%s" finds the library',
+  (query) => {
+    expect(search(query).slice(0, 5)).toContain('Paxos library alone');
+  },
+);
+
+test('"Max" finds the option that shows it', () => {
+  expect(search('Max').slice(0, 3)).toContain('Show Max in the log');
+});

@@ -1,7 +1,14 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import {
+  createExperimentScenario,
+  getExperiments,
+  playExperiment,
+} from '#engine/session/experiments/experiments';
+import { LIBRARY_OPTIONS } from '#engine/session/sandbox/newRun';
 import { resolveCaption } from '#engine/session/views/caption';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
-import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
 
 /** What the log says about Min at the cursor. */
@@ -123,3 +130,75 @@ test.each(['basic', 'multi'])(
     });
   },
 );
+
+test.each(PROTOCOL_NAMES)(
+  'in every experiment of %s, Min is marked wherever an entry is forgotten',
+  { tags: ['slow'] },
+  (protocol) => {
+    for (const experiment of getExperiments(protocol)) {
+      const run = openRun({ protocol });
+      playExperiment(
+        run.session,
+        createExperimentScenario(experiment, run.state().scenario.cluster),
+      );
+      run.frames(2);
+      run.session.playback.pause();
+      visitStops(run, (presses) => {
+        const { labels, hasForgotten } = readMin(run);
+        if (hasForgotten) expect(labels, `${experiment.id}, stop ${presses}`).not.toEqual([]);
+      });
+    }
+  },
+);
+
+test('an experiment about holes marks Min, and works it out only for a server that is pointed at', () => {
+  const run = openRun({});
+  const hole = getExperiments('basic').find(({ id }) => id === 'hole');
+  playExperiment(run.session, createExperimentScenario(hole, run.state().scenario.cluster));
+  run.frames(2);
+  run.goByPhase();
+  expect(readMin(run)).toMatchObject({ hasForgotten: true, sumOf: undefined });
+  expect(readMin(run).labels).toHaveLength(3);
+  run.session.hover({ kind: 'server', server: 2 });
+  expect(readMin(run).sumOf).toBe('S2');
+});
+
+describe('in the library', () => {
+  const call = (run, node, request) => run.act({ type: 'call', node, request });
+
+  test('Min is marked from the first Done, and its sum follows the chosen server', () => {
+    const run = openRun(LIBRARY_OPTIONS);
+    call(run, 1, { type: 'start', seq: 0, value: 'pear' });
+    run.goByPhase();
+    expect(readMin(run)).toMatchObject({ labels: [], sumOf: undefined });
+    call(run, 2, { type: 'done', seq: 0 });
+    expect(readMin(run)).toMatchObject({
+      labels: Array(3).fill('Min 0'),
+      sumOf: 'S2',
+      holders: ['S1', 'S3'],
+    });
+    run.session.setRequestOptions({ ...run.state().requestOptions, caller: 3 });
+    expect(readMin(run).sumOf).toBe('S3');
+  });
+
+  test('the largest seq can be given to Done while a server is down', () => {
+    const run = openRun(LIBRARY_OPTIONS);
+    call(run, 1, { type: 'start', seq: 0, value: 'pear' });
+    run.goByPhase();
+    run.act({ type: 'crash', node: 3 });
+    call(run, 1, { type: 'done', seq: 1e9 });
+    expect(readMin(run).notes).toEqual([expect.stringContaining('S1 keeps instance 0:')]);
+  });
+});
+
+test.each(PROTOCOL_NAMES)('on a phone, each row of %s has its own Min', (protocol) => {
+  const run = openRun({ protocol });
+  put(run, 'xyz');
+  const box = { width: 370, height: 120, em: 14, isPhone: true };
+  const { model, layout, labels } = layOutSandboxLog(run.session, box);
+  const isMarked = model.rows.some(({ boundary }) => boundary);
+  expect(layout.hasRowLabels).toBe(false);
+  expect(layout.fields.some(({ role }) => role === 'boundary')).toBe(isMarked);
+  expect(labels.head.filter(({ kind }) => kind === 'boundary')).toEqual([]);
+  if (protocol === 'basic') expect(isMarked).toBe(true);
+});

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
-import { openNewRun } from '#engine/session/sandbox/newRun';
+import { LIBRARY_OPTIONS, openNewRun } from '#engine/session/sandbox/newRun';
 import { getCaption } from '#engine/session/views/caption';
+import { says } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
@@ -107,4 +108,17 @@ test('cancelling ends the search for stops', async () => {
   const { session, put } = await openRun('basic');
   put('v');
   await expect(findRunStops(session, AbortSignal.abort())).rejects.toThrow(/abort/);
+});
+
+test('the deck of a library run has a stop for each call, and none for a Status', async () => {
+  const { session, act } = await openRun('basic');
+  openNewRun(session, LIBRARY_OPTIONS);
+  act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'pear' } });
+  while (session.playback.nextPhase());
+  act({ type: 'call', node: 2, request: { type: 'done', seq: 0 } });
+  session.callStatus({ server: 2, seq: 0 });
+  const slides = await findRunStops(session, new AbortController().signal);
+  const captions = slides.map(({ stop }) => readStop(stop).caption);
+  expect(captions[0]).toMatch(says.startCalled({ server: 'S1', seq: 0, value: 'pear' }));
+  expect(captions.at(-1)).toMatch(says.doneCalled({ server: 'S2', seq: 0 }));
 });
