@@ -1,5 +1,5 @@
 import { type Branch, createBranch } from '../src/engine/history/branch';
-import { choosePicture } from '../src/engine/narration/facts/focus/choosePicture';
+import { findConcurrency } from '../src/engine/narration/facts/focus/concurrency';
 import { decodeScenario } from '../src/engine/scenario/format';
 import { createRun } from '../src/engine/scenario/run';
 import { getHighestSlot } from '../src/engine/snapshot/logCells';
@@ -65,7 +65,7 @@ function measureSteps(branch: Branch, build: (source: TimelineSource) => Timelin
       eventIndex,
       snapshot: { ...snapshot },
     };
-    choosePicture(source);
+    findConcurrency(source);
     layoutTimeline(build({ ...source, vocabulary: 'papers' }), PLOT);
   }
   branch.seek(branch.length - MEASURED_EVENTS);

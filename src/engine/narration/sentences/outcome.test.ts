@@ -10,7 +10,6 @@ import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
 import { getCaptionSubject } from '../../session/views/subject';
 import { getLeaders } from '../../snapshot/requestOutlook';
-import { choosePicture } from '../facts/focus/choosePicture';
 
 const getWorld = (run) => run.state().snapshot.world;
 const start = (run, node, value, seq = 0) =>
@@ -189,7 +188,7 @@ test('of two PMMC leaders, the subject is the one that got the request chosen', 
     'S1 and S2 rejected the late accept of a=x at 0.S3, having promised 1.S1. S2 leads now.',
   );
   expect(getLeaders(getWorld(run))).toEqual([1, 2]);
-  expect(run.layout().columns.columns.at(-1).column.name).toBe('S2 became leader');
+  expect(run.layout('ballots').columns.columns.at(-1).column.name).toBe('S2 became leader');
   expect(getCaptionSubject(run.state()).server).toBe(1);
 });
 
@@ -207,8 +206,8 @@ test('a Get with which its server catches up stays in bands', {
   const call = { op: 'get', key: 'a', value: '', servers: [3, 1, 2] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   const pictures = [];
-  while (run.goByPhase(1).length > 0) pictures.push(choosePicture(run.state()).picture);
-  expect([...new Set(pictures)]).toEqual(['messages']);
+  while (run.goByPhase(1).length > 0) pictures.push(run.offer());
+  expect([...new Set(pictures)]).toEqual([null]);
   expect(close(run)).toBe(
     'S3 caught up on instances 0 to 2 in rounds of its own, from S2’s promises, before it answered C1. C1’s Get returned 3.',
   );
@@ -320,7 +319,6 @@ test('holes that are filled one after the other are told together, and each roun
   );
   const [prepare] = run.model('messages').phases;
   expect(prepare.heading.map(({ text }) => text)).toEqual(['prepare', '1.S1', 'wants', 'no-op']);
-  expect(choosePicture(run.state()).picture).toBe('instances');
   const { columns } = run.model('instances').columns;
   expect(columns.map(({ footer = [] }) => getText([footer]))).toEqual([
     '',

@@ -70,11 +70,11 @@ test.each([
     (run) => run.act({ type: 'restart', node: 3, storage: 'kept' }),
   ],
   ['repair', PARTITION, (run) => run.act({ type: 'heal' })],
-])('the user’s next %s gives the choice of picture back to the run', (_, fault, goOn) => {
+])('an experiment keeps its view after the user’s next %s', (_, fault, goOn) => {
   const run = openExperiment('basic', 'Crash the proposer', 1);
   run.act(fault);
   run.goByPhase();
   expect(run.getPicture()).toBe('ballots');
   goOn(run);
-  expect(run.getPicture()).toBe('messages');
+  expect(run.getPicture()).toBe('ballots');
 });

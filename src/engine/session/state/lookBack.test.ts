@@ -33,14 +33,14 @@ test('a click on a column makes its instance the current one, and leaves the run
   ]);
 });
 
-test('a step closes the round, and a request brings the chosen picture back', () => {
+test('a step closes the round, and the arrows stay after a request', () => {
   const { run } = openSecondRound();
   run.session.playback.seek(run.state().eventIndex - 1);
   expect([run.state().lookBack.round, run.state().getCurrentSlot()]).toEqual([null, 2]);
   expect(run.caption()).not.toContain('a=y');
   expect(getShownPicture(run.state(), false)).toBe('messages');
   run.call();
-  expect(getShownPicture(run.state(), false)).toBe('instances');
+  expect(getShownPicture(run.state(), false)).toBe('messages');
 });
 
 /** Forgets how the run was shown, and restores that as a link does. */
@@ -69,7 +69,6 @@ test('a link keeps a picture that was chosen after the click on a column', () =>
   const { run } = openSecondRound();
   run.session.choosePicture('ballots');
   reopenByLink(run);
-  console.log(run.caption());
   expect([getShownPicture(run.state(), false), run.state().getCurrentSlot()]).toEqual([
     'ballots',
     1,
@@ -103,6 +102,7 @@ test('after a race, the current instance is the caption’s, and the picture kee
   const run = openRun({ clerks: 2 });
   run.call(0);
   run.call(1, 'put', 'y');
+  run.session.choosePicture('ballots');
   run.rest();
   expect(run.caption()).toContain('decided in instance 1');
   expect([getShownPicture(run.state(), false), run.state().getCurrentSlot()]).toEqual([

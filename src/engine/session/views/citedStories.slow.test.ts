@@ -14,7 +14,6 @@ import {
   ROUND_OPTIONS,
 } from '../../../web/diagrams/timeline/model/focusedTimeline';
 import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { choosePicture } from '../../narration/facts/focus/choosePicture';
 import {
   createExperimentScenario,
   getExperiments,
@@ -81,7 +80,7 @@ test('the repair of a lost majority stays in bands', () => {
   playAfter(run, crash(2), crash(3));
   put(run, 'x');
   run.act(restart(2));
-  visitStops(run, () => expect(choosePicture(run.state()).picture).toBe('messages'));
+  visitStops(run, () => expect(run.offer()).toBeNull());
   expect(run.caption()).toMatch(/^Once a majority was back/);
 });
 

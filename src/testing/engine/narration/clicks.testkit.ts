@@ -1,4 +1,5 @@
 import { findStopToPlay } from '#engine/narration/stops/rest';
+import { findBetterPicture } from '#engine/session/views/betterPicture';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getBandName } from '../../../web/diagrams/timeline/types/bands';
 import {
@@ -55,6 +56,8 @@ export function openRun(options) {
       }
       return stops;
     },
+    /** The view that the button beside the switch offers, or null. */
+    offer: () => findBetterPicture(state()),
     /** By default, of the picture that the page shows. */
     model: (picture?) => buildSandboxTimeline(session, picture),
     layout: (picture?, box = LOW_BOX) =>

@@ -9,6 +9,7 @@ import { getHighestSlot } from '#engine/snapshot/logCells';
 import { isMissing } from '#engine/snapshot/missingSlots';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getMessageCategory, isReplyMessage } from '#protocols/registry/messages';
+import { describeMessage } from '#protocols/registry/presenters';
 import { isHole, isLeading } from '#protocols/registry/serverQueries';
 import { compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { getValuePart } from '../../../web/diagrams/timeline/model/arrows/labelParts';
@@ -24,7 +25,7 @@ const readServers = (text) => [...text.matchAll(/S(\d)/g)].map(([, id]) => Numbe
 /** The slots that a band's title names. */
 function listNamedSlots({ titles }) {
   const title = getText([titles[0].filter(({ kind }) => kind !== 'value')]);
-  return readSlots(title.replace(/^election \S+/, ''));
+  return readSlots(title.replace(/^(election|ballot) \S+/, ''));
 }
 
 function isTrue(source, band) {
@@ -130,6 +131,16 @@ function isTrue(source, band) {
   if (result.includes('waits for'))
     return hasHole(after.world.nodes[server - 1], readSlots(result)[0]);
   if (result === 'no majority') return lacksMajority();
+  const [, rival] = /^preempted by (\S+)$/.exec(result) ?? [];
+  if (rival)
+    return listSentBetween(
+      source.trace,
+      band.startStep,
+      Math.max(band.lastStep, band.resultStep),
+    ).some(
+      ({ to, message }) =>
+        to === server && formatBallot(describeMessage(message).higherBallot) === rival,
+    );
   if (result === 'preempted')
     return [...begun, ...ballots, ...after.facts.campaigns].some(
       ({ ballot }) => ballot && ballot.server !== server,

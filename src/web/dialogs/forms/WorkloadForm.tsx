@@ -26,6 +26,13 @@ export function WorkloadForm() {
       keys: parseWholeNumber(String(data.get('keys'))),
     };
   }
+  function send(workload: ClerkWorkload): string | null {
+    const error = startWorkload(session, workload);
+    // The requests of several clients overlap, which arrows cannot show clearly.
+    const needsColumns = workload.clerks.length > 1 && session.store.getState().picture === null;
+    if (error === null && needsColumns) session.choosePicture('instances');
+    return error;
+  }
   return (
     <ActionFormDialog
       title="Send many requests"
@@ -33,7 +40,7 @@ export function WorkloadForm() {
       findError={(data) =>
         describeAmbiguity(String(data.get('rate'))) ?? findWorkloadError(read(data))
       }
-      submit={(data) => startWorkload(session, read(data))}
+      submit={(data) => send(read(data))}
     >
       <p>Gets, puts and appends in mixed order. Each request waits for the previous reply.</p>
       <label>

@@ -87,15 +87,17 @@ describe('the timeline of Multi-Paxos', () => {
     expect(spans[1]?.from).toBeLessThan(spans[0]?.to as number);
   });
 
-  test('hides heartbeats until all messages are asked for, and says so', async () => {
+  test('hides idle heartbeats until all messages are asked for, and says so', async () => {
     const { page, act } = await openWholeRun();
-    expect(names(page)).not.toContain(DROPPED_HEARTBEAT);
+    const countHeartbeats = () => names(page).filter((name) => name.startsWith('heartbeat')).length;
+    const usualCount = countHeartbeats();
+    expect(names(page)).toContain(DROPPED_HEARTBEAT);
     expect(page.textContent).toContain('some messages hidden');
     await act(() => page.querySelector<HTMLElement>('.panel-menu')?.focus());
     await act(() => pressKey('Enter'));
     const items = [...document.querySelectorAll<HTMLElement>('[role="menuitemcheckbox"]')];
     await act(() => items.find(({ textContent }) => textContent?.startsWith('Routine'))?.click());
-    expect(names(page)).toContain(DROPPED_HEARTBEAT);
+    expect(countHeartbeats()).toBeGreaterThan(usualCount);
     expect(page.textContent).not.toContain('some messages hidden');
   });
 

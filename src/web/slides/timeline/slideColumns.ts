@@ -1,6 +1,6 @@
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { findLatestContest, findReply } from '#engine/narration/facts/ballots/contest';
-import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
+import { findConcurrency } from '#engine/narration/facts/focus/concurrency';
 import type { SlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
 import { isBeforePaxos } from '#engine/scenario/course/isBeforePaxos';
 import { matchesMessage } from '#engine/scenario/stepEvents';
@@ -19,7 +19,7 @@ import { listViewerDrops } from './whatIfMessages';
 
 /**
  * A slide's timeline as columns, if its keys ask for them; otherwise null. A what-if also gets
- * *Ballots* once a rival begins, as the sandbox does, unless it asks about an arrow.
+ * *Ballots* once a rival begins, unless it asks about an arrow.
  * @param leftAtEvent where a what-if or an exercise began
  */
 export function buildSlideColumns(
@@ -56,7 +56,7 @@ function findContestOfWhatIf(source: TimelineSource, leftAtEvent: number | null)
   const needsArrows =
     scenario.playback?.promisesAsAnswers || listViewerDrops(source, leftAtEvent).length > 0;
   if (needsArrows) return null;
-  const { contestedSlot } = choosePicture(source);
+  const { contestedSlot } = findConcurrency(source);
   const contest = contestedSlot === null ? null : findLatestContest(source);
   const hasNewBallot = contest?.ballots.some(({ startedAt }) => startedAt >= leftAtEvent);
   return hasNewBallot ? contestedSlot : null;

@@ -1,6 +1,6 @@
 /* What a band can be about, and from when until when it lasts. */
 
-import { groups, max, min, sort } from 'd3-array';
+import { group, groups, max, min, sort } from 'd3-array';
 import type { ClusterMessage } from '#protocols/api/world';
 import { getAcceptorsAt } from '#protocols/registry/members';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
@@ -40,6 +40,8 @@ export interface AttemptActivity extends Period {
   readonly repeats: readonly Attempt[];
   /** Whether an earlier attempt at this slot lacked a majority, and this one has finished it or still may. */
   readonly isAfterRepair?: boolean;
+  /** Whether it is one of the ballots of a duel, each of which gets a band of its own. */
+  readonly isInDuel?: boolean;
 }
 
 export interface CatchUpActivity extends Period {
@@ -135,7 +137,9 @@ export function listActivities(position: Position, since: number): readonly Acti
   );
   return sort(
     [
-      ...countRepeats(position, attempts).map((one) => markIfAfterRepair(position, one, all)),
+      ...markDuels(countRepeats(position, attempts)).map((one) =>
+        markIfAfterRepair(position, one, all),
+      ),
       ...catchUps.flatMap((one) => splitAtElection(one, attempts)),
       ...listLostProposals(position, since).map(
         (proposal): Activity => ({
@@ -163,6 +167,27 @@ export function lacksMajority(position: Position, { server, slot }: Attempt, at:
 
 const isInVain = (position: Position, { attempt, end }: AttemptActivity): boolean =>
   !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
+
+/** Marks the attempts in slots with a duel, which is where two servers have been preempted and one of them has tried again. */
+function markDuels(activities: readonly AttemptActivity[]): readonly AttemptActivity[] {
+  const bySlot = group(
+    activities.map(({ attempt }) => attempt),
+    ({ slot }) => slot,
+  );
+  function isDuel(attempts: readonly Attempt[]): boolean {
+    const preempted = attempts.filter(({ rejectedAt }) => Number.isFinite(rejectedAt));
+    const servers = new Set(preempted.map(({ server }) => server));
+    return (
+      servers.size > 1 && attempts.filter(({ server }) => servers.has(server)).length > servers.size
+    );
+  }
+  const slots = [...bySlot].flatMap(([slot, attempts]) =>
+    slot !== null && isDuel(attempts) ? slot : [],
+  );
+  return activities.map((one) =>
+    slots.includes(one.attempt.slot ?? -1) ? { ...one, isInDuel: true } : one,
+  );
+}
 
 function markIfAfterRepair(
   position: Position,
@@ -297,7 +322,8 @@ function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
   );
 }
 
-const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
+/** Whether the attempt began while its server was cut off from a majority, and has not succeeded. */
+export const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
   !hasSucceeded(attempt) &&
   getStanding({ trace }, attempt.startedAt).servers[attempt.server - 1]?.isCutOff === true;
 

@@ -12,7 +12,7 @@ import {
   type Position,
 } from '../../../history/traceQueries';
 import { lacksMajority } from './activities';
-import { type Band, countTries } from './divideIntoBands';
+import { type Band, countTries, isDuelBand } from './divideIntoBands';
 
 export type AttemptResult =
   | { readonly kind: 'waits'; readonly hole: number }
@@ -79,6 +79,8 @@ export function findAttemptResult(position: Position, band: Band, attempt: Attem
   );
   const cutShort = { kind: wasChosen ? 'alreadyChosen' : 'unfinished' } as const;
   if (hasCrashed) return cutShort;
+  // In a duel, the next ballot's band opens while the rejection is still in flight.
+  if (isDuelBand(band) && isOver && rejectedAt <= at) return { kind: 'preempted' };
   if (band.subject.isRunning) return { kind: 'running' };
   const hasLost = choices.some((choice) => compareBallots(choice.ballot, ballot) > 0);
   if (hasLost || rejectedAt <= at) return { kind: 'preempted' };

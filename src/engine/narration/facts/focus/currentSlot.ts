@@ -3,7 +3,7 @@ import { findLatestContest } from '../ballots/contest';
 import { explainRun } from '../explainRun';
 import { findIgnoredProposal, findLaterSlot } from '../openRound';
 import type { RunSource } from '../recentEvents';
-import { choosePicture } from './choosePicture';
+import { findConcurrency } from './concurrency';
 import type { PictureName } from './pictures';
 
 /**
@@ -14,7 +14,7 @@ export function findCurrentSlot(source: RunSource, picture: PictureName): number
   const ignored = picture === 'instances' && findIgnoredProposal(source);
   if (ignored) return ignored.proposal.slot;
   if (picture === 'ballots') {
-    const contested = findLatestContest(source)?.slot ?? choosePicture(source).contestedSlot;
+    const contested = findLatestContest(source)?.slot ?? findConcurrency(source).contestedSlot;
     if (contested !== null) return contested;
   }
   const { slot } = explainRun(source);

@@ -2,7 +2,8 @@ import { createBranch } from '../../../history/branch';
 import type { Scenario } from '../../../scenario/format';
 import { createRun } from '../../../scenario/run';
 import { isManualExperiment } from '../../../scenario/runKinds';
-import { choosePicture } from './choosePicture';
+import { findDuel } from '../../../snapshot/duel';
+import { findConcurrency } from './concurrency';
 import type { TimelinePicture } from './pictures';
 
 /** Each experiment's picture, cached because every change of the session's state reads it. */
@@ -30,6 +31,8 @@ function simulatePicture(scenario: Scenario): TimelinePicture {
   const hasConflict = branch.trace.slotEvents.some(
     (one) => one.kind === 'decision' && one.isConflict,
   );
-  const hasContest = hasConflict || choosePicture(branch).picture === 'ballots';
-  return hasContest ? 'ballots' : 'messages';
+  const { contestedSlot } = findConcurrency(branch);
+  // A duel has no winner to compare with its losers, and arrows show its pattern better.
+  const hasContest = contestedSlot !== null && findDuel(branch.snapshot) === null;
+  return hasConflict || hasContest ? 'ballots' : 'messages';
 }

@@ -13,7 +13,7 @@ import { type ExplainedRun, isHit } from '../explainRun';
 import { getRecentEvents } from '../recentEvents';
 import { type CatchUp, listCatchUps } from '../slots/catchUps';
 import { type Adoption, findAdoptions } from '../valueRoute';
-import { choosePicture } from './choosePicture';
+import { findConcurrency } from './concurrency';
 
 /**
  * The part of a run that its closing caption is about: the latest requests or, if the user has
@@ -73,8 +73,8 @@ function findStart(source: ExplainedRun): number {
   if (action && requests.every((one) => isOverBefore(one, action))) return action.eventIndex;
   // Proposals that overlap belong together, although the explanation follows only the latest.
   const isProposal = requests[0]?.attempts.length === 0;
-  const { picture, since } = choosePicture(source);
-  const isRace = picture === 'ballots' && actions.length === 0;
+  const { contestedSlot, since } = findConcurrency(source);
+  const isRace = contestedSlot !== null && actions.length === 0;
   return isProposal || isRace ? Math.min(firstStep, since) : firstStep;
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../../facts/ballots/contest';
 import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/ballots/phases';
 import { cite, citeMessage } from '../../facts/evidence';
-import { choosePicture } from '../../facts/focus/choosePicture';
+import { findConcurrency } from '../../facts/focus/concurrency';
 import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { getCause } from '../../facts/recentEvents';
 import { describeHigherVote } from '../factWords';
@@ -25,8 +25,8 @@ import { inSlotIfSeveral, type Sentence } from './names';
  * slot. Null after a change of leader, since leaders compete in elections instead.
  */
 function findRivalry(scope: OutcomeScope): Contest | null {
-  const { picture, contestedSlot } = choosePicture(scope);
-  if (picture === 'instances' || scope.takeover || !scope.request) return null;
+  const { hasOverlap, contestedSlot } = findConcurrency(scope);
+  if (hasOverlap || scope.takeover || !scope.request) return null;
   const contest =
     contestedSlot === null ? findLatestContest(scope) : findContest(scope, contestedSlot);
   const isSettled = contest !== null && contest.choices.length > 0;

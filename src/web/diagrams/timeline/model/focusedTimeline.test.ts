@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { explainRun } from '#engine/narration/facts/explainRun';
-import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
+import { findConcurrency } from '#engine/narration/facts/focus/concurrency';
 import { resolveSlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
 import {
   createExperimentScenario,
@@ -286,13 +286,12 @@ describe.each(PROTOCOL_NAMES)('the experiments of %s', (protocol) => {
       const afterCrash = title === 'Crash the leader' ? 'b=2' : 'a=x';
       const value = { R: 'b=y', M: 'no-op', C: afterCrash, S: 'b=y' }[title[0]];
       expect(lesson.text).toContain(`**${value}**`);
-      const { picture, contestedSlot } = choosePicture(run.state());
-      if (picture !== 'messages') {
-        const isBallots = picture === 'ballots';
-        const drawn = isBallots
-          ? buildBallotsTimeline(run.source(), contestedSlot)
-          : buildInstancesTimeline(run.source());
-        expect(contestedSlot).toBe(isBallots ? getCurrentSlot() : null);
+      const { contestedSlot, hasOverlap } = findConcurrency(run.state());
+      if (contestedSlot !== null || hasOverlap) {
+        const drawn = hasOverlap
+          ? buildInstancesTimeline(run.source())
+          : buildBallotsTimeline(run.source(), contestedSlot);
+        expect(contestedSlot).toBe(hasOverlap ? null : getCurrentSlot());
         expect(JSON.stringify(drawn.columns)).toContain(`"${value}"`);
         return;
       }

@@ -178,6 +178,7 @@ export function placeClosedLabels(
     for (const request of sort(
       getLabelRequests(content, lanes, 'narrow'),
       ({ arrow }) => !arrow?.isCited,
+      ({ note }) => !note?.kinds.includes('crash'),
     )) {
       const shortest = request.arrow?.isCited && listForms(request, lanes).at(-1);
       const position = place(request.shorter?.at(-1) ?? request) ?? (shortest && place(shortest));

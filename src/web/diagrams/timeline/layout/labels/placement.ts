@@ -315,10 +315,12 @@ export function placeLabels(
     const shorter = ((hidesArrow || isUnplacedLoss) && request.shorter) || [];
     // The label of a loss is shortened to hide fewer arrows, and any other only to hide none.
     const limit = request.kind === 'drop' ? Infinity : STRONG_ARROW_COST;
-    // A loss is the point of its picture, so it may take the place that was kept for a phase's name.
-    const standing = labels.filter(
-      (label) => request.kind !== 'drop' || peers.includes(label) || !label.request.isPhaseName,
-    );
+    // A loss may take the place that was kept for a phase's name, and a cited label any reserved place.
+    const mayDisplace = (label: PlacedLabel): boolean =>
+      request.kind === 'drop'
+        ? label.request.isPhaseName === true
+        : request.arrow?.isCited === true;
+    const standing = labels.filter((label) => peers.includes(label) || !mayDisplace(label));
     const others = shorter.flatMap(
       (one) => findPosition(one, xOf, { ...area, labels: standing }, limit) ?? [],
     );

@@ -31,7 +31,7 @@ test.each(cross([3, 5], [2, 3]))(
       names.push(...story.closed.map(getBandName));
       labels.push(...arrows.map(({ lines }) => getText(lines)));
     });
-    expect(names.filter((name) => /^election.*★|meanwhile ★/.test(name))).toEqual([]);
+    expect(names.filter((name) => /^election.*★|while slots? .* chosen/.test(name))).toEqual([]);
     expect(names.join('\n')).toMatch(/^slots? 1\b/m);
     expect(labels).toContain(`promise decided slots 1–${missed}`);
     expect(labels.join('\n')).not.toMatch(/^promise.*votes/m);

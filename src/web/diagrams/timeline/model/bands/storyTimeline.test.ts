@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { divideIntoBands } from '#engine/narration/facts/bands/divideIntoBands';
-import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
+import { findConcurrency } from '#engine/narration/facts/focus/concurrency';
 import { hasSlotToApply } from '#engine/snapshot/logMarkers';
 import { segmentCrossesBox } from '#lib/geometry';
 import { OUTAGES, openBareRun, PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
@@ -56,7 +56,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     run.wait(2000, () => run.branch.trace.lags[0].closedAt === null);
     run.wait(2000, () => hasSlotToApply(run.branch.snapshot));
     const layout = await draw(run);
-    expect(choosePicture(run.branch).picture).toBe('messages');
+    expect(findConcurrency(run.branch)).toMatchObject({ contestedSlot: null, hasOverlap: false });
     expect(listBandNames(layout).join()).toContain(`s ${slots}: decided without S${node}`);
     expect(listBandNames(layout).at(-1)).toBe(
       `S${node} catches up: caught up on ${protocol === 'basic' ? 'instances' : 'slots'} ${slots}`,
@@ -113,7 +113,7 @@ describe.each(['multi', 'pmmc'])('a takeover in %s', (protocol) => {
       );
       run.put();
       const layout = await draw(run);
-      expect(choosePicture(run.branch).picture).toBe('messages');
+      expect(findConcurrency(run.branch)).toMatchObject({ contestedSlot: null, hasOverlap: false });
       expect(listBandNames(layout).join(' | ')).toMatch(/^slot 1 a=v0: .*election \S+: S\d leads/);
       expect(listLabels(layout)).toContain('timed out');
     },
@@ -144,12 +144,16 @@ test('a value that is new to its slot is only wanted until it is proposed', asyn
   expect(listBandNames(await draw(run)).at(-1)).toMatch(/^instance 0 now pear/);
 });
 
-test('an adoption is in its title, and the promise that forced it is bold', async () => {
+test('an adoption is in its title, and the accept and the promise that forced it are bold', async () => {
   const layout = await draw(crashProposerAfter(/accepted/));
   expect(listBandNames(layout)[0]).toBe('instance 0 a=v0: ★ chosen, nobody knows');
   expect(listBandNames(layout).at(-1)).toBe('instance 0 wants no-op adopts a=v0: ★ already chosen');
   const bold = layout.labels.filter(({ request }) => request.arrow?.focus === 'pointed');
-  expect(listLabels({ labels: bold })).toEqual(['promise accepted 1.S1 a=v0', 'decided a=v0']);
+  expect(listLabels({ labels: bold })).toEqual([
+    'accept a=v0',
+    'promise accepted 1.S1 a=v0',
+    'decided a=v0',
+  ]);
 });
 
 test('a band keeps its strong arrows when it closes, and they take clicks', async () => {
@@ -254,7 +258,6 @@ test('a late accept is rejected for its ballot, although its sender is down', as
   run.wait(30);
   const rejections = listLabels(await draw(run)).filter((text) => text.startsWith('reject'));
   expect(rejections).toEqual(['reject 1.S2 promised 1.S3']);
-  expect(choosePicture(run.branch).picture).toBe('ballots');
 });
 
 test('a picked slot is open even inside a block', async () => {

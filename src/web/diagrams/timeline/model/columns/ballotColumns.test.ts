@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { findContest } from '#engine/narration/facts/ballots/contest';
-import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
+import { findConcurrency } from '#engine/narration/facts/focus/concurrency';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { describeMessage } from '#protocols/registry/presenters';
@@ -154,13 +154,11 @@ describe.each([
       tags: protocol === 'basic' && seed < 1 ? [] : ['slow'],
     }, () => {
       const slot = protocol === 'basic' ? 0 : 1;
-      let wasChosen = false;
+      let wasOffered = false;
       let earlierKeys = [];
       const { state } = playContest(protocol, seed, (run) => {
         checkCaption(run);
-        const { picture } = choosePicture(run.state());
-        if (wasChosen) expect(picture, 'the picture changes only once').toBe('ballots');
-        wasChosen = picture === 'ballots';
+        wasOffered ||= run.offer() === 'ballots';
         const model = buildBallotsTimeline(run.source(), slot);
         const columns = model.columns?.columns ?? [];
         const keys = columns.map(({ key }) => key);
@@ -177,16 +175,8 @@ describe.each([
       );
       const hasRivals =
         new Set(proposers.filter((one) => one.slot === slot).map(({ server }) => server)).size > 1;
-      // A takeover stays on Messages, unless an accept of the old leader is still in flight at the election.
-      const [first, second] = proposers;
-      const election = state().trace.notables.findLast(
-        ({ kind, eventIndex }) => kind === 'elect' && eventIndex <= second?.eventIndex,
-      );
-      const hasLateAccept = state().trace.messages.some(
-        ({ sentEventIndex, endEventIndex }) =>
-          sentEventIndex === first.eventIndex && endEventIndex > election?.eventIndex,
-      );
-      expect(wasChosen).toBe(hasRivals && (protocol === 'basic' || hasLateAccept));
+      expect(wasOffered && !hasRivals, 'Ballots is offered without a rival').toBe(false);
+      if (protocol === 'basic') expect(wasOffered).toBe(hasRivals);
     });
 });
 
@@ -203,7 +193,7 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
   start(run, 1, 'X');
   start(run, 3, 'Y');
   const captions = run.goByPhase().map(({ caption }) => caption);
-  expect(listNames(run.layout())).toEqual([
+  expect(listNames(run.layout('ballots'))).toEqual([
     'prepare 1.S1, wants X, majority',
     'prepare 1.S3, wants Y, majority',
     'accept 1.S1, own X, 1.S3 is higher',
@@ -335,7 +325,7 @@ test('one proposer’s retry stays as arrows', () => {
   const run = openRun({});
   start(run, 1, 'X');
   dropAll(run);
-  while (run.goByPhase(1).length > 0) expect(choosePicture(run.state()).picture).toBe('messages');
+  while (run.goByPhase(1).length > 0) expect(run.offer()).toBeNull();
   expect(listNames(run.layout('ballots')).slice(0, 2)).toEqual([
     'prepare 1.S1, wants X, 1 of 3',
     'prepare 2.S1, wants X, majority',
@@ -481,7 +471,7 @@ test('Ballots stays on the contest when the losing request takes another instanc
   run.call();
   start(run, 3, 'Y');
   run.goByPhase();
-  expect(choosePicture(run.state())).toMatchObject({ picture: 'ballots', contestedSlot: 0 });
+  expect(findConcurrency(run.state()).contestedSlot).toBe(0);
   expect(run.caption()).toMatch(/^a=x lost instance 0 to Y.* instance 1/);
 });
 

@@ -9,6 +9,7 @@ import { getText } from '../../types/marks';
 
 /** Steps to the end, and returns the slots that Ballots has been about. */
 function followCaptions(run) {
+  run.session.choosePicture('ballots');
   const slots = new Set();
   visitStops(run, () => {
     const { text, evidence } = resolveCaption(run.state());
@@ -46,6 +47,7 @@ test('a lost majority is told once, and after the repair Ballots follows the cap
 test('a footer gives an answer only once its client has it, and the clients’ line does not repeat it', () => {
   const run = openRun({ clerks: 2 });
   for (const client of [0, 1]) run.call(client, 'put', String(client));
+  run.session.choosePicture('ballots');
   const told = new Set();
   visitStops(run, () => {
     const { columns = [], texts = [] } = layOutShownColumns(run) ?? {};

@@ -1,6 +1,5 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { choosePicture } from '#engine/narration/facts/focus/choosePicture';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { describeMessage } from '#protocols/registry/presenters';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
@@ -17,11 +16,11 @@ const listNames = ({ columns }) => columns.columns.map(({ column }) => column.na
 const start = (run, node, value, seq = 0) =>
   run.act({ type: 'call', node, request: { type: 'start', seq, value } });
 
-/** Returns the picture on which the Put rests. */
+/** Returns the view that is offered where the Put rests. */
 function put(run, value) {
   run.call(0, 'put', value);
   run.goByPhase();
-  return choosePicture(run.state()).picture;
+  return run.offer();
 }
 
 test.each(['basic', 'multi'])(
@@ -35,12 +34,12 @@ test.each(['basic', 'multi'])(
     pictures.push(put(run, 'b'), put(run, 'c'));
     run.act({ type: 'restart', node });
     run.goByPhase();
-    pictures.push(choosePicture(run.state()).picture, put(run, 'd'));
+    pictures.push(run.offer(), put(run, 'd'));
     expect(run.layout().model.story.closed.map(getBandName).join()).toContain(
       `S${node} catches up`,
     );
     pictures.push(put(run, 'e'));
-    expect(pictures).toEqual(Array(6).fill('messages'));
+    expect(pictures).toEqual(Array(6).fill(null));
   },
 );
 
@@ -49,7 +48,7 @@ test('a server that has missed nothing needs no summary', () => {
   put(run, 'a');
   run.act({ type: 'crash', node: 3 });
   run.act({ type: 'restart', node: 3 });
-  expect(put(run, 'b')).toBe('messages');
+  expect(put(run, 'b')).toBeNull();
 });
 
 test('routine instances are folded before an older fault', { tags: ['slow'] }, () => {
@@ -64,6 +63,7 @@ test('routine instances are folded before an older fault', { tags: ['slow'] }, (
 test('a proposal in a forgotten instance is drawn as ignored, and is the current one', () => {
   const run = openRun({});
   for (const value of 'xyz') put(run, value);
+  run.session.choosePicture('instances');
   start(run, 2, 'Z');
   run.rest();
   expect(listNames(run.layout()).at(-1)).toBe('Instance 0, ignored: Z, proposed by S2');
@@ -75,7 +75,7 @@ test('a PMMC proposal that has lost its slot is drawn', () => {
   run.act({ type: 'call', node: 1, request: { type: 'propose', value: 'X' } });
   run.act({ type: 'call', node: 3, request: { type: 'propose', value: 'Y' } });
   run.goByPhase();
-  expect(listNames(run.layout())).toEqual([
+  expect(listNames(run.layout('instances'))).toEqual([
     'S3 became leader in ballot 0.S3',
     'Slot 1, lost: X, proposed by S1',
     expect.stringMatching(/^Slot 1: Y/),
@@ -83,18 +83,13 @@ test('a PMMC proposal that has lost its slot is drawn', () => {
   ]);
 });
 
-test('a proposal that is decided out of order ends on Instances, and its caption says so', () => {
+test('a proposal that is decided out of order has a caption that says so', () => {
   const run = openRun({});
   start(run, 3, 'C', 2);
   run.goByPhase();
   start(run, 2, 'B', 1);
-  const stops = [];
-  while (run.goByPhase(1).length > 0)
-    stops.push([choosePicture(run.state()).picture, run.caption()]);
-  expect(stops[0][0]).toBe('messages');
-  expect(stops.find(([picture]) => picture === 'instances')[1]).toContain(
-    'B fills the hole in instance 1.',
-  );
+  const captions = run.goByPhase().map(({ caption }) => caption);
+  expect(captions.join(' ')).toContain('B fills the hole in instance 1.');
 });
 
 test('Ballots follows a loser to its next instance in one column', { tags: ['slow'] }, () => {
@@ -122,7 +117,7 @@ test('a proposal that had no majority keeps its first ballot in view', { tags: [
   run.step(150);
   run.act({ type: 'restart', node: 3 });
   run.goByPhase();
-  const layout = run.layout();
+  const layout = run.layout('ballots');
   expect(layout.columns.folds).not.toEqual([]);
   const narrower = layOutAt(run.model('ballots'), 50);
   for (const one of [layout, narrower])
@@ -145,7 +140,7 @@ test.each([53.5, 66])(
   (width) => {
     const run = makeTwoHoles();
     run.goByPhase();
-    const layout = layOutAt(run.model(choosePicture(run.state()).picture), width);
+    const layout = layOutAt(run.model('instances'), width);
     expect(listNames(layout)[0]).toMatch(/^Instance 0, unfinished: X, .*accepted by S1 and S2$/);
     expect(listFooters(layout)).toContain('adopted');
   },
@@ -261,14 +256,15 @@ const listProposers = (run, { arrows }) => [
   ),
 ];
 
-test('of the servers that race to fill a hole, only the winner has strong arrows', {
+test('of the servers that race to fill a hole, the winner names the band, and its rivals are strong too', {
   tags: ['slow'],
 }, () => {
   const run = makeTwoHoles();
   run.goByPhase();
   const model = run.model('messages');
   const [choice] = run.state().trace.choices.filter(({ slot }) => slot === model.openSlot);
-  expect(listProposers(run, model)).toEqual([choice.ballot.server]);
+  expect(model.phases[0].heading[1].text).toBe(`${choice.ballot.round}.S${choice.ballot.server}`);
+  expect(listProposers(run, model).sort()).toEqual([2, 3, 4, 5]);
 });
 
 test('of the servers that race to lead, the losers share the winner’s band', {
