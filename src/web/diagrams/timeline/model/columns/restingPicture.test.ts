@@ -289,3 +289,12 @@ test('of the servers that race to lead, the losers share the winner’s band', {
   expect(elections.join()).not.toMatch(/preempted|unfinished/);
   expect(elections.at(-1)).toContain(`S${leader} leads`);
 });
+
+test('a lane names the holes on both sides of an instance that was decided among them', () => {
+  const run = openRun({ clerks: 0 });
+  for (const seq of [10, 5]) {
+    run.act({ type: 'call', node: 1, request: { type: 'start', seq, value: `v${seq}` } });
+    run.goByPhase();
+  }
+  expect(run.model('messages').spans.map(({ label }) => label)).toContain('holes in 0–4, 6–9');
+});
