@@ -22,6 +22,7 @@ const from34461c14 = (name: string): string => `fixtures/releases/34461c14/comma
 const fromBe003277 = (name: string): string => `fixtures/releases/be003277/commands/${name}`;
 const from5e47252b = (name: string): string => `fixtures/releases/5e47252b/commands/${name}`;
 const from6a6f8582 = (name: string): string => `fixtures/releases/6a6f8582/commands/${name}`;
+const from9ee29b9d = (name: string): string => `fixtures/releases/9ee29b9d/commands/${name}`;
 const from3766786a = (name: string): string => `fixtures/releases/3766786a/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
@@ -163,6 +164,12 @@ test.each([
     'scenario',
     from6a6f8582(name),
     [from6a6f8582(`${name}.json`)],
+    0,
+  ]),
+  ...['recording-20', 'lesson-20'].map((name) => [
+    'scenario',
+    from9ee29b9d(name),
+    [from9ee29b9d(`${name}.json`)],
     0,
   ]),
   ...['recording-19', 'lesson-19'].map((name) => [

@@ -1,6 +1,10 @@
 // @vitest-environment happy-dom
 
 import { beforeEach, describe, expect, test } from 'vitest';
+import { digestSnapshot } from '#engine/scenario/sharing/digests';
+import recording20 from '../../../fixtures/releases/9ee29b9d/commands/recording-20.json';
+import stored from '../../../fixtures/releases/9ee29b9d/local-storage.json';
+import lastVisit from '../../../fixtures/releases/9ee29b9d/session.json';
 import recording from '../../../fixtures/releases/3766786a/commands/recording-19.json';
 import draft from '../../../fixtures/releases/3766786a/draft.json';
 import playlist from '../../../fixtures/releases/3766786a/playlist.json';
@@ -78,4 +82,51 @@ test.each(['link', 'file'])('the playlist of 3766786a opens from its %s', async 
     session.lessonPlayer.goToSlide(at);
     expect(state().lesson.text.replaceAll('**', '').replace('\n', ' ')).toContain(start);
   }
+});
+
+describe('the storage of 9ee29b9d', () => {
+  function openWithStorage(hash, items = stored.localStorage) {
+    for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value);
+    return openTab(hash);
+  }
+
+  test('returns to the last visit at the bare address', async () => {
+    const { eventIndex, snapshot } = (await openWithStorage('', lastVisit.localStorage)).state();
+    expect([eventIndex, digestSnapshot(snapshot)]).toEqual([
+      lastVisit.event,
+      lastVisit.snapshotDigest,
+    ]);
+  });
+
+  test('lists its run, which has its branches and Undo', async () => {
+    const tab = await openWithStorage('#view=sandbox');
+    expect(tab.session.sharing.listRuns().map(({ title }) => title)).toEqual(stored.recentRuns);
+    await perform(tab, 'recentRun', 1);
+    expect(tab.state()).toMatchObject({ eventIndex: stored.run.event, branches: { length: 2 } });
+    expect(await readAfterEachUndo(tab, 4)).toEqual(stored.run.afterEachUndo);
+  });
+
+  test('offers its attempt in the homework', async () => {
+    const tab = await openWithStorage(stored.attempt.homework);
+    await perform(tab, 'continueAttempt');
+    expect([tab.session.exercise.getAttempt().actions, tab.state().problem]).toEqual([2, null]);
+  });
+
+  test('keeps the texts of its draft, and Undo through its edits and actions', async () => {
+    const tab = await openWithStorage(stored.draft.hash);
+    const { draft: edits, slides, questions } = readLesson(tab);
+    expect([edits.title, slides[0].notes, questions[0].question]).toEqual([
+      stored.draft.title,
+      stored.draft.notesOfSlide1,
+      stored.draft.question.text,
+    ]);
+    const read = () => ({ event: tab.state().eventIndex, slides: readLesson(tab).slides.length });
+    expect(await readAfterEachUndo(tab, 3, read)).toEqual(stored.draft.afterEachUndo);
+  });
+});
+
+test('the saved file of 9ee29b9d opens at its moment, in its picture', async () => {
+  const { session, state } = await openTab('#view=sandbox');
+  await session.scenarios.openText(JSON.stringify(recording20));
+  expect(state()).toMatchObject({ eventIndex: 28, picture: 'ballots', problem: null });
 });
