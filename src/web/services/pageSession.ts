@@ -12,11 +12,11 @@ import type { Drafts } from './drafts/drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
 import type { PuzzleGame } from './puzzles/puzzleGame';
 import type { SafetyPanelStore } from './safetyPanelStore';
-import type { WorkEnvironment } from './saving/browserWork';
-import type { WorkDeletion } from './saving/deleteWork';
-import type { WorkSummary } from './saving/storedWork';
-import type { SavingState } from './saving/workSaver';
-import type { Lifetime } from './saving/workStorage';
+import type { RunDeletion } from './saving/deleteRuns';
+import type { SavingState } from './saving/runSaver';
+import type { Lifetime } from './saving/runStorage';
+import type { RunSummary } from './saving/savedRun';
+import type { SavingEnvironment } from './saving/savingEnvironment';
 import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
 import type { TaskProgress } from './taskProgress';
@@ -34,8 +34,8 @@ export interface PageOptions extends SessionOptions {
   loadCatalogue(size: CatalogueSize): Promise<readonly CatalogueEntry[]>;
   /** Reads the file of a bundled playlist. */
   fetchPlaylist(name: string): Promise<string>;
-  readonly lastSession: SavedSessionStorage;
-  readonly saving: WorkEnvironment;
+  readonly tabState: TabStateStorage;
+  readonly saving: SavingEnvironment;
   readonly history: BrowserHistory;
   /** Runs searches without blocking the page. */
   readonly explorer: Explorer;
@@ -48,7 +48,7 @@ export interface PageOptions extends SessionOptions {
 }
 
 /** Stores the last session as text. It never throws, even if storage is blocked or full. */
-export interface SavedSessionStorage {
+export interface TabStateStorage {
   /**
    * After a reload, returns this tab's session. Otherwise returns the latest one, unless the URL
    * asks for something else.
@@ -90,7 +90,7 @@ export interface PageSession extends DiagramSession {
     open(id: string): Promise<void>;
   };
   /** Runs a change that replaces the run by another version of the same work. */
-  continueWork<T>(change: () => T): T;
+  continueRun<T>(change: () => T): T;
   readonly puzzleGame: PuzzleGame;
   /** UI state of the Safety panel. */
   readonly safety: SafetyPanelStore;
@@ -141,7 +141,7 @@ export interface ScenarioActions {
 }
 
 /** Sharing and saving the run as a link. */
-export interface SharingActions extends WorkDeletion {
+export interface SharingActions extends RunDeletion {
   /** Encodes the current branch and cursor for {@link createRunHash}. */
   share(): EncodedLink;
   /** Whether the user has asked to share their speaker notes and solutions. Opening another run ends that. */
@@ -150,7 +150,7 @@ export interface SharingActions extends WorkDeletion {
   saveNow(): void;
   readonly saving: StoreApi<SavingState>;
   /** The runs and attempts, most recently changed first, and which of them is open. */
-  listRuns(): readonly (WorkSummary & { readonly isOpen: boolean })[];
+  listRuns(): readonly (RunSummary & { readonly isOpen: boolean })[];
 }
 
 export type { ImportedContent };

@@ -7,13 +7,13 @@ import { parseUrlOptions } from './url/urlHash';
 
 function createStorage() {
   const saved = { session: null, writes: 0 };
-  const lastSession = {
+  const tabState = {
     load: (isAsked) => (isAsked ? null : saved.session),
     save: (text, isForDevice) =>
       isForDevice && Object.assign(saved, { session: text, writes: saved.writes + 1 }),
     onIdle: () => {},
   };
-  return { saved, lastSession, saving: fakeSaving() };
+  return { saved, tabState, saving: fakeSaving() };
 }
 
 async function tabAt(hash, more = {}) {
@@ -87,29 +87,29 @@ test('Back from Home keeps the branches', async () => {
 });
 
 test('the run outlives a lesson and a new visit', async () => {
-  const { lastSession, saving } = createStorage();
-  const { session, prepared } = await prepareRun({ lastSession, saving });
+  const { tabState, saving } = createStorage();
+  const { session, prepared } = await prepareRun({ tabState, saving });
   session.sharing.saveNow();
   await session.scenarios.openInView(FIRST_LESSON_ID, 'stage');
   session.sharing.saveNow();
-  const next = await tabAt('', { lastSession, saving });
+  const next = await tabAt('', { tabState, saving });
   expect([next.view(), next.session.layout.getState().canUndo]).toEqual(['stage', false]);
   await next.session.screens.showSandbox();
   expect(next.state().snapshot.world).toEqual(prepared.world);
 });
 
 test('a first visit opens Home and saves nothing', async () => {
-  const { saved, lastSession } = createStorage();
-  const { view } = await tabAt('', { lastSession: { ...lastSession, onIdle: (save) => save() } });
+  const { saved, tabState } = createStorage();
+  const { view } = await tabAt('', { tabState: { ...tabState, onIdle: (save) => save() } });
   expect([view(), saved.writes]).toEqual(['home', 0]);
 });
 
 test('from Home, the Sandbox tab continues the saved run', async () => {
-  const { saved, lastSession, saving } = createStorage();
-  const { session, prepared } = await prepareRun({ lastSession, saving });
+  const { saved, tabState, saving } = createStorage();
+  const { session, prepared } = await prepareRun({ tabState, saving });
   session.sharing.saveNow();
   const text = saved.session;
-  const next = await tabAt('#view=home', { lastSession, saving });
+  const next = await tabAt('#view=home', { tabState, saving });
   expect([next.view(), saved.session]).toEqual(['home', text]);
   await next.session.screens.showSandbox();
   expect(next.state().snapshot.world).toEqual(prepared.world);
@@ -130,12 +130,12 @@ describe('Home’s run', () => {
   });
 
   test('does not replace the run of an earlier visit', async () => {
-    const { lastSession, saving } = createStorage();
-    const { session, prepared } = await prepareRun({ lastSession, saving });
+    const { tabState, saving } = createStorage();
+    const { session, prepared } = await prepareRun({ tabState, saving });
     session.sharing.saveNow();
     await session.scenarios.openInView(FIRST_LESSON_ID, 'stage');
     session.sharing.saveNow();
-    const next = await tabAt('#view=home', { lastSession, saving });
+    const next = await tabAt('#view=home', { tabState, saving });
     await continueHomeRun(next.session);
     expect([next.view(), next.state().snapshot.world]).toEqual(['sandbox', prepared.world]);
   });
@@ -157,14 +157,14 @@ describe('a reload finds the run saved at the current address', () => {
   async function prepareSavedRun(hash = '#view=sandbox') {
     const history = fakeHistory(hash);
     const saved = { text: null, address: null, rest: () => {} };
-    const lastSession = {
+    const tabState = {
       load: (isAsked) => (isAsked && saved.address !== history.hash() ? null : saved.text),
       save: (text) => Object.assign(saved, { text, address: history.hash() }),
       onIdle: (rest) => Object.assign(saved, { rest }),
     };
     const saving = fakeSaving();
     const open = () =>
-      openTestPage('', { history, lastSession, saving, link: parseUrlOptions(history.hash()) });
+      openTestPage('', { history, tabState, saving, link: parseUrlOptions(history.hash()) });
     const tab = await open();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
     async function expectRestored() {

@@ -5,9 +5,9 @@ import type { RunPath } from '#engine/scenario/sharing/replay';
 import { isJsonEqual } from '#lib/json';
 import type { WayBack } from './course/wayBack';
 import { type HomePart, isSandboxView, openEditor, type PageView } from './layout';
-import type { WorkSwitch } from './saving/switchWork';
-import type { WorkStorage } from './saving/workStorage';
-import { createWorkPlace, type PageStores, type Place } from './url/place';
+import type { RunStorage } from './saving/runStorage';
+import type { RunSwitch } from './saving/switchRun';
+import { createSavedRunPlace, type PageStores, type Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
 import type { ReferencePosition } from './url/referenceLink';
 
@@ -38,21 +38,21 @@ export interface ScreenActions {
 
 interface ScreenOptions extends Pick<ScreenActions, 'goTo' | 'wayBack'> {
   readonly page: PageStores;
-  readonly workSwitch: WorkSwitch;
-  readonly storage: WorkStorage;
+  readonly runSwitch: RunSwitch;
+  readonly storage: RunStorage;
   /** Opens a new run in the sandbox. */
   openSandbox(): Promise<void>;
 }
 
 export function createScreenActions({
   page,
-  workSwitch,
+  runSwitch,
   storage,
   goTo,
   wayBack,
   openSandbox,
 }: ScreenOptions): ScreenActions {
-  const { session, layout, imported, works } = page;
+  const { session, layout, imported, tracker } = page;
   /** Whether Details was open when the user last left the sandbox. */
   let sandboxView: PageView = 'sandbox';
   layout.subscribe((_, { view }) => {
@@ -64,12 +64,12 @@ export function createScreenActions({
     const before = session.record.getCurrentRun().run;
     const isInSandbox = isSandboxView(view) && view !== 'write';
     if (isInSandbox && imported.getState()) imported.setState(null, true);
-    else if (works.isSandboxRun()) {
+    else if (tracker.isSandboxRun()) {
       if (!isInSandbox) await goTo({ kind: 'screen', view: sandboxView });
     } else {
       // A new visit goes on with the latest run of an earlier one.
-      if (works.listReplaced().length === 0) works.setReplaced(listLatestRuns());
-      if (await workSwitch.restore(isInSandbox ? view : sandboxView)) return;
+      if (tracker.listReplaced().length === 0) tracker.setReplaced(listLatestRuns());
+      if (await runSwitch.restore(isInSandbox ? view : sandboxView)) return;
       const { problem } = session.store.getState();
       if (session.record.getCurrentRun().run !== before || layout.getState().view !== view) return;
       await openSandbox();
@@ -106,24 +106,24 @@ export function createScreenActions({
       const own = session.store.getState();
       if (own.length > 0 || own.hasReplacedRun || !isJsonEqual(own.scenario, scenario)) return;
       const opened = session.openRunPath(scenario, null, path, path.length, null);
-      works.setReplaced([]);
+      tracker.setReplaced([]);
       await opened;
     },
     async showRun(id: string): Promise<void> {
       const { view } = layout.getState();
       const stored = storage.get(id);
       const inSandbox = isSandboxView(view) ? view : sandboxView;
-      if (stored) await workSwitch.show(id, stored.exercise ? 'stage' : inSandbox);
+      if (stored) await runSwitch.show(id, stored.exercise ? 'stage' : inSandbox);
       else session.notices.showToast('That run is no longer in this browser.');
     },
     findAttempt() {
-      if (works.isAttempt()) return undefined;
+      if (tracker.isAttempt()) return undefined;
       const digest = digestRun(session.store.getState().scenario);
       return storage.listRuns().find(({ exercise }) => exercise === digest)?.id;
     },
     async continueAttempt(id: string): Promise<void> {
       const stored = storage.get(id);
-      if (stored) await goTo(createWorkPlace({ ...stored, keepsScenario: true }, 'stage'));
+      if (stored) await goTo(createSavedRunPlace({ ...stored, keepsScenario: true }, 'stage'));
       else session.notices.showToast('That attempt is no longer in this browser.');
     },
   };

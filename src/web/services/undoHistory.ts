@@ -3,15 +3,15 @@ import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import type { UserActions } from '#engine/session/playback/userActions';
 import type { PageView } from './layout';
 import { type ClientsSession, replayWithClients } from './saving/changeClients';
-import type { WorkSwitch } from './saving/switchWork';
+import type { RunSwitch } from './saving/switchRun';
 import type { PageStores } from './url/place';
 
 /** The page's Undo and Redo. They follow the open run's history, and then bring back the run that it replaced. */
 export function createPageUndo(
-  { layout, works, drafts }: PageStores,
+  { layout, tracker, drafts }: PageStores,
   session: ClientsSession,
   actions: Pick<UserActions, 'undo' | 'redo'>,
-  { show, restore }: WorkSwitch,
+  { show, restore }: RunSwitch,
 ): Pick<UserActions, 'undo' | 'redo'> {
   const { store, notices, getHistory } = session;
 
@@ -48,15 +48,15 @@ export function createPageUndo(
   }
 
   async function restoreRun(): Promise<void> {
-    const left = works.getOpen();
+    const left = tracker.getOpen();
     // A draft that has moved to a new run goes back, but not to a run that is a draft itself.
-    const moves = drafts.isOnlyHeading() && !drafts.find(works.listReplaced().at(-1)?.id ?? '');
+    const moves = drafts.isOnlyHeading() && !drafts.find(tracker.listReplaced().at(-1)?.id ?? '');
     const switchRun = (change: (view: PageView) => unknown): unknown =>
       moves
         ? drafts.withHeading(() => change(layout.getState().view))
         : change(layout.getState().view);
     await switchRun(restore);
-    if (works.getOpen() === left)
+    if (tracker.getOpen() === left)
       return notices.showToast('Your previous run is no longer in this browser.');
     notices.showToast('Your previous run is back.');
     offerRedo(() => switchRun((view) => show(left, view)));

@@ -1,9 +1,9 @@
 import type { PageView } from '../services/layout';
 import type { PageOptions } from '../services/pageSession';
-import { findSessionWork } from '../services/saving/storedSession';
+import { findRunOfTabState } from '../services/saving/tabState';
 import { getInitialView, isBareUrl } from '../services/url/initialView';
 import { getEntryPlace } from '../services/url/navigation';
-import { createWorkPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
+import { createSavedRunPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
 import { asksForRun } from '../services/url/urlOptions';
 
 export interface FirstPlace {
@@ -16,20 +16,20 @@ export interface FirstPlace {
 
 /** Where the page starts: at its saved session, unless the URL asks for something else. */
 export function findFirstPlace(options: PageOptions): FirstPlace {
-  const { link, lastSession, playlistStorage, layoutStorage, history, saving } = options;
-  const text = lastSession.load(asksForRun(link));
-  const found = text === null ? null : findSessionWork(text, saving.storage);
+  const { link, tabState, playlistStorage, layoutStorage, history, saving } = options;
+  const text = tabState.load(asksForRun(link));
+  const found = text === null ? null : findRunOfTabState(text, saving.storage);
   // A run that is not stored yet may still be open in another tab, under the session's id.
   const isCopy = found?.revision === null && history.entry() === null;
-  const work = isCopy ? { ...found, id: saving.newId() } : found;
+  const saved = isCopy ? { ...found, id: saving.newId() } : found;
   const lastView = layoutStorage?.loadView() ?? null;
-  const view = getInitialView({ link, hasSavedSession: work !== null, lastView });
-  if (work === null) {
+  const view = getInitialView({ link, hasSavedSession: saved !== null, lastView });
+  if (saved === null) {
     const entry = history.entry();
     const place = (entry?.deck && getEntryPlace(link, entry)) || { ...link, kind: 'link' };
     return { place, view, restored: null };
   }
-  const { run, position, picture, round } = createWorkPlace(work, view);
+  const { run, position, picture, round } = createSavedRunPlace(saved, view);
   const place: StoredPlace = {
     ...link,
     ...(isBareUrl(link) && { picture, round }),
@@ -40,7 +40,7 @@ export function findFirstPlace(options: PageOptions): FirstPlace {
     run,
     deck: playlistStorage?.load() ?? null,
     position,
-    work,
+    saved,
     // Someone who left off in the course returns to it, also in a new tab.
     presentsDeck: !link.view && !lastView,
   };

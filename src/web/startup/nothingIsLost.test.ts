@@ -224,7 +224,7 @@ describe('a replay that takes many frames', () => {
     };
     const page = await openTestPage(`view=${view}`, {
       frames: { request: (callback) => void waiting.push(callback), now },
-      lastSession: { load: () => text, save: (run) => saved.push(run), onIdle() {} },
+      tabState: { load: () => text, save: (run) => saved.push(run), onIdle() {} },
     });
     expect(page.state().player).toBe('loading');
     const finish = () => {

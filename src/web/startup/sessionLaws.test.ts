@@ -270,7 +270,7 @@ const DELETION_LAWS: Record<string, Law> = {
     const wasWork = !JSON.parse(sessionStorage.getItem('paxoscope.session')).content;
     tab.focus();
     const { sharing, drafts } = tab.session;
-    sharing.deleteWork([...sharing.listRuns(), ...drafts.store.getState().all].map(({ id }) => id));
+    sharing.deleteRuns([...sharing.listRuns(), ...drafts.store.getState().all].map(({ id }) => id));
     while (tab.session.layout.getState().canUndo && tab.state().undoable === 0)
       await perform(tab, 'undo');
     await tab.rest();
@@ -288,7 +288,7 @@ const DELETION_LAWS: Record<string, Law> = {
     await tab.rest();
     const before = listStored().map(({ title, run, history }) => [title, run, history]);
     const ids = tab.session.sharing.listRuns().map(({ id }) => id);
-    tab.session.sharing.deleteWork(ids)();
+    tab.session.sharing.deleteRuns(ids)();
     const after = listStored().map(({ title, run, history }) => [title, run, history]);
     expect(after.sort()).toEqual(before.sort());
   },

@@ -251,8 +251,8 @@ describe('a playlist is preserved', () => {
     session.lessonPlayer.goToSlide(2);
     const run = session.sharing.share();
     const text = run.ok ? run.text : '';
-    const lastSession = { load: () => text, save: () => {}, onIdle: () => {} };
-    const again = await openLecture('', { playlistStorage: orderStorage, lastSession });
+    const tabState = { load: () => text, save: () => {}, onIdle: () => {} };
+    const again = await openLecture('', { playlistStorage: orderStorage, tabState });
     expect(again.at()).toEqual([2, 'multi/hole-takeover', 3]);
     again.session.lessonPlayer.next();
     expect(again.at()).toEqual([3, 'introduction', 8]);

@@ -1,5 +1,5 @@
-import type { WorkEnvironment } from '../../../web/services/saving/browserWork';
-import { createWorkStorage } from '../../../web/services/saving/workStorage';
+import { createRunStorage } from '../../../web/services/saving/runStorage';
+import type { SavingEnvironment } from '../../../web/services/saving/savingEnvironment';
 import { createDeviceStorage, createTabStorage } from '../../../web/services/storage';
 import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
 
@@ -31,8 +31,8 @@ export function fakeSaving(local: Storage = fakeStorage(), tab: Storage = fakeSt
   let onClose = () => false;
   const listeners: ((id: string | null) => void)[] = [];
   const newId = () => `d${++counter}`;
-  const environment: WorkEnvironment = {
-    storage: createWorkStorage(
+  const environment: SavingEnvironment = {
+    storage: createRunStorage(
       createDeviceStorage(() => local),
       createTabStorage(() => tab),
       newId,

@@ -74,7 +74,7 @@ export async function renderWithSession(
     loadScenario: async () => loadScenarioFromText(JSON.stringify(file)),
     loadCatalogue: async () => [],
     fetchPlaylist: async () => '',
-    lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
+    tabState: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,
     checker: directChecker,
   });

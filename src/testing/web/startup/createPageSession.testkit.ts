@@ -31,7 +31,7 @@ export async function openTestPage(
     loadScenario: (id, digest) => loadBundledScenario(fetchShipped, id, digest),
     loadCatalogue: (size) => loadCatalogue(fetchShipped, size),
     fetchPlaylist: (name) => fetchBundledPlaylist(fetchShipped, name),
-    lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
+    tabState: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,
     checker: directChecker,
     saving: fakeSaving(),

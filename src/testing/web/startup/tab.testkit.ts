@@ -7,8 +7,8 @@ import { parseUrlOptions } from '../../../web/services/url/urlHash';
 import {
   browserHistory,
   browserPlaylistStorage,
-  browserSessionStorage,
-} from '../../../web/startup/browserSessionStorage';
+  browserTabState,
+} from '../../../web/startup/browserTabState';
 import { fakeHistory, fakeSaving } from '../services/browser.testkit';
 import { openTestPage } from './createPageSession.testkit';
 
@@ -145,9 +145,9 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
     link: parseUrlOptions(history.hash()),
     history: mirrored,
     saving,
-    lastSession: {
-      ...browserSessionStorage,
-      save: (...session) => (isOpen ? browserSessionStorage.save(...session) : 'device'),
+    tabState: {
+      ...browserTabState,
+      save: (...session) => (isOpen ? browserTabState.save(...session) : 'device'),
       onIdle() {},
       onPageHide() {},
     },

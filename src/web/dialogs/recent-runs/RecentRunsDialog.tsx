@@ -19,7 +19,7 @@ export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement
   );
 
   function deleteAll(): void {
-    sharing.deleteWork(sharing.listRuns().map(({ id }) => id));
+    sharing.deleteRuns(sharing.listRuns().map(({ id }) => id));
     setRuns([]);
   }
 
@@ -90,7 +90,7 @@ function RunRow({ run, time, onOpen }: RunRowProps): ReactElement {
 
   function deleteOrUndo(): void {
     deletion?.undo();
-    setDeletion(deletion ? null : { undo: sharing.deleteWork([id]) });
+    setDeletion(deletion ? null : { undo: sharing.deleteRuns([id]) });
   }
 
   return (

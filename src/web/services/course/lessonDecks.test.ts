@@ -75,7 +75,7 @@ test('a reload restores every slide', { tags: ['slow'] }, async () => {
   const { session, deck } = await open('#view=stage', { playlistStorage });
   for (const at of deck().slides.keys()) {
     session.lessonPlayer.goToSlide(at);
-    const again = await open('', { playlistStorage, lastSession: await savedSession(session) });
+    const again = await open('', { playlistStorage, tabState: await savedSession(session) });
     expect(again.deck()).toMatchObject({ at, lesson: FIRST });
   }
 });
@@ -83,7 +83,7 @@ test('a reload restores every slide', { tags: ['slow'] }, async () => {
 test('a new tab resumes the lesson in the presentation', async () => {
   const { session } = await open(`#view=stage&scenario=${SECOND}`);
   session.lesson.goToSlide(2);
-  const again = await open('', { lastSession: await savedSession(session) });
+  const again = await open('', { tabState: await savedSession(session) });
   expect(again.slide()).toMatchObject({ id: SECOND, index: 2 });
   expect([again.session.layout.getState().view, again.state().toast]).toEqual(['stage', null]);
 });
@@ -94,7 +94,7 @@ test('a new tab shows the presentation even while the run is still being replaye
   const progress = readProgressText();
   let time = 0;
   const slowFrames = { request() {}, now: () => 100 * time++ };
-  const again = await open('', { lastSession: await savedSession(session), frames: slowFrames });
+  const again = await open('', { tabState: await savedSession(session), frames: slowFrames });
   expect(again.state().work).not.toBeNull();
   expect(again.session.layout.getState().view).toBe('stage');
   expect(readProgressText()).toBe(progress);
@@ -105,7 +105,7 @@ test('a reload stays in a lesson that an update has renamed', async () => {
   const { file, at, lesson } = deck();
   const saved = { file: JSON.stringify({ ...JSON.parse(file), title: 'An earlier title' }), at };
   const playlistStorage = { load: () => saved, save() {} };
-  const again = await open('', { playlistStorage, lastSession: await savedSession(session) });
+  const again = await open('', { playlistStorage, tabState: await savedSession(session) });
   expect(again.deck()).toMatchObject({ at, lesson });
 });
 

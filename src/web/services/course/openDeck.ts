@@ -8,7 +8,7 @@ import { getRunSlideAt, isRunSlide } from '#engine/session/lesson/playlistSlides
 import type { SavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import type { Problem } from '#engine/session/state/state';
 import type { PageOptions } from '../pageSession';
-import { isPlaylistDraft } from '../saving/storedWork';
+import { isPlaylistDraft } from '../saving/savedRun';
 import type { Enter } from '../url/openPlace';
 import type { LinkPlace, PageStores, StoredPlace, WantedDeck } from '../url/place';
 import { encodeDeckFile } from './lessonDecks';

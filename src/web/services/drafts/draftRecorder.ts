@@ -3,8 +3,8 @@ import { formatParseError } from '#engine/scenario/format/parseError';
 import type { Recording } from '#engine/scenario/sharing/record/recordAsScenario';
 import { runGeneratorSteps, runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import type { Session } from '#engine/session/session';
-import type { WorkEnvironment } from '../saving/browserWork';
-import type { DraftFile } from '../saving/storedWork';
+import type { DraftFile } from '../saving/savedRun';
+import type { SavingEnvironment } from '../saving/savingEnvironment';
 import type { PageStores } from '../url/place';
 import { createDraftFile, startLessonRecording } from './recordDraft';
 
@@ -27,23 +27,23 @@ export function getLessonInputs({ draft, record, store }: Session): readonly unk
 }
 
 export function createDraftRecorder(
-  { session, works }: Pick<PageStores, 'session' | 'works'>,
-  { debounce }: Pick<WorkEnvironment, 'debounce'>,
+  { session, tracker }: Pick<PageStores, 'session' | 'tracker'>,
+  { debounce }: Pick<SavingEnvironment, 'debounce'>,
 ): DraftRecorder {
   let failure: string | null = null;
 
   const begin = () => startLessonRecording(session, session.draft.getState());
   const isUpToDate = (): boolean =>
-    !works.isDraft() || shallow(works.getOpen().file?.inputs, getLessonInputs(session));
+    !tracker.isDraft() || shallow(tracker.getOpen().file?.inputs, getLessonInputs(session));
 
   function keep({ scenario, ending, refused }: Recording): void {
     const reason = refused ? formatParseError(refused) : ending.stopped;
     const title = `The latest changes to “${scenario.title}” are not saved`;
     if (reason && reason !== failure) session.notices.report({ title, reason });
     failure = reason;
-    const work = works.getOpen();
-    const content = reason ? work.file?.content : createDraftFile(scenario, ending.eventIndex);
-    if (content) work.file = { inputs: getLessonInputs(session), content };
+    const run = tracker.getOpen();
+    const content = reason ? run.file?.content : createDraftFile(scenario, ending.eventIndex);
+    if (content) run.file = { inputs: getLessonInputs(session), content };
   }
 
   session.onReplace(() => {
@@ -72,8 +72,8 @@ export function createDraftRecorder(
     },
     finish() {
       if (!isUpToDate()) keep(runGeneratorToEnd(begin()));
-      return works.isDraft() ? works.getOpen().file?.content : undefined;
+      return tracker.isDraft() ? tracker.getOpen().file?.content : undefined;
     },
-    isRefused: () => failure !== null && works.isDraft(),
+    isRefused: () => failure !== null && tracker.isDraft(),
   };
 }

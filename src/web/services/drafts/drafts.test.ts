@@ -6,7 +6,7 @@ import { setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { fakeSaving, fakeStorage } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';
-import { browserSessionStorage } from '../../startup/browserSessionStorage';
+import { browserTabState } from '../../startup/browserTabState';
 
 /** A tab on this local storage. */
 async function tabAt(address: string, local = fakeStorage(), outside = {}, tab = fakeStorage()) {
@@ -54,7 +54,7 @@ async function introductionWith(text: string, local = fakeStorage()) {
 }
 
 const keeping = (text: string) => ({
-  lastSession: { load: () => text, save() {}, onIdle() {} },
+  tabState: { load: () => text, save() {}, onIdle() {} },
 });
 
 describe('a draft', () => {
@@ -165,7 +165,7 @@ describe('a draft', () => {
     await other.wait();
     const tab = await introductionWith('Doomed', other.local);
     const id = tab.openId();
-    tab.session.sharing.deleteWork([id]);
+    tab.session.sharing.deleteRuns([id]);
     tab.session.playback.goToEnd();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
     tab.asksOnClosing();
@@ -227,7 +227,7 @@ describe('when storage is full', () => {
     const reloaded = await tabAt(`draft=${tab.openId()}`, tab.local, {}, tab.tab);
     expect(reloaded.slides()[0]).toBe('Does not fit');
     tab.local.isFull = false;
-    reloaded.session.sharing.deleteWork(['another']);
+    reloaded.session.sharing.deleteRuns(['another']);
     expect(reloaded.list()).toMatchObject([{ id: tab.openId(), isSaved: true }]);
     expect(reloaded.asksOnClosing()).toBe(false);
   });
@@ -243,7 +243,7 @@ describe('when storage is full', () => {
 });
 
 describe('the saved session', () => {
-  const outside = { lastSession: { ...browserSessionStorage, onIdle() {}, onPageHide() {} } };
+  const outside = { tabState: { ...browserTabState, onIdle() {}, onPageHide() {} } };
   const sessionWith = async (text: string) =>
     (await (await introductionWith(text)).session.sharing.share()).text;
 
@@ -258,7 +258,7 @@ describe('the saved session', () => {
     await tab.session.drafts.open(tab.list()[0].id);
     expect(tab.slides()).toHaveLength(8);
     expect(tab.slides()[0]).toBe('From before');
-    tab.session.sharing.deleteWork([tab.openId()]);
+    tab.session.sharing.deleteRuns([tab.openId()]);
     expect((await tabAt('scenario=opening', tab.local, outside)).list()).toEqual([]);
   });
 

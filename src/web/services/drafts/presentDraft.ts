@@ -1,4 +1,4 @@
-import { createWorkPlace, type PageStores, type Place } from '../url/place';
+import { createSavedRunPlace, type PageStores, type Place } from '../url/place';
 import { showsRun } from '../url/urlOptions';
 
 /**
@@ -6,19 +6,19 @@ import { showsRun } from '../url/urlOptions';
  * now on, a change of screen opens the other at the same event.
  */
 export function followViewWithDraft(
-  { session, layout, drafts, works }: PageStores,
+  { session, layout, drafts, tracker }: PageStores,
   open: (place: Place) => Promise<boolean>,
 ): Promise<void> {
   async function follow(): Promise<void> {
     const [{ view }, { openId }] = [layout.getState(), drafts.store.getState()];
-    const isPresented = works.getOpen().presents !== undefined;
+    const isPresented = tracker.getOpen().presents !== undefined;
     if (openId === null || !showsRun(view) || isPresented === (view === 'stage')) return;
     const lesson = drafts.findLesson(openId, view);
     if (!lesson || isPresented === (lesson.presents !== undefined)) return;
     // A what-if is no part of the draft.
     const { leftAtEvent } = session.store.getState().lesson;
     const openAt = isPresented && leftAtEvent ? leftAtEvent - 1 : session.record.getCursor();
-    await open(createWorkPlace({ ...lesson, position: null, openAt }, view));
+    await open(createSavedRunPlace({ ...lesson, position: null, openAt }, view));
   }
   // The screen may change together with the run.
   layout.subscribe(({ view }, before) => view !== before.view && queueMicrotask(follow));

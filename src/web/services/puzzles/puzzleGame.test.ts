@@ -45,8 +45,8 @@ test('leaving during the replay keeps the tick, and each puzzle keeps its own hi
 
 test('closing the page during the replay keeps the tick', async () => {
   const onPageHide = vi.fn();
-  const lastSession = { load: () => null, save() {}, onIdle() {}, onPageHide };
-  const { session } = await openTestPage('view=sandbox', { lastSession });
+  const tabState = { load: () => null, save() {}, onIdle() {}, onPageHide };
+  const { session } = await openTestPage('view=sandbox', { tabState });
   expect(onPageHide).toHaveBeenCalledWith(session.puzzleGame.endReplay);
   const { game, click } = openPuzzle('ask-twice');
   click(SOLUTION);

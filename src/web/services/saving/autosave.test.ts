@@ -13,7 +13,7 @@ function drawer(text: string | null) {
       kept.quiet = callback;
     },
   };
-  return { kept, outside: { lastSession: storage } };
+  return { kept, outside: { tabState: storage } };
 }
 
 /** The saved text of a lesson with a user action. */

@@ -5,7 +5,7 @@ import { getDrawing } from '#engine/session/state/lookBack';
 import type { PageSession } from '../pageSession';
 import { encodeEdits, loadStoredEdits } from './storedEdits';
 
-export type ClientsSession = Session & Partial<Pick<PageSession, 'continueWork'>>;
+export type ClientsSession = Session & Partial<Pick<PageSession, 'continueRun'>>;
 
 /**
  * A cluster's clients are fixed when its run begins. So this replays every branch on a cluster with
@@ -19,7 +19,7 @@ export async function replayWithClients(
   eventIndex: number,
 ): Promise<(() => void) | null> {
   const { store, record, playback, exercise } = session;
-  const { continueWork = (change) => change() } = session;
+  const { continueRun = (change) => change() } = session;
   const { scenario, selection, speed, captionTopic } = store.getState();
   const [drawing, ui] = [getDrawing(store.getState()), exercise.ui.getState()];
   const { run, path: shown } = record.getCurrentRun();
@@ -27,14 +27,14 @@ export async function replayWithClients(
   const resume = playback.suspend();
   const [edits, kept] = [encodeEdits(session), session.keepRun()];
   const changed = { ...scenario, cluster: { ...scenario.cluster, clerks } };
-  const replay = continueWork(() =>
+  const replay = continueRun(() =>
     session.openRunPath(changed, null, path, eventIndex, selection, branches),
   );
   inheritValueStyles(record.getCurrentRun().run, run);
   const stopped = await replay;
   if (store.getState().scenario !== changed) return null;
   function bringBack(): void {
-    continueWork(kept);
+    continueRun(kept);
     exercise.ui.setState(ui);
   }
   if (stopped !== null) {

@@ -64,7 +64,7 @@ describe('the page', () => {
     const again = (lastView: PageView) =>
       openTestPage('', {
         ...bare,
-        lastSession: {
+        tabState: {
           load: () => (shared.ok ? shared.text : null),
           save: () => {},
           onIdle: () => {},

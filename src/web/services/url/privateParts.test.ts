@@ -88,13 +88,13 @@ test('a link without the notes opens the same state and slides', async () => {
 
 test('the request ends with the material, and the saved session keeps everything', async () => {
   let saved = null;
-  const lastSession = { load: () => saved, save: (text) => (saved = text), onIdle: () => {} };
-  const { session } = await openTestPage('view=stage', { lastSession });
+  const tabState = { load: () => saved, save: (text) => (saved = text), onIdle: () => {} };
+  const { session } = await openTestPage('view=stage', { tabState });
   session.sharing.includesPrivateParts.setState(true);
   await session.scenarios.openText(JSON.stringify(readOwnExercise()));
   expect(session.sharing.includesPrivateParts.getState()).toBe(false);
   session.sharing.saveNow();
-  const { state } = await openTestPage('view=stage', { lastSession });
+  const { state } = await openTestPage('view=stage', { tabState });
   expect(JSON.stringify(state().scenario)).toContain(SECRET);
   expect(state().scenario.challenge.solution).toBeDefined();
 });

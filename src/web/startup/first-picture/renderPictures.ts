@@ -4,7 +4,7 @@ import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import type { Size } from '#lib/geometry';
 import { fixedHistory } from '../../screens/presentation/embed/isolation';
 import { startBrowserTimer } from '../../services/browser';
-import { createBrowserWorkEnvironment } from '../../services/saving/browserWork';
+import { createBrowserSaving } from '../../services/saving/savingEnvironment';
 import {
   type FetchText,
   loadBundledScenario,
@@ -59,10 +59,10 @@ async function renderPicture(link: string, fetchText: FetchText): Promise<FirstP
     prepare: preloadView,
     loadScenario: (id) => loadBundledScenario(read, id),
     loadCatalogue: (size) => loadCatalogue(read, size),
-    lastSession: { load: () => null, save: () => 'page', onIdle() {} },
+    tabState: { load: () => null, save: () => 'page', onIdle() {} },
     storage: { load: () => ({}), save() {} },
     frames: { request() {}, now: () => 0 },
-    saving: createBrowserWorkEnvironment(),
+    saving: createBrowserSaving(),
     history: fixedHistory,
     fetchPlaylist: unavailable,
     explorer: createWorkerExplorer(unavailable, startBrowserTimer),

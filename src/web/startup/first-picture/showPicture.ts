@@ -5,7 +5,7 @@ import { browserLayoutStorage, browserPreferenceStorage } from '../../services/b
 import { readProgressText } from '../../services/course/courseProgress';
 import { hasPlaylistToContinue } from '../../services/course/playlistProgress';
 import { getFileUrl } from '../../services/scenarios/bundledFiles';
-import { loadSession } from '../browserSessionStorage';
+import { loadTabState } from '../browserTabState';
 import {
   getPictureLink,
   getStartTheme,
@@ -25,7 +25,7 @@ const DEFAULT_TITLE = document.title;
 const stored: StoredState = {
   preferences: browserPreferenceStorage.load(),
   hasProgress: readProgressText() !== '' || hasPlaylistToContinue(),
-  restoresSession: (urlHasContent) => loadSession(urlHasContent) !== null,
+  restoresSession: (urlHasContent) => loadTabState(urlHasContent) !== null,
 };
 
 function applyTheme(): void {

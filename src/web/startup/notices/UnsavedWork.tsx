@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton';
 import { useDownload } from '../../hooks/useDownload';
 import { useSessionPart } from '../../hooks/useSession';
-import { isStoredDraft } from '../../services/saving/storedWork';
-import { hasUnsavedWork, type SavingState } from '../../services/saving/workSaver';
+import { hasUnsavedWork, type SavingState } from '../../services/saving/runSaver';
+import { isStoredDraft } from '../../services/saving/savedRun';
 import { unsavedTexts } from '../../services/storage';
 import './notices.css';
 

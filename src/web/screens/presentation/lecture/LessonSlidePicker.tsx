@@ -8,7 +8,7 @@ import { usePageSession } from '../../../hooks/useSession';
 import { getCourseSections } from '../../../services/course/courseSections';
 import { getScenarioGroups } from '../../../services/course/librarySections';
 import { loadDraftSlides, loadLessonSlides } from '../../../services/course/playlistEditing';
-import { isPlaylistDraft } from '../../../services/saving/storedWork';
+import { isPlaylistDraft } from '../../../services/saving/savedRun';
 import { FIRST_LESSON_ID } from '../../../services/url/initialView';
 import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail';
 

@@ -51,7 +51,7 @@ test('Undo of a deletion does not overwrite what another tab has done meanwhile'
   const first = await openTab('#view=sandbox');
   await perform(first, 'put', 1);
   const second = await openOtherTab('#view=home');
-  const undo = second.session.sharing.deleteWork([first.session.sharing.listRuns()[0].id]);
+  const undo = second.session.sharing.deleteRuns([first.session.sharing.listRuns()[0].id]);
   first.focus();
   await perform(first, 'put', 2);
   second.focus();
@@ -96,7 +96,7 @@ test.each([
 test('Back does not bring back a deleted playlist', async () => {
   const { tab, id } = await presentPlaylist();
   await tab.session.scenarios.openSandbox();
-  tab.session.sharing.deleteWork([id]);
+  tab.session.sharing.deleteRuns([id]);
   await tab.navigate(() => tab.history.go(-1));
   expect([tab.session.order.getState(), tab.state().toast?.text]).toEqual([
     null,

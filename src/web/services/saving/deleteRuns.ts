@@ -2,21 +2,21 @@ import { createStore } from 'zustand/vanilla';
 import type { ActivePlaylist, PlaylistStore } from '#engine/session/lesson/playlistPlayer';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { forgetPlaylistDraft } from '../course/playlistProgress';
-import type { SavedSessionStorage } from '../pageSession';
+import type { TabStateStorage } from '../pageSession';
 import { deviceStorage, retryUnsavedTexts, tabStorage, unsavedTexts } from '../storage';
 import type { PageStores, Place } from '../url/place';
-import type { WorkEnvironment } from './browserWork';
-import { listSessionIds } from './storedSession';
-import { isStoredDraft } from './storedWork';
-import type { WorkSaver } from './workSaver';
+import type { RunSaver } from './runSaver';
+import { isStoredDraft } from './savedRun';
+import type { SavingEnvironment } from './savingEnvironment';
+import { listTabStateIds } from './tabState';
 
 /** Only these remove the user's work. */
-export interface WorkDeletion {
+export interface RunDeletion {
   /**
    * Deletes runs, attempts or drafts from every key. If one is open, an empty run takes its place.
    * @returns a function that brings them back
    */
-  deleteWork(ids: readonly string[]): () => void;
+  deleteRuns(ids: readonly string[]): () => void;
   /** Opens an empty run, and deletes the open one unless it is a draft or another tab has gone on with it. */
   startNewSession(): void;
   /** Removes all of the page's keys, and saves nothing more. The page must then be loaded anew. */
@@ -25,16 +25,16 @@ export interface WorkDeletion {
 
 interface DeletionOptions {
   readonly page: PageStores;
-  readonly saver: WorkSaver;
-  readonly environment: WorkEnvironment;
-  readonly lastSession: SavedSessionStorage;
+  readonly saver: RunSaver;
+  readonly environment: SavingEnvironment;
+  readonly tabState: TabStateStorage;
   goTo(place: Place): Promise<void>;
   showRun(id: string): Promise<void>;
 }
 
-export function createWorkDeletion(options: DeletionOptions): WorkDeletion {
-  const { page, saver, environment, lastSession } = options;
-  const { works, drafts, layout } = page;
+export function createRunDeletion(options: DeletionOptions): RunDeletion {
+  const { page, saver, environment, tabState } = options;
+  const { tracker, drafts, layout } = page;
   const { storage } = environment;
 
   function openEmptyRun(): void {
@@ -47,26 +47,26 @@ export function createWorkDeletion(options: DeletionOptions): WorkDeletion {
   function saveRefused(): void {
     retryUnsavedTexts();
     for (const work of storage.listUnsaved())
-      if (work.id !== works.getOpen().id) storage.save({ ...work }, work);
-    if (storage.listUnsaved().length > 0) saver.saveWork();
-    works.setReplaced(works.getOpen().replaces);
+      if (work.id !== tracker.getOpen().id) storage.save({ ...work }, work);
+    if (storage.listUnsaved().length > 0) saver.saveRun();
+    tracker.setReplaced(tracker.getOpen().replaces);
     saver.publish();
   }
 
-  function deleteWork(ids: readonly string[]): () => void {
-    const [gone, open] = [new Set(ids), works.getOpen()];
+  function deleteRuns(ids: readonly string[]): () => void {
+    const [gone, open] = [new Set(ids), tracker.getOpen()];
     const isOpen = gone.has(open.id) || gone.has(drafts.store.getState().openId ?? '');
-    if (isOpen) saver.saveWork();
+    if (isOpen) saver.saveRun();
     const deleted = ids.flatMap((id) => storage.get(id) ?? []);
-    lastSession.forget?.((text) => listSessionIds(text, storage).some((id) => gone.has(id)), true);
-    for (const id of isOpen ? [...ids, open.id] : ids) works.deletedIds.add(id);
+    tabState.forget?.((text) => listTabStateIds(text, storage).some((id) => gone.has(id)), true);
+    for (const id of isOpen ? [...ids, open.id] : ids) tracker.deletedIds.add(id);
     for (const id of ids) storage.remove(id);
     forgetPlaylistDraft(gone);
     if (isOpen) openEmptyRun();
     saveRefused();
     return () => {
       for (const work of deleted) {
-        works.deletedIds.delete(work.id);
+        tracker.deletedIds.delete(work.id);
         // Another tab may have gone on under its id.
         const id = storage.has(work.id) ? environment.newId() : work.id;
         if (!storage.put(id, work)) storage.putInTab(id, work);
@@ -80,20 +80,20 @@ export function createWorkDeletion(options: DeletionOptions): WorkDeletion {
   environment.onStorageChange((id) => {
     if (id !== null && storage.has(id)) return;
     const isCopy = (text: string): boolean =>
-      listSessionIds(text, storage).some((one, i) => i > 0 && !storage.has(one));
-    lastSession.forget?.(isCopy, false);
-    works.setReplaced(works.getOpen().replaces);
+      listTabStateIds(text, storage).some((one, i) => i > 0 && !storage.has(one));
+    tabState.forget?.(isCopy, false);
+    tracker.setReplaced(tracker.getOpen().replaces);
   });
 
   return {
-    deleteWork,
+    deleteRuns,
     startNewSession() {
-      const { id, revision } = works.getOpen();
+      const { id, revision } = tracker.getOpen();
       const stored = storage.get(id);
       const isDraft = drafts.store.getState().openId !== null || isStoredDraft(stored);
       if (isDraft || (stored && stored.revision !== revision)) openEmptyRun();
-      else deleteWork([id]);
-      works.setReplaced([]);
+      else deleteRuns([id]);
+      tracker.setReplaced([]);
     },
     eraseEverything() {
       saver.stop();
@@ -107,7 +107,7 @@ export function createWorkDeletion(options: DeletionOptions): WorkDeletion {
 /** Follows the open deck, but has null for a playlist that another tab has deleted, so that no key keeps it. */
 export function followStorableDeck(
   order: PlaylistStore,
-  { storage, onStorageChange }: WorkEnvironment,
+  { storage, onStorageChange }: SavingEnvironment,
 ): PlaylistStore {
   const storable = createStore<ActivePlaylist | null>(() => null);
   const isDeleted = (deck: ActivePlaylist | null) => deck?.draftId && !storage.has(deck.draftId);

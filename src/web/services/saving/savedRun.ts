@@ -61,10 +61,10 @@ export const contentSchema = v.object({
   unfinished: v.optional(v.array(stopSchema)),
 });
 
-export type WorkContent = v.InferOutput<typeof contentSchema>;
+export type SavedContent = v.InferOutput<typeof contentSchema>;
 
 /** What a draft has beside its run. */
-export interface DraftFile extends Pick<WorkContent, 'title' | 'events'> {
+export interface DraftFile extends Pick<SavedContent, 'title' | 'events'> {
   readonly text: string;
   readonly slides: number;
 }
@@ -76,15 +76,15 @@ interface Filing {
   readonly isSaved: boolean;
 }
 
-export type WorkSummary = v.InferOutput<typeof summarySchema> & Filing;
-export type StoredWork = WorkContent & Filing;
-export type StoredDraft = StoredWork & DraftFile;
+export type RunSummary = v.InferOutput<typeof summarySchema> & Filing;
+export type SavedRun = SavedContent & Filing;
+export type StoredDraft = SavedRun & DraftFile;
 
-export const isStoredDraft = (work: StoredWork | undefined): work is StoredDraft =>
-  work?.text !== undefined;
+export const isStoredDraft = (run: SavedRun | undefined): run is StoredDraft =>
+  run?.text !== undefined;
 
-export const isPlaylistDraft = (work: WorkContent | undefined): boolean =>
-  looksLikePlaylist(work?.text ?? '');
+export const isPlaylistDraft = (run: SavedContent | undefined): boolean =>
+  looksLikePlaylist(run?.text ?? '');
 
-export const isLessonDraft = (work: StoredWork | undefined): work is StoredDraft =>
-  isStoredDraft(work) && !isPlaylistDraft(work);
+export const isLessonDraft = (run: SavedRun | undefined): run is StoredDraft =>
+  isStoredDraft(run) && !isPlaylistDraft(run);

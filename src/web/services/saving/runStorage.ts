@@ -3,12 +3,12 @@ import { parseStored, RUN_PREFIX, type SafeStorage } from '../storage';
 import {
   contentSchema,
   isStoredDraft,
+  type RunSummary,
+  type SavedContent,
+  type SavedRun,
   type StoredDraft,
-  type StoredWork,
   summarySchema,
-  type WorkContent,
-  type WorkSummary,
-} from './storedWork';
+} from './savedRun';
 
 const DRAFT_PREFIX = 'draft.';
 
@@ -22,19 +22,19 @@ export interface Version {
 /** Work is kept on the device, only until its tab is closed, or not even across a reload. */
 export type Lifetime = 'device' | 'tab' | 'page';
 
-export interface WorkStorage {
+export interface RunStorage {
   has(id: string): boolean;
-  get(id: string): StoredWork | undefined;
+  get(id: string): SavedRun | undefined;
   /** The runs and attempts, most recently changed first. */
-  listRuns(): readonly WorkSummary[];
+  listRuns(): readonly RunSummary[];
   listDrafts(): readonly StoredDraft[];
   /** The work that the device has refused. */
-  listUnsaved(): readonly StoredWork[];
+  listUnsaved(): readonly SavedRun[];
   /** Stores the next version, and moves `version` on to it. That gets a new id if another tab has made one. */
-  save(version: Version, content: WorkContent): Lifetime;
+  save(version: Version, content: SavedContent): Lifetime;
   /** Writes it on the device as it is. Returns false if that is refused. */
-  put(id: string, content: WorkContent): boolean;
-  putInTab(id: string, content: WorkContent): boolean;
+  put(id: string, content: SavedContent): boolean;
+  putInTab(id: string, content: SavedContent): boolean;
   remove(id: string): void;
   removeFromTab(id: string): void;
   /** Calls back when this tab has stored or removed a draft. */
@@ -44,23 +44,23 @@ export interface WorkStorage {
 const listKeys = (id: string): readonly string[] => [DRAFT_PREFIX + id, RUN_PREFIX + id];
 
 /** The id of the work that a key holds. Null for any other key. */
-export const findWorkId = (key: string): string | null =>
+export const findRunId = (key: string): string | null =>
   /^(?:run|draft)\.(.+)/.exec(key)?.[1] ?? null;
 
 /** A draft of an earlier release has no revision, and its time of change serves as one. */
-const getRevision = ({ revision, editedAt }: Pick<WorkContent, 'revision' | 'editedAt'>) =>
+const getRevision = ({ revision, editedAt }: Pick<SavedContent, 'revision' | 'editedAt'>) =>
   revision === undefined ? String(editedAt) : revision;
 
-const newestFirst = (a: WorkSummary, b: WorkSummary): number => b.editedAt - a.editedAt;
+const newestFirst = (a: RunSummary, b: RunSummary): number => b.editedAt - a.editedAt;
 
-function read(storage: SafeStorage, id: string): WorkContent | undefined {
+function read(storage: SafeStorage, id: string): SavedContent | undefined {
   const texts = listKeys(id).map(storage.read);
   const { success, output } = v.safeParse(contentSchema, parseStored(texts[0] ?? texts[1] ?? null));
   return success ? output : undefined;
 }
 
 /** Moves it between the keys of drafts and of runs, if it has become the other. */
-function write(storage: SafeStorage, id: string, content: WorkContent | null): boolean {
+function write(storage: SafeStorage, id: string, content: SavedContent | null): boolean {
   const key = content && (content.text === undefined ? RUN_PREFIX : DRAFT_PREFIX) + id;
   const json = JSON.stringify({ ...content, id: undefined, isSaved: undefined });
   if (key && !storage.write(key, json)) return false;
@@ -72,19 +72,19 @@ function write(storage: SafeStorage, id: string, content: WorkContent | null): b
  * Gives each piece of work its own key, so that two tabs never rewrite each other's. The tab holds
  * what the device has refused, and the runs without an action that Undo can bring back.
  */
-export function createWorkStorage(
+export function createRunStorage(
   device: SafeStorage,
   tab: SafeStorage,
   newId: () => string,
-): WorkStorage {
+): RunStorage {
   const draftListeners: (() => void)[] = [];
-  const inTab = new Map<string, WorkContent>();
-  for (const id of tab.keys().flatMap((key) => findWorkId(key) ?? [])) {
+  const inTab = new Map<string, SavedContent>();
+  for (const id of tab.keys().flatMap((key) => findRunId(key) ?? [])) {
     const content = read(tab, id);
     if (content) inTab.set(id, content);
   }
 
-  function get(id: string): StoredWork | undefined {
+  function get(id: string): SavedRun | undefined {
     const content = inTab.get(id) ?? read(device, id);
     return content && { ...content, id, revision: getRevision(content), isSaved: !inTab.has(id) };
   }
@@ -95,18 +95,18 @@ export function createWorkStorage(
       .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
       .filter((id) => !inTab.has(id));
 
-  const listUnsaved = (): readonly StoredWork[] =>
+  const listUnsaved = (): readonly SavedRun[] =>
     [...inTab.keys()].flatMap((id) => get(id) ?? []).filter(({ revision }) => revision !== null);
 
   /** Checks only what a list shows, since there may be thousands. */
-  function summarize(id: string): readonly WorkSummary[] {
+  function summarize(id: string): readonly RunSummary[] {
     const run = parseStored(device.read(RUN_PREFIX + id));
     return v.is(summarySchema, run)
       ? [{ ...run, id, revision: getRevision(run), isSaved: true }]
       : [];
   }
 
-  function change<T>(id: string, content: WorkContent | null, write: () => T): T {
+  function change<T>(id: string, content: SavedContent | null, write: () => T): T {
     const isOfDraft =
       (content?.text ?? inTab.get(id)?.text ?? device.read(DRAFT_PREFIX + id)) !== null;
     const result = write();
@@ -114,7 +114,7 @@ export function createWorkStorage(
     return result;
   }
 
-  const putInTab = (id: string, content: WorkContent): boolean =>
+  const putInTab = (id: string, content: SavedContent): boolean =>
     change(id, content, () => {
       inTab.set(id, content);
       return write(tab, id, content);
@@ -124,7 +124,7 @@ export function createWorkStorage(
     if (inTab.delete(id)) write(tab, id, null);
   }
 
-  const put = (id: string, content: WorkContent | null): boolean =>
+  const put = (id: string, content: SavedContent | null): boolean =>
     change(id, content, () => {
       const isSaved = write(device, id, content);
       if (isSaved) removeFromTab(id);

@@ -2,11 +2,11 @@
 
 import * as v from 'valibot';
 import { parseStored } from '../storage';
-import { readReleasedSession } from './releasedWork';
-import { contentSchema, isLessonDraft, type StoredWork, viewEntries } from './storedWork';
-import type { WorkStorage } from './workStorage';
+import { readReleasedTabState } from './releasedStorage';
+import type { RunStorage } from './runStorage';
+import { contentSchema, isLessonDraft, type SavedRun, viewEntries } from './savedRun';
 
-const sessionSchema = v.object({
+const tabStateSchema = v.object({
   id: v.string(),
   content: v.optional(contentSchema),
   /** The draft, a lesson or a playlist, from which that content was made for the presentation. */
@@ -21,11 +21,11 @@ const sessionSchema = v.object({
   ),
 });
 
-export type StoredSession = v.InferOutput<typeof sessionSchema>;
+export type TabState = v.InferOutput<typeof tabStateSchema>;
 
 /** A stored run or draft, and how to open it. */
-export interface WorkToOpen extends StoredWork, Pick<StoredSession, 'presents'> {
-  readonly moment?: NonNullable<StoredSession['view']>['moment'];
+export interface RunToOpen extends SavedRun, Pick<TabState, 'presents'> {
+  readonly moment?: NonNullable<TabState['view']>['moment'];
   /** The event to show, if it is not the one at which the work was left. */
   readonly openAt?: number | undefined;
   /** It is an attempt at the open exercise, and goes on in that. */
@@ -35,23 +35,20 @@ export interface WorkToOpen extends StoredWork, Pick<StoredSession, 'presents'> 
 }
 
 /** Earlier releases stored the text of a link. Text that is neither is opened as one, which reports the damage. */
-function parseSession(
-  text: string,
-  storage: WorkStorage,
-): StoredSession & { isUnstored?: boolean } {
-  const { success, output } = v.safeParse(sessionSchema, parseStored(text));
-  return success ? output : readReleasedSession(text, storage);
+function parseTabState(text: string, storage: RunStorage): TabState & { isUnstored?: boolean } {
+  const { success, output } = v.safeParse(tabStateSchema, parseStored(text));
+  return success ? output : readReleasedTabState(text, storage);
 }
 
 /** The id of a session's work, and then that of the draft which it has a copy of. */
-export function listSessionIds(text: string, storage: WorkStorage): readonly string[] {
-  const { id, presents } = parseSession(text, storage);
+export function listTabStateIds(text: string, storage: RunStorage): readonly string[] {
+  const { id, presents } = parseTabState(text, storage);
   return presents ? [id, presents.id] : [id];
 }
 
 /** Null if its work has been deleted. */
-export function findSessionWork(text: string, storage: WorkStorage): WorkToOpen | null {
-  const { content, view, presents: draft, ...session } = parseSession(text, storage);
+export function findRunOfTabState(text: string, storage: RunStorage): RunToOpen | null {
+  const { content, view, presents: draft, ...session } = parseTabState(text, storage);
   const stored = storage.get(draft?.id ?? session.id);
   if (draft && !stored) return null;
   const presents = isLessonDraft(stored) ? draft : undefined;

@@ -196,7 +196,7 @@ test('what a full storage has refused is saved when the user deletes a run', asy
     null,
   ]);
   expect(tab.session.sharing.listRuns()[0]).toMatchObject({ isOpen: true, isSaved: false });
-  tab.session.sharing.deleteWork([id]);
+  tab.session.sharing.deleteRuns([id]);
   expect([tab.saving.asksOnClosing(), localStorage.getItem('paxoscope.progress')]).toEqual([
     false,
     `started:${LESSON}`,
@@ -317,7 +317,7 @@ test('a deleted draft is in no key, also after it was presented', async () => {
   await tab.rest();
   expect(tab.session.sharing.listRuns()).toEqual([]);
   const other = await openOtherTab('#view=home');
-  other.session.sharing.deleteWork([openId]);
+  other.session.sharing.deleteRuns([openId]);
   await other.rest();
   tab.focus();
   tab.saving.notify(openId);
@@ -370,7 +370,7 @@ test('Undo leaves no title of a deleted draft in an earlier run', async () => {
   await tab.session.screens.showEditor();
   for (const name of ['put', 'startOver', 'caption', 'title', 'startOver'])
     await perform(tab, name);
-  tab.session.sharing.deleteWork([tab.session.drafts.store.getState().all[0].id]);
+  tab.session.sharing.deleteRuns([tab.session.drafts.store.getState().all[0].id]);
   await perform(tab, 'undo');
   await tab.rest();
   expect(tab.state().undoable).toBe(1);

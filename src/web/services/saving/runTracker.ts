@@ -3,19 +3,19 @@ import { isNewRun } from '#engine/session/state/isNewRun';
 import { isJsonEqual } from '#lib/json';
 import { isSandboxView } from '../layout';
 import type { PageStores } from '../url/place';
-import type { WorkEnvironment } from './browserWork';
-import type { DraftFile } from './storedWork';
-import type { Version } from './workStorage';
+import type { Version } from './runStorage';
+import type { DraftFile } from './savedRun';
+import type { SavingEnvironment } from './savingEnvironment';
 
 /** How many replaced runs Undo can bring back. */
 const MAX_REPLACED = 10;
 
 /** What the page knows of a run beside its events. Each run gets one when it is opened, and is stored under its id. */
-export interface Work extends Version {
+export interface TrackedRun extends Version {
   /** What is not stored yet: something that the user did, or requests of Keep sending. */
   change: 'none' | 'sent' | 'acted';
   /** What Undo brings back when the run's history is used up, oldest first. */
-  replaces: readonly Work[];
+  replaces: readonly TrackedRun[];
   /** It is a draft even without an edit in its history. */
   isDraft?: boolean;
   /** The draft's file, and what `getLessonInputs` was when it was recorded. */
@@ -32,13 +32,13 @@ export interface Work extends Version {
 }
 
 /** The open work, and those that it has replaced. */
-export interface Works {
-  getOpen(): Work;
-  create(known?: Partial<Work>): Work;
+export interface RunTracker {
+  getOpen(): TrackedRun;
+  create(known?: Partial<TrackedRun>): TrackedRun;
   /** Runs a change that replaces the run. The new one belongs to this work, which may be the open one. */
-  enter<T>(work: Work, change: () => T): T;
+  enter<T>(run: TrackedRun, change: () => T): T;
   /** The work, if it is in memory and no other tab has gone on with it. */
-  findKept(work: Work | string): Work | undefined;
+  findKept(run: TrackedRun | string): TrackedRun | undefined;
   isDraft(): boolean;
   isAttempt(): boolean;
   /** The Sandbox tab leads to the open run, even if another screen is shown. */
@@ -48,21 +48,21 @@ export interface Works {
   /** Counts the open run as the sandbox's, although the user has not left the sandbox with it. */
   adopt(): void;
   /** Without those that have been deleted. */
-  listReplaced(): readonly Work[];
-  setReplaced(works: readonly (Work | string)[]): void;
-  isDeleted(work: Version): boolean;
+  listReplaced(): readonly TrackedRun[];
+  setReplaced(tracker: readonly (TrackedRun | string)[]): void;
+  isDeleted(run: Version): boolean;
   /** What the user has deleted in this page, stored or not. */
   readonly deletedIds: Set<string>;
 }
 
 /** @param saveLeft stores the open run, which is about to be replaced; `isKept` if Undo will lead to it */
-export function createWorks(
+export function createRunTracker(
   { session, layout, order }: Pick<PageStores, 'session' | 'layout' | 'order'>,
-  { storage, newId }: WorkEnvironment,
+  { storage, newId }: SavingEnvironment,
   saveLeft: (isKept: boolean) => void,
-): Works {
+): RunTracker {
   const { store, record, exercise } = session;
-  const create: Works['create'] = (known) => ({
+  const create: RunTracker['create'] = (known) => ({
     id: newId(),
     revision: null,
     change: 'none',
@@ -73,11 +73,11 @@ export function createWorks(
   const standIn = create();
   const deletedIds = new Set<string>();
   let open = standIn;
-  let entering: Work | null = null;
+  let entering: TrackedRun | null = null;
 
   const isDeleted = ({ id, revision }: Version): boolean =>
     deletedIds.has(id) || (revision !== null && !storage.has(id));
-  const listReplaced = (): readonly Work[] => open.replaces.filter((work) => !isDeleted(work));
+  const listReplaced = (): readonly TrackedRun[] => open.replaces.filter((run) => !isDeleted(run));
   const isDraft = (): boolean =>
     !open.presents &&
     (open.isDraft === true || session.getHistory().steps.undo.some(({ kind }) => kind === 'edit'));
@@ -113,13 +113,14 @@ export function createWorks(
     if (isUsers()) open.isAdopted = true;
   }
 
-  function setReplaced(works: readonly (Work | string)[], before = open.replaces): void {
-    const found = works.flatMap((work) => {
-      if (typeof work !== 'string') return [work];
-      const stored = storage.get(work);
-      return stored ? [create({ id: work, revision: stored.revision })] : [];
+  function setReplaced(tracker: readonly (TrackedRun | string)[], before = open.replaces): void {
+    const found = tracker.flatMap((run) => {
+      if (typeof run !== 'string') return [run];
+      const stored = storage.get(run);
+      return stored ? [create({ id: run, revision: stored.revision })] : [];
     });
-    const isLast = ({ id }: Work, i: number) => found.findLastIndex((one) => one.id === id) === i;
+    const isLast = ({ id }: TrackedRun, i: number) =>
+      found.findLastIndex((one) => one.id === id) === i;
     open.replaces = found
       .filter((one, i) => one.id !== open.id && isLast(one, i))
       .slice(-MAX_REPLACED);
@@ -130,8 +131,8 @@ export function createWorks(
     store.setState({ hasReplacedRun: listReplaced().length > 0 });
   }
 
-  function enter<T>(work: Work, change: () => T): T {
-    entering = work;
+  function enter<T>(run: TrackedRun, change: () => T): T {
+    entering = run;
     try {
       return change();
     } finally {
@@ -183,10 +184,10 @@ export function createWorks(
     enter,
     findKept(wanted) {
       const known = [open, ...open.replaces];
-      const work = typeof wanted === 'string' ? known.find(({ id }) => id === wanted) : wanted;
-      if (!work || isDeleted(work) || (work !== open && !work.reopen)) return undefined;
-      const isCurrent = work.revision === null || work.revision === storage.get(work.id)?.revision;
-      return isCurrent ? work : undefined;
+      const run = typeof wanted === 'string' ? known.find(({ id }) => id === wanted) : wanted;
+      if (!run || isDeleted(run) || (run !== open && !run.reopen)) return undefined;
+      const isCurrent = run.revision === null || run.revision === storage.get(run.id)?.revision;
+      return isCurrent ? run : undefined;
     },
     isDraft,
     isAttempt,

@@ -1,36 +1,40 @@
 import type { PageView } from '../layout';
 import type { Enter } from '../url/openPlace';
-import { createWorkPlace, type PageStores, type Place } from '../url/place';
-import type { WorkStorage } from './workStorage';
-import type { Work } from './works';
+import { createSavedRunPlace, type PageStores, type Place } from '../url/place';
+import type { RunStorage } from './runStorage';
+import type { TrackedRun } from './runTracker';
 
 /** Goes from the open work to another. Each resolves to false if that is gone. */
-export interface WorkSwitch {
+export interface RunSwitch {
   /** Undo then brings back the run that was open. Without `visit`, the browser's history gets an entry. */
-  show(work: Work | string, view: PageView, visit?: Enter): Promise<boolean>;
+  show(run: TrackedRun | string, view: PageView, visit?: Enter): Promise<boolean>;
   /** Goes back to the run that was replaced last. */
   restore(view: PageView): Promise<boolean>;
 }
 
-export function createWorkSwitch(
-  { works }: PageStores,
-  storage: WorkStorage,
+export function createRunSwitch(
+  { tracker }: PageStores,
+  storage: RunStorage,
   open: (place: Place, visit?: Enter) => Promise<boolean>,
   addEntry: Enter,
-): WorkSwitch {
+): RunSwitch {
   /** Work that is in memory is shown before this returns. */
-  async function show(wanted: Work | string, view: PageView, visit = addEntry): Promise<boolean> {
+  async function show(
+    wanted: TrackedRun | string,
+    view: PageView,
+    visit = addEntry,
+  ): Promise<boolean> {
     const id = typeof wanted === 'string' ? wanted : wanted.id;
-    const [kept, stored] = [works.findKept(wanted), storage.get(id)];
+    const [kept, stored] = [tracker.findKept(wanted), storage.get(id)];
     const enter: Enter = (change) =>
       visit(() => {
         const result = change();
-        works.adopt();
+        tracker.adopt();
         return result;
       });
-    if (!kept) return stored ? open(createWorkPlace(stored, view), enter) : false;
+    if (!kept) return stored ? open(createSavedRunPlace(stored, view), enter) : false;
     return enter(() => {
-      if (kept !== works.getOpen()) kept.reopen?.();
+      if (kept !== tracker.getOpen()) kept.reopen?.();
       return open({ kind: 'screen', view });
     });
   }
@@ -38,18 +42,18 @@ export function createWorkSwitch(
   return {
     show,
     async restore(view) {
-      const replaced = works.listReplaced();
+      const replaced = tracker.listReplaced();
       const [last, earlier] = [replaced.at(-1), replaced.slice(0, -1)];
       if (!last) return false;
-      const before = works.getOpen();
+      const before = tracker.getOpen();
       const visit: Enter = (change) => {
         const result = addEntry(change);
-        works.setReplaced(earlier);
+        tracker.setReplaced(earlier);
         return result;
       };
       const isBack = await show(last, view, visit);
       // Otherwise a damaged run would block the way to those before it.
-      if (works.getOpen() === before) works.setReplaced(earlier);
+      if (tracker.getOpen() === before) tracker.setReplaced(earlier);
       return isBack;
     },
   };

@@ -7,27 +7,27 @@ import { loadScenarioFromText } from '../scenarios/loadScenario';
 import type { Enter } from '../url/openPlace';
 import type { PageStores } from '../url/place';
 import { openSessionLink } from '../url/sessionLink';
+import { isStoredDraft } from './savedRun';
 import { loadStoredEdits } from './storedEdits';
-import type { WorkToOpen } from './storedSession';
-import { isStoredDraft } from './storedWork';
+import type { RunToOpen } from './tabState';
 
-interface WorkSources extends Pick<PageOptions, 'loadScenario'> {
+interface RunSources extends Pick<PageOptions, 'loadScenario'> {
   /** True until the page has opened its first run. */
   isBlank(): boolean;
 }
 
 /** Opens a run, an attempt or a draft with its branches, edits and history. Resolves to what went wrong, or null. */
-export async function openWork(
+export async function openSavedRun(
   page: PageStores,
-  sources: WorkSources,
-  stored: WorkToOpen,
+  sources: RunSources,
+  stored: RunToOpen,
   enter: Enter,
 ): Promise<Problem | null> {
-  const { session, works } = page;
-  const kept = stored.presents || stored.keepsScenario ? undefined : works.findKept(stored.id);
-  const problem = kept ? null : await replayWork(page, sources, stored, enter);
-  if (kept) enter(() => kept !== works.getOpen() && kept.reopen?.());
-  const { id, presents } = works.getOpen();
+  const { session, tracker } = page;
+  const kept = stored.presents || stored.keepsScenario ? undefined : tracker.findKept(stored.id);
+  const problem = kept ? null : await replaySavedRun(page, sources, stored, enter);
+  if (kept) enter(() => kept !== tracker.getOpen() && kept.reopen?.());
+  const { id, presents } = tracker.getOpen();
   const isOpen = (presents?.id ?? id) === (stored.presents?.id ?? stored.id);
   if (problem || !isOpen) return problem;
   if (stored.openAt !== undefined) session.playback.seek(stored.openAt);
@@ -35,17 +35,17 @@ export async function openWork(
   return null;
 }
 
-async function replayWork(
-  { session, works }: PageStores,
-  sources: WorkSources,
-  stored: WorkToOpen,
+async function replaySavedRun(
+  { session, tracker }: PageStores,
+  sources: RunSources,
+  stored: RunToOpen,
   enter: Enter,
 ): Promise<Problem | null> {
   const { id, revision, presents, isSaved, isUnstored } = stored;
   const isDraft = isStoredDraft(stored) && !presents;
-  const work = presents
-    ? works.create({ presents })
-    : works.create({
+  const run = presents
+    ? tracker.create({ presents })
+    : tracker.create({
         id,
         revision,
         change: isUnstored || (!isSaved && revision !== null) ? 'acted' : 'none',
@@ -59,19 +59,19 @@ async function replayWork(
   const openRunPath: Session['openRunPath'] = (scenario, scenarioId, ...rest) =>
     enter(() => {
       const shown = stored.keepsScenario ? open : { scenario, scenarioId };
-      const replay = works.enter(work, () =>
+      const replay = tracker.enter(run, () =>
         session.openRunPath(shown.scenario, shown.scenarioId, ...rest),
       );
-      works.setReplaced([...(stored.replaces ?? []), ...work.replaces]);
+      tracker.setReplaced([...(stored.replaces ?? []), ...run.replaces]);
       session.setRequestOptions({ ...chosen, autoplay });
       return replay;
     });
   const problem = stored.run
     ? await openSessionLink({ ...session, openRunPath }, stored.run, sources.loadScenario, stored)
     : await openLessonFile(openRunPath, stored);
-  if (problem || works.getOpen() !== work) return problem;
+  if (problem || tracker.getOpen() !== run) return problem;
 
-  work.isPartial = false;
+  run.isPartial = false;
   if (stored.speed) session.playback.setSpeed(stored.speed);
   session.exercise.ui.setState({ begunBy: stored.begunBy ?? null });
   if (stored.edits) loadStoredEdits(session, stored.edits);
@@ -81,14 +81,14 @@ async function replayWork(
     );
   if (!isDraft) return null;
   const { title, events, text, slides } = stored;
-  work.file = { inputs: getLessonInputs(session), content: { title, events, text, slides } };
+  run.file = { inputs: getLessonInputs(session), content: { title, events, text, slides } };
   return null;
 }
 
 /** The whole run is replayed, since a draft's next file has only what is on its branch. */
 async function openLessonFile(
   openRunPath: Session['openRunPath'],
-  { text = '', events, openAt = 0 }: WorkToOpen,
+  { text = '', events, openAt = 0 }: RunToOpen,
 ): Promise<Problem | null> {
   const loaded = loadScenarioFromText(text);
   if ('problem' in loaded) return loaded.problem;

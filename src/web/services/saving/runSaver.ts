@@ -5,17 +5,17 @@ import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
 import { getDrawing } from '#engine/session/state/lookBack';
 import type { SessionState } from '#engine/session/state/state';
 import { createDraftRecorder } from '../drafts/draftRecorder';
-import type { SavedSessionStorage } from '../pageSession';
+import type { TabStateStorage } from '../pageSession';
 import { getRunPosition, type PageStores } from '../url/place';
 import { getDrawingUrlOptions } from '../url/urlOptions';
-import type { WorkEnvironment } from './browserWork';
+import type { Lifetime } from './runStorage';
 import { createRunTitle, nameScenario } from './runTitle';
+import type { TrackedRun } from './runTracker';
+import type { SavedContent, SavedRun } from './savedRun';
+import type { SavingEnvironment } from './savingEnvironment';
 import { encodeBranches } from './storedBranches';
 import { encodeEdits } from './storedEdits';
-import type { StoredSession } from './storedSession';
-import type { StoredWork, WorkContent } from './storedWork';
-import type { Lifetime } from './workStorage';
-import type { Work } from './works';
+import type { TabState } from './tabState';
 
 /** How many of the latest actions, and of the latest edits, Undo takes back after a reload. */
 const MAX_STORED_STEPS = 20;
@@ -25,7 +25,7 @@ export const FORKED_DRAFT =
 
 export interface SavingState {
   /** What the device has refused. */
-  readonly unsaved: readonly StoredWork[];
+  readonly unsaved: readonly SavedRun[];
   /** The open run, or one that it has replaced, is too large to be stored. */
   readonly isTooLarge: boolean;
   /** The latest version of the open lesson cannot be written as a file. */
@@ -39,7 +39,7 @@ export const hasUnsavedWork = ({ unsaved, isTooLarge }: SavingState, texts: obje
   unsaved.length > 0 || isTooLarge || Object.keys(texts).length > 0;
 
 /** Writes the open run: under its id if it is the user's work, and as the session, which a reload shows. */
-export interface WorkSaver {
+export interface RunSaver {
   readonly store: StoreApi<SavingState>;
   /** False during long-running work, which is saved once it has finished. */
   save(): boolean;
@@ -48,24 +48,24 @@ export interface WorkSaver {
   /** Makes a restored session this tab's own. Nothing that the device already has is written. */
   saveInTab(): void;
   /** Stores only the work. One that is kept for Undo stays in the tab even without an action. */
-  saveWork(isKept?: boolean): void;
+  saveRun(isKept?: boolean): void;
   /** Must be called when other work has been stored or deleted. */
   publish(): void;
   /** Nothing is written from now on, and nothing counts as unsaved. */
   stop(): void;
 }
 
-interface WorkSaverOptions {
+interface RunSaverOptions {
   readonly page: Omit<PageStores, 'drafts'>;
-  readonly environment: WorkEnvironment;
-  readonly lastSession: SavedSessionStorage;
+  readonly environment: SavingEnvironment;
+  readonly tabState: TabStateStorage;
   /** @param isWhole the link contains the scenario, even if that is a bundled one */
   encodeLink(isWhole: boolean): EncodedLink;
 }
 
-export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
-  const { page, environment, lastSession } = options;
-  const { session, works, order } = page;
+export function createRunSaver(options: RunSaverOptions): RunSaver {
+  const { page, environment, tabState } = options;
+  const { session, tracker, order } = page;
   const { store, record, notices } = session;
   const { storage } = environment;
   const saving = createStore<SavingState>(() => ({
@@ -82,7 +82,7 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
   function encodeLink(): string | undefined {
     const { scenario, length } = store.getState();
     if (tooLarge?.scenario === scenario && length >= tooLarge.length) return undefined;
-    const link = options.encodeLink(works.isDraft());
+    const link = options.encodeLink(tracker.isDraft());
     tooLarge = link.ok ? null : { scenario, length };
     return link.ok ? link.text : undefined;
   }
@@ -95,7 +95,7 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
   }
 
   /** Undefined if the run is too large. */
-  function getContent(work: Work): WorkContent | undefined {
+  function getContent(work: TrackedRun): SavedContent | undefined {
     const run = encodeLink();
     if (run === undefined) return undefined;
     const { scenario, preferences } = store.getState();
@@ -104,8 +104,8 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
     const editCount = session.getHistory().steps.undo.filter(({ kind }) => kind === 'edit').length;
     // A slide returns without the what-ifs that were taken back.
     const keepsBranches =
-      isWork(work) || works.isSandboxRun() || isOwnRun(scenario) || isExercise(scenario);
-    const isAttempt = works.isAttempt() && !works.isDraft();
+      isWork(work) || tracker.isSandboxRun() || isOwnRun(scenario) || isExercise(scenario);
+    const isAttempt = tracker.isAttempt() && !tracker.isDraft();
     return {
       ...getView(),
       ...(keepsBranches &&
@@ -124,18 +124,18 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
   }
 
   /** Whether the user has made something that is to be kept, and listed. */
-  function isWork(work: Work): boolean {
-    if (works.isDraft()) return true;
-    if (works.isBlank()) return false;
+  function isWork(work: TrackedRun): boolean {
+    if (tracker.isDraft()) return true;
+    if (tracker.isBlank()) return false;
     const hasActed = store.getState().undoable > 0 || work.change === 'acted';
-    return work.revision !== null || works.isAttempt() || (hasActed && works.isSandboxRun());
+    return work.revision !== null || tracker.isAttempt() || (hasActed && tracker.isSandboxRun());
   }
 
   /**
    * Only the user's change makes a new version. Looking about rewrites the version that was looked at,
    * and so nothing that another tab has gone on with, or that has been deleted.
    */
-  function writeWork(work: Work, content: WorkContent, savesView: boolean): Lifetime | null {
+  function writeWork(work: TrackedRun, content: SavedContent, savesView: boolean): Lifetime | null {
     const { id, revision, change } = work;
     const stored = storage.get(id);
     if (revision !== null && change !== 'acted' && !(change === 'sent' && stored)) {
@@ -145,12 +145,12 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
     }
     const lifetime = storage.save(work, content);
     if (lifetime === 'device') work.change = 'none';
-    if (work.id !== id && works.isDraft()) notices.showToast(FORKED_DRAFT);
+    if (work.id !== id && tracker.isDraft()) notices.showToast(FORKED_DRAFT);
     return lifetime;
   }
 
   /** Undo has taken back all that the user did. */
-  function forgetWork(work: Work): void {
+  function forgetSavedRun(work: TrackedRun): void {
     if (storage.get(work.id)?.revision === work.revision) storage.remove(work.id);
     Object.assign(work, {
       id: storage.has(work.id) ? environment.newId() : work.id,
@@ -158,7 +158,7 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
     });
   }
 
-  function getSession(work: Work, content: WorkContent): StoredSession {
+  function getSession(work: TrackedRun, content: SavedContent): TabState {
     const { id, revision } = work;
     const { branches, eventIndex, length } = store.getState();
     const moment = { branch: branches.find((one) => one.isCurrent)?.id ?? 0, eventIndex, length };
@@ -169,18 +169,18 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
   }
 
   /** Whether the open run may be written. What is deleted stays so until the user acts in it. */
-  function mayWrite(work: Work): boolean {
+  function mayWrite(work: TrackedRun): boolean {
     if (isStopped || session.isPartlyLoaded() || work.isPartial) return false;
-    if (works.deletedIds.has(work.id)) return false;
+    if (tracker.deletedIds.has(work.id)) return false;
     if (work.change === 'acted' && !work.presents) return true;
     const playlistId = order.getState()?.draftId;
-    return !works.isDeleted(work.presents ?? work) && (!playlistId || storage.has(playlistId));
+    return !tracker.isDeleted(work.presents ?? work) && (!playlistId || storage.has(playlistId));
   }
 
   /** Returns null if the run is no work, or if its stored version has gone. */
-  function saveWork(work: Work, getRun: () => WorkContent | undefined, savesView: boolean) {
+  function saveRun(work: TrackedRun, getRun: () => SavedContent | undefined, savesView: boolean) {
     if (!isWork(work)) {
-      if (work.revision !== null && work.change === 'acted') forgetWork(work);
+      if (work.revision !== null && work.change === 'acted') forgetSavedRun(work);
       work.isTooLarge = false;
       return null;
     }
@@ -192,15 +192,15 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
 
   /** @param isUsersMove false for a session that has only been restored */
   function saveWithSession(isUsersMove: boolean): void {
-    const work = works.getOpen();
+    const work = tracker.getOpen();
     if (!mayWrite(work)) return;
     const [content, { revision }] = [getContent(work), work];
-    const ofWork = saveWork(work, () => content, isUsersMove);
+    const ofWork = saveRun(work, () => content, isUsersMove);
     // A session must not point at a moment of a version that its reader cannot find.
     const isForDevice = (isUsersMove || work.revision !== revision) && ofWork !== 'tab';
     if (!content || ofWork === 'page') publish('page');
     else {
-      const ofSession = lastSession.save(JSON.stringify(getSession(work, content)), isForDevice);
+      const ofSession = tabState.save(JSON.stringify(getSession(work, content)), isForDevice);
       publish(ofWork ?? ofSession);
     }
   }
@@ -208,7 +208,7 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
   function publish(lifetime = saving.getState().lifetime): void {
     saving.setState({
       unsaved: storage.listUnsaved(),
-      isTooLarge: [works.getOpen(), ...works.getOpen().replaces].some((one) => one.isTooLarge),
+      isTooLarge: [tracker.getOpen(), ...tracker.getOpen().replaces].some((one) => one.isTooLarge),
       isRefused: recorder.isRefused(),
       lifetime,
     });
@@ -221,12 +221,12 @@ export function createWorkSaver(options: WorkSaverOptions): WorkSaver {
       if (!isBusy) saveWithSession(true);
       return !isBusy;
     },
-    prepare: (onReady) => (works.isDraft() ? recorder.start(onReady) : onReady()),
+    prepare: (onReady) => (tracker.isDraft() ? recorder.start(onReady) : onReady()),
     saveInTab: () => saveWithSession(false),
-    saveWork(isKept) {
-      const work = works.getOpen();
+    saveRun(isKept) {
+      const work = tracker.getOpen();
       if (!mayWrite(work)) return;
-      saveWork(work, () => getContent(work), true);
+      saveRun(work, () => getContent(work), true);
       const content = isKept && work.revision === null && getContent(work);
       if (content) storage.putInTab(work.id, content);
       publish();

@@ -21,11 +21,11 @@ import type { PlaylistStorage } from '../pageSession';
 import { deviceStorage, parseStored, RUN_PREFIX, type SafeStorage, tabStorage } from '../storage';
 import type { RunPosition } from '../url/place';
 import { selectionTargetSchema } from '../url/sessionLink';
-import type { WorkEnvironment } from './browserWork';
+import type { RunStorage } from './runStorage';
 import { createRunTitle, nameScenario } from './runTitle';
-import type { StoredSession } from './storedSession';
-import { contentSchema, type DraftFile, type StoredDraft, type WorkContent } from './storedWork';
-import type { WorkStorage } from './workStorage';
+import { contentSchema, type DraftFile, type SavedContent, type StoredDraft } from './savedRun';
+import type { SavingEnvironment } from './savingEnvironment';
+import type { TabState } from './tabState';
 
 /** Stands for the id of a run or history entry that was stored without one. */
 export const UNKNOWN_RUN_ID = 'unknown';
@@ -61,7 +61,7 @@ function parsePosition(text = ''): RunPosition | null {
 }
 
 /** A run of 1.4.0 or before. Tabs could go on with one id in different ways, and each way gets its own. */
-function readRun(run: string, works: WorkStorage, storages?: SafeStorage[]) {
+function readRun(run: string, saved: RunStorage, storages?: SafeStorage[]) {
   const decoded = decodeRunLink(run, selectionTargetSchema);
   const { source, path = { deviations: [], length: 0 } } = decoded.ok ? decoded.link : {};
   const scenario = source && 'scenario' in source ? source.scenario : undefined;
@@ -74,7 +74,7 @@ function readRun(run: string, works: WorkStorage, storages?: SafeStorage[]) {
     ?.split(' ')
     .includes(scenarioId || ' ');
   const hasActions = path.deviations.length > 0;
-  const content: WorkContent = {
+  const content: SavedContent = {
     run,
     revision,
     title: createRunTitle(scenario ? nameScenario(scenario) : scenarioId, path.deviations),
@@ -85,7 +85,7 @@ function readRun(run: string, works: WorkStorage, storages?: SafeStorage[]) {
     history: readDetail(run, '.earlier', storages),
     ...(hasActions && { begunBy: isShown ? 'solution' : 'student' }),
   };
-  const isTaken = (works.get(id)?.revision ?? revision) !== revision;
+  const isTaken = (saved.get(id)?.revision ?? revision) !== revision;
   const lesson =
     scenario?.playback?.step === 'beats' ? createDraftFile(scenario, path.length) : null;
   return {
@@ -98,39 +98,39 @@ function readRun(run: string, works: WorkStorage, storages?: SafeStorage[]) {
 }
 
 /** Those releases did not store which draft was open, so it is the one with the same file. */
-const findDraft = (works: WorkStorage, lesson: DraftFile | null): StoredDraft | undefined =>
-  works.listDrafts().find(({ title, text }) => {
+const findDraft = (saved: RunStorage, lesson: DraftFile | null): StoredDraft | undefined =>
+  saved.listDrafts().find(({ title, text }) => {
     const decoded = title === lesson?.title ? decodeScenario(text) : null;
     return decoded?.ok && encodeScenario(decoded.scenario) === lesson?.text;
   });
 
 /** Whether a run of 2.0.0 has edits, and none of their drafts has changed or gone since. */
-const hasValidEdits = (works: WorkStorage, run: unknown): run is EditedRun =>
+const hasValidEdits = (saved: RunStorage, run: unknown): run is EditedRun =>
   v.is(editedDraftsSchema, run) &&
-  run.edits.drafts.every(({ id, editedAt }) => (works.get(id)?.editedAt ?? null) === editedAt);
+  run.edits.drafts.every(({ id, editedAt }) => (saved.get(id)?.editedAt ?? null) === editedAt);
 
 /** Of the stored drafts of such a run, the one that was edited last. */
-const findEditedDraft = (works: WorkStorage, run: unknown): StoredDraft | undefined =>
-  hasValidEdits(works, run)
-    ? works.listDrafts().find(({ id }) => run.edits.drafts.some((draft) => draft.id === id))
+const findEditedDraft = (saved: RunStorage, run: unknown): StoredDraft | undefined =>
+  hasValidEdits(saved, run)
+    ? saved.listDrafts().find(({ id }) => run.edits.drafts.some((draft) => draft.id === id))
     : undefined;
 
 /** The session of 2.0.0 or before, in today's form. */
-export function readReleasedSession(
+export function readReleasedTabState(
   text: string,
-  works: WorkStorage,
-): StoredSession & { readonly isUnstored?: boolean } {
-  const { id, content: bare, hasActions, lesson } = readRun(text, works);
+  saved: RunStorage,
+): TabState & { readonly isUnstored?: boolean } {
+  const { id, content: bare, hasActions, lesson } = readRun(text, saved);
   const details = Object(parseStored(readDetail(text, '.details') ?? null));
-  const edited = findEditedDraft(works, details);
+  const edited = findEditedDraft(saved, details);
   if (edited?.run) return { id: edited.id };
-  const edits = !edited && hasValidEdits(works, details) ? details.edits : undefined;
+  const edits = !edited && hasValidEdits(saved, details) ? details.edits : undefined;
   const detailed = v.safeParse(contentSchema, { ...bare, ...details, edits });
   const content = detailed.success ? detailed.output : bare;
   const session = { id: String(details.id ?? id), content };
-  const stored = works.get(session.id);
+  const stored = saved.get(session.id);
   if (stored?.revision) return stored.revision === content.revision ? session : { id: session.id };
-  const draft = findDraft(works, lesson);
+  const draft = findDraft(saved, lesson);
   return {
     id: session.id,
     content: { ...content, revision: null },
@@ -140,38 +140,41 @@ export function readReleasedSession(
 }
 
 /** Gives each piece of work one home. What the device refuses stays where it was, for the next visit. */
-export function moveReleasedWork(environment: WorkEnvironment): void {
+export function moveReleasedRuns(environment: SavingEnvironment): void {
   for (const storage of STORAGES) rescueLesson(storage, environment);
   for (const storage of STORAGES.toReversed()) moveSandboxRun(storage, environment);
   joinEditsWithDrafts(environment.storage);
 }
 
 /** Such a session cannot be told from one in which a lesson's file was open, so that becomes a draft too. */
-function rescueLesson(storage: SafeStorage, { storage: works, newId, now }: WorkEnvironment): void {
+function rescueLesson(
+  storage: SafeStorage,
+  { storage: saved, newId, now }: SavingEnvironment,
+): void {
   const text = storage.read('session');
   if (!text || parseStored(text) || text.slice(-16) === storage.read('session.migrated')) return;
-  const { lesson } = readRun(text, works);
-  const known = findDraft(works, lesson);
+  const { lesson } = readRun(text, saved);
+  const known = findDraft(saved, lesson);
   const version = { id: known?.id ?? newId(), revision: null };
   const isSaved =
-    !lesson || known?.isSaved || works.save(version, { ...lesson, editedAt: now() }) === 'device';
+    !lesson || known?.isSaved || saved.save(version, { ...lesson, editedAt: now() }) === 'device';
   if (isSaved) storage.write('session.migrated', text.slice(-16));
 }
 
-function moveSandboxRun(storage: SafeStorage, { storage: works, now }: WorkEnvironment): void {
+function moveSandboxRun(storage: SafeStorage, { storage: saved, now }: SavingEnvironment): void {
   const run = storage.read(SANDBOX);
   if (run === null) return;
-  const { id, content, hasActions, lesson, isValid } = readRun(run, works, [storage]);
-  const isKnown = works.get(id)?.isSaved || (!hasActions && findDraft(works, lesson));
+  const { id, content, hasActions, lesson, isValid } = readRun(run, saved, [storage]);
+  const isKnown = saved.get(id)?.isSaved || (!hasActions && findDraft(saved, lesson));
   const moved = { ...content, editedAt: now() };
   if (!isValid) return;
-  if (isKnown || works.put(id, moved))
+  if (isKnown || saved.put(id, moved))
     for (const suffix of SUFFIXES) storage.write(SANDBOX + suffix, null);
-  else works.putInTab(id, moved);
+  else saved.putInTab(id, moved);
 }
 
 /** A run without an action has its edits only in a session. Edits whose draft has changed or gone are void. */
-function joinEditsWithDrafts(works: WorkStorage): void {
+function joinEditsWithDrafts(saved: RunStorage): void {
   const runKeys = deviceStorage.keys().filter((key) => key.startsWith(RUN_PREFIX));
   const runs = runKeys.flatMap((key) => {
     const text = deviceStorage.read(key);
@@ -185,17 +188,17 @@ function joinEditsWithDrafts(works: WorkStorage): void {
   for (const run of [...runs, ...sessions]) {
     if (!v.is(editedDraftsSchema, run)) continue;
     const { id } = Object(run);
-    const [draft, stored] = [findEditedDraft(works, run), works.get(id)];
-    if (stored && runs.includes(run) && !hasValidEdits(works, run))
-      works.put(id, { ...stored, edits: undefined });
+    const [draft, stored] = [findEditedDraft(saved, run), saved.get(id)];
+    if (stored && runs.includes(run) && !hasValidEdits(saved, run))
+      saved.put(id, { ...stored, edits: undefined });
     if (!draft || draft.run) continue;
     const { unfinished: _, ...file } = draft;
     const joined = v.safeParse(contentSchema, { ...run, speed: run.edits.speed, ...file });
-    if (!joined.success || !works.put(draft.id, joined.output)) continue;
-    works.remove(id);
-    for (const other of works.listRuns().flatMap(({ id }) => works.get(id) ?? []))
+    if (!joined.success || !saved.put(draft.id, joined.output)) continue;
+    saved.remove(id);
+    for (const other of saved.listRuns().flatMap(({ id }) => saved.get(id) ?? []))
       if (other.replaces?.includes(id))
-        works.put(other.id, {
+        saved.put(other.id, {
           ...other,
           replaces: other.replaces.map((one) => (one === id ? draft.id : one)),
         });
@@ -205,7 +208,7 @@ function joinEditsWithDrafts(works: WorkStorage): void {
 /** Makes a draft of this tab's playlist, unless it is a lesson, ready-made or a draft already. */
 export function rescuePlaylist(
   playlists: PlaylistStorage,
-  { storage, newId, now }: WorkEnvironment,
+  { storage, newId, now }: SavingEnvironment,
 ): void {
   const saved = playlists.isFromEarlierRelease?.() ? playlists.load() : null;
   if (!saved || saved.draftId || saved.name || findDeckId(saved.file)) return;

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { fillStorage } from '#testing/web/startup/tab.testkit';
-import { browserHistory, browserSessionStorage } from './browserSessionStorage';
+import { browserHistory, browserTabState } from './browserTabState';
 
 const visitBy = (type: string) =>
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
@@ -15,32 +15,32 @@ describe('the session of a tab', () => {
   });
 
   test('is restored after a reload, however it was opened', () => {
-    browserSessionStorage.save('mine', true);
+    browserTabState.save('mine', true);
     visitBy('reload');
-    expect(browserSessionStorage.load(true)).toBe('mine');
+    expect(browserTabState.load(true)).toBe('mine');
   });
 
   test('is not restored if the URL asks for something else', () => {
-    browserSessionStorage.save('mine', true);
-    expect(browserSessionStorage.load(true)).toBeNull();
+    browserTabState.save('mine', true);
+    expect(browserTabState.load(true)).toBeNull();
     visitBy('reload');
     location.hash = '#scenario=b';
-    expect(browserSessionStorage.load(true)).toBeNull();
+    expect(browserTabState.load(true)).toBeNull();
   });
 
   test('is not that of another tab, but a new tab begins with the latest', () => {
-    browserSessionStorage.save('mine', true);
+    browserTabState.save('mine', true);
     localStorage.setItem('paxoscope.session', 'of another tab');
-    expect(browserSessionStorage.load(false)).toBe('mine');
+    expect(browserTabState.load(false)).toBe('mine');
     sessionStorage.clear();
-    expect(browserSessionStorage.load(false)).toBe('of another tab');
+    expect(browserTabState.load(false)).toBe('of another tab');
   });
 
   test('is saved when idle, and periodically if never idle', () => {
     vi.useFakeTimers();
     const keep = vi.fn();
     for (let i = 0; i < 12; i++) {
-      browserSessionStorage.onIdle(keep);
+      browserTabState.onIdle(keep);
       vi.advanceTimersByTime(500);
     }
     expect(keep).toHaveBeenCalledTimes(1);
@@ -50,25 +50,25 @@ describe('the session of a tab', () => {
   });
 
   test('stays as it is if the next one does not fit, or is only for its tab', () => {
-    browserSessionStorage.save('mine', true);
-    browserSessionStorage.save('next', false);
+    browserTabState.save('mine', true);
+    browserTabState.save('next', false);
     fillStorage();
-    expect(browserSessionStorage.save('longer'.repeat(20), true)).toBe('tab');
+    expect(browserTabState.save('longer'.repeat(20), true)).toBe('tab');
     sessionStorage.clear();
-    expect(browserSessionStorage.load(false)).toBe('mine');
+    expect(browserTabState.load(false)).toBe('mine');
   });
 
   test('is simply not saved if storage is blocked', () => {
     vi.stubGlobal('sessionStorage', undefined);
-    browserSessionStorage.save('mine', true);
-    expect(browserSessionStorage.load(false)).toBe('mine');
+    browserTabState.save('mine', true);
+    expect(browserTabState.load(false)).toBe('mine');
     vi.unstubAllGlobals();
   });
 });
 
 describe('each of two tabs', () => {
-  const { load } = browserSessionStorage;
-  const save = (text) => browserSessionStorage.save(text, true);
+  const { load } = browserTabState;
+  const save = (text) => browserTabState.save(text, true);
   const TABS = ['first', 'second'];
   let storages: Record<string, Storage>;
 

@@ -1,7 +1,7 @@
 import { parseSavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import { isJsonEqual } from '#lib/json';
 import { randomId } from '../services/browser';
-import type { PlaylistStorage, SavedSessionStorage } from '../services/pageSession';
+import type { PlaylistStorage, TabStateStorage } from '../services/pageSession';
 import { deviceStorage, type SafeStorage, tabStorage } from '../services/storage';
 import type { BrowserHistory, HistoryEntry } from '../services/url/navigation';
 import { getOwnUrl } from '../services/url/pageUrl';
@@ -33,7 +33,7 @@ function callWhenQuiet(): void {
 }
 
 /** The first picture's script imports only this, and so leaves out the code that saves. */
-export function loadSession(isAsked: boolean): string | null {
+export function loadTabState(isAsked: boolean): string | null {
   const tabSession = tabStorage.read(SESSION);
   const isSame = tabStorage.read(TAB_HASH_KEY) === location.hash;
   if (tabSession !== null && isSame && isReload()) return tabSession;
@@ -41,19 +41,19 @@ export function loadSession(isAsked: boolean): string | null {
 }
 
 /** If storage is missing, full or blocked, nothing is saved. */
-export const browserSessionStorage: SavedSessionStorage = {
-  load: loadSession,
+export const browserTabState: TabStateStorage = {
+  load: loadTabState,
   save(text, isForDevice) {
-    const isOnDevice = !isForDevice || writeSession(deviceStorage, text);
+    const isOnDevice = !isForDevice || writeTabState(deviceStorage, text);
     // A reload reads this tab's storage, whatever the device's holds.
-    if (!writeSession(tabStorage, text)) return 'page';
+    if (!writeTabState(tabStorage, text)) return 'page';
     tabStorage.write(TAB_HASH_KEY, location.hash);
     return isOnDevice ? 'device' : 'tab';
   },
   forget(isGone, isForDevice) {
     for (const storage of isForDevice ? [deviceStorage, tabStorage] : [tabStorage]) {
       const text = storage.read(SESSION);
-      if (text !== null && isGone(text)) writeSession(storage, null);
+      if (text !== null && isGone(text)) writeTabState(storage, null);
     }
   },
   onIdle(callback) {
@@ -70,7 +70,7 @@ export const browserSessionStorage: SavedSessionStorage = {
   },
 };
 
-function writeSession(storage: SafeStorage, text: string | null): boolean {
+function writeTabState(storage: SafeStorage, text: string | null): boolean {
   if (!storage.write(SESSION, text)) return false;
   for (const suffix of RELEASED_DETAILS) storage.write(SESSION + suffix, null);
   return true;

@@ -1,10 +1,10 @@
 import { randomId } from '../browser';
 import { deviceStorage, KEY_PREFIX, tabStorage } from '../storage';
-import { createWorkStorage, findWorkId, type WorkStorage } from './workStorage';
+import { createRunStorage, findRunId, type RunStorage } from './runStorage';
 
 /** The browser services that saving needs. */
-export interface WorkEnvironment {
-  readonly storage: WorkStorage;
+export interface SavingEnvironment {
+  readonly storage: RunStorage;
   newId(): string;
   now(): number;
   /** Calls back after the delay; another call replaces the one that is waiting. */
@@ -15,10 +15,10 @@ export interface WorkEnvironment {
   onClose(callback: () => boolean): void;
 }
 
-export function createBrowserWorkEnvironment(): WorkEnvironment {
+export function createBrowserSaving(): SavingEnvironment {
   let timer: ReturnType<typeof setTimeout> | undefined;
   return {
-    storage: createWorkStorage(deviceStorage, tabStorage, randomId),
+    storage: createRunStorage(deviceStorage, tabStorage, randomId),
     newId: randomId,
     now: () => Date.now(),
     debounce(callback, ms) {
@@ -27,7 +27,7 @@ export function createBrowserWorkEnvironment(): WorkEnvironment {
     },
     onStorageChange(callback) {
       addEventListener('storage', ({ key }) => {
-        const id = key?.startsWith(KEY_PREFIX) ? findWorkId(key.slice(KEY_PREFIX.length)) : null;
+        const id = key?.startsWith(KEY_PREFIX) ? findRunId(key.slice(KEY_PREFIX.length)) : null;
         if (id !== null || key === null) callback(id);
       });
     },
