@@ -63,7 +63,7 @@ export function PresentationControls({ presentation, options }: PresentationCont
         {!isReading && <PresentationTitle />}
         {typedSlide !== null ? (
           <GoToSlideForm typed={typedSlide} onClose={() => ui.setState({ typedSlide: null })} />
-        ) : leftAtSlide === null || hasAttempt ? (
+        ) : leftAtSlide === null || hasAttempt || textSlide ? (
           <SlideDots />
         ) : (
           <div className="presentation-return">

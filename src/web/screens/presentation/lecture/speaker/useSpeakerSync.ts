@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
+import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { usePageSession } from '../../../../hooks/useSession';
 import { randomId } from '../../../../services/browser';
 import {
@@ -127,11 +128,15 @@ function getStatus(
   { ui }: PresentationContext,
 ): PresentationStatus {
   const { lesson, snapshot } = store.getState();
+  const deck = order.getState();
+  const slide = deck?.slides[deck.at];
+  // A text slide shows no run, although the moves of the exercise before it are still open.
+  const isWhatIf = lesson.leftAtSlide !== null && (!slide || isRunSlide(slide));
   return {
     at: order.getState()?.at ?? Math.max(0, lesson.slide),
     figureStep: getFigureStep(order.getState()),
     asked: lesson.question?.step ?? null,
     isBlank: ui.getState().isBlank,
-    whatIf: lesson.leftAtSlide === null ? null : { snapshot, done: lessonPlayer.describeActions() },
+    whatIf: isWhatIf ? { snapshot, done: lessonPlayer.describeActions() } : null,
   };
 }
