@@ -274,7 +274,7 @@ export class Paxoscope {
     await this.page.waitForFunction(
       () => {
         const { seen } = window as { seen?: string | null };
-        const kept = sessionStorage.getItem('paxoscope.session');
+        const kept = sessionStorage.getItem('paxoscope.session') && JSON.stringify(sessionStorage);
         Object.assign(window, { seen: kept });
         return kept !== null && kept === seen;
       },

@@ -94,14 +94,20 @@ export function getDraftNarration(
   branch: CaptionedBranch,
 ): readonly DraftStop[] {
   return [
-    ...getDraftSlides(draft, branch).filter(({ text }) => text !== ''),
-    ...getDraftQuestions(draft, branch).filter(canBeAsked).map(withoutBlankOptions),
+    ...getDraftSlides(draft, branch).filter(isFinished),
+    ...getDraftQuestions(draft, branch).filter(isFinished).map(withoutBlankOptions),
   ].sort(comparePositions);
 }
 
-/** A question is unfinished until it, its right option and another have their words. */
-export const canBeAsked = ({ question, options, answer }: DraftQuestion): boolean =>
-  question !== '' && options[answer] !== '' && options.filter(Boolean).length > 1;
+/** What keeps a slide or question out of the lesson's file, such as "no caption". Null if it is finished. */
+export function findGap(stop: DraftStop): string | null {
+  if (!isDraftQuestion(stop)) return stop.text === '' ? 'no caption' : null;
+  if (stop.question === '') return 'no text';
+  if (stop.options[stop.answer] === '') return 'no right option';
+  return stop.options.filter(Boolean).length > 1 ? null : 'only one option';
+}
+
+const isFinished = (stop: DraftStop): boolean => findGap(stop) === null;
 
 /** Leaves out the options of which nothing has been written. */
 function withoutBlankOptions(question: DraftQuestion): DraftQuestion {

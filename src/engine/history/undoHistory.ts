@@ -2,6 +2,7 @@ import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { SnapshotId } from '#simulator/history';
 import type { RunPath } from '../scenario/sharing/replay';
 import type { BranchTree } from './branchTree';
+import type { CopiedLesson } from './copyLesson';
 import type { LessonDraft } from './lessonDraft';
 
 /** A state that Undo or Redo returns to, and what it thereby takes back or does again. */
@@ -32,14 +33,21 @@ export interface LiveAction extends ActionStep {
 /** An action in a form that outlasts a reload. Its branches are replayed when Undo reaches it. */
 export interface CopiedAction extends ActionStep<RunPath> {
   readonly kind: 'copied';
-  /** If the action added a client, the number of clients before it. */
+  /** If the action added a client, the number of clients in the state that the step returns to. */
   readonly clerks?: number | undefined;
 }
 
-/** The slides and questions, before or after an edit. */
+/** The slides and questions before an edit. */
 export interface EditStep extends Step {
   readonly kind: 'edit';
   readonly lesson: LessonDraft | null;
+  readonly description: string;
+}
+
+/** The slides and questions after an edit that Undo has taken back. They are a copy, because Undo may go on to remove their events. */
+export interface UndoneEdit extends Step {
+  readonly kind: 'undoneEdit';
+  readonly lesson: CopiedLesson | null;
   readonly description: string;
 }
 
@@ -51,17 +59,19 @@ export interface ReturnStep {
   reopen(): void;
 }
 
+export type RedoStep = LiveAction | CopiedAction | UndoneEdit | ReturnStep;
+
 export type Direction = 'undo' | 'redo';
 
 /** What the user has done in one run, in order: the latest step of each list comes last. */
 export interface UndoHistory {
-  readonly steps: { undo: readonly UndoStep[]; redo: readonly (UndoStep | ReturnStep)[] };
+  readonly steps: { undo: readonly UndoStep[]; redo: readonly RedoStep[] };
   /** Adds what the user has just done, which ends Redo. */
   add(step: UndoStep): void;
   /** Notes a change of the user's that is no step of its own. */
   noteChange(): void;
   /** Removes the latest step of a direction. Its inverse becomes the latest of the other. */
-  turn(direction: Direction, inverse?: UndoStep): void;
+  turn(direction: Direction, inverse?: UndoStep | UndoneEdit): void;
 }
 
 /** @param onChange called when the user has done, undone or redone something */
@@ -85,6 +95,8 @@ export function createUndoHistory(onChange: () => void): UndoHistory {
   };
 }
 
-/** Whether the step is one that Undo takes back by replaying the run with fewer clients. */
-export const addsClient = (step: UndoStep | undefined): step is CopiedAction & { clerks: number } =>
+/** Whether the step is one that Undo or Redo makes by replaying the run with another number of clients. */
+export const addsClient = (
+  step: UndoStep | RedoStep | undefined,
+): step is CopiedAction & { clerks: number } =>
   step?.kind === 'copied' && step.clerks !== undefined;

@@ -47,17 +47,17 @@ export interface PageOptions extends SessionOptions {
   prepare?(view: PageView): void;
 }
 
-/** Stores the last session as text. It never throws, even if storage is blocked or full. */
+/** Stores a tab's state as text. It never throws, even if storage is blocked or full. */
 export interface TabStateStorage {
   /**
-   * After a reload, returns this tab's session. Otherwise returns the latest one, unless the URL
+   * After a reload, returns this tab's state. Otherwise returns the latest one, unless the URL
    * asks for something else.
    */
   load(urlHasContent: boolean): string | null;
   /** @param isForDevice a new tab is to begin with it, too */
   save(text: string, isForDevice: boolean): Lifetime;
-  /** Removes this tab's session if it passes the test, and likewise the device's if asked. */
-  forget?(isGone: (text: string) => boolean, isForDevice: boolean): void;
+  /** Removes this tab's state and the device's, each if it passes the test. */
+  forget?(isGone: (text: string) => boolean): void;
   /** Calls back once, after a short idle period or at most a few seconds. */
   onIdle(callback: () => void): void;
   /** Calls back whenever the page is closed or hidden. */
@@ -89,7 +89,7 @@ export interface PageSession extends DiagramSession {
   readonly drafts: Pick<Drafts, 'store' | 'savePlaylist'> & {
     open(id: string): Promise<void>;
   };
-  /** Runs a change that replaces the run by another version of the same work. */
+  /** Runs a change that replaces the run by another version of the same saved run. */
   continueRun<T>(change: () => T): T;
   readonly puzzleGame: PuzzleGame;
   /** UI state of the Safety panel. */

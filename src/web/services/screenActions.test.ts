@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { fakeHistory, fakeSaving } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { decodeBranches } from './saving/storedBranches';
 import { FIRST_LESSON_ID } from './url/initialView';
+import { selectionTargetSchema } from './url/sessionLink';
 import { parseUrlOptions } from './url/urlHash';
 
 function createStorage() {
@@ -168,7 +171,11 @@ describe('a reload finds the run saved at the current address', () => {
     const tab = await open();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
     async function expectRestored() {
-      const getSaved = () => [saved.address, JSON.parse(saved.text).view?.moment.branch];
+      const getSaved = () => {
+        const { run, branches } = saving.storage.getOwn(JSON.parse(saved.text).id);
+        const { path } = decodeRunLink(run, selectionTargetSchema).link;
+        return [saved.address, decodeBranches(branches, undefined, path).tree.current];
+      };
       const branch = tab.state().branches.find(({ isCurrent }) => isCurrent).id;
       await expect.poll(getSaved).toEqual([history.hash(), branch]);
       expect((await open()).state().snapshot.world).toEqual(tab.state().snapshot.world);

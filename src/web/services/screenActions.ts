@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#engine/scenario/format/index';
 import { digestRun } from '#engine/scenario/sharing/digests';
+import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import { isJsonEqual } from '#lib/json';
 import type { WayBack } from './course/wayBack';
@@ -10,6 +11,7 @@ import type { RunSwitch } from './saving/switchRun';
 import { createSavedRunPlace, type PageStores, type Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
 import type { ReferencePosition } from './url/referenceLink';
+import { selectionTargetSchema } from './url/sessionLink';
 
 /** Moving between the screens. None of these loses the user's run. */
 export interface ScreenActions {
@@ -30,7 +32,7 @@ export interface ScreenActions {
   continueInSandbox(scenario: Scenario, path: RunPath): Promise<void>;
   /** Opens one of the recent runs or attempts. */
   showRun(id: string): Promise<void>;
-  /** The id of the latest stored attempt at the open exercise, unless that is the open one. */
+  /** The id of the stored attempt to offer in the open exercise: the latest, but one with moves before any without. Undefined once the student has made a move. */
   findAttempt(): string | undefined;
   /** Goes on with that attempt, in the open lesson. */
   continueAttempt(id: string): Promise<void>;
@@ -68,7 +70,8 @@ export function createScreenActions({
       if (!isInSandbox) await goTo({ kind: 'screen', view: sandboxView });
     } else {
       // A new visit goes on with the latest run of an earlier one.
-      if (tracker.listReplaced().length === 0) tracker.setReplaced(listLatestRuns());
+      if (tracker.listReplaced().length === 0)
+        tracker.setReplaced(tracker.findSaved(listLatestRuns()));
       if (await runSwitch.restore(isInSandbox ? view : sandboxView)) return;
       const { problem } = session.store.getState();
       if (session.record.getCurrentRun().run !== before || layout.getState().view !== view) return;
@@ -80,6 +83,11 @@ export function createScreenActions({
   function listLatestRuns(): readonly string[] {
     const latest = storage.listRuns().find(({ exercise }) => !exercise);
     return latest ? [...(storage.get(latest.id)?.replaces ?? []), latest.id] : [];
+  }
+
+  function hasMoves(id: string): boolean {
+    const decoded = decodeRunLink(storage.get(id)?.run ?? '', selectionTargetSchema);
+    return decoded.ok && decoded.link.path.deviations.length > 0;
   }
 
   return {
@@ -113,13 +121,19 @@ export function createScreenActions({
       const { view } = layout.getState();
       const stored = storage.get(id);
       const inSandbox = isSandboxView(view) ? view : sandboxView;
-      if (stored) await runSwitch.show(id, stored.exercise ? 'stage' : inSandbox);
+      if (stored) await runSwitch.show(stored, stored.exercise ? 'stage' : inSandbox);
       else session.notices.showToast('That run is no longer in this browser.');
     },
     findAttempt() {
-      if (tracker.isAttempt()) return undefined;
+      const open = tracker.getOpen();
+      const isAttempt = open.kind === 'attempt';
+      if (isAttempt && session.exercise.getAttempt()?.hasBegun) return undefined;
       const digest = digestRun(session.store.getState().scenario);
-      return storage.listRuns().find(({ exercise }) => exercise === digest)?.id;
+      const ids = storage
+        .listRuns()
+        .flatMap(({ id, exercise }) => (exercise === digest && id !== open.id ? id : []));
+      // Undo may bring back the moves of an attempt that was started over.
+      return ids.find(hasMoves) ?? (isAttempt ? undefined : ids[0]);
     },
     async continueAttempt(id: string): Promise<void> {
       const stored = storage.get(id);

@@ -1,68 +1,51 @@
 import { createStore } from 'zustand/vanilla';
 
-/** Browser storage that never throws. It may be missing, full or blocked, and then nothing is saved. */
-export interface SafeStorage {
-  /** The keys of this page, without their common prefix. Other pages may share its origin. */
-  keys(): readonly string[];
-  read(key: string): string | null;
-  /** Null removes the key. @returns whether the storage took it */
-  write(key: string, text: string | null): boolean;
-}
+import { isPageErased, noteDeviceWrite } from './erasure';
+import { createSafeStorage, parseStored, type SafeStorage } from './safeStorage';
 
-export const KEY_PREFIX = 'paxoscope.';
 export const RUN_PREFIX = 'run.';
 
-function attempt<T>(action: () => T): T | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
-}
-
-/** Undefined if the text is missing or damaged. */
-export const parseStored = (text: string | null): unknown => attempt(() => JSON.parse(text ?? ''));
-
-/** @param getStorage a function, because even accessing a storage can throw */
+/** A storage that ignores the writes of a page from before Erase everything, which is about to leave. */
 export function createTabStorage(getStorage: () => Storage): SafeStorage {
-  return {
-    keys: () =>
-      (
-        attempt(() =>
-          Array.from({ length: getStorage().length }, (_, i) => getStorage().key(i) ?? ''),
-        ) ?? []
-      )
-        .filter((key) => key.startsWith(KEY_PREFIX))
-        .map((key) => key.slice(KEY_PREFIX.length)),
-    read: (key) => attempt(() => getStorage().getItem(KEY_PREFIX + key)) ?? null,
-    write: (key, text) =>
-      attempt(() => {
-        if (text === null) getStorage().removeItem(KEY_PREFIX + key);
-        else getStorage().setItem(KEY_PREFIX + key, text);
-        return true;
-      }) ?? false,
-  };
+  const storage = createSafeStorage(getStorage);
+  return { ...storage, write: (key, text) => isPageErased() || storage.write(key, text) };
 }
 
-/** Makes room for a refused text by dropping other runs' undo histories, the oldest first. Nothing else goes by itself. */
+/**
+ * Makes room for a refused text by dropping other runs' undo histories, the oldest first. If the text
+ * still does not fit, the histories are put back.
+ */
 export function createDeviceStorage(getStorage: () => Storage): SafeStorage {
-  const { keys, read, write } = createTabStorage(getStorage);
-  const listWithoutHistories = (except: string) =>
-    keys()
+  const storage = createSafeStorage(getStorage);
+
+  const listRunsWithHistories = (except: string) =>
+    storage
+      .keys()
       .filter((key) => key.startsWith(RUN_PREFIX) && key !== except)
       .flatMap((key) => {
-        const { history, ...run } = Object(parseStored(read(key)));
-        return history ? [{ key, run }] : [];
+        const whole = storage.read(key);
+        const { history, ...run } = Object(parseStored(whole));
+        return history ? [{ key, whole, run }] : [];
       })
       .sort((a, b) => a.run.editedAt - b.run.editedAt);
+
+  function write(key: string, text: string | null): boolean {
+    const isWritten = storage.write(key, text);
+    if (isWritten) noteDeviceWrite(key, text);
+    return isWritten;
+  }
+
+  function makeRoomAndWrite(key: string, text: string | null): boolean {
+    const runs = listRunsWithHistories(key);
+    if (runs.some((older) => write(older.key, JSON.stringify(older.run)) && write(key, text)))
+      return true;
+    for (const older of runs) write(older.key, older.whole);
+    return false;
+  }
+
   return {
-    keys,
-    read,
-    write: (key, text) =>
-      write(key, text) ||
-      listWithoutHistories(key).some(
-        (older) => write(older.key, JSON.stringify(older.run)) && write(key, text),
-      ),
+    ...storage,
+    write: (key, text) => isPageErased() || write(key, text) || makeRoomAndWrite(key, text),
   };
 }
 

@@ -1,4 +1,4 @@
-import { addsClient, type CopiedAction } from '#engine/history/undoHistory';
+import { addsClient, type CopiedAction, type Direction } from '#engine/history/undoHistory';
 import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import type { UserActions } from '#engine/session/playback/userActions';
 import type { PageView } from './layout';
@@ -30,21 +30,33 @@ export function createPageUndo(
     if (now.canUndo !== before.canUndo || now.canRedo !== before.canRedo) layout.setState(now);
   }
 
+  /** Adds Redo of a change of run, in front of what Redo already brings back in this run. */
   function offerRedo(reopen: () => void): void {
-    getHistory().steps.redo = [{ kind: 'return', reopen }];
+    const { steps } = getHistory();
+    steps.redo = [
+      ...steps.redo.filter(({ kind }) => kind !== 'return'),
+      { kind: 'return', reopen },
+    ];
     publish();
   }
 
-  async function removeClient(step: CopiedAction & { clerks: number }): Promise<void> {
-    const branches = { tree: step.tree, actions: session.branches.copy().actions.slice(0, -1) };
-    const bringBack = await replayWithClients(session, step.clerks, branches, step.eventIndex);
-    if (!bringBack) return;
+  /** Undoes or redoes the addition of a client, which must be the latest step in that direction. */
+  async function turnClient(
+    direction: Direction,
+    step: CopiedAction & { clerks: number },
+  ): Promise<void> {
+    const { scenario, eventIndex, visitOrigin } = store.getState();
+    const { tree, actions, undone } = session.branches.copy();
+    const visitFrom = visitOrigin?.eventIndex ?? null;
+    const inverse = { ...step, tree, eventIndex, visitFrom, clerks: scenario.cluster.clerks };
+    const steps =
+      direction === 'undo'
+        ? { actions: actions.slice(0, -1), undone: [...undone, inverse] }
+        : { actions: [...actions, inverse], undone: undone.slice(0, -1) };
+    const branches = { tree: step.tree, ...steps };
+    if (!(await replayWithClients(session, step.clerks, branches, step.eventIndex))) return;
     if (step.visitFrom !== null) session.visits.resume(step.visitFrom);
-    notices.showToast('Undone: Added a client.');
-    offerRedo(() => {
-      bringBack();
-      getHistory().noteChange();
-    });
+    notices.showToast(`${direction === 'undo' ? 'Undone' : 'Redone'}: Added a client.`);
   }
 
   async function restoreRun(): Promise<void> {
@@ -69,12 +81,14 @@ export function createPageUndo(
   return {
     undo() {
       const step = getHistory().steps.undo.at(-1);
-      if (addsClient(step)) void removeClient(step);
+      if (addsClient(step)) void turnClient('undo', step);
       else if (step) actions.undo();
       else if (getAbilities().canUndo) void restoreRun();
     },
     redo() {
-      actions.redo();
+      const step = getHistory().steps.redo.at(-1);
+      if (addsClient(step)) void turnClient('redo', step);
+      else actions.redo();
       publish();
     },
   };

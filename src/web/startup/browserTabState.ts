@@ -2,11 +2,12 @@ import { parseSavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import { isJsonEqual } from '#lib/json';
 import { randomId } from '../services/browser';
 import type { PlaylistStorage, TabStateStorage } from '../services/pageSession';
-import { deviceStorage, type SafeStorage, tabStorage } from '../services/storage';
+import type { SafeStorage } from '../services/safeStorage';
+import { deviceStorage, tabStorage } from '../services/storage';
 import type { BrowserHistory, HistoryEntry } from '../services/url/navigation';
 import { getOwnUrl } from '../services/url/pageUrl';
 
-/** Local storage holds the latest session of any tab, and session storage this tab's. */
+/** Local storage holds the latest state of any tab, and session storage this tab's. */
 const SESSION = 'session';
 /** The URL at which this tab showed its session. */
 const TAB_HASH_KEY = 'session.address';
@@ -50,8 +51,8 @@ export const browserTabState: TabStateStorage = {
     tabStorage.write(TAB_HASH_KEY, location.hash);
     return isOnDevice ? 'device' : 'tab';
   },
-  forget(isGone, isForDevice) {
-    for (const storage of isForDevice ? [deviceStorage, tabStorage] : [tabStorage]) {
+  forget(isGone) {
+    for (const storage of [deviceStorage, tabStorage]) {
       const text = storage.read(SESSION);
       if (text !== null && isGone(text)) writeTabState(storage, null);
     }

@@ -18,7 +18,8 @@ export interface FirstPlace {
 export function findFirstPlace(options: PageOptions): FirstPlace {
   const { link, tabState, playlistStorage, layoutStorage, history, saving } = options;
   const text = tabState.load(asksForRun(link));
-  const found = text === null ? null : findRunOfTabState(text, saving.storage);
+  const deck = playlistStorage?.load() ?? null;
+  const found = text === null ? null : findRunOfTabState(text, saving.storage, deck?.draftId);
   // A run that is not stored yet may still be open in another tab, under the session's id.
   const isCopy = found?.revision === null && history.entry() === null;
   const saved = isCopy ? { ...found, id: saving.newId() } : found;
@@ -38,7 +39,7 @@ export function findFirstPlace(options: PageOptions): FirstPlace {
     slide: null,
     step: null,
     run,
-    deck: playlistStorage?.load() ?? null,
+    deck,
     position,
     saved,
     // Someone who left off in the course returns to it, also in a new tab.

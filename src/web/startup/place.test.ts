@@ -184,12 +184,12 @@ describe('an edited playlist', () => {
   test('is written to the history once, and by its id', { tags: ['slow'] }, async () => {
     const tab = await lessonAt(5);
     rename(tab, 'W');
-    const entry = tab.history.entry();
+    const entry = tab.readEntry();
     for (const title of ['We', 'Wee', 'Week']) rename(tab, title);
-    expect(tab.history.entry()).toBe(entry);
+    expect(tab.readEntry()).toEqual(entry);
     const slide = tab.shown();
     openInSandbox(tab);
-    expect(JSON.stringify([entry, tab.history.entry()])).not.toContain('beats');
+    expect(JSON.stringify([entry, tab.readEntry()])).not.toContain('beats');
 
     const again = await reload(tab);
     await again.navigate(() => again.history.go(-1));

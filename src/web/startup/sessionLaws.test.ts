@@ -24,6 +24,7 @@ import {
   reload,
   type Tab,
 } from '#testing/web/startup/tab.testkit';
+import { driveTwoTabs, TAB_STEPS, type Turn } from '#testing/web/startup/twoTabs.testkit';
 import {
   ACTIONS,
   EDITS,
@@ -43,11 +44,12 @@ import { selectionTargetSchema } from '../services/url/sessionLink';
 type Step = readonly [name: UseName | 'reload', n: number];
 type Page = Pick<Tab, 'session' | 'state'>;
 
-/** Gets the tab after the generated steps, one more action, and further actions and moves. */
+/** Gets the tab after the generated steps, one more action, further actions and moves, and turns for two tabs. */
 type Law = (
   tab: Tab,
   action: readonly [UseName, number],
   more: readonly (readonly [UseName, number])[],
+  turns: readonly Turn[],
 ) => Promise<void>;
 
 const getPath = ({ session }: Page) => session.record.getCurrentRun().path;
@@ -197,6 +199,19 @@ const RELOAD_LAWS: Record<string, Law> = {
     getChoices(tab),
     getWayBack(tab),
   ]),
+  async 'a reload keeps what Redo brings back'(tab, [, n]) {
+    tab.session.playback.setKeepSending(false);
+    const before = [];
+    while (before.length <= n && tab.session.getHistory().steps.undo.length > 0) {
+      before.unshift(getWork(tab));
+      await perform(tab, 'undo');
+    }
+    const reloaded = await reload(tab);
+    for (const work of before) {
+      await perform(reloaded, 'redo');
+      expect(getWork(reloaded)).toEqual(work);
+    }
+  },
   async 'a reload keeps what Undo brings back'(tab) {
     tab.session.playback.setKeepSending(false);
     const reloaded = await reload(tab);
@@ -208,6 +223,12 @@ const RELOAD_LAWS: Record<string, Law> = {
 let freeStorage = (): void => {};
 
 const STORAGE_LAWS: Record<string, Law> = {
+  'in two tabs, a reload changes nothing, saved is true, and nothing erased comes back': (
+    tab,
+    _action,
+    _more,
+    turns,
+  ) => driveTwoTabs(tab, turns, (page) => [getWork(page), getMoment(page), getBranches(page)]),
   async 'two tabs overwrite none of each other’s runs'(first, action, more) {
     first.session.playback.setKeepSending(false);
     await first.rest();
@@ -270,7 +291,7 @@ const DELETION_LAWS: Record<string, Law> = {
     const wasWork = !JSON.parse(sessionStorage.getItem('paxoscope.session')).content;
     tab.focus();
     const { sharing, drafts } = tab.session;
-    sharing.deleteRuns([...sharing.listRuns(), ...drafts.store.getState().all].map(({ id }) => id));
+    sharing.deleteRuns([...sharing.listRuns(), ...drafts.store.getState().all]);
     while (tab.session.layout.getState().canUndo && tab.state().undoable === 0)
       await perform(tab, 'undo');
     await tab.rest();
@@ -287,8 +308,7 @@ const DELETION_LAWS: Record<string, Law> = {
     await act(tab, action);
     await tab.rest();
     const before = listStored().map(({ title, run, history }) => [title, run, history]);
-    const ids = tab.session.sharing.listRuns().map(({ id }) => id);
-    tab.session.sharing.deleteRuns(ids)();
+    tab.session.sharing.deleteRuns(tab.session.sharing.listRuns())?.();
     const after = listStored().map(({ title, run, history }) => [title, run, history]);
     expect(after.sort()).toEqual(before.sort());
   },
@@ -595,8 +615,23 @@ function check(
   );
   const steps = fc.array(sequences, { maxLength, size: 'max' }).map((all) => all.flat());
   const more = fc.array(stepsOf(...actions, moves), { maxLength: 5 });
+  const undo = { undo: true };
+  const turn = fc.tuple(
+    fc.constantFrom(0, 1),
+    stepsOf(
+      ...actions,
+      moves,
+      others,
+      undo,
+      undo,
+      { reload: true, deliverEvents: true },
+      TAB_STEPS,
+      TAB_STEPS,
+    ),
+  );
+  const turns = fc.array(turn, { maxLength: 2 * maxLength, size: 'max' });
   return fc.assert(
-    fc.property(steps, stepsOf(...actions), more, async (steps, action, more) => {
+    fc.property(steps, stepsOf(...actions), more, turns, async (steps, action, more, turns) => {
       freeStorage();
       localStorage.clear();
       let tab = await open();
@@ -604,7 +639,7 @@ function check(
         if (name === 'reload') tab = await reload(tab);
         else await perform(tab, name, n);
       }
-      await law(tab, action, more);
+      await law(tab, action, more, turns);
     }),
     { numRuns },
   );

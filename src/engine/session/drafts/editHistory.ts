@@ -1,13 +1,14 @@
 import { toCaptionedBranch } from '../../history/captionedBranch';
+import { adoptLesson, copyLesson } from '../../history/copyLesson';
 import type { LessonDraft } from '../../history/lessonDraft';
-import type { Direction, EditStep, UndoStep } from '../../history/undoHistory';
+import type { EditStep, UndoneEdit, UndoStep } from '../../history/undoHistory';
 import type { SessionCore } from '../playback/core/sessionCore';
 import { describeEdit } from './describeEdit';
 
 /** Makes each change of the draft's store a step of the open run's history. */
 export interface EditHistory {
-  /** Undoes or redoes an edit, which must be the latest step in that direction. */
-  turn(direction: Direction, step: EditStep): void;
+  /** Undoes an edit, or redoes one that was undone. It must be the latest step in that direction. */
+  turn(step: EditStep | UndoneEdit): void;
   /** Replaces what is written about the open run, and its whole history. That is no edit. */
   load(lesson: LessonDraft | null, steps?: readonly UndoStep[]): void;
 }
@@ -46,10 +47,18 @@ export function createEditHistory(core: SessionCore): EditHistory {
   });
 
   return {
-    turn(direction, step) {
+    turn(step) {
       const { lesson, history } = open();
-      history.turn(direction, { ...step, lesson, eventIndex: branch().eventIndex });
-      show(step.lesson);
+      const { eventIndex, run } = branch();
+      const branches = core.branchManager().readAll();
+      if (step.kind === 'edit') {
+        const copy = lesson && copyLesson(lesson, branches);
+        history.turn('undo', { ...step, kind: 'undoneEdit', lesson: copy, eventIndex });
+        show(step.lesson);
+      } else {
+        history.turn('redo', { ...step, kind: 'edit', lesson, eventIndex });
+        show(step.lesson && adoptLesson(step.lesson, run, branches));
+      }
       core.moveCursor(() => branch().seek(step.eventIndex));
     },
     load(lesson, steps = open().history.steps.undo) {

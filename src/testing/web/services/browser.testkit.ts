@@ -29,7 +29,7 @@ export function fakeStorage() {
 export function fakeSaving(local: Storage = fakeStorage(), tab: Storage = fakeStorage()) {
   let waiting: (() => void) | null = null;
   let onClose = () => false;
-  const listeners: ((id: string | null) => void)[] = [];
+  const listeners: (() => void)[] = [];
   const newId = () => `d${++counter}`;
   const environment: SavingEnvironment = {
     storage: createRunStorage(
@@ -57,9 +57,9 @@ export function fakeSaving(local: Storage = fakeStorage(), tab: Storage = fakeSt
     ...environment,
     wait,
     asksOnClosing: () => onClose(),
-    /** Tells this tab that another has changed or deleted the work. */
-    notify(id: string | null): void {
-      for (const listener of listeners) listener(id);
+    /** Tells this tab that another has changed or deleted a run. */
+    notify(): void {
+      for (const listener of listeners) listener();
     },
   };
 }
@@ -82,6 +82,7 @@ export function fakeHistory(first: string) {
   return {
     ...history,
     hashes: () => entries.map(({ hash }) => hash),
+    states: () => entries.map(({ entry }) => entry),
     canGo: (by: number) => entries[at + by] !== undefined,
     go(by: number) {
       at += by;

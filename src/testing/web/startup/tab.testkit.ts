@@ -1,8 +1,15 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { browserLayoutStorage } from '../../../web/services/browser';
+import {
+  eraseEverything,
+  leaveIfErased,
+  watchErasure,
+  watchedPage,
+} from '../../../web/services/erasure';
 import type { PageOptions } from '../../../web/services/pageSession';
 import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
+import { createPrivateHistory } from '../../../web/services/url/privateHistory';
 import { parseUrlOptions } from '../../../web/services/url/urlHash';
 import {
   browserHistory,
@@ -47,6 +54,22 @@ export async function reload(tab: Tab): Promise<Tab> {
   await tab.rest();
   tab.close();
   return loadPage(tab.history, 'reload');
+}
+
+/** Gives a tab the storage events that it has not had yet. After an erasure, this returns its next page. */
+export async function deliverEvents(tab: Tab): Promise<Tab> {
+  tab.focus();
+  leaveIfErased();
+  if (tab.hasLeft()) return loadPage(tab.history, 'reload');
+  tab.saving.notify();
+  return tab;
+}
+
+/** Uses Erase everything in a tab, and returns its next page. */
+export function erase(tab: Tab): Promise<Tab> {
+  tab.focus();
+  eraseEverything();
+  return deliverEvents(tab);
 }
 
 /** Reloads a tab on a device so slow that its run is replayed until the test calls `finishReplay`. */
@@ -98,6 +121,16 @@ const showInAddressBar = (hash: string): void =>
 
 async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, startsSlow = false) {
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
+  let hasLeft = false;
+  const showHome = (): void => history.replace('#view=home', null as never);
+  function goHome(): void {
+    hasLeft = true;
+    close();
+    showHome();
+  }
+  if (watchErasure(goHome) && history.entry() !== null) showHome();
+  const watched = { ...watchedPage };
+  onTestFinished(() => void watchErasure(() => {}));
   showInAddressBar(history.hash());
   let settle = (): void => {};
   const mirrored: BrowserHistory = {
@@ -117,6 +150,7 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
         callback();
       }),
   };
+  const privateHistory = createPrivateHistory(mirrored);
   const ownStorage = sessionStorage;
   /** A page that is gone does not finish its saves, which would land in the next page's storage. */
   let isOpen = true;
@@ -143,7 +177,7 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
   }
   const outside: Partial<PageOptions> = {
     link: parseUrlOptions(history.hash()),
-    history: mirrored,
+    history: privateHistory,
     saving,
     tabState: {
       ...browserTabState,
@@ -162,7 +196,13 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
     history,
     saving,
     close,
+    ownStorage,
+    /** What the page keeps for its current history entry. */
+    readEntry: privateHistory.entry,
+    /** Whether an erasure has sent the tab to Home, which ends this page. */
+    hasLeft: () => hasLeft,
     focus(): void {
+      Object.assign(watchedPage, watched);
       vi.stubGlobal('sessionStorage', ownStorage);
       showInAddressBar(history.hash());
     },

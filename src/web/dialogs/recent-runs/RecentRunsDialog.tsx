@@ -3,8 +3,8 @@ import { type ReactElement, useState } from 'react';
 import { ConfirmButton } from '../../components/buttons/ConfirmButton';
 import { Dialog } from '../../design-system/Dialog';
 import { usePageSession } from '../../hooks/useSession';
+import { eraseEverything } from '../../services/erasure';
 import type { PageSession } from '../../services/pageSession';
-import { getOwnUrl } from '../../services/url/pageUrl';
 import './recentRuns.css';
 
 const ROWS_AT_ONCE = 100;
@@ -18,19 +18,28 @@ export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement
     () => new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'medium' }),
   );
 
-  function deleteAll(): void {
-    sharing.deleteRuns(sharing.listRuns().map(({ id }) => id));
-    setRuns([]);
+  const [isRefreshed, setRefreshed] = useState(false);
+
+  /** Shows what is stored now, after Delete has met a row that was out of date. */
+  function refresh(): void {
+    setRuns(sharing.listRuns());
+    setRefreshed(true);
   }
 
-  function eraseEverything(): void {
-    sharing.eraseEverything();
-    history.replaceState(null, '', getOwnUrl(''));
-    location.reload();
+  function deleteAll(): void {
+    sharing.deleteRuns(runs);
+    if (sharing.listRuns().length > 0) refresh();
+    else setRuns([]);
   }
 
   return (
     <Dialog title="Recent runs" className="recent-runs" onClose={onClose}>
+      {isRefreshed && (
+        <p role="alert">
+          Another tab has changed this list, so it has been refreshed. No run that changed was
+          deleted.
+        </p>
+      )}
       {runs.length === 0 && (
         <p>
           A run is kept here once you send a request, cause a fault or make a move in an exercise.
@@ -38,7 +47,13 @@ export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement
       )}
       <ul>
         {runs.slice(0, rowCount).map((run) => (
-          <RunRow key={run.id} run={run} time={times.format(run.editedAt)} onOpen={onClose} />
+          <RunRow
+            key={run.id}
+            run={run}
+            time={times.format(run.editedAt)}
+            onOpen={onClose}
+            onOutdated={refresh}
+          />
         ))}
         {runs.length > rowCount && (
           <li>
@@ -63,7 +78,7 @@ export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement
         )}
         <ConfirmButton
           label="Erase everything…"
-          question="Erase all that Paxoscope keeps in this browser, for good? That is runs, attempts, drafts, playlists, progress, scores and settings."
+          question="Erase all that Paxoscope keeps in this browser, for good? That is runs, attempts, drafts, playlists, progress, scores and settings. Other tabs of Paxoscope are cleared too. Links in the browser’s own history remain."
           confirmLabel="Erase everything"
           onConfirm={eraseEverything}
         />
@@ -76,11 +91,12 @@ interface RunRowProps {
   readonly run: ReturnType<PageSession['sharing']['listRuns']>[number];
   readonly time: string;
   onOpen(): void;
+  onOutdated(): void;
 }
 
-function RunRow({ run, time, onOpen }: RunRowProps): ReactElement {
+function RunRow({ run, time, onOpen, onOutdated }: RunRowProps): ReactElement {
   const { sharing, screens } = usePageSession();
-  const { id, title, events, exercise, isSaved, isOpen } = run;
+  const { id, title, events, exercise, isSolved, isSaved, isOpen } = run;
   const [deletion, setDeletion] = useState<{ undo(): void } | null>(null);
 
   function open(): void {
@@ -90,7 +106,9 @@ function RunRow({ run, time, onOpen }: RunRowProps): ReactElement {
 
   function deleteOrUndo(): void {
     deletion?.undo();
-    setDeletion(deletion ? null : { undo: sharing.deleteRuns([id]) });
+    const undo = deletion ? null : sharing.deleteRuns([run]);
+    setDeletion(undo && { undo });
+    if (!deletion && !undo) onOutdated();
   }
 
   return (
@@ -107,7 +125,7 @@ function RunRow({ run, time, onOpen }: RunRowProps): ReactElement {
           <b translate="no">{title}</b>
           <span>
             {isOpen && 'Open now. '}
-            {exercise && 'An attempt. '}
+            {exercise && (isSolved ? 'A solved attempt. ' : 'An attempt. ')}
             {events} {events === 1 ? 'event' : 'events'}, changed {time}
           </span>
           {!isSaved && <strong>Not saved: lost when this tab closes.</strong>}

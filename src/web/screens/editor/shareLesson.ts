@@ -1,4 +1,5 @@
 import { copyText } from '../../design-system/copyText';
+import { addLeftOut, describeLeftOut } from '../../services/drafts/leftOut';
 import { recordDraftAsLesson } from '../../services/drafts/recordDraft';
 import type { PageSession } from '../../services/pageSession';
 import { downloadScenario } from '../../services/saving/saveRecording';
@@ -8,7 +9,10 @@ import { describePrivateParts } from '../../services/url/privateParts';
 
 /** Returns a status message. */
 export const downloadLesson = async (session: PageSession): Promise<string> =>
-  downloadScenario(await recordDraftAsLesson(session, session.draft.getState()));
+  downloadScenario(
+    await recordDraftAsLesson(session, session.draft.getState()),
+    describeLeftOut(session),
+  );
 
 /**
  * Creates a link that opens the lesson's first slide in the presentation, and copies it if the
@@ -25,5 +29,6 @@ export async function copyLessonLink(
   const result = isCopied
     ? describeCopiedLink()
     : 'The browser blocked copying. Copy the link above.';
-  return { link, isCopied, status: `${result} ${describePrivateParts(session)}`.trimEnd() };
+  const status = `${result} ${describePrivateParts(session)}`.trimEnd();
+  return { link, isCopied, status: addLeftOut(status, describeLeftOut(session)) };
 }

@@ -34,7 +34,9 @@ export async function findDeckOfPlace(
   };
   const draft = place.draft === null ? undefined : drafts.find(place.draft);
   if (draft && !isPlaylistDraft(draft)) return null;
-  if (draft && draft.text !== deck?.file)
+  // After a reload, the tab's own copy counts, whatever another tab has done to the draft.
+  const isOwnCopy = place.kind === 'stored' && place.saved && deck?.draftId === place.draft;
+  if (draft && !isOwnCopy && draft.text !== deck?.file)
     return { ...position, file: draft.text, draftId: draft.id };
   if (deck?.file !== undefined) return { ...deck, file: deck.file };
   if (order) {

@@ -8,12 +8,15 @@ import { listTickedSections, type TickedSection } from './sectionTicks';
 /**
  * Progress counts what was done, so only Next ticks a section or moves the reader's place. A jump to
  * another slide, or a look at a lesson in the sandbox, does neither.
+ * @param hasDraft whether a playlist's draft is still stored. The progress must not get a copy of a deleted one.
  */
 export function trackLessonProgress(
   { store, exercise, lessonPlayer }: Session,
   playlist: PlaylistStore,
   layout: LayoutStore,
+  hasDraft: (id: string) => boolean,
 ): void {
+  const isDeleted = (deck: ActivePlaylist | null) => deck?.draftId && !hasDraft(deck.draftId);
   const isPresenting = (): boolean => layout.getState().view === 'stage';
   exercise.onSolved(() => {
     const { scenarioId } = store.getState();
@@ -22,9 +25,10 @@ export function trackLessonProgress(
   lessonPlayer.onNext((deck, to) => {
     if (deck.lesson && isPresenting() && !isAtRecap(deck)) recordNext(deck, deck.lesson, to);
   });
-  playlist.subscribe((deck) => recordShown(deck, isPresenting()));
+  playlist.subscribe((deck) => isDeleted(deck) || recordShown(deck, isPresenting()));
   layout.subscribe(({ view }, before) => {
-    if (view === 'home' && before.view === 'stage') recordLeaving(playlist.getState());
+    const deck = playlist.getState();
+    if (view === 'home' && before.view === 'stage' && !isDeleted(deck)) recordLeaving(deck);
   });
 }
 

@@ -6,6 +6,7 @@ import type { Session } from '#engine/session/session';
 import type { DraftFile } from '../saving/savedRun';
 import type { SavingEnvironment } from '../saving/savingEnvironment';
 import type { PageStores } from '../url/place';
+import { describeLeftOut } from './leftOut';
 import { createDraftFile, startLessonRecording } from './recordDraft';
 
 const DELAY_MS = 300;
@@ -42,7 +43,9 @@ export function createDraftRecorder(
     if (reason && reason !== failure) session.notices.report({ title, reason });
     failure = reason;
     const run = tracker.getOpen();
-    const content = reason ? run.file?.content : createDraftFile(scenario, ending.eventIndex);
+    const content = reason
+      ? run.file?.content
+      : { ...createDraftFile(scenario, ending.eventIndex), leftOut: describeLeftOut(session) };
     if (content) run.file = { inputs: getLessonInputs(session), content };
   }
 

@@ -1,12 +1,14 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
 import { getDraftForBranch, getDraftSlides } from '#engine/history/lessonDraft';
-import { createEmptySlide } from '#engine/session/drafts/editDraft';
-import { setDraftSlide } from '#engine/session/drafts/setDraftStop';
+import { createEmptyQuestion, createEmptySlide } from '#engine/session/drafts/editDraft';
+import { setDraftSlide, setDraftStop } from '#engine/session/drafts/setDraftStop';
 import { fakeSaving, fakeStorage } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';
 import { browserTabState } from '../../startup/browserTabState';
+
+import { describeLeftOut } from './leftOut';
 
 /** A tab on this local storage. */
 async function tabAt(address: string, local = fakeStorage(), outside = {}, tab = fakeStorage()) {
@@ -165,7 +167,8 @@ describe('a draft', () => {
     await other.wait();
     const tab = await introductionWith('Doomed', other.local);
     const id = tab.openId();
-    tab.session.sharing.deleteRuns([id]);
+    await tab.wait();
+    tab.session.sharing.deleteRuns(tab.list().filter((draft) => draft.id === id));
     tab.session.playback.goToEnd();
     tab.session.actions.perform({ type: 'crash', node: 2 }, '');
     tab.asksOnClosing();
@@ -227,7 +230,7 @@ describe('when storage is full', () => {
     const reloaded = await tabAt(`draft=${tab.openId()}`, tab.local, {}, tab.tab);
     expect(reloaded.slides()[0]).toBe('Does not fit');
     tab.local.isFull = false;
-    reloaded.session.sharing.deleteRuns(['another']);
+    reloaded.session.sharing.saveNow();
     expect(reloaded.list()).toMatchObject([{ id: tab.openId(), isSaved: true }]);
     expect(reloaded.asksOnClosing()).toBe(false);
   });
@@ -258,7 +261,7 @@ describe('the saved session', () => {
     await tab.session.drafts.open(tab.list()[0].id);
     expect(tab.slides()).toHaveLength(8);
     expect(tab.slides()[0]).toBe('From before');
-    tab.session.sharing.deleteRuns([tab.openId()]);
+    tab.session.sharing.deleteRuns(tab.list());
     expect((await tabAt('scenario=opening', tab.local, outside)).list()).toEqual([]);
   });
 
@@ -280,4 +283,47 @@ test('the sandbox shows a lesson’s captions as they were edited', async () => 
     return tab.state().lesson.text;
   });
   expect(shown).toEqual(tab.slides());
+});
+
+test('an unknown value in the stored view does not hide a draft', async () => {
+  const tab = await introductionWith('Mine');
+  await tab.wait();
+  const key = `paxoscope.draft.${tab.openId()}`;
+  const stored = JSON.parse(tab.local.getItem(key));
+  for (const change of [
+    { position: { slide: 0, caption: 'later' } },
+    {
+      position: 'later',
+      drawing: [],
+      speed: 'fast',
+      requestOptions: { sender: 'all' },
+      kind: 'later',
+    },
+  ]) {
+    tab.local.setItem(key, JSON.stringify({ ...stored, ...change }));
+    const later = await tabAt(`draft=${tab.openId()}`, tab.local);
+    expect([later.list().length, later.slides()[0]]).toEqual([1, 'Mine']);
+  }
+});
+
+test('a draft says what its file leaves out, and why', async () => {
+  const tab = await tabAt('view=sandbox');
+  await tab.session.screens.showEditor();
+  for (const name of ['put', 'end', 'caption']) await perform(tab, name);
+  expect(describeLeftOut(tab.session)).toBeUndefined();
+  const question = {
+    ...createEmptyQuestion(readLesson(tab).slide),
+    question: 'Why?',
+    options: ['So', ''],
+    answer: 0,
+  };
+  const { draft, branch } = readLesson(tab);
+  tab.session.draft.setState(setDraftStop(draft, branch, question), true);
+  for (const name of ['stepBack', 'notes']) await perform(tab, name, 5);
+  await tab.wait();
+  expect(tab.list()[0].leftOut).toBe(
+    'Slide 1 is left out, because it has no caption. A question of slide 2 is left out, because it has only one option.',
+  );
+  await perform(tab, 'clickServer');
+  expect(describeLeftOut(tab.session)).toContain('on the branch “main” is left out');
 });

@@ -13,7 +13,7 @@ export function followViewWithDraft(
     const [{ view }, { openId }] = [layout.getState(), drafts.store.getState()];
     const isPresented = tracker.getOpen().presents !== undefined;
     if (openId === null || !showsRun(view) || isPresented === (view === 'stage')) return;
-    const lesson = drafts.findLesson(openId, view);
+    const lesson = drafts.findOwnLesson(openId, view);
     if (!lesson || isPresented === (lesson.presents !== undefined)) return;
     // A what-if is no part of the draft.
     const { leftAtEvent } = session.store.getState().lesson;

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+
 import type { Scenario } from '#engine/scenario/format/index';
 import type { PerformAction, UserActions } from '#engine/session/playback/userActions';
 import type { Session } from '#engine/session/session';
@@ -30,7 +31,7 @@ export interface PuzzleGame {
 }
 
 export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleGame {
-  const { actions, puzzlePlayer, notices, record } = session;
+  const { actions, puzzlePlayer, notices, record, branches } = session;
   const { transition } = session.lessonPlayer;
   const findPuzzle = (): OpenPuzzle | null => getOpenPuzzle(session, layout.getState());
   const store = createStore<PuzzleState>(() => ({
@@ -44,9 +45,6 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
   let isMoving = false;
   /** What the latest move earns once the picture has shown it. */
   let afterReplay: (() => void) | null = null;
-
-  /** The puzzles whose faults stem from a solution that was shown or came in a link, until none is left. */
-  const borrowed = new WeakSet<Scenario>();
 
   function endReplay(): void {
     const earn = afterReplay;
@@ -94,11 +92,14 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
     store.setState({ help });
   }
 
-  /** A solution is the player's unless it was made from somebody else's. */
+  /**
+   * A solution is the player's own only if they made its first fault. The faults of a link have no
+   * known author, and a change to a solved run builds on that solution.
+   */
   function judgeOwnMove(before: OpenPuzzle, after: OpenPuzzle): () => void {
-    if (before.isSolved) borrowed.add(before.scenario);
-    if (before.faultCount === 0) borrowed.delete(before.scenario);
-    const isOwnSolution = after.isSolved && !borrowed.has(after.scenario);
+    if (before.isSolved) branches.setBegunBy('solution');
+    if (before.faultCount === 0) branches.setBegunBy('student');
+    const isOwnSolution = after.isSolved && branches.getBegunBy() === 'student';
     const faults = JSON.stringify(record.getCurrentRun().path.deviations);
     return () => {
       if (after.id && isOwnSolution) markSolved(after.id);
@@ -157,6 +158,7 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
       const description = puzzle.isImpossible ? 'This is a prepared run.' : 'This is one solution.';
       if (puzzle.isImpossible) updateHelp(puzzle, { hasGivenUp: true });
       changeFaults(() => puzzlePlayer.setFaults(puzzle.faults, description));
+      branches.setBegunBy('solution');
     }),
   };
 }

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { isTooLarge } from '#engine/scenario/sharing/link/codec';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { startWorkload } from '../../panels/key-value/workload';
 
 /** Session storage that the test controls. */
 function drawer(text: string | null) {
@@ -54,14 +56,42 @@ describe('a saved session', () => {
     session.actions.perform({ type: 'crash', node: 2 }, '');
     session.sharing.saveNow();
     const before = session.sharing.listRuns();
-    const call = { op: 'put', key: 'a', value: 'x'.repeat(300_000), servers: [1] };
-    session.actions.perform({ type: 'call', node: 101, request: { type: 'call', call } }, '');
+    const calls = Array(200).fill({
+      op: 'put',
+      key: 'a',
+      value: 'x'.repeat(6000),
+      servers: [1],
+      pauseMs: 1,
+    });
+    session.actions.perform({ type: 'call', node: 101, request: { type: 'workload', calls } }, '');
     session.sharing.saveNow();
     expect(session.sharing.listRuns()).toEqual(before);
-    expect(session.sharing.saving.getState()).toMatchObject({ isTooLarge: true, lifetime: 'page' });
+    const { failure, lifetime } = session.sharing.saving.getState();
+    expect([isTooLarge(failure), lifetime]).toEqual([true, 'page']);
     session.actions.undo();
     session.sharing.saveNow();
-    expect(session.sharing.saving.getState().isTooLarge).toBe(false);
+    expect(session.sharing.saving.getState().failure).toBeNull();
+  });
+
+  test('is not called too large if a value is what cannot be stored', async () => {
+    const { session } = await openTestPage('view=sandbox');
+    const calls = [{ op: 'get', key: 'a', value: '', servers: [1], pauseMs: 1e10 }];
+    session.actions.perform({ type: 'call', node: 101, request: { type: 'workload', calls } }, '');
+    session.sharing.saveNow();
+    const { failure } = session.sharing.saving.getState();
+    expect([isTooLarge(failure), failure.reason]).toEqual([
+      false,
+      expect.stringContaining('10000000000'),
+    ]);
+  });
+
+  test('is saved after the slowest workload that the form accepts', async () => {
+    const { session } = await openTestPage('view=sandbox');
+    const workload = { clerks: [101], calls: 200, keys: 1 };
+    expect(startWorkload(session, { ...workload, perSecond: 1e-7 })).toContain('from 0.01');
+    expect(startWorkload(session, { ...workload, perSecond: 0.01 })).toBeNull();
+    session.sharing.saveNow();
+    expect(session.sharing.listRuns()).toHaveLength(1);
   });
 
   test('tracks the current state', async () => {

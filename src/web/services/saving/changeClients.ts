@@ -9,15 +9,15 @@ export type ClientsSession = Session & Partial<Pick<PageSession, 'continueRun'>>
 
 /**
  * A cluster's clients are fixed when its run begins. So this replays every branch on a cluster with
- * another number of them, as the same work and with the same edits.
- * @returns a function that brings back the run as it was, or null if it is not replaced
+ * another number of them, as the same saved run and with the same edits.
+ * @returns whether the run was replaced
  */
 export async function replayWithClients(
   session: ClientsSession,
   clerks: number,
   branches: CopiedBranches,
   eventIndex: number,
-): Promise<(() => void) | null> {
+): Promise<boolean> {
   const { store, record, playback, exercise } = session;
   const { continueRun = (change) => change() } = session;
   const { scenario, selection, speed, captionTopic } = store.getState();
@@ -32,16 +32,13 @@ export async function replayWithClients(
   );
   inheritValueStyles(record.getCurrentRun().run, run);
   const stopped = await replay;
-  if (store.getState().scenario !== changed) return null;
-  function bringBack(): void {
+  if (store.getState().scenario !== changed) return false;
+  if (stopped !== null) {
     continueRun(kept);
     exercise.ui.setState(ui);
-  }
-  if (stopped !== null) {
-    bringBack();
     const title = 'The run could not be replayed with another number of clients';
     session.notices.report({ title, reason: stopped });
-    return null;
+    return false;
   }
   playback.setSpeed(speed);
   session.showDrawing(drawing);
@@ -53,5 +50,5 @@ export async function replayWithClients(
   session.getHistory().noteChange();
   if (captionTopic === 'newRun') store.setState({ captionTopic });
   if (shift > 0) resume();
-  return bringBack;
+  return true;
 }

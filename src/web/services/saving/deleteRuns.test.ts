@@ -2,14 +2,14 @@
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import {
-  fillStorage,
+  deliverEvents,
   openOtherTab,
   openTab,
   reload,
   reloadSlowly,
 } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
-import { recordMilestone } from '../course/courseProgress';
+
 import { updatePlaylist } from '../course/playlistEditing';
 
 beforeEach(() => localStorage.clear());
@@ -17,9 +17,7 @@ beforeEach(() => localStorage.clear());
 const listDrafts = ({ saving }) => saving.storage.listDrafts();
 const listTitles = ({ session }) => session.sharing.listRuns().map(({ title }) => title);
 const findKeysWith = (text) =>
-  [localStorage, sessionStorage].flatMap((storage) =>
-    Object.keys(storage).filter((key) => storage.getItem(key).includes(text)),
-  );
+  Object.keys(localStorage).filter((key) => localStorage.getItem(key).includes(text));
 
 describe('Start a new session keeps', () => {
   test.each([
@@ -51,7 +49,7 @@ test('Undo of a deletion does not overwrite what another tab has done meanwhile'
   const first = await openTab('#view=sandbox');
   await perform(first, 'put', 1);
   const second = await openOtherTab('#view=home');
-  const undo = second.session.sharing.deleteRuns([first.session.sharing.listRuns()[0].id]);
+  const undo = second.session.sharing.deleteRuns(first.session.sharing.listRuns());
   first.focus();
   await perform(first, 'put', 2);
   second.focus();
@@ -62,14 +60,17 @@ test('Undo of a deletion does not overwrite what another tab has done meanwhile'
   ]);
 });
 
-test('after Erase everything, what the device had refused does not hold up the reload', async () => {
-  const tab = await openTab('#view=sandbox');
-  fillStorage();
-  await perform(tab, 'put');
-  recordMilestone('started', 'course/06-holes');
-  expect(tab.saving.asksOnClosing()).toBe(true);
-  tab.session.sharing.eraseEverything();
-  expect(tab.saving.asksOnClosing()).toBe(false);
+test('Delete on a row that has since become a draft deletes nothing', async () => {
+  const first = await openTab('#view=sandbox');
+  await perform(first, 'put');
+  const second = await openOtherTab('#view=home');
+  const rows = second.session.sharing.listRuns();
+  first.focus();
+  await perform(first, 'caption');
+  await first.rest();
+  second.focus();
+  expect(second.session.sharing.deleteRuns(rows)).toBeNull();
+  expect(second.session.drafts.store.getState().all).toHaveLength(1);
 });
 
 async function presentPlaylist() {
@@ -79,24 +80,35 @@ async function presentPlaylist() {
   return { tab, id: listDrafts(tab)[0].id };
 }
 
-test.each([
-  ['deleted', (id) => id],
-  ['cleared with the storage', () => null],
-])('a playlist that was %s leaves the tab that presents it', async (_, getNotified) => {
-  const { tab, id } = await presentPlaylist();
-  localStorage.clear();
-  tab.saving.notify(getNotified(id));
-  expect([findKeysWith('Week 5'), findKeysWith(`"${id}"`)]).toEqual([[], []]);
+test('a playlist that another tab has deleted stays in its own tab only, until it is edited there', async () => {
+  let { tab, id } = await presentPlaylist();
+  const other = await openOtherTab('#view=home');
+  other.session.sharing.deleteRuns(listDrafts(other));
+  await deliverEvents(tab);
   tab.session.lessonPlayer.goToSlide(4);
-  await tab.rest();
-  expect(findKeysWith('Week 5')).toEqual([]);
-  expect((await reload(tab)).session.order.getState()?.title).not.toBe('Week 5');
+  tab = await reload(await reload(tab));
+  expect([findKeysWith('Week 5'), findKeysWith(`"${id}"`)]).toEqual([[], []]);
+  expect(tab.session.sharing.saving.getState().conflict).toBe('deleted');
+  expect(tab.session.order.getState()).toMatchObject({ title: 'Week 5', at: 4 });
+  updatePlaylist(tab.session, { title: 'Week 6', slides: tab.session.order.getState().slides });
+  expect(listDrafts(tab)).toMatchObject([{ title: 'Week 6' }]);
+});
+
+test('a reload keeps this tab’s playlist when another tab has edited it', async () => {
+  const { tab, id } = await presentPlaylist();
+  const other = await openOtherTab(`#draft=${id}`);
+  updatePlaylist(other.session, { title: 'Week 6', slides: other.session.order.getState().slides });
+  const { session } = await reload(tab);
+  expect([session.order.getState().title, session.sharing.saving.getState().conflict]).toEqual([
+    'Week 5',
+    'changed',
+  ]);
 });
 
 test('Back does not bring back a deleted playlist', async () => {
-  const { tab, id } = await presentPlaylist();
+  const { tab } = await presentPlaylist();
   await tab.session.scenarios.openSandbox();
-  tab.session.sharing.deleteRuns([id]);
+  tab.session.sharing.deleteRuns(listDrafts(tab));
   await tab.navigate(() => tab.history.go(-1));
   expect([tab.session.order.getState(), tab.state().toast?.text]).toEqual([
     null,

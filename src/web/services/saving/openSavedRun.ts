@@ -1,13 +1,15 @@
+import { isExercise } from '#engine/scenario/runKinds';
 import { restoreUnfinishedStops } from '#engine/session/drafts/unfinishedStops';
 import type { Session } from '#engine/session/session';
 import type { Problem } from '#engine/session/state/state';
 import { getLessonInputs } from '../drafts/draftRecorder';
+import { describeLeftOut } from '../drafts/leftOut';
 import type { PageOptions } from '../pageSession';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
 import type { Enter } from '../url/openPlace';
 import type { PageStores } from '../url/place';
 import { openSessionLink } from '../url/sessionLink';
-import { isStoredDraft } from './savedRun';
+import { getKind, isStoredDraft } from './savedRun';
 import { loadStoredEdits } from './storedEdits';
 import type { RunToOpen } from './tabState';
 
@@ -24,7 +26,7 @@ export async function openSavedRun(
   enter: Enter,
 ): Promise<Problem | null> {
   const { session, tracker } = page;
-  const kept = stored.presents || stored.keepsScenario ? undefined : tracker.findKept(stored.id);
+  const kept = stored.presents || stored.keepsScenario ? undefined : tracker.findKept(stored);
   const problem = kept ? null : await replaySavedRun(page, sources, stored, enter);
   if (kept) enter(() => kept !== tracker.getOpen() && kept.reopen?.());
   const { id, presents } = tracker.getOpen();
@@ -43,13 +45,15 @@ async function replaySavedRun(
 ): Promise<Problem | null> {
   const { id, revision, presents, isSaved, isUnstored } = stored;
   const isDraft = isStoredDraft(stored) && !presents;
+  const replaces = tracker.findSaved(stored.replaces ?? []);
   const run = presents
-    ? tracker.create({ presents })
+    ? tracker.create({ presents, replaces })
     : tracker.create({
         id,
         revision,
-        change: isUnstored || (!isSaved && revision !== null) ? 'acted' : 'none',
-        isDraft: isDraft && !stored.wasRun,
+        replaces,
+        kind: getKind(stored),
+        change: isUnstored || !isSaved ? 'acted' : 'none',
         isPartial: revision !== null,
       });
   const open = session.store.getState();
@@ -62,7 +66,7 @@ async function replaySavedRun(
       const replay = tracker.enter(run, () =>
         session.openRunPath(shown.scenario, shown.scenarioId, ...rest),
       );
-      tracker.setReplaced([...(stored.replaces ?? []), ...run.replaces]);
+
       session.setRequestOptions({ ...chosen, autoplay });
       return replay;
     });
@@ -73,7 +77,10 @@ async function replaySavedRun(
 
   run.isPartial = false;
   if (stored.speed) session.playback.setSpeed(stored.speed);
-  session.exercise.ui.setState({ begunBy: stored.begunBy ?? null });
+  if (stored.begunBy) session.branches.setBegunBy(stored.begunBy);
+  // Before release 3.0.0, only the scenario told an attempt from a run.
+  const isAttempt = stored.begunBy === 'student' && isExercise(session.store.getState().scenario);
+  if (isAttempt && run.kind === 'run' && !presents) run.kind = 'attempt';
   if (stored.edits) loadStoredEdits(session, stored.edits);
   else if (stored.unfinished)
     session.loadEdits(
@@ -81,7 +88,11 @@ async function replaySavedRun(
     );
   if (!isDraft) return null;
   const { title, events, text, slides } = stored;
-  run.file = { inputs: getLessonInputs(session), content: { title, events, text, slides } };
+  const leftOut = describeLeftOut(session);
+  run.file = {
+    inputs: getLessonInputs(session),
+    content: { title, events, text, slides, leftOut },
+  };
   return null;
 }
 

@@ -18,7 +18,8 @@ import { keyedHash } from '#lib/random';
 import { findDeckId } from '../course/openDeck';
 import { createDraftFile } from '../drafts/recordDraft';
 import type { PlaylistStorage } from '../pageSession';
-import { deviceStorage, parseStored, RUN_PREFIX, type SafeStorage, tabStorage } from '../storage';
+import { parseStored, type SafeStorage } from '../safeStorage';
+import { deviceStorage, RUN_PREFIX, tabStorage } from '../storage';
 import type { RunPosition } from '../url/place';
 import { selectionTargetSchema } from '../url/sessionLink';
 import type { RunStorage } from './runStorage';
@@ -170,7 +171,7 @@ function moveSandboxRun(storage: SafeStorage, { storage: saved, now }: SavingEnv
   if (!isValid) return;
   if (isKnown || saved.put(id, moved))
     for (const suffix of SUFFIXES) storage.write(SANDBOX + suffix, null);
-  else saved.putInTab(id, moved);
+  else saved.putInTab(id, moved, true);
 }
 
 /** A run without an action has its edits only in a session. Edits whose draft has changed or gone are void. */

@@ -1,15 +1,17 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { isSolved } from '#engine/scenario/exercise/attempt';
 import { isExercise, isOwnRun } from '#engine/scenario/runKinds';
 import { digestRun } from '#engine/scenario/sharing/digests';
-import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
+import type { EncodedLink, LinkError } from '#engine/scenario/sharing/link/codec';
 import { getDrawing } from '#engine/session/state/lookBack';
 import type { SessionState } from '#engine/session/state/state';
 import { createDraftRecorder } from '../drafts/draftRecorder';
 import type { TabStateStorage } from '../pageSession';
+import { retryUnsavedTexts } from '../storage';
 import { getRunPosition, type PageStores } from '../url/place';
 import { getDrawingUrlOptions } from '../url/urlOptions';
-import type { Lifetime } from './runStorage';
-import { createRunTitle, nameScenario } from './runTitle';
+import type { Conflict, Lifetime, Version } from './runStorage';
+import { createRunTitle, createUndoneTitle, nameScenario } from './runTitle';
 import type { TrackedRun } from './runTracker';
 import type { SavedContent, SavedRun } from './savedRun';
 import type { SavingEnvironment } from './savingEnvironment';
@@ -21,38 +23,40 @@ import type { TabState } from './tabState';
 const MAX_STORED_STEPS = 20;
 
 export const FORKED_DRAFT =
-  'This draft was changed in another tab. Your version is now a separate draft.';
+  'This draft was changed or deleted in another tab. Your version is now a separate draft.';
 
 export interface SavingState {
   /** What the device has refused. */
   readonly unsaved: readonly SavedRun[];
-  /** The open run, or one that it has replaced, is too large to be stored. */
-  readonly isTooLarge: boolean;
+  /** Why the open run, or one that it has replaced, cannot be written as a record. */
+  readonly failure: LinkError | null;
   /** The latest version of the open lesson cannot be written as a file. */
   readonly isRefused: boolean;
   /** How long the open run will last, going by the latest save. Null before the first. */
   readonly lifetime: Lifetime | null;
+  /** Set while the device no longer has the version that this tab shows. */
+  readonly conflict: Conflict | null;
 }
 
 /** Whether closing the tab would lose work, progress or a score. */
-export const hasUnsavedWork = ({ unsaved, isTooLarge }: SavingState, texts: object): boolean =>
-  unsaved.length > 0 || isTooLarge || Object.keys(texts).length > 0;
+export const hasUnsavedWork = ({ unsaved, failure }: SavingState, texts: object): boolean =>
+  unsaved.length > 0 || failure !== null || Object.keys(texts).length > 0;
 
-/** Writes the open run: under its id if it is the user's work, and as the session, which a reload shows. */
+/** Writes the open run under its id if it is the user's work, and writes the tab's state, which a reload shows. */
 export interface RunSaver {
   readonly store: StoreApi<SavingState>;
   /** False during long-running work, which is saved once it has finished. */
   save(): boolean;
   /** Calls back when `save` will be quick: at once, or when a draft has been recorded in slices. */
   prepare(onReady: () => void): void;
-  /** Makes a restored session this tab's own. Nothing that the device already has is written. */
+  /** Makes the run that the page has opened this tab's own. Nothing that the device already has is written. */
   saveInTab(): void;
-  /** Stores only the work. One that is kept for Undo stays in the tab even without an action. */
+  /** Stores only the run. One that is kept for Undo stays in the tab even without an action. */
   saveRun(isKept?: boolean): void;
-  /** Must be called when other work has been stored or deleted. */
+  /** Writes again what the device has refused, since it may have room now. */
+  retryUnsaved(): void;
+  /** Must be called when another run has been stored or deleted. */
   publish(): void;
-  /** Nothing is written from now on, and nothing counts as unsaved. */
-  stop(): void;
 }
 
 interface RunSaverOptions {
@@ -70,21 +74,22 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
   const { storage } = environment;
   const saving = createStore<SavingState>(() => ({
     unsaved: storage.listUnsaved(),
-    isTooLarge: false,
+    failure: null,
     isRefused: false,
     lifetime: null,
+    conflict: null,
   }));
   const recorder = createDraftRecorder(page, environment);
-  /** A run that was too large stays too large as it grows. */
-  let tooLarge: Pick<SessionState, 'scenario' | 'length'> | null = null;
-  let isStopped = false;
+  /** A run that could not be encoded is not tried again until it gets shorter. */
+  let failed: (Pick<SessionState, 'scenario' | 'length'> & { readonly link: LinkError }) | null =
+    null;
 
-  function encodeLink(): string | undefined {
+  function encodeLink(): EncodedLink {
     const { scenario, length } = store.getState();
-    if (tooLarge?.scenario === scenario && length >= tooLarge.length) return undefined;
+    if (failed?.scenario === scenario && length >= failed.length) return failed.link;
     const link = options.encodeLink(tracker.isDraft());
-    tooLarge = link.ok ? null : { scenario, length };
-    return link.ok ? link.text : undefined;
+    failed = link.ok ? null : { scenario, length, link };
+    return link;
   }
 
   function getView() {
@@ -94,147 +99,182 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     return { position: getRunPosition(state), drawing, speed, requestOptions };
   }
 
-  /** Undefined if the run is too large. */
-  function getContent(work: TrackedRun): SavedContent | undefined {
-    const run = encodeLink();
-    if (run === undefined) return undefined;
+  /** Undefined if the run cannot be encoded. */
+  function getContent(run: TrackedRun): SavedContent | undefined {
+    const link = encodeLink();
+    run.failure = !link.ok && isWork(run) ? link : undefined;
+    if (!link.ok) return undefined;
     const { scenario, preferences } = store.getState();
     const { path } = record.getCurrentRun();
-    const edits = encodeEdits(session, MAX_STORED_STEPS);
-    const editCount = session.getHistory().steps.undo.filter(({ kind }) => kind === 'edit').length;
+    const branches = session.branches.copy(MAX_STORED_STEPS);
     // A slide returns without the what-ifs that were taken back.
     const keepsBranches =
-      isWork(work) || tracker.isSandboxRun() || isOwnRun(scenario) || isExercise(scenario);
-    const isAttempt = tracker.isAttempt() && !tracker.isDraft();
+      isWork(run) || tracker.isSandboxRun() || isOwnRun(scenario) || isExercise(scenario);
+    const name = nameScenario(scenario);
+    const attempt = session.exercise.getAttempt();
     return {
       ...getView(),
-      ...(keepsBranches &&
-        encodeBranches(session.branches.copy(MAX_STORED_STEPS), path, preferences.words)),
-      run,
-      edits,
-      title: isAttempt ? scenario.title : createRunTitle(nameScenario(scenario), path.deviations),
+      ...(keepsBranches && encodeBranches(branches, path, preferences.words)),
+      kind: run.kind,
+      run: link.text,
+      edits: encodeEdits(session, MAX_STORED_STEPS),
+      title:
+        (tracker.isBlank() && createUndoneTitle(name, branches)) ||
+        createRunTitle(name, path.deviations),
       events: path.length,
       editedAt: environment.now(),
       revision: null,
-      replaces: work.replaces.map(({ id }) => id),
-      begunBy: session.exercise.ui.getState().begunBy ?? undefined,
-      ...(isAttempt && { exercise: digestRun(scenario) }),
-      ...(!work.isDraft && editCount > 0 && { wasRun: edits?.steps.length === editCount }),
+      replaces: run.replaces.map(({ id }) => id),
+      ...(run.kind === 'attempt' && {
+        title: scenario.title,
+        exercise: digestRun(scenario),
+        isSolved: attempt !== null && isSolved(attempt),
+      }),
     };
   }
 
-  /** Whether the user has made something that is to be kept, and listed. */
-  function isWork(work: TrackedRun): boolean {
-    if (tracker.isDraft()) return true;
-    if (tracker.isBlank()) return false;
-    const hasActed = store.getState().undoable > 0 || work.change === 'acted';
-    return work.revision !== null || tracker.isAttempt() || (hasActed && tracker.isSandboxRun());
+  /** Whether the run gets a record. One that has a record keeps it, whatever Undo takes back. */
+  function isWork({ kind, revision, change }: TrackedRun): boolean {
+    if (kind === 'draft' || revision !== null) return true;
+    const hasActed = store.getState().undoable > 0 || change === 'acted';
+    return hasActed && !tracker.isBlank() && (kind === 'attempt' || tracker.isSandboxRun());
   }
 
-  /**
-   * Only the user's change makes a new version. Looking about rewrites the version that was looked at,
-   * and so nothing that another tab has gone on with, or that has been deleted.
-   */
-  function writeWork(work: TrackedRun, content: SavedContent, savesView: boolean): Lifetime | null {
-    const { id, revision, change } = work;
-    const stored = storage.get(id);
-    if (revision !== null && change !== 'acted' && !(change === 'sent' && stored)) {
-      const isSame = stored?.isSaved && stored.revision === revision;
-      if (isSame && savesView) storage.put(id, { ...content, revision, editedAt: stored.editedAt });
-      return stored ? 'device' : null;
-    }
-    const lifetime = storage.save(work, content);
-    if (lifetime === 'device') work.change = 'none';
-    if (work.id !== id && tracker.isDraft()) notices.showToast(FORKED_DRAFT);
+  /** Stores the user's change as the next version. After a conflict, that is a separate run. */
+  function writeVersion(run: TrackedRun, content: SavedContent): Lifetime {
+    const { id } = run;
+    const lifetime = storage.save(run, content);
+    if (lifetime === 'device') run.change = 'none';
+    if (run.id !== id && run.kind === 'draft') notices.showToast(FORKED_DRAFT);
     return lifetime;
   }
 
-  /** Undo has taken back all that the user did. */
-  function forgetSavedRun(work: TrackedRun): void {
-    if (storage.get(work.id)?.revision === work.revision) storage.remove(work.id);
-    Object.assign(work, {
-      id: storage.has(work.id) ? environment.newId() : work.id,
-      revision: null,
-    });
+  /** Stores where the user is looking. The device gets that only while it has this tab's version. */
+  function writeView(run: TrackedRun, content: SavedContent, isUsersMove: boolean): void {
+    const { id, revision } = run;
+    const copy = {
+      ...content,
+      revision,
+      editedAt: storage.getOwn(id)?.editedAt ?? content.editedAt,
+    };
+    if (isUsersMove && !storage.findConflict(run)) storage.put(id, copy);
+    storage.putInTab(id, copy);
   }
 
-  function getSession(work: TrackedRun, content: SavedContent): TabState {
-    const { id, revision } = work;
-    const { branches, eventIndex, length } = store.getState();
-    const moment = { branch: branches.find((one) => one.isCurrent)?.id ?? 0, eventIndex, length };
-    if (revision !== null) return { id, view: { ...getView(), revision, moment } };
-    const playlistId = order.getState()?.draftId;
-    const presents = work.presents ?? (playlistId ? { id: playlistId, revision: null } : undefined);
-    return { id, content, presents };
+  /** Writes the record of a run that is the user's work. A draft's record also has its file. */
+  function writeRecord(
+    run: TrackedRun,
+    content: SavedContent | undefined,
+    isUsersMove: boolean,
+  ): Lifetime {
+    const file = recorder.finish();
+    const whole = file
+      ? { kind: run.kind, editedAt: environment.now(), ...content, ...file }
+      : content;
+    if (!whole) return 'page';
+    // Keep sending goes on by itself, so it does not bring back a run that has been deleted.
+    const isChanged = run.change === 'acted' || (run.change === 'sent' && storage.has(run.id));
+    if (isChanged || run.revision === null) return writeVersion(run, whole);
+    writeView(run, whole, isUsersMove);
+    return 'device';
   }
 
-  /** Whether the open run may be written. What is deleted stays so until the user acts in it. */
-  function mayWrite(work: TrackedRun): boolean {
-    if (isStopped || session.isPartlyLoaded() || work.isPartial) return false;
-    if (tracker.deletedIds.has(work.id)) return false;
-    if (work.change === 'acted' && !work.presents) return true;
-    const playlistId = order.getState()?.draftId;
-    return !tracker.isDeleted(work.presents ?? work) && (!playlistId || storage.has(playlistId));
-  }
-
-  /** Returns null if the run is no work, or if its stored version has gone. */
-  function saveRun(work: TrackedRun, getRun: () => SavedContent | undefined, savesView: boolean) {
-    if (!isWork(work)) {
-      if (work.revision !== null && work.change === 'acted') forgetSavedRun(work);
-      work.isTooLarge = false;
-      return null;
+  /** What another tab has done to the open run, or to the lesson or playlist that is presented. */
+  function findConflict(): Conflict | null {
+    const [run, playlist] = [tracker.getOpen(), order.getState()];
+    if (playlist?.draftId) {
+      const text = storage.get(playlist.draftId)?.text;
+      return text === playlist.file ? null : text === undefined ? 'deleted' : 'changed';
     }
-    const [content, file] = [getRun(), recorder.finish()];
-    work.isTooLarge = !content;
-    const whole = file ? { editedAt: environment.now(), ...content, ...file } : content;
-    return whole ? writeWork(work, whole, savesView) : 'page';
+    const version = run.presents ?? run;
+    return version.revision === null ? null : storage.findConflict(version);
   }
 
-  /** @param isUsersMove false for a session that has only been restored */
-  function saveWithSession(isUsersMove: boolean): void {
-    const work = tracker.getOpen();
-    if (!mayWrite(work)) return;
-    const [content, { revision }] = [getContent(work), work];
-    const ofWork = saveRun(work, () => content, isUsersMove);
-    // A session must not point at a moment of a version that its reader cannot find.
-    const isForDevice = (isUsersMove || work.revision !== revision) && ofWork !== 'tab';
-    if (!content || ofWork === 'page') publish('page');
-    else {
-      const ofSession = tabState.save(JSON.stringify(getSession(work, content)), isForDevice);
-      publish(ofWork ?? ofSession);
+  function getTabState(run: TrackedRun, content: SavedContent): TabState {
+    if (run.revision !== null) return { id: run.id };
+    const playlistId = order.getState()?.draftId;
+    const presents = run.presents ?? (playlistId ? { id: playlistId, revision: null } : undefined);
+    return { id: run.id, content, presents };
+  }
+
+  /** The tab needs its own copy of a draft that it presents, to return to from the presentation. */
+  function copyPresentedDraft({ id, revision }: Version): void {
+    const stored = storage.get(id);
+    if (stored?.revision === revision && storage.getOwn(id) !== stored)
+      storage.putInTab(id, stored, !stored.isSaved);
+  }
+
+  /** A part of a run must not replace the whole, and what the user has deleted here stays deleted. */
+  const mayWrite = (run: TrackedRun): boolean =>
+    !session.isPartlyLoaded() && !run.isPartial && !tracker.deletedIds.has(run.id);
+
+  /** @param isUsersMove false for a run that has only been opened */
+  function saveWithTabState(isUsersMove: boolean): void {
+    const run = tracker.getOpen();
+    if (!mayWrite(run)) return;
+    const [content, { revision }] = [getContent(run), run];
+    const ofRecord = isWork(run) ? writeRecord(run, content, isUsersMove) : null;
+    if (!content || ofRecord === 'page') {
+      publish('page');
+      return;
+    }
+    if (run.presents) copyPresentedDraft(run.presents);
+    // A new tab must not begin with a version that it cannot find on the device.
+    const isForDevice =
+      (isUsersMove || run.revision !== revision) && ofRecord !== 'tab' && !findConflict();
+    const ofState = tabState.save(JSON.stringify(getTabState(run, content)), isForDevice);
+    if (isForDevice && ofState === 'device') retryUnsaved();
+    publish(ofRecord ?? ofState);
+  }
+
+  function saveRun(isKept = false): void {
+    const run = tracker.getOpen();
+    if (!mayWrite(run)) return;
+    const content = isKept || isWork(run) ? getContent(run) : undefined;
+    const lifetime = isWork(run) ? writeRecord(run, content, true) : undefined;
+    if (!lifetime && content) storage.putInTab(run.id, content);
+    publish(lifetime);
+  }
+
+  function retryUnsaved(): void {
+    retryUnsavedTexts();
+    const open = tracker.getOpen();
+    for (const unsaved of storage.listUnsaved()) {
+      const run = open.replaces.find(({ id }) => id === unsaved.id);
+      if (unsaved.id === open.id) saveRun();
+      else if (run) writeVersion(run, unsaved);
+      else storage.save({ ...unsaved }, unsaved);
     }
   }
 
   function publish(lifetime = saving.getState().lifetime): void {
+    const open = tracker.getOpen();
     saving.setState({
       unsaved: storage.listUnsaved(),
-      isTooLarge: [tracker.getOpen(), ...tracker.getOpen().replaces].some((one) => one.isTooLarge),
+      failure: [open, ...open.replaces].find((run) => run.failure)?.failure ?? null,
       isRefused: recorder.isRefused(),
       lifetime,
+      conflict: findConflict(),
     });
   }
+
+  environment.onStorageChange(() => {
+    // Undo skips the runs that another tab has deleted, and this tab's copies of them go.
+    tracker.setReplaced(tracker.getOpen().replaces);
+    publish();
+  });
 
   return {
     store: saving,
     save() {
       const isBusy = store.getState().work !== null;
-      if (!isBusy) saveWithSession(true);
+      if (!isBusy) saveWithTabState(true);
       return !isBusy;
     },
     prepare: (onReady) => (tracker.isDraft() ? recorder.start(onReady) : onReady()),
-    saveInTab: () => saveWithSession(false),
-    saveRun(isKept) {
-      const work = tracker.getOpen();
-      if (!mayWrite(work)) return;
-      saveRun(work, () => getContent(work), true);
-      const content = isKept && work.revision === null && getContent(work);
-      if (content) storage.putInTab(work.id, content);
-      publish();
-    },
+    saveInTab: () => saveWithTabState(false),
+    saveRun,
+    retryUnsaved,
     publish,
-    stop() {
-      isStopped = true;
-      saving.setState({ unsaved: [], isTooLarge: false });
-    },
   };
 }

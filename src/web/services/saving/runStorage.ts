@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { parseStored, RUN_PREFIX, type SafeStorage } from '../storage';
+import { parseStored, type SafeStorage } from '../safeStorage';
+import { RUN_PREFIX } from '../storage';
 import {
   contentSchema,
   isStoredDraft,
@@ -12,38 +13,48 @@ import {
 
 const DRAFT_PREFIX = 'draft.';
 
-/** A piece of work, in the version that a tab last read or wrote. Any other on the device is another tab's. */
+/** A run in the version that a tab last read or wrote. Any other version on the device is another tab's. */
 export interface Version {
   id: string;
   /** Null until it is stored. */
   revision: string | null;
 }
 
-/** Work is kept on the device, only until its tab is closed, or not even across a reload. */
+/** A run is kept on the device, only until its tab is closed, or not even across a reload. */
 export type Lifetime = 'device' | 'tab' | 'page';
 
+/** What another tab has done to the stored run, of which this tab has its own version. */
+export type Conflict = 'changed' | 'deleted';
+
+/** The saved runs, attempts and drafts of all tabs, and this tab's own copies. */
 export interface RunStorage {
   has(id: string): boolean;
+  /** The version that the lists show: the device's, unless the device has refused a later one. */
   get(id: string): SavedRun | undefined;
+  /** This tab's copy, or else the device's version. */
+  getOwn(id: string): SavedRun | undefined;
+  findConflict(version: Version): Conflict | null;
   /** The runs and attempts, most recently changed first. */
   listRuns(): readonly RunSummary[];
   listDrafts(): readonly StoredDraft[];
-  /** The work that the device has refused. */
+  /** What the device has refused. */
   listUnsaved(): readonly SavedRun[];
-  /** Stores the next version, and moves `version` on to it. That gets a new id if another tab has made one. */
+  /** Stores the next version, and moves `version` on to it. After a conflict, that gets a new id. */
   save(version: Version, content: SavedContent): Lifetime;
-  /** Writes it on the device as it is. Returns false if that is refused. */
+  /** Writes it on the device as it is, in place of any copy. Returns false if that is refused. */
   put(id: string, content: SavedContent): boolean;
-  putInTab(id: string, content: SavedContent): boolean;
+  /** Writes this tab's copy, and returns false if that will not outlast a reload. */
+  putInTab(id: string, content: SavedContent, isUnsaved?: boolean): boolean;
   remove(id: string): void;
-  removeFromTab(id: string): void;
+  /** Removes this tab's other copies, except those that the device has refused. */
+  keepCopies(ids: readonly (string | undefined)[]): void;
   /** Calls back when this tab has stored or removed a draft. */
   onDraftChange(listener: () => void): void;
 }
 
 const listKeys = (id: string): readonly string[] => [DRAFT_PREFIX + id, RUN_PREFIX + id];
 
-/** The id of the work that a key holds. Null for any other key. */
+/** The id of the run or draft that a key holds. Null for any other key. */
 export const findRunId = (key: string): string | null =>
   /^(?:run|draft)\.(.+)/.exec(key)?.[1] ?? null;
 
@@ -53,10 +64,10 @@ const getRevision = ({ revision, editedAt }: Pick<SavedContent, 'revision' | 'ed
 
 const newestFirst = (a: RunSummary, b: RunSummary): number => b.editedAt - a.editedAt;
 
-function read(storage: SafeStorage, id: string): SavedContent | undefined {
+function read(storage: SafeStorage, id: string): SavedRun | undefined {
   const texts = listKeys(id).map(storage.read);
   const { success, output } = v.safeParse(contentSchema, parseStored(texts[0] ?? texts[1] ?? null));
-  return success ? output : undefined;
+  return success ? { ...output, id, revision: getRevision(output), isSaved: true } : undefined;
 }
 
 /** Moves it between the keys of drafts and of runs, if it has become the other. */
@@ -69,8 +80,8 @@ function write(storage: SafeStorage, id: string, content: SavedContent | null): 
 }
 
 /**
- * Gives each piece of work its own key, so that two tabs never rewrite each other's. The tab holds
- * what the device has refused, and the runs without an action that Undo can bring back.
+ * Gives each run its own key on the device. The tab has its own copy of the open run and of those that
+ * Undo leads to, so that nothing another tab does changes them. It also holds what the device has refused.
  */
 export function createRunStorage(
   device: SafeStorage,
@@ -78,25 +89,22 @@ export function createRunStorage(
   newId: () => string,
 ): RunStorage {
   const draftListeners: (() => void)[] = [];
-  const inTab = new Map<string, SavedContent>();
+  const copies = new Map<string, SavedRun>();
   for (const id of tab.keys().flatMap((key) => findRunId(key) ?? [])) {
-    const content = read(tab, id);
-    if (content) inTab.set(id, content);
+    const copy = read(tab, id);
+    // Release 3.0.0 kept a run that has a revision in the tab only if the device had refused it.
+    if (copy) copies.set(id, { ...copy, isSaved: !(copy.isUnsaved ?? copy.revision !== null) });
   }
 
-  function get(id: string): SavedRun | undefined {
-    const content = inTab.get(id) ?? read(device, id);
-    return content && { ...content, id, revision: getRevision(content), isSaved: !inTab.has(id) };
-  }
+  const isUnsaved = (id: string): boolean => copies.get(id)?.isSaved === false;
+  const get = (id: string) => (isUnsaved(id) ? copies.get(id) : read(device, id));
+  const listUnsaved = () => [...copies.values()].filter(({ isSaved }) => !isSaved);
 
   const listOnDevice = (prefix: string): readonly string[] =>
     device
       .keys()
       .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
-      .filter((id) => !inTab.has(id));
-
-  const listUnsaved = (): readonly SavedRun[] =>
-    [...inTab.keys()].flatMap((id) => get(id) ?? []).filter(({ revision }) => revision !== null);
+      .filter((id) => !isUnsaved(id));
 
   /** Checks only what a list shows, since there may be thousands. */
   function summarize(id: string): readonly RunSummary[] {
@@ -106,37 +114,50 @@ export function createRunStorage(
       : [];
   }
 
+  function findConflict({ id, revision }: Version): Conflict | null {
+    const stored = read(device, id);
+    if (stored) return stored.revision === revision ? null : 'changed';
+    return revision === null || isUnsaved(id) ? null : 'deleted';
+  }
+
+  /** Makes a change to what the lists show, and tells the listeners if it concerns a draft. */
   function change<T>(id: string, content: SavedContent | null, write: () => T): T {
     const isOfDraft =
-      (content?.text ?? inTab.get(id)?.text ?? device.read(DRAFT_PREFIX + id)) !== null;
+      (content?.text ?? copies.get(id)?.text ?? device.read(DRAFT_PREFIX + id)) !== null;
     const result = write();
     if (isOfDraft) for (const listener of draftListeners) listener();
     return result;
   }
 
-  const putInTab = (id: string, content: SavedContent): boolean =>
-    change(id, content, () => {
-      inTab.set(id, content);
-      return write(tab, id, content);
-    });
+  function putInTab(id: string, content: SavedContent, isUnsaved = false): boolean {
+    function writeCopy(): boolean {
+      copies.set(id, { ...content, id, revision: getRevision(content), isSaved: !isUnsaved });
+      if (write(tab, id, { ...content, isUnsaved })) return true;
+      // After a reload, an older copy would hide the device's newer version.
+      if (!isUnsaved) write(tab, id, null);
+      return false;
+    }
+    return isUnsaved ? change(id, content, writeCopy) : writeCopy();
+  }
 
-  function removeFromTab(id: string): void {
-    if (inTab.delete(id)) write(tab, id, null);
+  function removeCopy(id: string): void {
+    if (copies.delete(id)) write(tab, id, null);
   }
 
   const put = (id: string, content: SavedContent | null): boolean =>
     change(id, content, () => {
-      const isSaved = write(device, id, content);
-      if (isSaved) removeFromTab(id);
+      const isSaved = write(device, id, content && { ...content, isUnsaved: undefined });
+      if (isSaved || content === null) removeCopy(id);
       return isSaved;
     });
 
   return {
-    has: (id) => inTab.has(id) || listKeys(id).some((key) => device.read(key) !== null),
+    has: (id) => isUnsaved(id) || listKeys(id).some((key) => device.read(key) !== null),
     get,
+    getOwn: (id) => copies.get(id) ?? read(device, id),
+    findConflict,
     put,
     putInTab,
-    removeFromTab,
     listUnsaved,
     listRuns: () =>
       [
@@ -148,19 +169,23 @@ export function createRunStorage(
         .filter(isStoredDraft)
         .sort(newestFirst),
     save(version, content) {
-      const stored = read(device, version.id);
-      if (stored && getRevision(stored) !== version.revision) {
-        removeFromTab(version.id);
+      if (findConflict(version)) {
+        removeCopy(version.id);
         version.id = newId();
       }
       const revision = newId();
       const isSaved = put(version.id, { ...content, revision });
       // A refused version keeps the revision of the one that it is to replace.
       if (isSaved || version.revision === null) version.revision = revision;
+      const isInTab = putInTab(version.id, { ...content, revision: version.revision }, !isSaved);
       if (isSaved) return 'device';
-      return putInTab(version.id, { ...content, revision: version.revision }) ? 'tab' : 'page';
+      return isInTab ? 'tab' : 'page';
     },
     remove: (id) => void put(id, null),
+    keepCopies(ids) {
+      for (const { id, isSaved } of copies.values())
+        if (isSaved && !ids.includes(id)) removeCopy(id);
+    },
     onDraftChange: (listener) => void draftListeners.push(listener),
   };
 }

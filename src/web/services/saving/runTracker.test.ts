@@ -13,6 +13,7 @@ import {
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';
 import { startWorkload } from '../../panels/key-value/workload';
 import { recordMilestone } from '../course/courseProgress';
+import { deviceStorage } from '../storage';
 import { recordFile } from './saveRecording';
 
 beforeEach(() => localStorage.clear());
@@ -110,6 +111,8 @@ test('Recent runs opens the version that another tab has gone on with', async ()
   first.focus();
   await perform(first, 'recentRun');
   expect([first.state().undoable, listTitles(first).length]).toEqual([2, 1]);
+  await perform(first, 'recentRun');
+  expect(first.state().hasReplacedRun, 'Undo leads to this tab’s own version').toBe(true);
 });
 
 test('an action on a part of a run, whose replay was stopped, leaves the whole run stored', async () => {
@@ -166,6 +169,14 @@ describe('with 200 stored runs', () => {
     expect(tab.session.sharing.listRuns()).toHaveLength(201);
   });
 
+  test('a write that cannot fit leaves every undo history as it was', async () => {
+    await storeRuns();
+    fillStorage(500);
+    const before = { ...localStorage };
+    expect(deviceStorage.write('patterns', 'x'.repeat(1_000_000))).toBe(false);
+    expect({ ...localStorage }).toEqual(before);
+  });
+
   test('a full storage drops only as many of the oldest undo histories as it must', async () => {
     const tab = await storeRuns();
     fillStorage();
@@ -196,11 +207,41 @@ test('what a full storage has refused is saved when the user deletes a run', asy
     null,
   ]);
   expect(tab.session.sharing.listRuns()[0]).toMatchObject({ isOpen: true, isSaved: false });
-  tab.session.sharing.deleteRuns([id]);
+  tab.session.sharing.deleteRuns([{ id, revision: old.revision }]);
   expect([tab.saving.asksOnClosing(), localStorage.getItem('paxoscope.progress')]).toEqual([
     false,
     `started:${LESSON}`,
   ]);
+});
+
+test('a run that was refused and then replaced is saved after the next write that succeeds', async () => {
+  const tab = await openTab('#view=sandbox');
+  const free = fillStorage();
+  for (const name of ['put', 'startOver']) await perform(tab, name, 1);
+  free();
+  await perform(tab, 'put', 2);
+  expect([listKeys(localStorage).length, tab.saving.asksOnClosing()]).toEqual([2, false]);
+});
+
+test('a run keeps what Redo brings back when a full storage has dropped its undo history', async () => {
+  const tab = await openTab('#view=sandbox');
+  for (const name of ['put', 'put', 'undo', 'undo']) await perform(tab, name);
+  const [key] = listKeys(localStorage);
+  const { history: _, ...run } = JSON.parse(localStorage.getItem(key));
+  localStorage.setItem(key, JSON.stringify(run));
+  const later = await openOtherTab('#view=sandbox');
+  for (const name of ['recentRun', 'redo', 'redo']) await perform(later, name);
+  expect(listTitles(later)).toEqual(['One Paxos per instance, 3 servers: a=v0, a=v0']);
+});
+
+test('a title that moves to new runs stays one draft, and leaves no empty run', async () => {
+  const tab = await openTab('#view=sandbox');
+  await tab.session.screens.showEditor();
+  for (const [n, name] of ['title', 'newRun', 'newRun', 'undo', 'undo'].entries()) {
+    await perform(tab, name, n);
+    await tab.rest();
+    expect([tab.session.drafts.store.getState().all.length, listTitles(tab)]).toEqual([1, []]);
+  }
 });
 
 describe('the sandbox run of release 1.4.0', () => {
@@ -266,7 +307,7 @@ test.each(['keepSending', 'sendMany'])(
   },
 );
 
-test('a run is listed once, with another client too, and not once all of it is undone', async () => {
+test('a run is listed once, with another client too, and also when all of it is undone', async () => {
   let tab = await openTab('#view=sandbox');
   for (const name of ['put', 'addClient', 'put']) await perform(tab, name);
   expect(listTitles(tab)).toHaveLength(1);
@@ -276,7 +317,10 @@ test('a run is listed once, with another client too, and not once all of it is u
     await perform(tab, 'undo');
     clients.push(tab.state().scenario.cluster.clerks);
   }
-  expect([clients, listTitles(tab)]).toEqual([[2, 1, 1], []]);
+  expect([clients, listTitles(tab)]).toEqual([
+    [2, 1, 1],
+    ['One Paxos per instance, 3 servers: a=v0, a=v0 (undone)'],
+  ]);
 });
 
 test('Start over twice takes one Undo', async () => {
@@ -306,25 +350,30 @@ test('a saved file opens in the chosen picture', async () => {
   expect(tab.state()).toMatchObject({ undoable: 0, picture: 'ballots', problem: null });
 });
 
-test('a deleted draft is in no key, also after it was presented', async () => {
+test('a draft that another tab has deleted stays only in the tab that presents it', async () => {
   const tab = await openTab('#view=sandbox');
   await perform(tab, 'put');
   await tab.session.screens.showEditor();
   for (const name of ['caption', 'notes']) await perform(tab, name, 7);
-  const { openId } = tab.session.drafts.store.getState();
   tab.session.layout.setState({ view: 'stage' });
   await perform(tab, 'wait');
   await tab.rest();
   expect(tab.session.sharing.listRuns()).toEqual([]);
   const other = await openOtherTab('#view=home');
-  other.session.sharing.deleteRuns([openId]);
+  other.session.sharing.deleteRuns(other.session.drafts.store.getState().all);
   await other.rest();
   tab.focus();
-  tab.saving.notify(openId);
+  tab.saving.notify();
   tab.session.lessonPlayer.next();
   await tab.rest();
-  expect(JSON.stringify([{ ...localStorage }, { ...sessionStorage }])).not.toContain('Caption 7');
-  expect(JSON.stringify((await reload(tab)).state().scenario)).not.toContain('Caption 7');
+  expect(localStorage.getItem('paxoscope.session')).not.toContain('presents');
+  const reloaded = await reload(tab);
+  expect(reloaded.session.sharing.saving.getState().conflict).toBe('deleted');
+  reloaded.session.layout.setState({ view: 'write' });
+  await perform(reloaded, 'wait');
+  await reloaded.rest();
+  expect(readLesson(reloaded).slides).toMatchObject([{ text: ' Caption 7', notes: ' Note 7' }]);
+  expect(JSON.stringify({ ...localStorage })).not.toContain('Caption 7');
 });
 
 test('a tab that began with the same empty run removes nothing of the other’s', async () => {
@@ -353,7 +402,7 @@ test.each([
   expect(readLesson(tab).slides).toMatchObject([{ text: ' Caption 1' }]);
 });
 
-test('Undo carries a title to a run whose own edits were all undone', async () => {
+test('a draft whose edits were all undone stays a draft, and takes no other draft’s title', async () => {
   let tab = await openTab('#view=sandbox');
   await tab.session.screens.showEditor();
   for (const name of ['put', 'caption']) await perform(tab, name);
@@ -362,7 +411,10 @@ test('Undo carries a title to a run whose own edits were all undone', async () =
     await perform(tab, name);
   await tab.rest();
   expect(tab.state().undoable).toBe(1);
-  expect(tab.session.drafts.store.getState().all).toMatchObject([{ title: 'Week no. 0' }]);
+  expect(tab.session.drafts.store.getState().all).toMatchObject([
+    { title: 'Week no. 0' },
+    { slides: 0 },
+  ]);
 });
 
 test('Undo leaves no title of a deleted draft in an earlier run', async () => {
@@ -370,7 +422,7 @@ test('Undo leaves no title of a deleted draft in an earlier run', async () => {
   await tab.session.screens.showEditor();
   for (const name of ['put', 'startOver', 'caption', 'title', 'startOver'])
     await perform(tab, name);
-  tab.session.sharing.deleteRuns([tab.session.drafts.store.getState().all[0].id]);
+  tab.session.sharing.deleteRuns([tab.session.drafts.store.getState().all[0]]);
   await perform(tab, 'undo');
   await tab.rest();
   expect(tab.state().undoable).toBe(1);

@@ -1,10 +1,11 @@
 import { isExercise, isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
+import type { LinkError } from '#engine/scenario/sharing/link/codec';
 import { isNewRun } from '#engine/session/state/isNewRun';
 import { isJsonEqual } from '#lib/json';
 import { isSandboxView } from '../layout';
 import type { PageStores } from '../url/place';
 import type { Version } from './runStorage';
-import type { DraftFile } from './savedRun';
+import type { DraftFile, RunKind } from './savedRun';
 import type { SavingEnvironment } from './savingEnvironment';
 
 /** How many replaced runs Undo can bring back. */
@@ -12,12 +13,12 @@ const MAX_REPLACED = 10;
 
 /** What the page knows of a run beside its events. Each run gets one when it is opened, and is stored under its id. */
 export interface TrackedRun extends Version {
+  kind: RunKind;
   /** What is not stored yet: something that the user did, or requests of Keep sending. */
   change: 'none' | 'sent' | 'acted';
   /** What Undo brings back when the run's history is used up, oldest first. */
   replaces: readonly TrackedRun[];
-  /** It is a draft even without an edit in its history. */
-  isDraft?: boolean;
+
   /** The draft's file, and what `getLessonInputs` was when it was recorded. */
   file?: { readonly inputs: readonly unknown[]; readonly content: DraftFile };
   /** The run was made from this draft for the presentation, and is no work of its own. */
@@ -26,21 +27,26 @@ export interface TrackedRun extends Version {
   isAdopted?: boolean;
   /** Not all that is stored has been replayed, so it must not be saved in that one's place. */
   isPartial?: boolean;
-  isTooLarge?: boolean;
+  /** Why the run cannot be written as a record. */
+  failure?: LinkError | undefined;
   /** Once it has been replaced, this spares its replay. */
   reopen?: (() => void) | undefined;
 }
 
-/** The open work, and those that it has replaced. */
+/** Follows the open run, and those that it has replaced. */
 export interface RunTracker {
   getOpen(): TrackedRun;
   create(known?: Partial<TrackedRun>): TrackedRun;
-  /** Runs a change that replaces the run. The new one belongs to this work, which may be the open one. */
+  /** Tracks the runs with these ids, as far as this tab or the device has them. */
+  findSaved(ids: readonly string[]): readonly TrackedRun[];
+  /** Runs a change that replaces the run. The new one continues this tracked run, which may be the open one. */
   enter<T>(run: TrackedRun, change: () => T): T;
-  /** The work, if it is in memory and no other tab has gone on with it. */
-  findKept(run: TrackedRun | string): TrackedRun | undefined;
+  /** The run in this version, if it is in memory. */
+  findKept(version: Version): TrackedRun | undefined;
+  /** Gives a replaced run a new id and no record. Its copy stays in the tab, so Undo still leads to it. */
+  detach(run: TrackedRun): void;
   isDraft(): boolean;
-  isAttempt(): boolean;
+
   /** The Sandbox tab leads to the open run, even if another screen is shown. */
   isSandboxRun(): boolean;
   /** The open run has no action on any branch. */
@@ -49,7 +55,7 @@ export interface RunTracker {
   adopt(): void;
   /** Without those that have been deleted. */
   listReplaced(): readonly TrackedRun[];
-  setReplaced(tracker: readonly (TrackedRun | string)[]): void;
+  setReplaced(runs: readonly TrackedRun[]): void;
   isDeleted(run: Version): boolean;
   /** What the user has deleted in this page, stored or not. */
   readonly deletedIds: Set<string>;
@@ -65,6 +71,7 @@ export function createRunTracker(
   const create: RunTracker['create'] = (known) => ({
     id: newId(),
     revision: null,
+    kind: 'run',
     change: 'none',
     replaces: [],
     ...known,
@@ -78,13 +85,7 @@ export function createRunTracker(
   const isDeleted = ({ id, revision }: Version): boolean =>
     deletedIds.has(id) || (revision !== null && !storage.has(id));
   const listReplaced = (): readonly TrackedRun[] => open.replaces.filter((run) => !isDeleted(run));
-  const isDraft = (): boolean =>
-    !open.presents &&
-    (open.isDraft === true || session.getHistory().steps.undo.some(({ kind }) => kind === 'edit'));
-  const isAttempt = (): boolean =>
-    !open.presents &&
-    isExercise(store.getState().scenario) &&
-    exercise.ui.getState().begunBy === 'student';
+  const isDraft = (): boolean => open.kind === 'draft';
   const hasActions = (): boolean => record.getCurrentRun().path.deviations.length > 0;
 
   function isBlank(): boolean {
@@ -113,22 +114,26 @@ export function createRunTracker(
     if (isUsers()) open.isAdopted = true;
   }
 
-  function setReplaced(tracker: readonly (TrackedRun | string)[], before = open.replaces): void {
-    const found = tracker.flatMap((run) => {
-      if (typeof run !== 'string') return [run];
-      const stored = storage.get(run);
-      return stored ? [create({ id: run, revision: stored.revision })] : [];
-    });
+  function setReplaced(runs: readonly TrackedRun[]): void {
     const isLast = ({ id }: TrackedRun, i: number) =>
-      found.findLastIndex((one) => one.id === id) === i;
-    open.replaces = found
+      runs.findLastIndex((one) => one.id === id) === i;
+    open.replaces = runs
       .filter((one, i) => one.id !== open.id && isLast(one, i))
       .slice(-MAX_REPLACED);
-    // A run without an action is stored only as long as Undo can reach it.
-    for (const { id, revision } of before)
-      if (revision === null && !open.replaces.some((one) => one.id === id))
-        storage.removeFromTab(id);
+    // The tab's state holds an open run that has no record.
+    const ids = [open.revision === null ? open.presents : open, ...listReplaced()].map(
+      (run) => run?.id,
+    );
+    // The copy that a reload is to show must stay until the page has opened it.
+    if (open !== standIn) storage.keepCopies(ids);
     store.setState({ hasReplacedRun: listReplaced().length > 0 });
+  }
+
+  function detach(run: TrackedRun): void {
+    const copy = storage.getOwn(run.id);
+    const isOwnCopy = copy?.revision === run.revision;
+    Object.assign(run, { id: newId(), revision: null });
+    if (isOwnCopy) storage.putInTab(run.id, { ...copy, revision: null });
   }
 
   function enter<T>(run: TrackedRun, change: () => T): T {
@@ -160,16 +165,24 @@ export function createRunTracker(
           enter(left, reopen);
           exercise.ui.setState(ui);
         };
-    const earlier = left.replaces;
+    const replaced = [...left.replaces, ...(isKept ? [left] : [])];
+    // The user has opened the version that another tab went on with, and Undo returns to this tab's.
+    const { id, revision } = next.presents ?? next;
+    for (const run of replaced) if (run.id === id && run.revision !== revision) detach(run);
     left.replaces = [];
     open = next;
-    setReplaced([...next.replaces, ...earlier, ...(isKept ? [left] : [])], earlier);
+    setReplaced([...next.replaces, ...replaced]);
   });
   session.onChange(() => {
     // The user has made a run of their own of the part that was replayed.
     if (open.isPartial) Object.assign(open, { id: newId(), revision: null, isPartial: false });
     deletedIds.delete(open.id);
     open.change = 'acted';
+    if (open.presents) return;
+    if (session.getHistory().steps.undo.at(-1)?.kind === 'edit') open.kind = 'draft';
+    const isMove =
+      isExercise(store.getState().scenario) && session.branches.getBegunBy() === 'student';
+    if (isMove && open.kind === 'run') open.kind = 'attempt';
   });
   store.subscribe(({ keepsSending, length }, before) => {
     if (keepsSending && length > before.length && open.change === 'none') open.change = 'sent';
@@ -182,15 +195,17 @@ export function createRunTracker(
     getOpen: () => open,
     create,
     enter,
-    findKept(wanted) {
-      const known = [open, ...open.replaces];
-      const run = typeof wanted === 'string' ? known.find(({ id }) => id === wanted) : wanted;
-      if (!run || isDeleted(run) || (run !== open && !run.reopen)) return undefined;
-      const isCurrent = run.revision === null || run.revision === storage.get(run.id)?.revision;
-      return isCurrent ? run : undefined;
-    },
+    findSaved: (ids) =>
+      ids.flatMap((id) => {
+        const saved = storage.getOwn(id);
+        return saved ? [create({ id, revision: saved.revision })] : [];
+      }),
+    findKept: ({ id, revision }) =>
+      [open, ...listReplaced().filter(({ reopen }) => reopen)].find(
+        (run) => run.id === id && run.revision === revision,
+      ),
+    detach,
     isDraft,
-    isAttempt,
     isSandboxRun,
     isBlank,
     adopt,

@@ -3,6 +3,7 @@ import { isAuthored, isBeTheNetwork } from '#engine/scenario/runKinds';
 import { type Recording, recordAsWritten } from '#engine/scenario/sharing/record/recordAsScenario';
 import { getAskedPicture } from '#engine/session/state/lookBack';
 import { downloadFile } from '../../design-system/downloadFile';
+import { addLeftOut, describeLeftOut } from '../drafts/leftOut';
 import { findExercisePath, isLessonEdited } from '../drafts/recordDraft';
 import type { PageSession } from '../pageSession';
 import { createExportFileName, recordSession } from './sessionExport';
@@ -32,13 +33,19 @@ export function recordFile(session: PageSession, title = ''): Recording {
 
 /** Downloads the current run as a scenario file. Returns a status message. */
 export const downloadRecording = (session: PageSession, title: string): string =>
-  downloadScenario(recordFile(session, title));
+  downloadScenario(recordFile(session, title), describeLeftOut(session));
 
-/** Returns a status message. A part of a run is never saved. */
-export function downloadScenario({ text, scenario, ending, refused }: Recording): string {
+/**
+ * Returns a status message. A part of a run is never saved.
+ * @param leftOut the sentences of `describeLeftOut`
+ */
+export function downloadScenario(
+  { text, scenario, ending, refused }: Recording,
+  leftOut?: string,
+): string {
   if (refused) return `It cannot be saved: ${formatParseError(refused)}`;
   if (ending.stopped)
     return `It cannot be saved: at event ${ending.eventIndex + 1}, ${ending.stopped}.`;
   downloadFile(createExportFileName(scenario.title, '.json'), 'application/json', text);
-  return 'Saved.';
+  return addLeftOut('Saved.', leftOut);
 }

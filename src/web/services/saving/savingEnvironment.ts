@@ -1,5 +1,7 @@
 import { randomId } from '../browser';
-import { deviceStorage, KEY_PREFIX, tabStorage } from '../storage';
+import { isPageErased } from '../erasure';
+import { KEY_PREFIX } from '../safeStorage';
+import { deviceStorage, tabStorage } from '../storage';
 import { createRunStorage, findRunId, type RunStorage } from './runStorage';
 
 /** The browser services that saving needs. */
@@ -9,8 +11,8 @@ export interface SavingEnvironment {
   now(): number;
   /** Calls back after the delay; another call replaces the one that is waiting. */
   debounce(callback: () => void, ms: number): void;
-  /** Calls back with the id of the work that another tab has changed or deleted, or with null if it has cleared the storage. */
-  onStorageChange(callback: (id: string | null) => void): void;
+  /** Calls back when another tab may have changed or deleted a saved run. */
+  onStorageChange(callback: () => void): void;
   /** Calls back when the page is about to close. Returning true asks the user to confirm that. */
   onClose(callback: () => boolean): void;
 }
@@ -28,10 +30,15 @@ export function createBrowserSaving(): SavingEnvironment {
     onStorageChange(callback) {
       addEventListener('storage', ({ key }) => {
         const id = key?.startsWith(KEY_PREFIX) ? findRunId(key.slice(KEY_PREFIX.length)) : null;
-        if (id !== null || key === null) callback(id);
+        if (id !== null || key === null) callback();
       });
+      // A page gets no storage events while the browser keeps it for Back.
+      addEventListener('pageshow', ({ persisted }) => persisted && callback());
     },
     onClose: (callback) =>
-      addEventListener('beforeunload', (event) => callback() && event.preventDefault()),
+      addEventListener(
+        'beforeunload',
+        (event) => !isPageErased() && callback() && event.preventDefault(),
+      ),
   };
 }

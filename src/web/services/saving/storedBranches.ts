@@ -1,18 +1,24 @@
 /*
  * A link holds only the current branch. The other branches and the undo history are stored beside it.
- * Each is written without the actions that it shares with the link, or with one that is written before it.
+ * What Redo brings back is stored with the branches, because a full storage may drop the undo history.
+ * Each branch is written without the actions that it shares with the link, or with one that is written before it.
  */
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import type { CopiedBranches } from '#engine/history/branchManager';
-import type { BranchEntry, BranchTree } from '#engine/history/branchTree';
+import type { BegunBy, BranchEntry, BranchTree } from '#engine/history/branchTree';
 import { countSharedActions } from '#engine/history/copyBranches';
+import type { CopiedAction } from '#engine/history/undoHistory';
 import { fromBase64url, toBase64url } from '#engine/scenario/sharing/link/base64url';
 import { readDeviations, writeDeviations } from '#engine/scenario/sharing/link/linkBody';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
+
+import { undoneEditSchema } from './storedEdits';
+
+export const begunBySchema = v.fallback(v.optional(v.picklist(['student', 'solution'])), undefined);
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -23,6 +29,7 @@ const entriesSchema = v.array(
     parent: v.nullable(count),
     forkEventIndex: count,
     by: v.nullable(v.string()),
+    begunBy: begunBySchema,
     /** The entry with whose actions it begins, if that is not the link. */
     base: v.optional(count),
     shared: count,
@@ -32,29 +39,29 @@ const entriesSchema = v.array(
 );
 /** Its entries are indexes into those of the branches, followed by those of the history. */
 const treeSchema = v.object({ entries: v.array(count), current: count, nextId: count });
-const branchesSchema = v.object({ entries: entriesSchema, tree: treeSchema });
-const historySchema = v.object({
-  entries: entriesSchema,
-  runs: v.array(
-    v.object({
-      tree: treeSchema,
-      eventIndex: count,
-      visitFrom: v.nullable(count),
-      description: v.string(),
-      clerks: v.optional(count),
-    }),
-  ),
+const actionSchema = v.object({
+  tree: treeSchema,
+  eventIndex: count,
+  visitFrom: v.nullable(count),
+  description: v.string(),
+  clerks: v.optional(count),
 });
+const branchesSchema = v.object({
+  entries: entriesSchema,
+  tree: treeSchema,
+  undone: v.optional(v.array(v.union([undoneEditSchema, actionSchema])), []),
+});
+const historySchema = v.object({ entries: entriesSchema, runs: v.array(actionSchema) });
 
 /** Both are JSON, which is read only when its run is opened. The branches are compressed, as a link is. */
-export interface StoredBranches {
+interface StoredBranches {
   readonly branches?: string | undefined;
   readonly history?: string | undefined;
 }
 
 /** @param path the link's */
 export function encodeBranches(
-  { tree, actions }: CopiedBranches,
+  { tree, actions, undone = [] }: CopiedBranches,
   path: RunPath,
   vocabulary: VocabularyName,
 ): StoredBranches {
@@ -66,16 +73,20 @@ export function encodeBranches(
       return indexes.get(entry);
     }),
   });
+  const encodeAction = ({ kind: _, ...action }: CopiedAction) => ({
+    ...action,
+    tree: indexTree(action.tree),
+    description: renderPhrase(action.description, vocabulary),
+  });
   const now = indexTree(tree);
-  // Going back in time, a branch is mostly the beginning of its later version.
-  const runs = actions
+  // Both lists are indexed from the present outwards, since neighbouring versions of a branch share the most.
+  const redo = undone
+    .filter((step) => step.kind !== 'return')
     .toReversed()
-    .map(({ kind: _, ...action }) => ({
-      ...action,
-      tree: indexTree(action.tree),
-      description: renderPhrase(action.description, vocabulary),
-    }))
+    .map((step) => (step.kind === 'copied' ? encodeAction(step) : step))
     .reverse();
+  const branchCount = indexes.size;
+  const runs = actions.toReversed().map(encodeAction).reverse();
   const all = [...indexes.keys()];
   const entries = all.map(({ path: own, name, by, ...entry }, i) => {
     const relatives = [entry.id, entry.parent].map((id) =>
@@ -95,10 +106,14 @@ export function encodeBranches(
       events: own.length,
     };
   });
-  const branches = JSON.stringify({ entries: entries.slice(0, tree.entries.length), tree: now });
+  const branches = JSON.stringify({
+    entries: entries.slice(0, branchCount),
+    tree: now,
+    undone: redo,
+  });
   return {
     branches: toBase64url(deflateSync(strToU8(branches))),
-    history: JSON.stringify({ entries: entries.slice(tree.entries.length), runs }),
+    history: JSON.stringify({ entries: entries.slice(branchCount), runs }),
   };
 }
 
@@ -131,8 +146,21 @@ export function decodeBranches(
       throw new RangeError('a branch is missing');
     return { ...tree, entries };
   }
+  function readAction(action: v.InferOutput<typeof actionSchema>): CopiedAction {
+    return { ...action, kind: 'copied', tree: readTree(action.tree) };
+  }
   return {
     tree: readTree(now.tree),
-    actions: before.runs.map((run) => ({ ...run, kind: 'copied', tree: readTree(run.tree) })),
+    actions: before.runs.map(readAction),
+    undone: now.undone.map((step) => ('tree' in step ? readAction(step) : step)),
   };
+}
+
+/** Marks every branch alike, for release 3.0.0 and earlier, which stored who began an attempt once for the whole run. */
+export function markAllBranches(branches: CopiedBranches, begunBy: BegunBy): CopiedBranches {
+  const mark = <T extends { readonly tree: BranchTree<RunPath> }>(state: T): T => ({
+    ...state,
+    tree: { ...state.tree, entries: state.tree.entries.map((entry) => ({ ...entry, begunBy })) },
+  });
+  return { ...mark(branches), actions: branches.actions.map(mark) };
 }

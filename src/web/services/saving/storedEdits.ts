@@ -1,13 +1,8 @@
 /* The edits of a lesson are stored with their run, in whose history each has its place among the actions. */
 
 import * as v from 'valibot';
-import {
-  type DraftStop,
-  type Edit,
-  getDraftForBranch,
-  isDraftQuestion,
-  type LessonDraft,
-} from '#engine/history/lessonDraft';
+import { adoptLesson, type CopiedStop, copyLesson } from '#engine/history/copyLesson';
+import { type DraftStop, getDraftForBranch, type LessonDraft } from '#engine/history/lessonDraft';
 import type { UndoStep } from '#engine/history/undoHistory';
 import type { Session } from '#engine/session/session';
 
@@ -24,18 +19,26 @@ export const stopSchema = v.custom<DraftStop>((stop) =>
   ),
 );
 
-/** An event of a branch. A snapshot's id would not outlast a reload. */
-const place = { branch: v.number(), eventIndex: v.number() };
-const lessonSchema = v.object({
+const copiedStopSchema = v.object({ stop: stopSchema, branch: v.number() });
+const headingEntries = {
   title: v.nullable(v.string()),
   summary: v.nullable(v.string()),
   log: v.exactOptional(v.boolean()),
-  /** Indexes into the stops of all versions. */
-  stops: v.array(v.number()),
+};
+
+/** An edit that Redo brings back. It is stored with the branches, among the actions that Redo brings back. */
+export const undoneEditSchema = v.object({
+  kind: v.literal('undoneEdit'),
+  lesson: v.nullable(v.object({ ...headingEntries, stops: v.array(copiedStopSchema) })),
+  eventIndex: v.number(),
+  description: v.string(),
 });
 
+/** Its stops are indexes into those of all versions. */
+const lessonSchema = v.object({ ...headingEntries, stops: v.array(v.number()) });
+
 export const storedEditsSchema = v.object({
-  stops: v.array(v.object({ stop: stopSchema, ...place })),
+  stops: v.array(copiedStopSchema),
   lesson: lessonSchema,
   steps: v.array(
     v.object({
@@ -56,13 +59,17 @@ export type StoredEdits = v.InferOutput<typeof storedEditsSchema>;
 export function encodeEdits(session: Session, maxSteps = Infinity): StoredEdits | undefined {
   const lesson = session.draft.getState();
   if (!lesson) return undefined;
-  const [branches, shown] = [[...session.branches.readAll()], session.record.getCaptionedBranch()];
-  const indexes = new Map<Edit<DraftStop>, number>();
+  const [branches, shown] = [session.branches.readAll(), session.record.getCaptionedBranch()];
+  const all: CopiedStop[] = [];
+  const indexes = new Map<string, number>();
+  function findIndex(stop: CopiedStop): number {
+    const text = JSON.stringify(stop);
+    if (!indexes.has(text)) indexes.set(text, all.push(stop) - 1);
+    return indexes.get(text) as number;
+  }
   function encodeLesson(draft: LessonDraft | null): StoredEdits['lesson'] {
-    const { run: _, notes, questions, ...heading } = getDraftForBranch(draft, shown);
-    const stops = [...notes, ...questions];
-    for (const stop of stops) if (!indexes.has(stop)) indexes.set(stop, indexes.size);
-    return { ...heading, stops: stops.map((stop) => indexes.get(stop) as number) };
+    const copy = copyLesson(getDraftForBranch(draft, shown), branches);
+    return { ...copy, stops: copy.stops.map(findIndex) };
   }
   const steps: StoredEdits['steps'] = [];
   let actionsSince = 0;
@@ -73,29 +80,15 @@ export function encodeEdits(session: Session, maxSteps = Infinity): StoredEdits 
       steps.unshift({ before: encodeLesson(step.lesson), actionsSince, eventIndex, description });
     }
   }
-  return {
-    steps,
-    lesson: encodeLesson(lesson),
-    stops: [...indexes.keys()].map(({ snapshot, ...stop }) => ({
-      stop,
-      eventIndex: stop.eventIndex,
-      branch: branches.find(([, reader]) => reader.idAt(stop.eventIndex) === snapshot)?.[0] ?? -1,
-    })),
-  };
+  return { steps, lesson: encodeLesson(lesson), stops: all };
 }
 
 /** Gives the edits to their run, which must be open with its branches and the actions of its history. */
 export function loadStoredEdits(session: Session, stored: StoredEdits): void {
   const [branches, { run }] = [session.branches.readAll(), session.record.getCurrentRun()];
-  const all = stored.stops.map(({ stop, branch, eventIndex }) => {
-    const snapshot = branches.get(branch)?.idAt(eventIndex);
-    return snapshot === undefined ? [] : [{ ...stop, snapshot }];
-  });
-  function decodeLesson({ stops, ...heading }: StoredEdits['lesson']): LessonDraft {
-    const edits = stops.flatMap((index) => all[index] ?? []);
-    const notes = edits.flatMap((edit) => (isDraftQuestion(edit) ? [] : [edit]));
-    const questions = edits.flatMap((edit) => (isDraftQuestion(edit) ? [edit] : []));
-    return { ...heading, run, notes, questions };
+  function decodeLesson(lesson: StoredEdits['lesson']): LessonDraft {
+    const stops = lesson.stops.flatMap((index) => stored.stops[index] ?? []);
+    return adoptLesson({ ...lesson, stops }, run, branches);
   }
   const listEditsBefore = (actionCount: number): readonly UndoStep[] =>
     stored.steps

@@ -1,13 +1,13 @@
 import type { PageView } from '../layout';
 import type { Enter } from '../url/openPlace';
 import { createSavedRunPlace, type PageStores, type Place } from '../url/place';
-import type { RunStorage } from './runStorage';
+import type { RunStorage, Version } from './runStorage';
 import type { TrackedRun } from './runTracker';
 
-/** Goes from the open work to another. Each resolves to false if that is gone. */
+/** Goes from the open run to another. Each resolves to false if that is gone. */
 export interface RunSwitch {
-  /** Undo then brings back the run that was open. Without `visit`, the browser's history gets an entry. */
-  show(run: TrackedRun | string, view: PageView, visit?: Enter): Promise<boolean>;
+  /** Shows that version of a run. Undo then brings back the run that was open. Without `visit`, the browser's history gets an entry. */
+  show(run: Version | TrackedRun, view: PageView, visit?: Enter): Promise<boolean>;
   /** Goes back to the run that was replaced last. */
   restore(view: PageView): Promise<boolean>;
 }
@@ -18,14 +18,16 @@ export function createRunSwitch(
   open: (place: Place, visit?: Enter) => Promise<boolean>,
   addEntry: Enter,
 ): RunSwitch {
-  /** Work that is in memory is shown before this returns. */
+  /** A run that is in memory is shown before this returns. */
   async function show(
-    wanted: TrackedRun | string,
+    wanted: Version | TrackedRun,
     view: PageView,
     visit = addEntry,
   ): Promise<boolean> {
-    const id = typeof wanted === 'string' ? wanted : wanted.id;
-    const [kept, stored] = [tracker.findKept(wanted), storage.get(id)];
+    const isInMemory = 'reopen' in wanted && wanted.reopen && !tracker.isDeleted(wanted);
+    const kept = isInMemory ? wanted : tracker.findKept(wanted);
+    const own = storage.getOwn(wanted.id);
+    const stored = own?.revision === wanted.revision ? own : storage.get(wanted.id);
     const enter: Enter = (change) =>
       visit(() => {
         const result = change();

@@ -1,7 +1,7 @@
-/* The session says what a tab shows: which work, and how. It holds a run itself only if that is no work of the user's. */
+/* A tab's state says which run the tab shows. It holds that run itself only if the run has no record. */
 
 import * as v from 'valibot';
-import { parseStored } from '../storage';
+import { parseStored } from '../safeStorage';
 import { readReleasedTabState } from './releasedStorage';
 import type { RunStorage } from './runStorage';
 import { contentSchema, isLessonDraft, type SavedRun, viewEntries } from './savedRun';
@@ -11,7 +11,7 @@ const tabStateSchema = v.object({
   content: v.optional(contentSchema),
   /** The draft, a lesson or a playlist, from which that content was made for the presentation. */
   presents: v.optional(v.object({ id: v.string(), revision: v.nullable(v.string()) })),
-  /** Another tab may have left the same version of the work elsewhere. */
+  /** Release 3.0.0 kept here how the tab showed a run of which it had no copy. */
   view: v.optional(
     v.object({
       ...viewEntries,
@@ -26,7 +26,7 @@ export type TabState = v.InferOutput<typeof tabStateSchema>;
 /** A stored run or draft, and how to open it. */
 export interface RunToOpen extends SavedRun, Pick<TabState, 'presents'> {
   readonly moment?: NonNullable<TabState['view']>['moment'];
-  /** The event to show, if it is not the one at which the work was left. */
+  /** The event to show, if it is not the one at which the run was left. */
   readonly openAt?: number | undefined;
   /** It is an attempt at the open exercise, and goes on in that. */
   readonly keepsScenario?: boolean;
@@ -40,17 +40,25 @@ function parseTabState(text: string, storage: RunStorage): TabState & { isUnstor
   return success ? output : readReleasedTabState(text, storage);
 }
 
-/** The id of a session's work, and then that of the draft which it has a copy of. */
+/** The id of the tab's run, and then that of the draft which it has a copy of. */
 export function listTabStateIds(text: string, storage: RunStorage): readonly string[] {
   const { id, presents } = parseTabState(text, storage);
   return presents ? [id, presents.id] : [id];
 }
 
-/** Null if its work has been deleted. */
-export function findRunOfTabState(text: string, storage: RunStorage): RunToOpen | null {
+/**
+ * The run that a tab's state names, in this tab's own version. Null if the run has been deleted and
+ * the tab has no copy of it.
+ * @param ownPlaylistId the draft of the playlist that this tab has a copy of
+ */
+export function findRunOfTabState(
+  text: string,
+  storage: RunStorage,
+  ownPlaylistId?: string,
+): RunToOpen | null {
   const { content, view, presents: draft, ...session } = parseTabState(text, storage);
-  const stored = storage.get(draft?.id ?? session.id);
-  if (draft && !stored) return null;
+  const stored = storage.getOwn(draft?.id ?? session.id);
+  if (draft && !stored && draft.id !== ownPlaylistId) return null;
   const presents = isLessonDraft(stored) ? draft : undefined;
   const isOutdated = presents !== undefined && presents.revision !== stored?.revision;
   if (content && !isOutdated)

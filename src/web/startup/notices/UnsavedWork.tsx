@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
+import { isTooLarge } from '#engine/scenario/sharing/link/codec';
 import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton';
 import { useDownload } from '../../hooks/useDownload';
 import { useSessionPart } from '../../hooks/useSession';
@@ -29,6 +30,9 @@ export function UnsavedWork(): ReactElement {
             <div role="alert">
               <strong>{title}</strong>
               <p className="problem-message">{advice}</p>
+              {draft?.leftOut && (
+                <p className="problem-message">Its download is not complete. {draft.leftOut}</p>
+              )}
             </div>
             <div className="problem-actions">
               {draft && <DownloadDraftButton draft={draft} />}
@@ -44,8 +48,14 @@ export function UnsavedWork(): ReactElement {
   );
 }
 
-function describeUnsaved({ unsaved, isTooLarge }: SavingState): [title: string, advice: string] {
-  if (isTooLarge) return ['A run is not saved', 'It is too large. Share saves it as a file.'];
+function describeUnsaved({ unsaved, failure }: SavingState): [title: string, advice: string] {
+  if (failure)
+    return [
+      'A run is not saved',
+      isTooLarge(failure)
+        ? 'It is too large. Share saves it as a file.'
+        : `It has a value that cannot be stored: ${failure.reason}. Undo the action that caused it.`,
+    ];
   const work = unsaved.find(isStoredDraft) ?? unsaved[0];
   const name = isStoredDraft(work)
     ? `“${work.title}”`

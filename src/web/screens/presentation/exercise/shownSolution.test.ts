@@ -76,8 +76,8 @@ test('a reload does not make the shown moves the student’s', async () => {
   tab.session.exercise.stepSolution();
   tab = await reload(tab);
   expect(tab.session.exercise.getAttempt().hasBegun).toBe(true);
-  expect(tab.session.exercise.ui.getState().begunBy).toBe('solution');
+  expect(tab.session.branches.getBegunBy()).toBe('solution');
   tab.session.exercise.startOver();
   await perform(tab, 'deliverInExercise');
-  expect((await reload(tab)).session.exercise.ui.getState().begunBy).toBe('student');
+  expect((await reload(tab)).session.branches.getBegunBy()).toBe('student');
 });

@@ -1,0 +1,196 @@
+/*
+ * Drives two tabs that share one local storage. A tab gets its storage events only at a step of their
+ * own, so they come late or never. The checks read the raw storage, and not the page's own lists.
+ */
+
+import { expect } from 'vitest';
+import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
+import { selectionTargetSchema } from '../../../web/services/url/sessionLink';
+import { deliverEvents, erase, openOtherTab, reload, type Tab } from './tab.testkit';
+import { perform, readLesson, type UseName } from './uses.testkit';
+
+/** What a user or the browser does with a tab, apart from the uses of its screen. */
+export const TAB_STEPS = {
+  reload: true,
+  deliverEvents: true,
+  /** Opens a list of the runs and drafts, which later steps make out of date. */
+  openList: true,
+  deleteRow: true,
+  erase: true,
+  back: true,
+  /** Types something that the checks can recognize after an erasure. */
+  typeSecret: true,
+  /** Closes the tab, and opens the bare address in a new one. */
+  openAnew: true,
+};
+
+/** Which of the two tabs acts, and what it does. */
+export type Turn = readonly [tab: 0 | 1, step: readonly [UseName | keyof typeof TAB_STEPS, number]];
+
+interface Seat {
+  tab: Tab;
+  /** The number of erasures before its page was loaded. */
+  erasures: number;
+  rows: readonly { id: string; revision: string | null }[];
+}
+
+/** A secret is this number plus the number of erasures before the page in which it was typed. */
+const SECRET = 7700;
+
+const readRecords = () =>
+  new Map(
+    Object.entries(localStorage).flatMap(([key, text]) => {
+      const id = /^paxoscope\.(?:run|draft)\.(.+)/.exec(key)?.[1];
+      return id ? [[id, JSON.parse(text)] as const] : [];
+    }),
+  );
+
+function decodeActions(link: string) {
+  const decoded = decodeRunLink(link, selectionTargetSchema);
+  return decoded.ok ? decoded.link.path.deviations : null;
+}
+
+const getActions = ({ session }: Tab) => session.record.getCurrentRun().path.deviations;
+const getCaptions = (tab: Tab) =>
+  tab.session.draft.getState() ? readLesson(tab).slides.flatMap(({ text }) => text || []) : [];
+
+/** If the tab says that the user's work is saved, the device has a record with its actions and captions. */
+function expectSavedIfSaid(tab: Tab): void {
+  const { lifetime, conflict } = tab.session.sharing.saving.getState();
+  const [actions, captions] = [getActions(tab), getCaptions(tab)];
+  const isDraft = tab.session.drafts.store.getState().openId !== null;
+  const hasWork = isDraft || (tab.state().undoable > 0 && actions.length > 0);
+  if (lifetime !== 'device' || conflict || !hasWork || tab.shown().view === 'home') return;
+  const matches = [...readRecords().values()].filter(({ text = '' }) =>
+    captions.every((caption) => text.includes(JSON.stringify(caption).slice(1, -1))),
+  );
+  expect(
+    matches.map(({ run }) => decodeActions(run)),
+    'what is said to be saved',
+  ).toContainEqual(actions);
+}
+
+/** The secrets in a tab, its history and the storage, each as the number of erasures before it. */
+function listSecrets(tab: Tab): readonly number[] {
+  const stored = [localStorage, tab.ownStorage].flatMap((storage) => Object.values(storage)).join();
+  const links = [...stored.matchAll(/"run":"([^"]+)"/g)].map(([, link = '']) =>
+    decodeActions(link),
+  );
+  const all =
+    stored + JSON.stringify([links, tab.history.states(), getActions(tab), getCaptions(tab)]);
+  return [...all.matchAll(/(?:"v|=v|Caption )(77\d\d)\b/g)].map(([, n]) => Number(n) - SECRET);
+}
+
+/**
+ * Opens a second tab on the first one's run, and checks the laws after each turn.
+ * @param read all that a reload must keep
+ */
+export async function driveTwoTabs(
+  first: Tab,
+  turns: readonly Turn[],
+  read: (tab: Tab) => unknown,
+): Promise<void> {
+  let erasures = 0;
+  const seat = (tab: Tab): Seat => ({ tab, erasures, rows: [] });
+
+  async function typeSecret({ tab, erasures }: Seat): Promise<void> {
+    const isEditor = tab.shown().view === 'write';
+    await perform(tab, isEditor ? 'caption' : 'put', SECRET + erasures);
+  }
+
+  function listRows({ session }: Tab) {
+    return [...session.sharing.listRuns(), ...session.drafts.store.getState().all];
+  }
+
+  function expectHome(tab: Tab): Seat {
+    expect(tab.shown().view, 'the screen after an erasure').toBe('home');
+    return seat(tab);
+  }
+
+  /** Returns the seat as it is afterwards. */
+  async function take(own: Seat, [name, n]: Turn[1]): Promise<Seat> {
+    const { tab } = own;
+    const isErased = own.erasures < erasures;
+    switch (name) {
+      case 'reload': {
+        const before = read(tab);
+        const reloaded = await reload(tab);
+        if (isErased) return expectHome(reloaded);
+        if (tab.shown().view !== 'home') expect(read(reloaded), 'after a reload').toEqual(before);
+        return seat(reloaded);
+      }
+      case 'deliverEvents': {
+        const next = await deliverEvents(tab);
+        if (isErased) return expectHome(next);
+        expectSavedIfSaid(tab);
+        return own;
+      }
+      case 'erase':
+        erasures++;
+        return expectHome(await erase(tab));
+      case 'openAnew':
+        tab.close();
+        return seat(await openOtherTab(''));
+      case 'openList':
+        return { ...own, rows: listRows(tab) };
+      case 'deleteRow':
+        deleteRow(own, n);
+        return own;
+      case 'back':
+        if (tab.history.canGo(-1)) await tab.navigate(() => tab.history.go(-1));
+        return own;
+      default:
+        if (tab.shown().view === 'home') await tab.session.screens.showSandbox();
+        await (name === 'typeSecret' ? typeSecret(own) : perform(tab, name, n));
+        return own;
+    }
+  }
+
+  /** Deletes a row of the list that was opened last. Only that row's version may go. */
+  function deleteRow(own: Seat, n: number): void {
+    const rows = own.rows.length > 0 ? own.rows : listRows(own.tab);
+    const row = rows[n % rows.length];
+    if (!row) return;
+    const before = readRecords();
+    const isOpen = own.tab.session.sharing
+      .listRuns()
+      .some((run) => run.id === row.id && run.isOpen);
+    const isOwn = isOpen || own.tab.session.drafts.store.getState().openId === row.id;
+    own.tab.session.sharing.deleteRuns([row]);
+    const gone = [...before].filter(([id]) => !readRecords().has(id));
+    for (const [id, { revision }] of gone)
+      expect([id, isOwn ? row.revision : revision], 'what Delete has removed').toEqual([
+        row.id,
+        row.revision,
+      ]);
+  }
+
+  first.session.playback.setKeepSending(false);
+  const seats = [seat(first)];
+  await typeSecret(seats[0] as Seat);
+  await first.rest();
+  seats.push(seat(await openOtherTab('')));
+
+  for (const [index, step] of turns) {
+    const own = seats[index] as Seat;
+    own.tab.focus();
+    const [storage, ids] = [{ ...localStorage }, [...readRecords().keys()]];
+    const { scenario, undoable } = own.tab.state();
+    const next = await take(own, step);
+    seats[index] = next;
+    await next.tab.rest();
+    if (next.erasures < erasures) {
+      expect({ ...localStorage }, 'what a tab from before an erasure writes').toEqual(storage);
+      continue;
+    }
+    expect(
+      listSecrets(next.tab).filter((one) => one < erasures),
+      'erased secrets',
+    ).toEqual([]);
+    if (step[0] !== 'deleteRow' && step[0] !== 'erase')
+      expect([...readRecords().keys()], 'the records').toEqual(expect.arrayContaining(ids));
+    const hasActed = next.tab.state().scenario === scenario && next.tab.state().undoable > undoable;
+    if (hasActed) expect(next.tab.session.sharing.saving.getState().conflict ?? null).toBeNull();
+    if (hasActed || step[0] === 'reload') expectSavedIfSaid(next.tab);
+  }
+}

@@ -1,0 +1,62 @@
+import * as v from 'valibot';
+import { wasEverErased } from '../erasure';
+import { parseStored } from '../safeStorage';
+import { tabStorage } from '../storage';
+import type { BrowserHistory, HistoryEntry } from './navigation';
+
+const KEY = 'history';
+
+/** As many as Chromium and Firefox keep for a tab. */
+const MAX_ENTRIES = 50;
+
+/** The entries are JSON in which each playlist's `file` is an index into the files, since many entries share one. */
+const storedSchema = v.object({ entries: v.string(), files: v.array(v.string()) });
+
+function encodeEntries(all: readonly HistoryEntry[]): string {
+  const files: string[] = [];
+  const entries = JSON.stringify(all, (name, value) => {
+    if (name !== 'file' || typeof value !== 'string') return value;
+    return files.includes(value) ? files.indexOf(value) : files.push(value) - 1;
+  });
+  return JSON.stringify({ entries, files });
+}
+
+function decodeEntries(text: string | null): readonly HistoryEntry[] {
+  const stored = parseStored(text);
+  if (!v.is(storedSchema, stored)) return [];
+  const entries = parseStored(stored.entries, (name, value) =>
+    name === 'file' ? stored.files[Number(value)] : value,
+  );
+  return Array.isArray(entries) ? entries : [];
+}
+
+/**
+ * Gives the browser's history only the key of each entry, and keeps the rest in the tab's storage.
+ * A page cannot change the entries that it has left, so Erase everything could not reach them there.
+ */
+export function createPrivateHistory(history: BrowserHistory): BrowserHistory {
+  /** The entries, while the tab's storage refuses them. */
+  let refused: readonly HistoryEntry[] | null = null;
+  const readAll = (): readonly HistoryEntry[] => refused ?? decodeEntries(tabStorage.read(KEY));
+
+  /** Returns what the browser's history gets. */
+  function keep(entry: HistoryEntry): HistoryEntry {
+    const entries = [...readAll().filter(({ key }) => key !== entry.key), entry].slice(
+      -MAX_ENTRIES,
+    );
+    refused = tabStorage.write(KEY, encodeEntries(entries)) ? null : entries;
+    return { key: entry.key };
+  }
+
+  return {
+    ...history,
+    entry() {
+      const state = history.entry();
+      // Release 3.0.0 and earlier put the whole entry into the browser's history.
+      if (state?.reopen !== undefined) return wasEverErased() ? null : state;
+      return readAll().find(({ key }) => key === state?.key) ?? null;
+    },
+    push: (hash, entry) => history.push(hash, keep(entry)),
+    replace: (hash, entry) => history.replace(hash, keep(entry)),
+  };
+}
