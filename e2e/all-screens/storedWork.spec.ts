@@ -43,7 +43,9 @@ for (const isIdleTabLast of [true, false])
     await expect(button(await openTab(context, ''), 'Restart server S3')).toBeVisible();
   });
 
-test('a deleted run comes back by Undo, and no other tab writes it back', async ({ context }) => {
+test('a deleted run comes back by Undo, and another tab keeps it without writing it back', async ({
+  context,
+}) => {
   const page = await openTab(context, '#view=sandbox');
   await button(page, 'Crash server S2').click();
   const other = await openTab(context, '');
@@ -56,8 +58,12 @@ test('a deleted run comes back by Undo, and no other tab writes it back', async 
   await dialog.getByRole('button', { name: 'Delete all runs' }).click();
   await button(other, 'Go to start').click();
   await other.reload();
-  await expect(other.locator('.app[data-screen=home]')).toBeVisible();
-  await other.goto('./#view=sandbox');
+  await expect(other.getByRole('slider', { name: 'Position' })).toHaveAttribute('max', '1');
+  await button(other, 'Share').click();
+  await expect(other.getByRole('region', { name: 'This session' })).toContainText(
+    'Another tab has deleted',
+  );
+  await other.keyboard.press('Escape');
   await expect(await openRecentRuns(other)).not.toContainText('crash S2');
 });
 
@@ -72,7 +78,178 @@ test('Erase everything removes the keys of Paxoscope, and no others', async ({ c
   await expect(dialog.getByRole('alert')).toContainText('drafts, playlists, progress, scores');
   await dialog.getByRole('button', { name: 'Erase everything', exact: true }).click();
   await expect(page.locator('.app[data-screen=home]')).toBeVisible();
-  expect(await readStorage(page)).toEqual({ other: '1' });
+  expect(await readStorage(page)).toEqual({ other: '1', 'paxoscope.erased': expect.any(String) });
+});
+
+test('Undo in a second tab takes nothing from the first, or from Recent runs', async ({
+  context,
+}) => {
+  const first = await openTab(context, '#view=sandbox');
+  await button(first, 'Crash server S2').click();
+  const second = await openTab(context, '');
+  await button(second, 'Undo').click();
+  await expect(await openRecentRuns(second)).toContainText('crash S2 (undone)');
+  await first.reload();
+  await expect(button(first, 'Restart server S2')).toBeVisible();
+  await button(first, 'Share').click();
+  await expect(first.getByRole('region', { name: 'This session' })).toContainText(
+    'Another tab has changed',
+  );
+  await first.keyboard.press('Escape');
+  await button(first, 'Crash server S3').click();
+  const dialog = second.getByRole('dialog', { name: 'Recent runs' });
+  await expect((await openRecentRuns(first)).getByRole('listitem')).toHaveText([
+    /crash S2, crash S3/,
+    /undone/,
+  ]);
+
+  // The second tab's list is now out of date.
+  await first.getByRole('button', { name: /^One Paxos.*undone/ }).click();
+  await button(first, 'Crash server S1').click();
+  await dialog.getByRole('button', { name: /^Delete “/ }).click();
+  await expect(dialog.getByRole('alert')).toContainText('refreshed');
+  await expect(dialog.getByRole('listitem')).toHaveText([/crash S1/, /crash S2, crash S3/]);
+});
+
+const SECRET = 'The answer is B';
+const PLAYLIST = JSON.stringify({
+  format: 'paxoscope-order/1',
+  title: SECRET,
+  beats: [
+    { title: SECRET, text: 'Week 9', notes: SECRET },
+    { heading: 'Next', text: SECRET },
+  ],
+});
+const atHome = (page: Page) => expect(page.locator('.app[data-screen=home]')).toBeVisible();
+
+async function eraseIn(page: Page): Promise<void> {
+  const dialog = await openRecentRuns(page);
+  await dialog.getByRole('button', { name: 'Erase everything…' }).click();
+  await expect(dialog.getByRole('alert')).toContainText(/Other tabs.*own history remain/);
+  await dialog.getByRole('button', { name: 'Erase everything', exact: true }).click();
+  await atHome(page);
+}
+
+async function presentPlaylist(page: Page): Promise<void> {
+  const file = { name: 'review.json', mimeType: 'application/json', buffer: Buffer.from(PLAYLIST) };
+  await page.locator('input[type=file]').first().setInputFiles(file);
+  await expect(page.getByRole('heading', { name: SECRET }).first()).toBeVisible();
+}
+
+async function writeCaption(page: Page): Promise<void> {
+  await button(page, 'More').click();
+  await page.getByRole('menuitem', { name: 'Write a lesson' }).click();
+  await page.getByRole('textbox', { name: 'Caption', exact: true }).fill(SECRET);
+}
+
+/** Nothing of the user's is on the screen, in either storage or in the history's entry. */
+async function expectNothingLeft(page: Page): Promise<void> {
+  await page.locator('main').first().waitFor();
+  await expect(page.getByText(SECRET)).toHaveCount(0);
+  await expect(button(page, 'Restart server S2')).toHaveCount(0);
+  const held = await page.evaluate(() =>
+    JSON.stringify([localStorage, sessionStorage, history.state]),
+  );
+  expect(held).not.toMatch(new RegExp(`${SECRET}|crash S2|paxoscope\\.(run|draft)\\.`));
+}
+
+/** Presses Back through all entries of the page. */
+async function expectNothingBehindBack(page: Page): Promise<void> {
+  await expectNothingLeft(page);
+  const count = await page.evaluate(() => history.length);
+  // A new tab's first entry is the blank page.
+  for (let i = 2; i < count; i++) {
+    await page.goBack();
+    await page.waitForFunction(
+      () =>
+        history.state && sessionStorage.getItem('paxoscope.history')?.includes(history.state.key),
+    );
+    await expectNothingLeft(page);
+  }
+}
+
+const ACTIVITIES: Record<string, (page: Page) => Promise<void>> = {
+  playing: (page) => page.getByRole('switch', { name: 'Keep sending' }).click(),
+  presenting: presentPlaylist,
+  editing: writeCaption,
+};
+
+for (const [name, begin] of Object.entries(ACTIVITIES))
+  test(`erasing reaches a tab that is ${name}, and its Back button`, { tag: '@ci' }, async ({
+    context,
+  }) => {
+    const busy = await openTab(context, '#view=sandbox');
+    await presentPlaylist(busy);
+    await busy.evaluate(
+      () => Object.assign(location, { hash: 'view=sandbox&protocol=multi' }) && null,
+    );
+    await button(busy, 'Crash server S2').click();
+    await begin(busy);
+    await eraseIn(await openTab(context, '#view=sandbox'));
+    await atHome(busy);
+    await expectNothingBehindBack(busy);
+  });
+
+test('erasing reaches its own tab’s Back button, a speaker window, and a tab that was elsewhere', async ({
+  context,
+}) => {
+  const away = await openTab(context, '#view=sandbox');
+  await writeCaption(away);
+  await away.goto('./favicon.svg');
+  const page = await openTab(context, '#view=sandbox');
+  await presentPlaylist(page);
+  const opened = context.waitForEvent('page');
+  await page.keyboard.press('s');
+  const speaker = await opened;
+  await expect(speaker.getByText(SECRET).first()).toBeVisible();
+  await page.evaluate(
+    () => Object.assign(location, { hash: 'view=sandbox&protocol=multi' }) && null,
+  );
+  await eraseIn(page);
+  await expectNothingBehindBack(page);
+  await away.goBack();
+  for (const other of [speaker, away]) {
+    await atHome(other);
+    await expectNothingLeft(other);
+  }
+});
+
+test('a recap after an exercise does not say that the run was changed', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=course/02-two-phases&slide=17');
+  for (const move of [
+    'prepare S1 to S2',
+    'promise S2 to S1',
+    'prepare S3 to S2',
+    'promise S2 to S3',
+    'accept S1 to S2',
+    'accept S3 to S2',
+  ])
+    await button(page, `Deliver ${move}`).click();
+  await button(page, 'Next').click();
+  await expect(page.getByText('18 of 18')).toBeVisible();
+  await expect(page.getByText('You have changed this run')).toHaveCount(0);
+  await expect(button(page, 'Back to the lesson')).toHaveCount(0);
+  await expect(await openRecentRuns(await openTab(page.context(), '#view=sandbox'))).toContainText(
+    'A solved attempt',
+  );
+});
+
+test('Save file names the question that it leaves out, and the outline marks it', async ({
+  context,
+}) => {
+  const page = await openTab(context, '#view=sandbox');
+  await writeCaption(page);
+  await button(page, 'Add question').click();
+  await page.getByRole('textbox', { name: 'Question', exact: true }).fill('Why?');
+  await page.getByRole('textbox', { name: 'Option 1', exact: true }).fill('Because');
+  await button(page, 'Done').click();
+  await expect(page.getByRole('list', { name: 'Slides of the lesson' })).toContainText(
+    'Not in the file: only one option',
+  );
+  await button(page, 'Save file').click();
+  await expect(
+    page.getByText('Saved. A question of slide 1 is left out, because it has only one option.'),
+  ).toBeVisible();
 });
 
 test('Search leads from a lesson to Erase everything', async ({ page }) => {

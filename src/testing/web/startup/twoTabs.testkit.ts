@@ -5,6 +5,7 @@
 
 import { expect } from 'vitest';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
+import { decodeBranches } from '../../../web/services/saving/storedBranches';
 import { selectionTargetSchema } from '../../../web/services/url/sessionLink';
 import { deliverEvents, erase, openOtherTab, reload, type Tab } from './tab.testkit';
 import { perform, readLesson, type UseName } from './uses.testkit';
@@ -54,6 +55,12 @@ const getActions = ({ session }: Tab) => session.record.getCurrentRun().path.dev
 const getCaptions = (tab: Tab) =>
   tab.session.draft.getState() ? readLesson(tab).slides.flatMap(({ text }) => text || []) : [];
 
+/** The actions of each branch of a record. The tab that looked at it last decides which branch is its link. */
+function listBranchActions({ run, branches }: { run: string; branches: string }) {
+  const path = { deviations: decodeActions(run) ?? [], length: 0 };
+  return decodeBranches(branches, undefined, path).tree.entries.map(({ path }) => path.deviations);
+}
+
 /** If the tab says that the user's work is saved, the device has a record with its actions and captions. */
 function expectSavedIfSaid(tab: Tab): void {
   const { lifetime, conflict } = tab.session.sharing.saving.getState();
@@ -61,13 +68,16 @@ function expectSavedIfSaid(tab: Tab): void {
   const isDraft = tab.session.drafts.store.getState().openId !== null;
   const hasWork = isDraft || (tab.state().undoable > 0 && actions.length > 0);
   if (lifetime !== 'device' || conflict || !hasWork || tab.shown().view === 'home') return;
-  const matches = [...readRecords().values()].filter(({ text = '' }) =>
-    captions.every((caption) => text.includes(JSON.stringify(caption).slice(1, -1))),
+  const matches = [...readRecords().values()].filter(({ text, edits }) =>
+    captions.every((caption) =>
+      (text + JSON.stringify(edits)).includes(JSON.stringify(caption).slice(1, -1)),
+    ),
   );
-  expect(
-    matches.map(({ run }) => decodeActions(run)),
-    'what is said to be saved',
-  ).toContainEqual(actions);
+  // Playing on adds the deliveries that arrange the first election of PMMC, which are not the user's.
+  const withoutLaterDeliveries = (stored: typeof actions) =>
+    stored.filter(({ happening }, i) => i < actions.length || happening.type !== 'deliver');
+  const stored = matches.flatMap(listBranchActions).map(withoutLaterDeliveries);
+  expect(stored, 'what is said to be saved').toContainEqual(actions);
 }
 
 /** The secrets in a tab, its history and the storage, each as the number of erasures before it. */

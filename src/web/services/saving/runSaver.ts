@@ -10,7 +10,7 @@ import type { TabStateStorage } from '../pageSession';
 import { retryUnsavedTexts } from '../storage';
 import { getRunPosition, type PageStores } from '../url/place';
 import { getDrawingUrlOptions } from '../url/urlOptions';
-import type { Conflict, Lifetime, Version } from './runStorage';
+import type { Conflict, Lifetime } from './runStorage';
 import { createRunTitle, createUndoneTitle, nameScenario } from './runTitle';
 import type { TrackedRun } from './runTracker';
 import type { SavedContent, SavedRun } from './savedRun';
@@ -197,13 +197,6 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     return { id: run.id, content, presents };
   }
 
-  /** The tab needs its own copy of a draft that it presents, to return to from the presentation. */
-  function copyPresentedDraft({ id, revision }: Version): void {
-    const stored = storage.get(id);
-    if (stored?.revision === revision && storage.getOwn(id) !== stored)
-      storage.putInTab(id, stored, !stored.isSaved);
-  }
-
   /** A part of a run must not replace the whole, and what the user has deleted here stays deleted. */
   const mayWrite = (run: TrackedRun): boolean =>
     !session.isPartlyLoaded() && !run.isPartial && !tracker.deletedIds.has(run.id);
@@ -218,7 +211,8 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
       publish('page');
       return;
     }
-    if (run.presents) copyPresentedDraft(run.presents);
+    // The editor returns to this copy, whatever another tab does during the presentation.
+    if (run.presents) storage.copyToTab(run.presents);
     // A new tab must not begin with a version that it cannot find on the device.
     const isForDevice =
       (isUsersMove || run.revision !== revision) && ofRecord !== 'tab' && !findConflict();

@@ -45,6 +45,8 @@ export interface RunStorage {
   put(id: string, content: SavedContent): boolean;
   /** Writes this tab's copy, and returns false if that will not outlast a reload. */
   putInTab(id: string, content: SavedContent, isUnsaved?: boolean): boolean;
+  /** Gives this tab a copy of that version, unless it has one or the device has another. */
+  copyToTab(version: Version): void;
   remove(id: string): void;
   /** Removes this tab's other copies, except those that the device has refused. */
   keepCopies(ids: readonly (string | undefined)[]): void;
@@ -180,6 +182,10 @@ export function createRunStorage(
       const isInTab = putInTab(version.id, { ...content, revision: version.revision }, !isSaved);
       if (isSaved) return 'device';
       return isInTab ? 'tab' : 'page';
+    },
+    copyToTab({ id, revision }) {
+      const stored = copies.get(id)?.revision === revision ? undefined : read(device, id);
+      if (stored?.revision === revision) putInTab(id, stored);
     },
     remove: (id) => void put(id, null),
     keepCopies(ids) {
