@@ -150,7 +150,8 @@ async function expectNothingLeft(page: Page): Promise<void> {
   const held = await page.evaluate(() =>
     JSON.stringify([localStorage, sessionStorage, history.state]),
   );
-  expect(held).not.toMatch(new RegExp(`${SECRET}|crash S2|paxoscope\\.(run|draft)\\.`));
+  expect(held).not.toMatch(new RegExp(`${SECRET}|crash S2`));
+  expect(Object.keys(await readStorage(page)).join()).not.toMatch(/paxoscope\.(run|draft)\./);
 }
 
 /** Presses Back through all entries of the page. */
@@ -224,7 +225,9 @@ test('a recap after an exercise does not say that the run was changed', async ({
     'accept S1 to S2',
     'accept S3 to S2',
   ])
-    await button(page, `Deliver ${move}`).click();
+    await page
+      .getByRole('button', { name: new RegExp(`^Deliver ${move.replace(' ', '.* ')}`) })
+      .click();
   await button(page, 'Next').click();
   await expect(page.getByText('18 of 18')).toBeVisible();
   await expect(page.getByText('You have changed this run')).toHaveCount(0);

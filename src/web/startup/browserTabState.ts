@@ -9,7 +9,7 @@ import { getOwnUrl } from '../services/url/pageUrl';
 
 /** Local storage holds the latest state of any tab, and session storage this tab's. */
 const SESSION = 'session';
-/** The URL at which this tab showed its session. */
+/** The URL at which this tab saved its state. */
 const TAB_HASH_KEY = 'session.address';
 /** What earlier releases stored beside a session. It goes with that session. */
 const RELEASED_DETAILS = ['.details', '.migrated', '.position', '.picture', '.id', '.earlier'];

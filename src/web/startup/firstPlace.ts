@@ -10,17 +10,17 @@ export interface FirstPlace {
   readonly place: LinkPlace | StoredPlace;
   /** The screen to download first. */
   readonly view: PageView;
-  /** The place, if it is a saved session. */
+  /** The place, if it comes from a tab's saved state. */
   readonly restored: StoredPlace | null;
 }
 
-/** Where the page starts: at its saved session, unless the URL asks for something else. */
+/** Where the page starts: at the run that its saved state names, unless the URL asks for something else. */
 export function findFirstPlace(options: PageOptions): FirstPlace {
   const { link, tabState, playlistStorage, layoutStorage, history, saving } = options;
   const text = tabState.load(asksForRun(link));
   const deck = playlistStorage?.load() ?? null;
   const found = text === null ? null : findRunOfTabState(text, saving.storage, deck?.draftId);
-  // A run that is not stored yet may still be open in another tab, under the session's id.
+  // A run that is not stored yet may still be open in another tab, under the same id.
   const isCopy = found?.revision === null && history.entry() === null;
   const saved = isCopy ? { ...found, id: saving.newId() } : found;
   const lastView = layoutStorage?.loadView() ?? null;

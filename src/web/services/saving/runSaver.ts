@@ -38,7 +38,7 @@ export interface SavingState {
   readonly conflict: Conflict | null;
 }
 
-/** Whether closing the tab would lose work, progress or a score. */
+/** Whether closing the tab would lose a run, progress or a score. */
 export const hasUnsavedWork = ({ unsaved, failure }: SavingState, texts: object): boolean =>
   unsaved.length > 0 || failure !== null || Object.keys(texts).length > 0;
 
@@ -111,7 +111,7 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     const keepsBranches =
       isWork(run) || tracker.isSandboxRun() || isOwnRun(scenario) || isExercise(scenario);
     const name = nameScenario(scenario);
-    const attempt = session.exercise.getAttempt();
+
     return {
       ...getView(),
       ...(keepsBranches && encodeBranches(branches, path, preferences.words)),
@@ -128,9 +128,16 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
       ...(run.kind === 'attempt' && {
         title: scenario.title,
         exercise: digestRun(scenario),
-        isSolved: attempt !== null && isSolved(attempt),
+        isSolved: isAttemptSolved(run),
       }),
     };
+  }
+
+  /** An attempt is judged at the cursor, so its stored verdict stands while the user looks back. */
+  function isAttemptSolved({ id }: TrackedRun): boolean | undefined {
+    const attempt = session.exercise.getAttempt();
+    const { eventIndex, length } = store.getState();
+    return attempt && eventIndex === length ? isSolved(attempt) : storage.getOwn(id)?.isSolved;
   }
 
   /** Whether the run gets a record. One that has a record keeps it, whatever Undo takes back. */

@@ -21,7 +21,7 @@ export interface TrackedRun extends Version {
 
   /** The draft's file, and what `getLessonInputs` was when it was recorded. */
   file?: { readonly inputs: readonly unknown[]; readonly content: DraftFile };
-  /** The run was made from this draft for the presentation, and is no work of its own. */
+  /** The run was made from this draft for the presentation, and has no record of its own. */
   presents?: Version | undefined;
   /** It is the sandbox's run, although another screen is shown. */
   isAdopted?: boolean;

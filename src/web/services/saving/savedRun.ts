@@ -49,7 +49,7 @@ export const summarySchema = v.object({
   events: v.number(),
   /** Milliseconds since 1970. */
   editedAt: v.number(),
-  /** Changes with each of the user's changes. Null for a run that is no work of theirs. */
+  /** Changes with each of the user's changes. Null for a run that has no record. */
   revision: v.optional(v.nullable(v.string())),
   /** For an attempt, the `digestRun` of its exercise. */
   exercise: v.optional(v.string()),

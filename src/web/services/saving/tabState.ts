@@ -30,7 +30,7 @@ export interface RunToOpen extends SavedRun, Pick<TabState, 'presents'> {
   readonly openAt?: number | undefined;
   /** It is an attempt at the open exercise, and goes on in that. */
   readonly keepsScenario?: boolean;
-  /** It has actions that an earlier release kept only in the session. */
+  /** It has actions that an earlier release kept only in the tab's state. */
   readonly isUnstored?: boolean;
 }
 
