@@ -70,7 +70,7 @@ function expectSavedIfSaid(tab: Tab): void {
   if (lifetime !== 'device' || conflict || !hasWork || tab.shown().view === 'home') return;
   const matches = [...readRecords().values()].filter(({ text, edits }) =>
     captions.every((caption) =>
-      (text + JSON.stringify(edits)).includes(JSON.stringify(caption).slice(1, -1)),
+      `${text} ${JSON.stringify(edits)}`.includes(JSON.stringify(caption).slice(1, -1)),
     ),
   );
   // Playing on adds the deliveries that arrange the first election of PMMC, which are not the user's.
