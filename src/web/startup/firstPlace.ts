@@ -1,35 +1,36 @@
 import type { PageView } from '../services/layout';
 import type { PageOptions } from '../services/pageSession';
-import { findSessionWork } from '../services/saving/storedSession';
+import { findRunOfTabState } from '../services/saving/tabState';
 import { getInitialView, isBareUrl } from '../services/url/initialView';
 import { getEntryPlace } from '../services/url/navigation';
-import { createWorkPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
+import { createSavedRunPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
 import { asksForRun } from '../services/url/urlOptions';
 
 export interface FirstPlace {
   readonly place: LinkPlace | StoredPlace;
   /** The screen to download first. */
   readonly view: PageView;
-  /** The place, if it is a saved session. */
+  /** The place, if it comes from a tab's saved state. */
   readonly restored: StoredPlace | null;
 }
 
-/** Where the page starts: at its saved session, unless the URL asks for something else. */
+/** Where the page starts: at the run that its saved state names, unless the URL asks for something else. */
 export function findFirstPlace(options: PageOptions): FirstPlace {
-  const { link, lastSession, playlistStorage, layoutStorage, history, saving } = options;
-  const text = lastSession.load(asksForRun(link));
-  const found = text === null ? null : findSessionWork(text, saving.storage);
-  // A run that is not stored yet may still be open in another tab, under the session's id.
+  const { link, tabState, playlistStorage, layoutStorage, history, saving } = options;
+  const text = tabState.load(asksForRun(link));
+  const deck = playlistStorage?.load() ?? null;
+  const found = text === null ? null : findRunOfTabState(text, saving.storage, deck?.draftId);
+  // A run that is not stored yet may still be open in another tab, under the same id.
   const isCopy = found?.revision === null && history.entry() === null;
-  const work = isCopy ? { ...found, id: saving.newId() } : found;
+  const saved = isCopy ? { ...found, id: saving.newId() } : found;
   const lastView = layoutStorage?.loadView() ?? null;
-  const view = getInitialView({ link, hasSavedSession: work !== null, lastView });
-  if (work === null) {
+  const view = getInitialView({ link, hasSavedSession: saved !== null, lastView });
+  if (saved === null) {
     const entry = history.entry();
     const place = (entry?.deck && getEntryPlace(link, entry)) || { ...link, kind: 'link' };
     return { place, view, restored: null };
   }
-  const { run, position, picture, round } = createWorkPlace(work, view);
+  const { run, position, picture, round } = createSavedRunPlace(saved, view);
   const place: StoredPlace = {
     ...link,
     ...(isBareUrl(link) && { picture, round }),
@@ -38,9 +39,9 @@ export function findFirstPlace(options: PageOptions): FirstPlace {
     slide: null,
     step: null,
     run,
-    deck: playlistStorage?.load() ?? null,
+    deck,
     position,
-    work,
+    saved,
     // Someone who left off in the course returns to it, also in a new tab.
     presentsDeck: !link.view && !lastView,
   };

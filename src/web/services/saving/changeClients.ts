@@ -5,21 +5,21 @@ import { getDrawing } from '#engine/session/state/lookBack';
 import type { PageSession } from '../pageSession';
 import { encodeEdits, loadStoredEdits } from './storedEdits';
 
-export type ClientsSession = Session & Partial<Pick<PageSession, 'continueWork'>>;
+export type ClientsSession = Session & Partial<Pick<PageSession, 'continueRun'>>;
 
 /**
  * A cluster's clients are fixed when its run begins. So this replays every branch on a cluster with
- * another number of them, as the same work and with the same edits.
- * @returns a function that brings back the run as it was, or null if it is not replaced
+ * another number of them, as the same saved run and with the same edits.
+ * @returns whether the run was replaced
  */
 export async function replayWithClients(
   session: ClientsSession,
   clerks: number,
   branches: CopiedBranches,
   eventIndex: number,
-): Promise<(() => void) | null> {
+): Promise<boolean> {
   const { store, record, playback, exercise } = session;
-  const { continueWork = (change) => change() } = session;
+  const { continueRun = (change) => change() } = session;
   const { scenario, selection, speed, captionTopic } = store.getState();
   const [drawing, ui] = [getDrawing(store.getState()), exercise.ui.getState()];
   const { run, path: shown } = record.getCurrentRun();
@@ -27,21 +27,18 @@ export async function replayWithClients(
   const resume = playback.suspend();
   const [edits, kept] = [encodeEdits(session), session.keepRun()];
   const changed = { ...scenario, cluster: { ...scenario.cluster, clerks } };
-  const replay = continueWork(() =>
+  const replay = continueRun(() =>
     session.openRunPath(changed, null, path, eventIndex, selection, branches),
   );
   inheritValueStyles(record.getCurrentRun().run, run);
   const stopped = await replay;
-  if (store.getState().scenario !== changed) return null;
-  function bringBack(): void {
-    continueWork(kept);
-    exercise.ui.setState(ui);
-  }
+  if (store.getState().scenario !== changed) return false;
   if (stopped !== null) {
-    bringBack();
+    continueRun(kept);
+    exercise.ui.setState(ui);
     const title = 'The run could not be replayed with another number of clients';
     session.notices.report({ title, reason: stopped });
-    return null;
+    return false;
   }
   playback.setSpeed(speed);
   session.showDrawing(drawing);
@@ -53,5 +50,5 @@ export async function replayWithClients(
   session.getHistory().noteChange();
   if (captionTopic === 'newRun') store.setState({ captionTopic });
   if (shift > 0) resume();
-  return bringBack;
+  return true;
 }

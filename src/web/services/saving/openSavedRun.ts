@@ -1,33 +1,35 @@
+import { isExercise } from '#engine/scenario/runKinds';
 import { restoreUnfinishedStops } from '#engine/session/drafts/unfinishedStops';
 import type { Session } from '#engine/session/session';
 import type { Problem } from '#engine/session/state/state';
 import { getLessonInputs } from '../drafts/draftRecorder';
+import { describeLeftOut } from '../drafts/leftOut';
 import type { PageOptions } from '../pageSession';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
 import type { Enter } from '../url/openPlace';
 import type { PageStores } from '../url/place';
 import { openSessionLink } from '../url/sessionLink';
+import { getKind, isStoredDraft } from './savedRun';
 import { loadStoredEdits } from './storedEdits';
-import type { WorkToOpen } from './storedSession';
-import { isStoredDraft } from './storedWork';
+import type { RunToOpen } from './tabState';
 
-interface WorkSources extends Pick<PageOptions, 'loadScenario'> {
+interface RunSources extends Pick<PageOptions, 'loadScenario'> {
   /** True until the page has opened its first run. */
   isBlank(): boolean;
 }
 
 /** Opens a run, an attempt or a draft with its branches, edits and history. Resolves to what went wrong, or null. */
-export async function openWork(
+export async function openSavedRun(
   page: PageStores,
-  sources: WorkSources,
-  stored: WorkToOpen,
+  sources: RunSources,
+  stored: RunToOpen,
   enter: Enter,
 ): Promise<Problem | null> {
-  const { session, works } = page;
-  const kept = stored.presents || stored.keepsScenario ? undefined : works.findKept(stored.id);
-  const problem = kept ? null : await replayWork(page, sources, stored, enter);
-  if (kept) enter(() => kept !== works.getOpen() && kept.reopen?.());
-  const { id, presents } = works.getOpen();
+  const { session, tracker } = page;
+  const kept = stored.presents || stored.keepsScenario ? undefined : tracker.findKept(stored);
+  const problem = kept ? null : await replaySavedRun(page, sources, stored, enter);
+  if (kept) enter(() => kept !== tracker.getOpen() && kept.reopen?.());
+  const { id, presents } = tracker.getOpen();
   const isOpen = (presents?.id ?? id) === (stored.presents?.id ?? stored.id);
   if (problem || !isOpen) return problem;
   if (stored.openAt !== undefined) session.playback.seek(stored.openAt);
@@ -35,21 +37,23 @@ export async function openWork(
   return null;
 }
 
-async function replayWork(
-  { session, works }: PageStores,
-  sources: WorkSources,
-  stored: WorkToOpen,
+async function replaySavedRun(
+  { session, tracker }: PageStores,
+  sources: RunSources,
+  stored: RunToOpen,
   enter: Enter,
 ): Promise<Problem | null> {
   const { id, revision, presents, isSaved, isUnstored } = stored;
   const isDraft = isStoredDraft(stored) && !presents;
-  const work = presents
-    ? works.create({ presents })
-    : works.create({
+  const replaces = tracker.findSaved(stored.replaces ?? []);
+  const run = presents
+    ? tracker.create({ presents, replaces })
+    : tracker.create({
         id,
         revision,
-        change: isUnstored || (!isSaved && revision !== null) ? 'acted' : 'none',
-        isDraft: isDraft && !stored.wasRun,
+        replaces,
+        kind: getKind(stored),
+        change: isUnstored || !isSaved ? 'acted' : 'none',
         isPartial: revision !== null,
       });
   const open = session.store.getState();
@@ -59,21 +63,24 @@ async function replayWork(
   const openRunPath: Session['openRunPath'] = (scenario, scenarioId, ...rest) =>
     enter(() => {
       const shown = stored.keepsScenario ? open : { scenario, scenarioId };
-      const replay = works.enter(work, () =>
+      const replay = tracker.enter(run, () =>
         session.openRunPath(shown.scenario, shown.scenarioId, ...rest),
       );
-      works.setReplaced([...(stored.replaces ?? []), ...work.replaces]);
+
       session.setRequestOptions({ ...chosen, autoplay });
       return replay;
     });
   const problem = stored.run
     ? await openSessionLink({ ...session, openRunPath }, stored.run, sources.loadScenario, stored)
     : await openLessonFile(openRunPath, stored);
-  if (problem || works.getOpen() !== work) return problem;
+  if (problem || tracker.getOpen() !== run) return problem;
 
-  work.isPartial = false;
+  run.isPartial = false;
   if (stored.speed) session.playback.setSpeed(stored.speed);
-  session.exercise.ui.setState({ begunBy: stored.begunBy ?? null });
+  if (stored.begunBy) session.branches.setBegunBy(stored.begunBy);
+  // Before release 3.0.0, only the scenario told an attempt from a run.
+  const isAttempt = stored.begunBy === 'student' && isExercise(session.store.getState().scenario);
+  if (isAttempt && run.kind === 'run' && !presents) run.kind = 'attempt';
   if (stored.edits) loadStoredEdits(session, stored.edits);
   else if (stored.unfinished)
     session.loadEdits(
@@ -81,14 +88,18 @@ async function replayWork(
     );
   if (!isDraft) return null;
   const { title, events, text, slides } = stored;
-  work.file = { inputs: getLessonInputs(session), content: { title, events, text, slides } };
+  const leftOut = describeLeftOut(session);
+  run.file = {
+    inputs: getLessonInputs(session),
+    content: { title, events, text, slides, leftOut },
+  };
   return null;
 }
 
 /** The whole run is replayed, since a draft's next file has only what is on its branch. */
 async function openLessonFile(
   openRunPath: Session['openRunPath'],
-  { text = '', events, openAt = 0 }: WorkToOpen,
+  { text = '', events, openAt = 0 }: RunToOpen,
 ): Promise<Problem | null> {
   const loaded = loadScenarioFromText(text);
   if ('problem' in loaded) return loaded.problem;

@@ -1,0 +1,62 @@
+import type { PageView } from '../layout';
+import type { Enter } from '../url/openPlace';
+import { createSavedRunPlace, type PageStores, type Place } from '../url/place';
+import type { RunStorage, Version } from './runStorage';
+import type { TrackedRun } from './runTracker';
+
+/** Goes from the open run to another. Each resolves to false if that is gone. */
+export interface RunSwitch {
+  /** Shows that version of a run. Undo then brings back the run that was open. Without `visit`, the browser's history gets an entry. */
+  show(run: Version | TrackedRun, view: PageView, visit?: Enter): Promise<boolean>;
+  /** Goes back to the run that was replaced last. */
+  restore(view: PageView): Promise<boolean>;
+}
+
+export function createRunSwitch(
+  { tracker }: PageStores,
+  storage: RunStorage,
+  open: (place: Place, visit?: Enter) => Promise<boolean>,
+  addEntry: Enter,
+): RunSwitch {
+  /** A run that is in memory is shown before this returns. */
+  async function show(
+    wanted: Version | TrackedRun,
+    view: PageView,
+    visit = addEntry,
+  ): Promise<boolean> {
+    const isInMemory = 'reopen' in wanted && wanted.reopen && !tracker.isDeleted(wanted);
+    const kept = isInMemory ? wanted : tracker.findKept(wanted);
+    const own = storage.getOwn(wanted.id);
+    const stored = own?.revision === wanted.revision ? own : storage.get(wanted.id);
+    const enter: Enter = (change) =>
+      visit(() => {
+        const result = change();
+        tracker.adopt();
+        return result;
+      });
+    if (!kept) return stored ? open(createSavedRunPlace(stored, view), enter) : false;
+    return enter(() => {
+      if (kept !== tracker.getOpen()) kept.reopen?.();
+      return open({ kind: 'screen', view });
+    });
+  }
+
+  return {
+    show,
+    async restore(view) {
+      const replaced = tracker.listReplaced();
+      const [last, earlier] = [replaced.at(-1), replaced.slice(0, -1)];
+      if (!last) return false;
+      const before = tracker.getOpen();
+      const visit: Enter = (change) => {
+        const result = addEntry(change);
+        tracker.setReplaced(earlier);
+        return result;
+      };
+      const isBack = await show(last, view, visit);
+      // Otherwise a damaged run would block the way to those before it.
+      if (tracker.getOpen() === before) tracker.setReplaced(earlier);
+      return isBack;
+    },
+  };
+}
