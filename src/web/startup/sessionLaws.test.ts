@@ -13,6 +13,8 @@ import type { Snapshot } from '#engine/scenario/run';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import { listStopTexts } from '#engine/session/drafts/describeEdit';
+import { LIBRARY_OPTIONS, openNewRun } from '#engine/session/sandbox/newRun';
+import { getCaller } from '#engine/session/state/requestOptions';
 import { countQueuedCalls } from '#engine/snapshot/queuedCalls';
 import { isJsonEqual } from '#lib/json';
 import { scaleCount } from '#testing/lib/scale.testkit';
@@ -30,6 +32,8 @@ import {
   EDITS,
   EXERCISE_CONTROLS,
   EXERCISE_MOVES,
+  LIBRARY_ACTIONS,
+  LIBRARY_MOVES,
   MOVES,
   OTHERS,
   perform,
@@ -60,7 +64,7 @@ const getRun = (page: Page) => ({
 const getMoment = ({ state }: Page) => [state().eventIndex, digestSnapshot(state().snapshot)];
 const getBranches = ({ state }: Page) =>
   state().branches.map(({ name, isCurrent, length }) => [name, isCurrent || length]);
-const getChoices = ({ state }: Page) => state().requestOptions;
+const getChoices = ({ state }: Page) => ({ ...state().requestOptions, caller: getCaller(state()) });
 /** Where Back to the latest leads. Without that button, the cursor stays. */
 const getWayBack = ({ state }: Page) => state().visitOrigin?.eventIndex ?? state().eventIndex;
 /** A script's position is part of a digest, and a recording has another script. */
@@ -104,7 +108,7 @@ const undoRestores =
   (read: (tab: Tab) => unknown): Law =>
   async (tab, action) => {
     // A request is sent at the latest moment, so that is where Undo returns to.
-    if (action[0] === 'put') tab.session.visits.goBack();
+    if (['put', 'done'].includes(action[0])) tab.session.visits.goBack();
     tab.session.playback.setKeepSending(false);
     const before = read(tab);
     if (!(await act(tab, action))) return;
@@ -174,7 +178,7 @@ const UNDO_LAWS: Record<string, Law> = {
   },
   async 'Undo this takes back the action of its notice'(tab, action, [other]) {
     tab.session.playback.setKeepSending(false);
-    if (action[0] === 'put') tab.session.visits.goBack();
+    if (['put', 'done'].includes(action[0])) tab.session.visits.goBack();
     tab.session.notices.dismissToast();
     const before = getWork(tab);
     await act(tab, action);
@@ -358,7 +362,7 @@ const SANDBOX_LAWS: Record<string, Law> = {
   async 'no link or file holds what Undo took back'(tab, action) {
     tab.session.playback.setKeepSending(false);
     // These end a visit, whose picture a file would name.
-    if (['put', 'experiment'].includes(action[0])) tab.session.visits.goBack();
+    if (['put', 'done', 'experiment'].includes(action[0])) tab.session.visits.goBack();
     const read = () => [decodePath(share(tab)), recordFile(tab.session).text];
     const before = read();
     if (!(await act(tab, action))) return;
@@ -568,6 +572,30 @@ const SETTINGS: readonly Setting[] = [
       laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...DELETION_LAWS, ...EDITOR_LAWS },
     },
   ]),
+  {
+    name: 'the Paxos library alone',
+    async open() {
+      const tab = await openTab('#view=sandbox');
+      openNewRun(tab.session, LIBRARY_OPTIONS);
+      return tab;
+    },
+    actions: [ACTIONS, { put: true, ...LIBRARY_ACTIONS }],
+    moves: { ...MOVES, ...LIBRARY_MOVES },
+    others: { ...OTHERS, writeOnExperiment: undefined },
+    common: [
+      ['put', 'end', 'done'],
+      ['put', 'end', 'pickCaller', 'put', 'end', 'visit'],
+      ['put', 'end', 'status'],
+    ],
+    laws: {
+      ...UNDO_LAWS,
+      ...RELOAD_LAWS,
+      ...STORAGE_LAWS,
+      ...DELETION_LAWS,
+      ...LINK_LAWS,
+      ...SANDBOX_LAWS,
+    },
+  },
   ...Object.entries({
     'an exercise from a file': async () => {
       const tab = await openTab('#view=home');

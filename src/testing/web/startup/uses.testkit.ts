@@ -9,6 +9,7 @@ import {
   getDraftQuestions,
   getDraftSlides,
 } from '#engine/history/lessonDraft';
+import { hasLibraryControls } from '#engine/scenario/runKinds';
 import {
   createEmptyQuestion,
   createEmptySlide,
@@ -27,6 +28,7 @@ import { startWorkload } from '../../../web/panels/key-value/workload';
 import { SANDBOX_CLICKS } from '../../../web/services/clicks/clickActions';
 import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../../web/services/commands/clusterCommands';
 import { getCommand } from '../../../web/services/commands/command';
+import { NOTHING_TYPED, pickCaller, submitCall } from '../../../web/services/commands/libraryForm';
 import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands';
 import { offerExperiments } from '../../../web/services/commands/offeredExperiments';
 import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands';
@@ -47,6 +49,9 @@ export const ACTIONS = {
   put({ session, state }, n) {
     const { requestOptions: options, snapshot } = state();
     const clerk = getSender(options, snapshot);
+    // The library's Start takes the place of a request.
+    if (hasLibraryControls(state().scenario))
+      submitCall(session, 'Start', { seq: n % 3 === 2 ? `${n % 4}` : null, value: `v${n}` });
     if (clerk === undefined) return;
     const request = { clerk, op: 'put', key: 'a', value: `v${n}`, autoplay: true } as const;
     submitClerkCall(session, { ...getRoute(options, snapshot, clerk), ...request });
@@ -117,6 +122,21 @@ export const ACTIONS = {
   experiment: ({ session, state }, n) =>
     pick(offerExperiments(session, state().scenario.cluster), n)?.play(),
   addClient: ({ session, state }) => state().scenario.cluster.clerks > 0 && addClient(session),
+} satisfies Record<string, Use>;
+
+/** The library's further calls. Each Done is one press of Undo. */
+export const LIBRARY_ACTIONS = {
+  done({ session, state }, n) {
+    if (hasLibraryControls(state().scenario))
+      submitCall(session, 'Done', { ...NOTHING_TYPED, seq: n % 2 === 0 ? null : `${n % 3}` });
+  },
+} satisfies Record<string, Use>;
+
+export const LIBRARY_MOVES = {
+  status({ session, state }) {
+    if (hasLibraryControls(state().scenario)) submitCall(session, 'Status', NOTHING_TYPED);
+  },
+  pickCaller: (tab, n) => pickCaller(tab.session, server(tab, n)),
 } satisfies Record<string, Use>;
 
 /** These change what is shown, but no action. */
@@ -252,7 +272,16 @@ export const EXERCISE_CONTROLS = {
   },
 } satisfies Record<string, Use>;
 
-const USES = { ...ACTIONS, ...MOVES, ...OTHERS, ...EDITS, ...EXERCISE_MOVES, ...EXERCISE_CONTROLS };
+const USES = {
+  ...ACTIONS,
+  ...LIBRARY_ACTIONS,
+  ...LIBRARY_MOVES,
+  ...MOVES,
+  ...OTHERS,
+  ...EDITS,
+  ...EXERCISE_MOVES,
+  ...EXERCISE_CONTROLS,
+};
 
 export type UseName = keyof typeof USES;
 

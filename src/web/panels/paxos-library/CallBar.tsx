@@ -4,8 +4,9 @@ import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { type Address, formatAddress } from '#simulator/address';
 import { useIsNewRun } from '../../hooks/useIsNewRun';
 import { useSession } from '../../hooks/useSession';
+import type { CallName } from '../../services/commands/libraryForm';
 import { Field } from '../key-value/Field';
-import { type CallName, useCallForm } from './useCallForm';
+import { useCallForm } from './useCallForm';
 import '../key-value/requestBar.css';
 import './callBar.css';
 

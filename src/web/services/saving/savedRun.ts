@@ -32,6 +32,7 @@ export const viewEntries = {
       firstServers: v.record(v.string(), v.optional(v.number())),
       only: v.boolean(),
       autoplay: v.boolean(),
+      caller: v.optional(v.number()),
     }),
   ),
 };

@@ -1,0 +1,74 @@
+/* What the form that calls the Paxos library shows, and what its buttons do. */
+
+import { listBetween } from '#engine/history/traceQueries';
+import type { Session } from '#engine/session/session';
+import { getCaller } from '#engine/session/state/requestOptions';
+import type { SessionState } from '#engine/session/state/state';
+import { isUp } from '#engine/snapshot/obstacles';
+import { type Address, formatAddress } from '#simulator/address';
+import { callDone, callStart, callStatus, suggestInstance, suggestValue } from './serverCalls';
+
+export type CallName = 'Start' | 'Status' | 'Done';
+
+/** What the user has typed since the latest Start. A field that is null shows a suggestion. */
+export interface TypedFields {
+  readonly seq: string | null;
+  readonly value: string | null;
+}
+
+/** The server and the arguments with which the form's buttons would call the library. */
+export interface CallArguments {
+  readonly server: Address;
+  readonly seq: string;
+  readonly value: string;
+  /**
+   * The seq for Status and Done. Until the user types a seq, it is that of the latest Start,
+   * because the suggested seq is an instance that nobody has decided yet.
+   */
+  readonly askedSeq: string;
+}
+
+export const NOTHING_TYPED: TypedFields = { seq: null, value: null };
+
+export function getCallArguments(state: SessionState, typed: TypedFields): CallArguments {
+  const { snapshot, trace, eventIndex } = state;
+  const server = getCaller(state);
+  const seq = typed.seq ?? String(suggestInstance(snapshot, server));
+  const starts = listBetween(trace.libraryCalls, 0, eventIndex).filter(
+    ({ name }) => name === 'Start',
+  );
+  return {
+    server,
+    seq,
+    value: typed.value ?? suggestValue(starts.length),
+    askedSeq: typed.seq ?? String(starts.at(-1)?.seq ?? seq),
+  };
+}
+
+/** Chooses the server at which the library is called. */
+export function pickCaller({ store, setRequestOptions }: Session, caller: Address): void {
+  setRequestOptions({ ...store.getState().requestOptions, caller });
+}
+
+/** Makes a call at the chosen server. Returns an error message, or null on success. */
+export function submitCall(session: Session, name: CallName, typed: TypedFields): string | null {
+  const { visits, store, notices, playback } = session;
+  // The arguments are those that the form shows, also while the user looks at the past.
+  const { server, seq, value, askedSeq } = getCallArguments(store.getState(), typed);
+  // Status may ask about the past. Another call there would leave the later ones behind.
+  if (name !== 'Status') visits.goBack();
+  const { snapshot, eventIndex, length, requestOptions, isPlayedByHand } = store.getState();
+  if (!isUp(snapshot.world, server)) return `${formatAddress(server)} is not running.`;
+  // Otherwise Undo would change the chosen server back to that of an earlier call.
+  pickCaller(session, server);
+  if (name === 'Status') return callStatus(session, server, askedSeq);
+  const refusal =
+    name === 'Done' ? callDone(session, server, askedSeq) : callStart(session, server, seq, value);
+  if (refusal !== null) return refusal;
+  // The caption tells of the call. In the past, the notice also says what was left behind.
+  if (eventIndex === length) notices.dismissToast();
+  if (name === 'Done') return null;
+  if (!requestOptions.autoplay) playback.pause();
+  else if (!isPlayedByHand) playback.autoplay();
+  return null;
+}
