@@ -1,10 +1,14 @@
+import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { renderPhrase } from '#protocols/shared/phrase';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { createBranch } from '../history/branch';
 import { getLapse } from '../history/traceQueries';
-import { getAvailableBugs } from './bugCatalogue';
+import { describeHarm } from '../narration/sentences/describeHarm';
+import { describeDeed } from '../narration/sentences/describeLapse';
+import { findBug, getAvailableBugs } from './bugCatalogue';
 import { getBugLessonId } from './bugLesson';
 import { findLapse } from './lapse';
 import { createRun } from './run';
@@ -35,6 +39,15 @@ function expectLapseOf(branch, bug: string): void {
   expect(correct.world).not.toEqual({ ...branch.snapshotAt(step).world, broken });
 }
 
+/** Each event's type and, for a message, its sender and receiver. */
+const outlineEvents = (branch): string =>
+  range(1, branch.eventIndex + 1)
+    .map((step) => {
+      const { from, to } = branch.recordAt(step).ended?.wire ?? {};
+      return `${branch.eventAt(step).type} ${from} ${to}`;
+    })
+    .join();
+
 const listBugs = (protocol, isUnsafe: boolean) =>
   getAvailableBugs({ protocol, clerks: 1 })
     .filter(({ harm }) => (harm === 'safety') === isUnsafe)
@@ -61,6 +74,95 @@ describe('every unsafe bug', { tags: ['slow'] }, () => {
       for (const branch of harmed) expectLapseOf(branch, id);
     },
   );
+
+  test.each(sampleCases(UNSAFE_BUGS))(
+    'beside each unsafe bug, the lesson of $protocol $id blames no bug that the harm does not need',
+    ({ protocol, id }) => {
+      for (const other of listBugs(protocol, true).filter((one) => one !== id)) {
+        const pair = [id, other];
+        const branch = play(protocol, id, { broken: pair });
+        if (!hasHarm(branch)) continue;
+        const { bugs, furtherBugs, isEachEnough, harm } = getLapse(branch);
+        /** Whether the lesson's script has the same events and the same harm with one bug only. */
+        function harmsAlone(bug) {
+          const alone = play(protocol, id, { broken: [bug] });
+          return (
+            outlineEvents(alone) === outlineEvents(branch) &&
+            alone.snapshot.violations.some(
+              ({ kind, property, proof }) =>
+                kind === 'outcome' &&
+                property === harm.property &&
+                proof.position === harm.proof.position,
+            )
+          );
+        }
+        const enough = pair.filter(harmsAlone);
+        const named = [...bugs, ...furtherBugs];
+        expect.soft(bugs.length, other).toBeGreaterThan(0);
+        if (!isEachEnough)
+          expect
+            .soft(
+              enough.filter((bug) => named.some((one) => one !== bug)),
+              other,
+            )
+            .toEqual([]);
+        // No other bug can make a value up.
+        if (harm.property.endsWith('-validity'))
+          expect
+            .soft(
+              named.map((bug) => findBug(protocol, bug).breaks),
+              other,
+            )
+            .toContain(harm.property);
+      }
+    },
+  );
+});
+
+test.each([
+  ['multi', 'amnesia-np', 'ballot-reused'],
+  ['multi', 'made-up-filler', 'same-ballots'],
+  ['basic', 'invented-value', 'small-quorum'],
+  ['basic', 'invented-value', 'skip-phase-1'],
+  ['basic', 'invented-value', 'decides-alone'],
+])('in %s, the harm of %s is not blamed on %s', (protocol, id, innocent) => {
+  const lapse = getLapse(play(protocol, id, { broken: [id, innocent] }));
+  expect(lapse).toMatchObject({ bugs: [id], furtherBugs: [] });
+});
+
+test('a bug that the harm needed in an earlier event is named too', () => {
+  const branch = play('basic', 'majority-of-replies', {
+    broken: ['majority-of-replies', 'invented-value'],
+  });
+  expect(renderPhrase(describeHarm(getLapse(branch).harm, branch))).toMatch(
+    /at S\d, together with the bug “The proposer invents a value”\.$/,
+  );
+});
+
+test('a bug is not blamed beside a lost disk that does the harm alone', () => {
+  const branch = play('basic', 'amnesia-vote', { broken: ['ballot-reused'], storage: 'volatile' });
+  expect(getLapse(branch)).toMatchObject({ bugs: [], furtherBugs: [] });
+});
+
+test('of two bugs that each do the harm alone, the caption says that', () => {
+  const branch = play('basic', 'keep-own-value', { broken: ['hides-vote', 'keep-own-value'] });
+  expect(getLapse(branch)).toMatchObject({ bugs: ['hides-vote'], furtherBugs: ['keep-own-value'] });
+  expect(renderPhrase(describeHarm(getLapse(branch).harm, branch))).toMatch(
+    /at S\d, but either that bug or “The proposer keeps its own value” alone would do the harm\.$/,
+  );
+});
+
+test.each([
+  ['basic', 'count-replies', 'Rule broken: S1 has decided in 1.S1 with too few votes.'],
+  ['multi', 'ballot-reused', 'S1 crashes, and its disk lacks state that a correct server saves.'],
+  [
+    'multi',
+    'append-twice',
+    'S1 applies slot 2: C1’s request k+=x. Without the bug, S1 skips slot 2: k+=x appears earlier in the log and is applied only once.',
+  ],
+])('the deed of %s %s is the act that a correct server would not do', (protocol, id, deed) => {
+  const branch = play(protocol, id);
+  expect(renderPhrase(describeDeed(getLapse(branch), branch))).toBe(deed);
 });
 
 test.each([

@@ -8,7 +8,7 @@ import type { Snapshot } from '../../scenario/run';
 
 /** How a run has departed from what Paxos assumes. */
 export interface RunChanges {
-  /** The bugs of the harm's lapse or, without one, all bugs. */
+  /** The bugs that are to blame for the harm or, without a lapse, all bugs. */
   readonly bugs: readonly BugCard[];
   readonly otherBugs: readonly BugCard[];
   /** Each server's first restart with an empty disk. */
@@ -28,7 +28,9 @@ export function findRunChanges(
   const toggles = rules.filter(({ eventIndex }) => eventIndex <= until);
   const ids = new Set(toggles.flatMap(({ broken }) => broken));
   const enabled = [...ids].flatMap((id) => findBug(protocol, id) ?? []);
-  const bugs = enabled.filter(({ id }) => lapse?.bugs.includes(id) ?? true);
+  const bugs = enabled.filter(
+    ({ id }) => !lapse || [...lapse.bugs, ...lapse.furtherBugs].includes(id),
+  );
   function listFirst(matches: (event: SlotEvent) => boolean): readonly StatusEvent[] {
     const all = slotEvents.filter(
       (one) => one.eventIndex <= until && matches(one),

@@ -1,14 +1,14 @@
+import { isJsonEqual, type Json } from '#lib/json';
 import type { Violation } from '#protocols/api/properties/property';
 import type { ProtocolName } from '#protocols/api/settings';
-import { findHeadlineRule } from '#protocols/registry/describeRule';
-import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
+import { joinPhrases, type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
 import type { BranchRecords } from '../../history/branchRecords';
 import { getMainViolation } from '../../safety/mainViolation';
 import type { Lapse } from '../../scenario/lapse';
-import type { Snapshot } from '../../scenario/run';
+import type { EventStep } from '../../scenario/run';
 import { formatQuotedBugTitles } from './bugLabels';
-import { type EventSummary, getEventSummary } from './eventSummary';
+import { type EventSummary, summarizeEvent } from './eventSummary';
 import { describeHeadline, describeSummaryItem } from './narrator';
 import { getNamedServer } from './violationSummaries';
 
@@ -16,6 +16,16 @@ import { getNamedServer } from './violationSummaries';
 export function nameLapse({ server, bugs }: Lapse, protocol: ProtocolName): PhraseOrString {
   const cause = bugs.length > 0 ? nameBugs(bugs, protocol) : 'a lost disk';
   return phrase`${cause} at ${formatAddress(server)}`;
+}
+
+/** Names a harm's whole cause at the end of a sentence: the lapse, and any further bugs that are to blame. */
+export function nameCause(lapse: Lapse, protocol: ProtocolName): PhraseOrString {
+  const { furtherBugs, isEachEnough } = lapse;
+  const cause = nameLapse(lapse, protocol);
+  if (furtherBugs.length === 0) return cause;
+  if (!isEachEnough) return phrase`${cause}, together with ${nameBugs(furtherBugs, protocol)}`;
+  const others = furtherBugs.map((bug) => formatQuotedBugTitles(protocol, [bug]));
+  return phrase`${cause}, but either that bug or ${joinPhrases(others, ' or ')} alone would do the harm`;
 }
 
 export const nameBugs = (bugs: readonly string[], protocol: ProtocolName): PhraseOrString =>
@@ -37,15 +47,37 @@ export function findOwnBreach(
   );
 }
 
-/** What the server did in its lapse, as one of the sentences that *Events* has for that event. */
+/**
+ * What the server did in its lapse. That is the rule that it broke, if it broke one. Otherwise it is
+ * the first act in which it departed from a correct server, followed by the correct act.
+ */
 export function describeDeed(lapse: Lapse, records: BranchRecords): PhraseOrString {
-  const summary = getEventSummary(records, lapse.step) as EventSummary;
-  const { violations } = records.snapshotAt(lapse.step) as Snapshot;
-  const broken = findOwnBreach(lapse, violations, records);
-  // The event's own headline may be the harm, or a value that it has made chosen.
-  const rules = summary.details.map((item) => item.rule);
-  const rule =
-    broken && rules.includes(broken.property) ? broken.property : findHeadlineRule(rules);
-  const deed = summary.details.find((item) => item.rule === rule);
-  return deed ? describeSummaryItem(deed) : describeHeadline(summary);
+  const { actual, correct, server, bugs } = lapse;
+  const summary = summarizeStep(actual);
+  const broken = findOwnBreach(lapse, [], records);
+  const breach = summary.details.find(({ rule }) => rule === broken?.property);
+  if (breach) return describeSummaryItem(breach);
+  if (bugs.length === 0) return describeHeadline(summary);
+  if (actual.event.type === 'crash')
+    return `${formatAddress(server)} crashes, and its disk lacks state that a correct server saves.`;
+  const act =
+    describeFirstOwnAct(actual, correct) ??
+    `${formatAddress(server)} handles this event differently from a correct server.`;
+  const instead = describeFirstOwnAct(correct, actual);
+  return instead ? phrase`${act} Without the bug, ${instead}` : act;
+}
+
+const summarizeStep = ({ event, outcome, before, after }: EventStep): EventSummary =>
+  summarizeEvent(event, outcome, before, after);
+
+/** The sentence on the first rule that fires in one version of an event, but not in the other. */
+function describeFirstOwnAct(step: EventStep, other: EventStep): PhraseOrString | null {
+  const index = step.outcome.explanations.findIndex(
+    (one) =>
+      !other.outcome.explanations.some((twin) =>
+        isJsonEqual(one as unknown as Json, twin as unknown as Json),
+      ),
+  );
+  const item = summarizeStep(step).details.filter((one) => 'node' in one)[index];
+  return item ? describeSummaryItem(item) : null;
 }

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { renderPhrase } from '#protocols/shared/phrase';
 import { runExploration } from '#testing/engine/scenario/requests.testkit';
 import { askIsItSafe, getSandboxCluster } from '#testing/engine/scenario/safetyQuestion.testkit';
 import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
 import { createSearchResult } from '#testing/web/panels/fakeExplorer.testkit';
+import { describeDeed } from '../../narration/sentences/describeLapse';
 import { createCounterexampleRun } from '../../session/experiments/counterexampleRun';
 import { getAvailableBugs } from '../bugCatalogue';
 import { parseScenario } from '../format/decode';
@@ -69,6 +71,7 @@ describe('the whole ladder', () => {
       if (answer.searched.some(({ ending }) => ending === 'harm')) foundBySearch.push(id);
       if (harm === 'progress') return;
       replay(answer, [id]);
+      if (harm === 'safety') expect(answer.counterexample.lapse?.bugs).toEqual([id]);
       const saved = known.counterexample.path.length - answer.counterexample.path.length;
       expect(Math.sign(saved)).toBe(answer.counterexample.search ? 1 : 0);
     },
@@ -262,3 +265,38 @@ test('a run in which two clients are answered at one instant replays', async () 
   const request = { scenario: from.run.scenario, snapshot: from.snapshot, bounds, walks, aim };
   expect(runExploration({ ...request, shortest: true }).violated).toBe('KV-linearizable');
 });
+
+test.each([
+  {
+    protocol: 'multi',
+    broken: ['amnesia-vote', 'ballot-reused'],
+    cause: 'the bug “Accepted values are not saved to disk” at S1.',
+    deed: 'its disk lacks state',
+  },
+  {
+    protocol: 'basic',
+    broken: ['invented-value', 'small-quorum'],
+    cause: 'the bug “The proposer invents a value” at S1.',
+    deed: 'S1 sends accept for nil.',
+  },
+  {
+    protocol: 'pmmc',
+    broken: ['scout-needs-one'],
+    cause: 'the bug “A scout returns after one promise” at S3.',
+    deed: 'S3’s scout for 0.S3 has promises from only 1 acceptor',
+  },
+  {
+    protocol: 'pmmc',
+    broken: ['wish-beats-accepted'],
+    cause: 'the bug “A leader prefers its own proposal to an accepted one” at S3.',
+    deed: 'Without the bug, S3’s leader must propose A in slot 1 instead of B',
+  },
+])(
+  'the search for $broken names the cause and its act',
+  async ({ protocol, broken, cause, deed }) => {
+    const answer = await askIsItSafe(getSandboxCluster(protocol, { broken }));
+    expect(replay(answer, broken)).toContain(`because of ${cause}`);
+    const records = { eventAt: () => undefined };
+    expect(renderPhrase(describeDeed(answer.counterexample.lapse, records))).toContain(deed);
+  },
+);
