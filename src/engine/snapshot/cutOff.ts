@@ -1,4 +1,5 @@
-import { getAcceptorsAt, getConfigurations } from '#protocols/registry/members';
+import type { MembershipConfiguration } from '#protocols/api/protocol';
+import { getConfigurationAt, getConfigurations } from '#protocols/registry/members';
 import { getProtocol } from '#protocols/registry/protocols';
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Address } from '#simulator/address';
@@ -11,14 +12,24 @@ interface CurrentAcceptors {
   readonly majority: number;
 }
 
-/** The acceptors of the first slot in which nothing is chosen yet. */
-export function getCurrentAcceptors({ world, facts, protocol }: Snapshot): CurrentAcceptors {
+/** The configuration of the first slot in which nothing is chosen yet. Undefined if membership never changes. */
+export function getCurrentConfiguration({
+  world,
+  facts,
+  protocol,
+}: Snapshot): MembershipConfiguration | undefined {
   let slot: number = getProtocol(protocol).first;
-  // From the last reconfiguration on, every slot has the same acceptors, so the rest of the log need not be read.
-  const last = getConfigurations(world).at(-1);
-  const isChosen = (): boolean => getSlotFacts(facts, slot).chosen.length > 0;
-  while (last && slot < last.since && isChosen()) slot++;
-  const acceptors = last && isChosen() ? last.acceptors : getAcceptorsAt(world, slot);
+  // From the last reconfiguration on, every slot has the same members, so the rest of the log need not be read.
+  const lastChange = getConfigurations(world).at(-1)?.since ?? slot;
+  while (slot < lastChange && getSlotFacts(facts, slot).chosen.length > 0) slot++;
+  return getConfigurationAt(world, slot);
+}
+
+/** The acceptors of the first slot in which nothing is chosen yet. */
+export function getCurrentAcceptors(snapshot: Snapshot): CurrentAcceptors {
+  const acceptors =
+    getCurrentConfiguration(snapshot)?.acceptors ??
+    snapshot.world.nodes.map(({ address }) => address);
   return { acceptors, majority: majoritySize(acceptors.length) };
 }
 

@@ -7,7 +7,7 @@ import { type Address, formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
 import { getNode } from '#simulator/world';
 import type { Snapshot } from '../scenario/run';
-import { getCurrentAcceptors, isCutOff } from './cutOff';
+import { getCurrentAcceptors, getCurrentConfiguration, isCutOff } from './cutOff';
 import { getPartitionGroups } from './partitionGroups';
 import { createRestartRemedy, HEAL_REMEDY, type Remedy } from './remedies';
 import { getServerRoles } from './serverRoles';
@@ -54,8 +54,8 @@ export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
 export function findObstacleClause(snapshot: Snapshot): Obstacle | null {
   return (
     findMissingMajority(snapshot) ??
-    findMissingRole(snapshot, 'leader', 'every server that can lead') ??
-    findMissingRole(snapshot, 'replica', 'every replica') ??
+    findOutage(snapshot, listPossibleLeaders(snapshot), 'every server that can lead') ??
+    findOutage(snapshot, listHolders(snapshot, 'replica'), 'every replica') ??
     findSplitNetwork(snapshot)
   );
 }
@@ -110,11 +110,21 @@ function findMissingMajority(snapshot: Snapshot): Obstacle | null {
   };
 }
 
-function findMissingRole(snapshot: Snapshot, role: ServerRole, subject: string): Obstacle | null {
-  const { world } = snapshot;
-  const holders = world.nodes
+const listHolders = (snapshot: Snapshot, role: ServerRole): readonly Address[] =>
+  snapshot.world.nodes
     .map(getAddress)
     .filter((server) => getServerRoles(snapshot, server).includes(role));
+
+/** The servers that may lead the next slot. A spare server gets its leader role only when it is first asked. */
+const listPossibleLeaders = (snapshot: Snapshot): readonly Address[] =>
+  getCurrentConfiguration(snapshot)?.leaders ?? listHolders(snapshot, 'leader');
+
+/** @param subject names all the holders of a role */
+function findOutage(
+  { world }: Snapshot,
+  holders: readonly Address[],
+  subject: string,
+): Obstacle | null {
   if (holders.some((server) => isUp(world, server))) return null;
   const text = `${subject} is ${nameOutage(world, holders)}`;
   return { text, remedy: createRestartRemedy(world, holders) };

@@ -1,4 +1,5 @@
 import type { ClusterEvent, ClusterWorld } from '#protocols/api/world';
+import { hasRetired } from '#protocols/registry/members';
 import { isLeading, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { isSameBallot } from '#protocols/shared/ballot';
 import { decodeOperation } from '#protocols/shared/kv/index';
@@ -63,9 +64,10 @@ const isUsersValue = (value: Value): boolean => value !== NO_OP && !decodeOperat
 export const getProposers = ({ nodes }: ClusterWorld, slot: number): readonly Address[] =>
   nodes.flatMap(({ address, state }) => (state && isProposingInSlot(state, slot) ? address : []));
 
-export const getLeaders = ({ nodes }: ClusterWorld): readonly Address[] =>
-  nodes.flatMap(({ address, state, status }) =>
-    state && status === 'up' && isLeading(state) ? address : [],
+/** The running servers that have won an election, apart from those that a reconfiguration has retired. */
+export const getLeaders = (world: ClusterWorld): readonly Address[] =>
+  world.nodes.flatMap(({ address, state, status }) =>
+    state && status === 'up' && isLeading(state) && !hasRetired(world, address) ? address : [],
   );
 
 function isWaiting({ world, facts }: Snapshot, request: WaitingRequest): boolean {

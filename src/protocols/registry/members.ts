@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
 import type { MembershipConfiguration } from '../api/protocol';
-import type { ClusterWorld } from '../api/world';
+import type { ClusterMessage, ClusterWorld } from '../api/world';
 import { majoritySize } from '../shared/quorum';
 import { getProtocolOf } from './protocols';
 import { getServerData } from './serverQueries';
@@ -15,6 +15,25 @@ export function getAcceptorsAt(world: ClusterWorld, slot: number): readonly Addr
 export function getConfigurations(world: ClusterWorld): readonly MembershipConfiguration[] {
   return protocolIn(world)?.getConfigurations?.(world) ?? [];
 }
+
+/** The configuration to which a slot belongs. Undefined if membership never changes. */
+export const getConfigurationAt = (
+  world: ClusterWorld,
+  slot: number,
+): MembershipConfiguration | undefined =>
+  getConfigurations(world).findLast(({ since }) => since <= slot);
+
+/** Whether a message belongs to phase 1 of a configuration other than this one. */
+export function isOfOtherConfiguration(
+  message: ClusterMessage,
+  configuration: MembershipConfiguration | undefined,
+): boolean {
+  return configuration !== undefined && 'since' in message && message.since !== configuration.since;
+}
+
+/** Whether a reconfiguration has left a server no slot that it may lead. */
+export const hasRetired = (world: ClusterWorld, server: Address): boolean =>
+  protocolIn(world)?.hasRetired?.(world, server) ?? false;
 
 export function getQuorumSizeAt(world: ClusterWorld, slot: number): number {
   return majoritySize(getAcceptorsAt(world, slot).length);

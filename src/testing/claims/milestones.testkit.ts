@@ -8,6 +8,7 @@ import { formatValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { findFalseLastingClauses } from './busy.testkit';
 import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit';
+import { isMajority } from './members.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 import { checkClaims } from './verdicts.testkit';
 
@@ -138,7 +139,7 @@ function hasCountedOnce(run, server, word) {
         reply.from === Number(server) &&
         replies.some((one) => one !== reply && one.message === reply.message),
     );
-    return hasCopy && 2 * voters.size > run.world.nodes.length;
+    return hasCopy && isMajority(run, voters, last.slots?.[0]);
   });
 }
 
@@ -154,29 +155,42 @@ function findRejection(run, server, category, ballot) {
   return reply && { ...reply, higher: formatBallot(reply.higherBallot) };
 }
 
+/** In PMMC, only a ballot's first phase 1 is notable. Each further configuration needs another. */
+const hasWonPhase1 = (run, server) =>
+  hasNotable(run, 'lead', server) ||
+  run.parts.some(
+    ({ step: { outcome } }) =>
+      outcome.node === Number(server) &&
+      outcome.explanations.some(({ rule }) => rule === 'leader.active'),
+  );
+
 const hasBug = (run) => (run.world.broken ?? []).length > 0;
 const getEvent = (run) => run.parts[0].step.event;
 const hasDisk = (run, server) => run.world.nodes[server - 1].disk != null;
 
 /** Whether a majority, with the proposer itself, has promised the ballot of its latest accept or prepare. */
 function hasPromises(run, server) {
-  const { ballot } = run.messages.findLast(
+  const { ballot, message } = run.messages.findLast(
     (one) => one.from === Number(server) && ['prepare', 'accept'].includes(one.category),
   );
   const promisers = run.messages
     .filter((one) => one.category === 'promise' && isSameBallot(one.ballot, ballot))
     .map(({ from }) => from);
-  return 2 * new Set([Number(server), ...promisers]).size > run.world.nodes.length;
+  return isMajority(run, [Number(server), ...promisers], message.since ?? message.slot);
 }
 
-function isInMinority({ world: { nodes, cuts } }, server) {
+function isInMinority(run, server) {
+  const { nodes, cuts } = run.world;
   const isCut = (other) =>
     cuts.some(({ from, to }) => [server, other].every((one) => one === from || one === to));
   const reached = nodes.filter(
     ({ address, status, deaf }) =>
       address === server || (status === 'up' && !deaf && !isCut(address)),
   );
-  return 2 * reached.length <= nodes.length;
+  return !isMajority(
+    run,
+    reached.map(({ address }) => address),
+  );
 }
 
 const ATTEMPT =
@@ -189,13 +203,16 @@ function findFalseHopes(run, clauses) {
   const hasCutOffLeader = (winner) =>
     after.world.nodes.some(
       ({ address, state }) =>
-        address !== winner && state && isLeading(state) && isInMinority(after, address),
+        address !== winner &&
+        state &&
+        isLeading(state) &&
+        isInMinority({ ...run, ...after }, address),
     );
   return clauses.flatMap((clause) => {
     const [, server] =
       ATTEMPT.exec(clause.replace(/^(A majority promised|In .* reported is .*), so /, '')) ?? [];
     const lacksWarning = server && !clause.endsWith('but cannot reach a majority');
-    if (lacksWarning && isInMinority(after, Number(server)))
+    if (lacksWarning && isInMinority({ ...run, ...after }, Number(server)))
       return `“${clause}” hides that S${server} cannot reach a majority.`;
     if (!clause.startsWith('A majority accepted')) return [];
     const { slot } = run.parts.find(({ kind }) => kind === 'chosen');
@@ -298,7 +315,7 @@ const CLAUSES = [
     pattern('S(\\d) runs phase 1 again(?:, for the new acceptors)?'),
     (run, server) => isElected(run, server) && findSent(run, server, 'prepare'),
   ],
-  [pattern('S(\\d) completes phase 1'), (run, server) => hasNotable(run, 'lead', server)],
+  [pattern('S(\\d) completes phase 1'), (run, server) => hasWonPhase1(run, server)],
   [pattern('S(\\d) sends prepare'), (run, server) => findSent(run, server, 'prepare')],
   [
     pattern(`S(\\d) resends its (prepare|accept)(?: for ${VALUE})?${IN_SLOT}`),
@@ -359,7 +376,7 @@ const CLAUSES = [
   ],
   [
     pattern('S(\\d) is elected, but a higher ballot preempts it at once'),
-    (run, server) => hasNotable(run, 'lead', server) && hasNotable(run, 'stepDown', server),
+    (run, server) => hasWonPhase1(run, server) && hasNotable(run, 'stepDown', server),
   ],
   [
     pattern('S(\\d) is preempted by a higher ballot'),

@@ -12,6 +12,7 @@ import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { formatValue } from '#protocols/shared/ruleText';
 import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
 import { COPY_CLAIMS } from './copies.testkit';
+import { getMembers, isMajority } from './members.testkit';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
 import { SPEED_CLAIMS } from './speed.testkit';
 import { TIMER_CLAIMS } from './timers.testkit';
@@ -53,7 +54,6 @@ export function observeRun({ session: { record }, state }) {
 }
 
 const isUp = (run, server) => run.world.nodes[server - 1].status === 'up';
-const isMajority = (run, servers) => 2 * new Set(servers).size > run.world.nodes.length;
 const fired = (run, server, pattern) =>
   run.steps
     .filter(({ node }) => node === server)
@@ -326,7 +326,11 @@ const isVotedBy =
 const isPromisedBy =
   (run, names) =>
   ({ ballot }) =>
-    isMajority(run, toAddresses(names)) &&
+    isMajority(
+      run,
+      toAddresses(names),
+      run.slots.find(({ chosen }) => chosen.some((one) => one.ballot === ballot))?.slot,
+    ) &&
     forAll(
       names,
       (one) =>
@@ -844,7 +848,8 @@ const hasLostPhaseMessage = (run) =>
     );
   });
 
-const isMajoritySize = (run, size) => Number(size) === Math.floor(run.world.nodes.length / 2) + 1;
+const isMajoritySize = (run, size) =>
+  Number(size) === Math.floor(getMembers(run).acceptors.length / 2) + 1;
 
 const FAULT_CLAIMS = {
   ...COPY_CLAIMS,
@@ -947,14 +952,16 @@ const FAULT_CLAIMS = {
       ),
     ),
   'no server can reach a majority: .+': (run) => !hasMajority(run),
-  '(each|the largest) side has (\\d) of \\d servers, and a majority is (\\d)'(
+  '(each|the largest) side has (\\d) of \\d (?:servers|acceptors), and a majority is (\\d)'(
     run,
     which,
     count,
     size,
   ) {
     const isCut = (a, b) => run.world.cuts.some(({ from, to }) => from === a && to === b);
-    const sides = listServers(run).map((a) => listServers(run).filter((b) => !isCut(a, b)).length);
+    const sides = listServers(run).map(
+      (a) => getMembers(run).acceptors.filter((b) => !isCut(a, b)).length,
+    );
     return (
       !hasMajority(run) &&
       isMajoritySize(run, size) &&
@@ -962,11 +969,18 @@ const FAULT_CLAIMS = {
       (which === 'Each') === (new Set(sides).size === 1)
     );
   },
-  'no majority: all servers are .+': (run) => !listServers(run).some((one) => isUp(run, one)),
-  'no majority: only (\\d) of \\d servers IS up, and (\\d) are needed': (run, count, size) =>
+  'every server that can lead is down': (run) =>
+    !getMembers(run).leaders.some((one) => isUp(run, one)),
+  'no majority: all (?:servers|acceptors) are .+': (run) =>
+    !getMembers(run).acceptors.some((one) => isUp(run, one)),
+  'no majority: only (\\d) of \\d (?:servers|acceptors) IS up, and (\\d) are needed': (
+    run,
+    count,
+    size,
+  ) =>
     !hasMajority(run) &&
     isMajoritySize(run, size) &&
-    listServers(run).filter((one) => isUp(run, one)).length === Number(count),
+    getMembers(run).acceptors.filter((one) => isUp(run, one)).length === Number(count),
   'no request would be answered(?:: NODE can send its prepares, but cannot hear a majority)?': (
     run,
     name,

@@ -9,28 +9,38 @@ import type { PmmcRecords } from '../server';
  * Uses the configuration stored with any vote in the slot. Before the first vote, uses the log of
  * the most advanced replica.
  */
-export function getPmmcAcceptorsAt({ nodes }: ClusterWorld, slot: number): readonly Address[] {
-  const records = nodes.flatMap((node) => (getServerData(node) as PmmcRecords | null) ?? []);
-  for (const { acceptor } of records) {
+export function getPmmcAcceptorsAt(world: ClusterWorld, slot: number): readonly Address[] {
+  for (const { acceptor } of listRecords(world)) {
     const pvalue = acceptor && getAt(acceptor.context.accepted, slot);
     if (pvalue) return pvalue.configuration.acceptors;
   }
-  const configurations = configurationsOf(records);
+  const configurations = getPmmcConfigurations(world);
   return configurations.length > 0
     ? getConfigurationAt(configurations, slot).acceptors
-    : nodes.map(({ address }) => address);
+    : world.nodes.map(({ address }) => address);
 }
 
 /** The configurations according to the most advanced replica. */
-export function getPmmcConfigurations({ nodes }: ClusterWorld): readonly PmmcConfiguration[] {
-  return configurationsOf(
-    nodes.flatMap((node) => (getServerData(node) as PmmcRecords | null) ?? []),
+export const getPmmcConfigurations = (world: ClusterWorld): readonly PmmcConfiguration[] =>
+  findFurthestReplica(world)?.configurations ?? [];
+
+/** Whether only slots that a replica has already applied have this server among their leaders. */
+export function hasRetired(world: ClusterWorld, server: Address): boolean {
+  const replica = findFurthestReplica(world);
+  if (!replica) return false;
+  const { configurations, slotOut } = replica;
+  const current = getConfigurationAt(configurations, slotOut);
+  return !configurations.some(
+    ({ since, leaders }) => since >= current.since && leaders.includes(server),
   );
 }
 
-function configurationsOf(records: readonly PmmcRecords[]): readonly PmmcConfiguration[] {
+const listRecords = ({ nodes }: ClusterWorld): readonly PmmcRecords[] =>
+  nodes.flatMap((node) => (getServerData(node) as PmmcRecords | null) ?? []);
+
+function findFurthestReplica(world: ClusterWorld) {
   let furthest: { slotOut: number; configurations: readonly PmmcConfiguration[] } | null = null;
-  for (const { replica } of records)
+  for (const { replica } of listRecords(world))
     if (replica && replica.context.slotOut > (furthest?.slotOut ?? 0)) furthest = replica.context;
-  return furthest?.configurations ?? [];
+  return furthest;
 }
