@@ -1,14 +1,10 @@
-import { describeFailedWrite } from '#coursework/lab-checker/histories/failedWrite';
-import {
-  type HistoryParseResult,
-  parseHistory,
-} from '#coursework/lab-checker/histories/parseHistory';
+import { describeStuckCall } from '#coursework/lab-checker/histories/describeStuckCall';
+import { type History, parseHistory } from '#coursework/lab-checker/histories/parseHistory';
 import {
   checkLinearizability,
   type LinearizabilityResult,
 } from '#engine/safety/linearizability/check';
-import { formatHistoryOperation, quoteValue } from '#engine/safety/linearizability/format';
-import type { HistoryOperation } from '#protocols/api/callHistory';
+import { quoteValue } from '#engine/safety/linearizability/format';
 import { pluralize } from '#protocols/shared/ruleText';
 import { type FlagValues, runCommand } from './command';
 import { readText } from './readText';
@@ -30,14 +26,10 @@ function secondsSince(start: bigint): number {
   return Number(process.hrtime.bigint() - start) / 1e9;
 }
 
-function load(file: string): HistoryParseResult {
-  const decoded = readText(file, 'history');
-  return decoded.ok ? parseHistory(decoded.text) : decoded;
-}
-
 function checkFile(file: string, seconds: number): ResultLine {
   const start = process.hrtime.bigint();
-  const read = load(file);
+  const decoded = readText(file, 'history');
+  const read = decoded.ok ? { ...parseHistory(decoded.text), text: decoded.text } : decoded;
   if (!read.ok) {
     const verdict = 'invalid';
     return {
@@ -48,7 +40,7 @@ function checkFile(file: string, seconds: number): ResultLine {
       message: read.reason,
     };
   }
-  const { operations: history, failedWrites } = read;
+  const history = read.operations;
   const isOutOfTime = () => secondsSince(start) >= seconds;
   const answer = checkLinearizability(history, { steps: Number.POSITIVE_INFINITY, isOutOfTime });
   const spent = rounded(secondsSince(start));
@@ -57,7 +49,7 @@ function checkFile(file: string, seconds: number): ResultLine {
     verdict: answer.verdict,
     operations: history.length,
     seconds: spent,
-    ...explainVerdict(answer, history, failedWrites),
+    ...explainVerdict(answer, read, read.text),
   };
 }
 
@@ -67,19 +59,14 @@ function rounded(seconds: number): number {
 
 function explainVerdict(
   answer: LinearizabilityResult,
-  history: readonly HistoryOperation[],
-  failedWrites: readonly HistoryOperation[] | undefined,
+  history: History,
+  text: string,
 ): { key?: string; message?: string } {
   switch (answer.verdict) {
     case 'linearizable':
-      return history.length === 0 ? { message: NO_EFFECTIVE_CALLS } : {};
-    case 'not linearizable': {
-      const stuck = history[answer.stuck] as HistoryOperation;
-      const rest = `before it ${answer.prefix.length} can be, which leave ${quoteValue(answer.holds)}`;
-      const reason = `${formatHistoryOperation(stuck)}: cannot be placed; ${rest}`;
-      const failed = describeFailedWrite(stuck, history, failedWrites);
-      return { key: answer.key, message: failed ? `${reason}. ${failed}` : reason };
-    }
+      return history.operations.length === 0 ? { message: NO_EFFECTIVE_CALLS } : {};
+    case 'not linearizable':
+      return { key: answer.key, message: describeStuckCall(answer, history, text) };
     case 'unknown':
       return { key: answer.key, message: `ran out of ${answer.ranOutOf}` };
   }
@@ -87,7 +74,8 @@ function explainVerdict(
 
 function formatLine({ verdict, file, operations, seconds, key, message }: ResultLine): string {
   if (verdict === 'invalid') return `invalid  ${file}  ${message}`;
-  const subject = key === undefined ? '' : `key ${quoteValue(key)}: `;
+  // A history of one register has no key.
+  const subject = key ? `key ${quoteValue(key)}: ` : '';
   const reason = message === undefined ? '' : `  ${subject}${message}`;
   return `${verdict}  ${file}  ${pluralize(operations, 'operation')}, ${seconds} s${reason}`;
 }

@@ -21,6 +21,8 @@ break \\u00e9 \\"q\\""]`;
 
 test('a truncated last form is ignored', () => {
   expect(parseValues('{:a 1}\n{:a 2}\n{:a "thr')).toEqual([{ a: 1 }, { a: 2 }]);
+  for (const cut of [':error {:type :timeo', ':error {:a {:b 1}, :c "x', ':error {:a 1}, :time 4'])
+    expect(parseValues(`{:a 1}\n{:process 1, :type :info, ${cut}`)).toEqual([{ a: 1 }]);
   expect(() => parseEdn('{:a')).toThrow('line 1: not EDN: a bracket is not closed');
   expect(() => parseEdn('{:a 1}\n}')).toThrow('line 2: not EDN: found }');
 });

@@ -44,15 +44,21 @@ export function parseEdn(text: string): EdnForm[] {
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     // A bracket or quote that is missing earlier in the text also runs to its end.
-    const isLastForm = forms.length > 0 && CUT_MAP.test(text.slice(start));
+    const isLastForm = forms.length > 0 && isOneEvent(text.slice(start));
     if (!(error instanceof TruncatedError && isLastForm))
       throw new ParseError('', `line ${line}: ${error.reason}`);
   }
   return forms;
 }
 
-/** The beginning of one map, perhaps after a type tag, with no other map in it. */
-const CUT_MAP = /^(#[\w.]*\s*)?(\{[^{]*)?$/;
+/** The beginning of a map, perhaps after a type tag. The group is the rest from its first inner map on. */
+const CUT_MAP = /^(?:#[\w.]*\s*)?(?:\{[^{]*(\{.*)?)?$/s;
+
+/** Whether an unfinished form is a single event. An inner map that begins a line or names a process is another event. */
+function isOneEvent(form: string): boolean {
+  const match = CUT_MAP.exec(form);
+  return match !== null && !match[1]?.includes(':process') && !form.includes('\n{');
+}
 
 interface Reader {
   readonly text: string;

@@ -6,14 +6,14 @@ import { type LogEntry, parseLogEntries, readJsonItems } from '../lines/logEntri
 import { parseEdn } from './edn';
 import { parseCalls } from './parseCalls';
 
+export interface History {
+  readonly operations: readonly HistoryOperation[];
+  /** The writes that a Jepsen history logs as failed, which are not among the operations. */
+  readonly failedWrites?: readonly HistoryOperation[];
+}
+
 export type HistoryParseResult =
-  | {
-      readonly ok: true;
-      readonly operations: readonly HistoryOperation[];
-      /** The writes that a Jepsen history logs as failed, which are not among the operations. */
-      readonly failedWrites?: readonly HistoryOperation[];
-    }
-  | { readonly ok: false; readonly reason: string };
+  ({ readonly ok: true } & History) | { readonly ok: false; readonly reason: string };
 
 /**
  * Parses an untrusted history and never throws. Accepts one call per line (see `docs/commands.md`)
@@ -27,7 +27,7 @@ export function parseHistory(text: string): HistoryParseResult {
     return toFailure("this is Jepsen's history.txt: use history.edn from the same folder");
   const { entries, unread } = parseLogEntries(text);
   const [bad] = unread;
-  const isJepsen = entries.some(({ fields }) => fields.has('type') && fields.has('process'));
+  const isJepsen = hasJepsenEvents(entries);
   const isTruncated = bad?.isTruncated === true && bad.line > (entries.at(-1)?.line ?? 0);
   // A truncated reply can be treated as never received, but a truncated call may have taken effect.
   if (bad && !(isJepsen && isTruncated)) return toFailure(`line ${bad.line}: ${bad.reason}`);
@@ -39,6 +39,26 @@ export function parseHistory(text: string): HistoryParseResult {
   if (text.trim() === '') return toFailure('the file is empty');
   if (entries.length === 0) return toFailure('no line holds a call: expected {"client":…} in it');
   return isJepsen ? parseJepsenHistory(entries) : parseCalls(entries);
+}
+
+const hasJepsenEvents = (entries: readonly LogEntry[]): boolean =>
+  entries.some(({ fields }) => fields.has('type') && fields.has('process'));
+
+/**
+ * Where a call stands in a valid history's file, such as "lines 5 and 6". If the whole history is on
+ * one line, it counts the entries of that line instead.
+ * @param index the call's index among the history's operations
+ */
+export function locateCall(text: string, operation: HistoryOperation, index: number): string {
+  const json = looksLikeEdn(text) ? null : parseLogEntries(text).entries;
+  const entries = json ?? parseEdn(text);
+  // The times of a Jepsen call are the indices of its two events.
+  const isJepsen = json === null || hasJepsenEvents(json);
+  const indices = isJepsen ? [operation.call, operation.return ?? operation.call] : [index];
+  const isOneLine = entries.length > 1 && entries[0]?.line === entries.at(-1)?.line;
+  const numbers = [...new Set(indices.map((at) => (isOneLine ? at + 1 : entries[at]?.line)))];
+  const [one, several] = isOneLine ? ['entry', 'entries'] : ['line', 'lines'];
+  return `${numbers.length > 1 ? several : one} ${numbers.join(' and ')}`;
 }
 
 const toFailure = (reason: string): HistoryParseResult => ({ ok: false, reason });

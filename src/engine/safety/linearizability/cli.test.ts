@@ -20,6 +20,15 @@ beforeAll(() => {
   write('bad', history([...two, get('C2', 'x', '1', [4, 5])]));
   const appends = [append('C1', 'x', 'a', [0, 1], 'a'), append('C2', 'x', 'b', [2, 3], 'b')];
   write('told', history(appends));
+  const events = [
+    ['write', 1],
+    ['write', 2],
+    ['read', 1],
+  ].flatMap(([f, value]) =>
+    ['invoke', 'ok'].map((type) => `{:process 0, :type :${type}, :f :${f}, :value ${value}}`),
+  );
+  write('register', events.toSpliced(5, 0, '; a comment').join('\n'));
+  write('one-line', `[${events.join(' ')}]`);
   // A walk over every edge of a graph once; see load.slow.test.ts.
   const nodes = [...'abcdefg'];
   const edges = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => [from, to]));
@@ -38,13 +47,19 @@ describe('npm run linearizable', () => {
     [
       'bad',
       1,
-      /^not linearizable {2}\S+bad {2}3 operations, [\d.]+ s {2}key "x": C2 get "x" → "1"/,
+      /^not linearizable {2}\S+bad {2}3 operations, [\d.]+ s {2}key "x": get x → 1 by client C2 /,
     ],
     [
       'told',
       1,
-      /: C2 append "x" "b" → "b", call 2, return 3: cannot be placed; before it 1 can be, which leave "a"$/,
+      /: append x \+= b → b by client C2 \(line 2\) cannot be linearized: before it, the key held "a"$/,
     ],
+    [
+      'register',
+      1,
+      / s {2}get → 1 by client P0 \(lines 5 and 7\) cannot be linearized: before it, the key held "2"$/,
+    ],
+    ['one-line', 1, / s {2}get → 1 by client P0 \(entries 5 and 6\) cannot be linearized/],
     ['hard', 3, /^unknown {2}\S+hard {2}45 operations, [\d.]+ s {2}key "x": ran out of time$/],
     ['broken', 2, /^invalid {2}\S+broken {2}line 3: missing "op"$/],
     ['binary', 2, /^invalid {2}\S+binary {2}cannot be read: /],
@@ -84,7 +99,7 @@ describe('npm run linearizable', () => {
         seconds,
         key: 'x',
         message:
-          'C2 get "x" → "1", call 4, return 5: cannot be placed; before it 2 can be, which leave "2"',
+          'get x → 1 by client C2 (line 3) cannot be linearized: before it, the key held "2"',
       },
       { file: files[3], verdict: 'linearizable', operations: 3, seconds },
     ]);
@@ -95,6 +110,10 @@ describe('npm run linearizable', () => {
     [['broken', 'bad', 'good'], 2],
   ])('%j: status %i', async (names, status) => {
     expect((await linearizable(...names.map(file))).status).toBe(status);
+  });
+
+  test('a flag takes a number with three decimals, as a script prints it', async () => {
+    expect((await linearizable(file('good'), '--seconds', '10.500')).status).toBe(0);
   });
 
   test('an endless device file is rejected', async ({ skip }) => {

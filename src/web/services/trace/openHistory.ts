@@ -1,13 +1,13 @@
-import { describeFailedWrite } from '#coursework/lab-checker/histories/failedWrite';
-import { parseHistory } from '#coursework/lab-checker/histories/parseHistory';
+import { describeStuckCall } from '#coursework/lab-checker/histories/describeStuckCall';
+import { type History, parseHistory } from '#coursework/lab-checker/histories/parseHistory';
 import {
   checkLinearizability,
   type LinearizabilityResult,
 } from '#engine/safety/linearizability/check';
 import type { Problem } from '#engine/session/state/state';
-import type { HistoryOperation, LinearizationPoint } from '#protocols/api/callHistory';
+import type { LinearizationPoint } from '#protocols/api/callHistory';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { buildCallDiagram, type CallDiagramModel, formatCall } from './callDiagramModel';
+import { buildCallDiagram, type CallDiagramModel } from './callDiagramModel';
 
 /** The linearizability verdict for a client history, and the calls to draw. */
 export interface OpenedHistory extends CallDiagramModel {
@@ -26,7 +26,7 @@ const MAX_SEARCH_STEPS = 1_000_000;
 export function openHistory(text: string): OpenHistoryResult {
   const read = parseHistory(text);
   if (!read.ok) return { problem: { title: 'This history cannot be opened', reason: read.reason } };
-  const { operations, failedWrites } = read;
+  const { operations } = read;
   const answer = checkLinearizability(operations, { steps: MAX_SEARCH_STEPS });
   const stuck = answer.verdict === 'not linearizable' ? answer.stuck : null;
   const diagram = buildCallDiagram(operations, stuck, orderOf(answer));
@@ -35,17 +35,14 @@ export function openHistory(text: string): OpenHistoryResult {
     history: {
       type: 'history',
       verdict,
-      ...describeVerdict(answer, operations, failedWrites),
+      ...describeVerdict(answer, read),
       ...diagram,
     },
   };
 }
 
-function describeVerdict(
-  answer: LinearizabilityResult,
-  operations: readonly HistoryOperation[],
-  failedWrites: readonly HistoryOperation[] | undefined,
-) {
+function describeVerdict(answer: LinearizabilityResult, history: History) {
+  const { operations } = history;
   const isOne = operations.length === 1;
   const calls = isOne ? '1 call' : `${formatThousands(operations.length)} calls`;
   const were = isOne ? 'was' : 'were';
@@ -62,15 +59,11 @@ function describeVerdict(
         title: 'This history is too hard to check',
         reason: `Key ${JSON.stringify(answer.key)}: the search ran out of ${answer.ranOutOf}.`,
       };
-    case 'not linearizable': {
-      const stuck = operations[answer.stuck];
-      const holds = answer.holds === null ? 'nothing' : JSON.stringify(answer.holds);
-      const failed = stuck && describeFailedWrite(stuck, operations, failedWrites);
+    case 'not linearizable':
       return {
         title: 'This history is not linearizable',
-        reason: `${stuck ? `${formatCall(stuck)} by client ${stuck.client}` : 'A call'} cannot be linearized: before it, the key held ${holds}. ${failed ? `${failed}. ` : ''}${calls} ${were} read.`,
+        reason: `${describeStuckCall(answer, history)}. ${calls} ${were} read.`,
       };
-    }
   }
 }
 

@@ -1,0 +1,23 @@
+import type { LinearizabilityResult } from '#engine/safety/linearizability/check';
+import { formatCall, quoteValue, toSingleLine } from '#engine/safety/linearizability/format';
+import type { HistoryOperation } from '#protocols/api/callHistory';
+import { describeFailedWrite } from './failedWrite';
+import { type History, locateCall } from './parseHistory';
+
+/**
+ * Says why a history is not linearizable, for the page and the command line. The last sentence has no full stop.
+ * @param text the history's file, if the sentence should say where the call stands in it
+ */
+export function describeStuckCall(
+  answer: Extract<LinearizabilityResult, { verdict: 'not linearizable' }>,
+  { operations, failedWrites }: History,
+  text?: string,
+): string {
+  const stuck = operations[answer.stuck] as HistoryOperation;
+  const place = text === undefined ? '' : ` (${locateCall(text, stuck, answer.stuck)})`;
+  const call = `${toSingleLine(formatCall(stuck))} by client ${toSingleLine(stuck.client)}${place}`;
+  const held = answer.holds === null ? 'nothing' : quoteValue(answer.holds);
+  const reason = `${call} cannot be linearized: before it, the key held ${held}`;
+  const failed = describeFailedWrite(stuck, operations, failedWrites);
+  return failed ? `${reason}. ${failed}` : reason;
+}
