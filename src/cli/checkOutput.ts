@@ -1,4 +1,4 @@
-import { getAdviceForOk } from '#coursework/lab-checker/verdict/advice';
+import { findLeadLesson, getAdviceForOk } from '#coursework/lab-checker/verdict/advice';
 import type { ReportedViolation } from '#coursework/lab-checker/verdict/verdict';
 import { PEER_NUMBERING, summarizeVerdicts } from '#coursework/lab-checker/verdict/verdictText';
 import { getViolationKind } from '#coursework/lab-checker/verdict/violationKinds';
@@ -51,6 +51,7 @@ function listCheckDetails(line: CheckLine): string[] {
     .map((it) => `${it.property} (${it.file}:${it.line})`);
   const isFailureUnexplained = line.verdict === 'ok' && line.testResult === 'failed';
   const hasWarning = validity.status === 'warning';
+  const lesson = findLeadLesson(line);
   const details = [
     line.testFailure && `The test’s last message: ${line.testFailure}`,
     isFailureUnexplained && `Next: ${getAdviceForOk(line)}`,
@@ -59,6 +60,7 @@ function listCheckDetails(line: CheckLine): string[] {
     others.length > 0 && `Also violated: ${others.join(', ')}.`,
     hasWarning && `Warning: ${validity.message}`,
     ...notes.filter((note) => !reasons.some(({ problem }) => problem === note)),
+    lesson && `Lesson ${lesson.number}: ${lesson.title}`,
     line.sampleReading,
     !hasWarning && validity.message,
     [checkSummary, ...assumptions.map((assumption) => `Assumed: ${assumption}`)].join(' '),

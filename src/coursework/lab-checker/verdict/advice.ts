@@ -86,13 +86,19 @@ function describeHandlers(trace: ImportedTrace, violation: ImportedViolation): s
 const UNSEEN_BUGS =
   'look for a bug that stalls progress, a decided value that is not stored as it was logged, or a bug outside Paxos.';
 
+/** The lesson on the mistake that a run's notes point to, if there is one. */
+export const findLeadLesson = ({ leads }: RunVerdict): NumberedLesson | undefined =>
+  leads.some(({ code }) => code === 'early-forgetting') ? findForgettingLesson() : undefined;
+
 /** What to do after a run that violates nothing. */
-export function getAdviceForOk({ testResult, testFailure, validity }: RunVerdict): string {
+export function getAdviceForOk({ testResult, testFailure, validity, leads }: RunVerdict): string {
   const timeout = adviseOnTimeout(testFailure);
   if (timeout) return timeout;
   if (validity.status === 'warning')
     return 'Find out where that decided value came from, starting with the first line that carries it.';
   if (testResult !== 'failed')
     return `This covers only what happened in this run. Also check tests with an unreliable network. If a test still fails, ${UNSEEN_BUGS}`;
+  if (leads.length > 0)
+    return 'Start with the lines that the first note cites, since they may explain why the test failed.';
   return `No Paxos line explains why the test failed, so ${UNSEEN_BUGS}`;
 }

@@ -2,6 +2,7 @@ import { validityProperty } from '#engine/safety/properties/singleDecree';
 import { compareBallots, isSameBallot, maxBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
 import { usesOneBallotForAllSlots } from '../lineKinds';
+import { hasLeader } from '../properties/leaders';
 import type { ImportedViolation } from '../properties/property';
 import { citeLines, formatPeerNames, formatSlotSuffix } from '../properties/sentenceParts';
 import { differInLowercaseFields } from '../runs/emptyValues';
@@ -26,6 +27,7 @@ export interface LikelyCause {
     | 'forgetting'
     | 'stale-message'
     | 'null-value'
+    | 'unvoted-no-op'
     | 'vote-ballot'
     | 'lost-state'
     | 'promise-not-raised'
@@ -105,7 +107,7 @@ function findChangedType(
 }
 
 const REFUSE_FORGOTTEN = 'Refuse requests for instances below Min().';
-const DELETE_LATE = 'Delete an instance only below Min(), once every peer is done with it.';
+export const DELETE_LATE = 'Delete an instance only below Min(), once every peer is done with it.';
 
 /** A promise that still has its value comes from a peer that has not forgotten the instance. */
 const carriesValue = ({ votes, valueWithoutBallot }: ImportedStep): boolean =>
@@ -249,12 +251,21 @@ function suspectForgetting({
   };
 }
 
-function findNullValue({ violation, step, earlier }: Context): LikelyCause | null {
+const UNVOTED_NO_OP: LikelyCause = {
+  code: 'unvoted-no-op',
+  text: 'A no-op needs phase 2 like any other value. To fill a hole, propose the no-op, and decide it only once a majority has accepted it.',
+};
+
+function findNullValue({ trace, violation, step, earlier }: Context): LikelyCause | null {
+  // In a protocol with a leader, null is the usual no-op, and no sign of a lost field.
+  if (hasLeader(trace)) {
+    const isUnvoted = violation.property === 'SD-learned-chosen' && step.value === NULL_VALUE;
+    return isUnvoted ? UNVOTED_NO_OP : null;
+  }
   const cited = [step, ...earlier.filter(({ line }) => violation.because.includes(line))];
   const hasNull = cited.some(
     ({ value, votes }) => value === NULL_VALUE || votes?.some((vote) => vote.value === NULL_VALUE),
   );
-  // In a protocol with a leader, null is the usual no-op.
   if (!hasNull || step.kind !== step.act || PROMISE_PROPERTIES.includes(violation.property))
     return null;
   return {

@@ -6,6 +6,7 @@ import type { ImportedLog, UnknownMessage } from '../runs/parseLog';
 import { type ImportedFile, type LineLocation, locateLine } from '../trace';
 import { checkInBestOrder } from './chooseBallotOrder';
 import { findExcuse, getFinding } from './finding';
+import { findLeads, type Lead } from './leads';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import { describeSampleReading } from './sampleReading';
 import { type Validity, withValidity } from './validity';
@@ -75,6 +76,8 @@ export interface RunVerdict {
   /** The log numbers its peers from 0, so that its peer 0 is called S1. */
   readonly isFromZero: boolean;
   readonly notes: readonly string[];
+  /** Those of the notes that may explain a failed test. */
+  readonly leads: readonly Lead[];
   /** Not empty if and only if the verdict is inconclusive. */
   readonly reasons: readonly InconclusiveReason[];
 }
@@ -136,6 +139,7 @@ function getRunVerdict(
   const isSummarized = finding && (leading || reasons[0]?.code === 'possible-violation');
   const findings = leading ? checkResult.violations : checkResult.possibleViolations;
   const likelyCause = finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null;
+  const leads = findLeads(run);
   return {
     run: number,
     title,
@@ -155,7 +159,8 @@ function getRunVerdict(
     assumptions: listAssumptions(run),
     sampleReading: describeSampleReading(run),
     isFromZero: trace.isFromZero ?? false,
-    notes: listNotes(run, reasons, likelyCause),
+    notes: [...leads.map(({ text }) => text), ...listNotes(run, reasons, likelyCause)],
+    leads,
     reasons,
   };
 }

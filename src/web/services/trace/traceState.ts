@@ -63,6 +63,7 @@ export function getShownRunIndex({ log, chosenRun }: OpenedTrace, isGrowing: boo
     runs.findIndex(({ validity }) => validity.status === 'warning'),
     isGrowing ? runs.length - 1 : -1,
     runs.findIndex(({ verdict }) => verdict === 'inconclusive'),
+    runs.findIndex(({ leads }) => leads.length > 0),
     log.runs.findIndex(({ checkResult }) => checkResult.notes.length > 0),
   ];
   return candidates.find((index) => index >= 0) ?? 0;

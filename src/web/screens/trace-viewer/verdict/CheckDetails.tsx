@@ -41,10 +41,12 @@ export function CheckDetails({
   const text = usePhraseFormatter();
   const { trace, checkResult } = run;
   const { assumptions, checkSummary, validity } = verdict;
-  // The card itself shows the checker's notes on a run that is OK.
-  const notes = verdict.notes.filter(
-    (note) => verdict.verdict !== 'ok' || !checkResult.notes.includes(note),
-  );
+  // The card itself shows the leads, and the checker's notes on a run that is OK.
+  const onCard = [
+    ...verdict.leads.map((lead) => lead.text),
+    ...(verdict.verdict === 'ok' ? checkResult.notes : []),
+  ];
+  const notes = verdict.notes.filter((note) => !onCard.includes(note));
   const isValidityOnCard = verdict.verdict === 'ok' || validity.status === 'warning';
   const summaries = [readSummary, checkSummary, ...(isValidityOnCard ? [] : [validity.message])];
 
