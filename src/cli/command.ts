@@ -140,8 +140,10 @@ function readArguments({ flags, textOperand }: CommandHelp, args: string[]): Arg
 }
 
 function numberOf(text: string, flag: string, { min = 0, fractions }: NumberFlag): number {
-  const number = fractions ? parseDecimalNumber(text) : parseWholeNumber(text);
-  if (number >= min) return number;
+  const typed = fractions ? parseDecimalNumber(text) : parseWholeNumber(text);
+  // A script may print a number with any count of decimals, such as 2.000000 or 1.500.
+  const number = Number.isNaN(typed) && /^\d+\.\d+$/.test(text) ? Number(text) : typed;
+  if (number >= min && (fractions || Number.isInteger(number))) return number;
   const expected = `expected a ${fractions ? '' : 'whole '}number from ${min}`;
   throw new Error(`--${flag}: ${(fractions && describeAmbiguity(text)) || expected}`);
 }

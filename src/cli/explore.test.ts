@@ -124,8 +124,14 @@ describe('npm run explore', () => {
     expect(status).toBe(2);
   });
 
+  test.each(['2.0', '2.00', '2.000000'])('%s is a whole number', async (depth) => {
+    const { lines } = await explore(file('missing'), '--depth', depth);
+    expect(lines).toEqual([expect.stringMatching(/^invalid .*cannot be read: /)]);
+  });
+
   test.each([
     [['--depth', 'x'], /--depth: expected a whole number from 0/],
+    [['--depth', '2.5'], /--depth: expected a whole number from 0/],
     [['--what'], /usage: npm run --silent explore/],
     [[], /usage: npm run --silent explore/],
   ])('%j: prints the usage', async (args, message) => {

@@ -34,6 +34,7 @@ test('reads a whole number as each country groups it', () => {
       expect(parseWholeNumber(text), text).toBe(number);
     }
   expect(parseWholeNumber('1e6')).toBe(1_000_000);
+  expect(parseWholeNumber('2.0')).toBe(2);
 });
 
 test.each(['2.5', '2,5', '10,00', '10.00', '10.0000', '0.000', '1,000.000', '1000.000'])(
@@ -45,7 +46,9 @@ test.each(['2.5', '2,5', '10,00', '10.00', '10.0000', '0.000', '1,000.000', '100
 
 test.each([
   ['0,125', 0.125],
-  ['1.500', 1.5],
+  ['0.125', 0.125],
+  ['1.1250', 1.125],
+  ['1234.567', 1234.567],
   ['1,5000', 1.5],
   ['1 500', 1500],
   ['1 500,25', 1500.25],
@@ -58,6 +61,9 @@ test.each([
 test.each([
   ['1,500', '“1,500” is ambiguous. Type 1500 or 1.5.'],
   ['10,000', '“10,000” is ambiguous. Type 10000 or 10.'],
+  ['10.000', '“10.000” is ambiguous. Type 10000 or 10.'],
+  ['1.125', '“1.125” is ambiguous. Type 1125 or 1.1250.'],
+  ['1.000.000', 'Type “1.000.000” without separators between thousands.'],
   ['1 000,500', '“1000,500” is ambiguous. Type 1000500 or 1000.5.'],
   ['1,000.5', 'Type “1,000.5” without separators between thousands.'],
 ])('refuses %s where fractions are allowed', (text, reason) => {

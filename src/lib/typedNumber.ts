@@ -27,33 +27,46 @@ const THOUSANDS = /^[1-9]\d{0,2}([,.'’٬])\d{3}(\1\d{3})*$/;
 const DECIMAL = /^(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 /** Spaces between thousands, as the page writes them. */
 const THOUSANDS_SPACE = /(?<=\d)\s(?=\d{3}(?!\d))/g;
-/** 1,500 is one and a half in some countries. 0,125 has only one reading. */
-const AMBIGUOUS_COMMA = /(?<!^0),\d{3}(?!\d)/;
+/** 1,500 and 1.500 are each one and a half in some countries. 0,125 and 1234.567 have only one reading. */
+const AMBIGUOUS_SEPARATOR = /(?<!^0),\d{3}(?!\d)|^[1-9]\d{0,2}(\.\d{3})+(?!\d)/;
 
-const normalize = (text: string): string => toAsciiDigits(text).trim().replace(THOUSANDS_SPACE, '');
+/** The unit that a field's label shows, and that may be typed after its number. */
+export type Unit = 'ms' | '%';
+
+function normalize(text: string, unit?: Unit): string {
+  const typed = toAsciiDigits(text).trim().replace(THOUSANDS_SPACE, '');
+  return unit && typed.toLowerCase().endsWith(unit) ? typed.slice(0, -unit.length).trim() : typed;
+}
 
 /** Reads a field of whole numbers, in which 10,000 and 10.000 are both 10000. NaN for anything else. */
-export function parseWholeNumber(text: string): number {
-  const typed = normalize(text);
+export function parseWholeNumber(text: string, unit?: Unit): number {
+  const typed = normalize(text, unit);
   if (THOUSANDS.test(typed)) return Number(typed.replace(/\D/g, ''));
   const number = parseDecimalNumber(typed);
   // 10.00 is more likely a mistyped 10.000 than 10.
-  const endsInFraction = /[.,]\d+$/.test(typed);
-  return Number.isInteger(number) && !endsInFraction ? number : Number.NaN;
+  const mayBeMistyped = /[.,]\d{2,}$/.test(typed);
+  return Number.isInteger(number) && !mayBeMistyped ? number : Number.NaN;
 }
 
 /** Reads a field that takes fractions, with a decimal point or comma. NaN if it is no number from 0 up, or ambiguous. */
-export function parseDecimalNumber(text: string): number {
-  const typed = normalize(text).replace(',', '.');
-  return DECIMAL.test(typed) && describeAmbiguity(text) === null ? Number(typed) : Number.NaN;
+export function parseDecimalNumber(text: string, unit?: Unit): number {
+  const typed = normalize(text, unit).replace(',', '.');
+  return DECIMAL.test(typed) && describeAmbiguity(text, unit) === null ? Number(typed) : Number.NaN;
 }
 
-/** Why `parseDecimalNumber` refuses a text such as 1,500, and what to type instead. Null if it has no such comma. */
-export function describeAmbiguity(text: string): string | null {
-  const typed = normalize(text);
-  if (!/^[\d,.]+$/.test(typed) || !AMBIGUOUS_COMMA.test(typed)) return null;
-  const [thousands, fraction] = [typed.replaceAll(',', ''), typed.replace(',', '.')];
-  return DECIMAL.test(fraction)
-    ? `“${typed}” is ambiguous. Type ${Number(thousands)} or ${Number(fraction)}.`
-    : `Type “${typed}” without separators between thousands.`;
+/** Why `parseDecimalNumber` refuses a text such as 1,500 or 1.500, and what to type instead. Null if it has no such separator. */
+export function describeAmbiguity(text: string, unit?: Unit): string | null {
+  const typed = normalize(text, unit);
+  if (!/^[\d,.]+$/.test(typed) || !AMBIGUOUS_SEPARATOR.test(typed)) return null;
+  const [thousands, fraction] = [typed.replace(/[,.]/g, ''), typed.replace(',', '.')];
+  if (!DECIMAL.test(fraction)) return `Type “${typed}” without separators between thousands.`;
+  // A fraction such as 1.125 would be ambiguous again.
+  const plain = String(Number(fraction)).replace(/\.\d{3}$/, '$&0');
+  return `“${typed}” is ambiguous. Type ${Number(thousands)} or ${plain}.`;
+}
+
+/** Says that a number is followed by another unit than its field's, as in "2 s". Null if it is not. */
+export function describeWrongUnit(text: string, unit: Unit): string | null {
+  const other = /^[\d,.]+\s*([\p{L}%]+)$/u.exec(normalize(text, unit))?.[1];
+  return other ? `Type the number in ${unit}, not in “${other}”.` : null;
 }

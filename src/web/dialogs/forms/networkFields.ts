@@ -1,6 +1,6 @@
 /* The fields of *Network conditions*: delays in milliseconds, and rates in percent. */
 
-import { describeAmbiguity, parseDecimalNumber } from '#lib/typedNumber';
+import { describeAmbiguity, describeWrongUnit, parseDecimalNumber } from '#lib/typedNumber';
 import type { NetworkSettings } from '#protocols/api/settings';
 import { microsToMs, msToMicros } from '#simulator/time';
 
@@ -32,10 +32,15 @@ export function readNetworkFields(
   const values = { least: delay[0], most: delay[1], ...rates };
   for (const field of NETWORK_FIELDS) {
     const text = String(data.get(field));
-    const number = parseDecimalNumber(text);
-    if (number === shown[field]) continue;
     const isDelay = field === 'least' || field === 'most';
-    const error = describeAmbiguity(text) ?? (isDelay ? findDelayError : findRateError)(number);
+    const unit = isDelay ? 'ms' : '%';
+    const number = parseDecimalNumber(text, unit);
+    // The text that the form itself shows, such as 1.125, is not ambiguous.
+    if (number === shown[field] || text === String(shown[field])) continue;
+    const error =
+      describeAmbiguity(text, unit) ??
+      describeWrongUnit(text, unit) ??
+      (isDelay ? findDelayError : findRateError)(number);
     if (error !== null) return error;
     values[field] = isDelay ? number : trimNoise(number / 100);
   }
