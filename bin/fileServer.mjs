@@ -64,7 +64,8 @@ export function sendFile(file, response) {
  */
 function fileAt(folder, address) {
   try {
-    const { pathname } = new URL(address, 'http://localhost');
+    // After two slashes, a URL would have a host.
+    const { pathname } = new URL(address.replace(/^\/+/, '/'), 'http://localhost');
     const file = join(folder, decodeURIComponent(pathname));
     if (file === join(folder, sep)) return join(folder, 'index.html');
     return file.startsWith(folder + sep) ? file : '';

@@ -449,3 +449,68 @@ test.describe('at 720x450', () => {
     }
   });
 });
+
+test.describe('in a frame with a sandbox', () => {
+  const DOCUMENTED = /`(allow-scripts [^`]+)`/.exec(
+    readFileSync(join(CHECKOUT_DIR, 'docs/hosting.md'), 'utf8'),
+  )[1];
+  const sandbox = (iframe: string, withheld = '') =>
+    iframe.replace(
+      ' ',
+      ` sandbox="${DOCUMENTED.split(' ')
+        .filter((one) => one !== withheld)
+        .join(' ')}" `,
+    );
+
+  async function openTab(page: Page): Promise<Page> {
+    const opened = page.context().waitForEvent('page');
+    await page.frameLocator('iframe').getByRole('link', { name: 'Open in Paxoscope' }).click();
+    return opened;
+  }
+
+  async function printHandout(tab: Page): Promise<void> {
+    await tab.getByRole('button', { name: 'Present' }).click();
+    await tab.evaluate(() =>
+      addEventListener('beforeprint', () => document.body.toggleAttribute('data-printed', true)),
+    );
+    await tab.getByRole('menuitem', { name: 'Handout' }).click();
+    await tab.getByRole('dialog').getByRole('button', { name: 'Print' }).click();
+  }
+
+  test('the manual’s attribute lets a tab of the embed print', async ({ page, host, frame }) => {
+    await host(sandbox(frame(LESSON)));
+    const tab = await openTab(page);
+    await printHandout(tab);
+    await expect(tab.locator('body')).toHaveAttribute('data-printed');
+    await expect(tab.getByText('sandbox attribute')).toHaveCount(0);
+  });
+
+  test('a tab that may not print names the cause', async ({ page, host, frame, baseURL }) => {
+    await host(sandbox(frame(LESSON), 'allow-popups-to-escape-sandbox'));
+    const tab = await openTab(page);
+    await printHandout(tab);
+    await expect(tab.getByRole('dialog').getByRole('alert')).toContainText(
+      'allow-popups-to-escape-sandbox',
+    );
+    await tab.evaluate((address) => location.assign(address), `${baseURL}?again#view=reference`);
+    await tab.getByRole('button', { name: 'Print' }).click();
+    await expect(tab.getByText('allow-popups-to-escape-sandbox')).toBeVisible();
+  });
+
+  for (const [withheld, options, role, name] of [
+    ['allow-popups', LESSON, 'link', 'Open in Paxoscope'],
+    ['allow-forms', 'view=sandbox', 'button', 'Put'],
+  ] as const)
+    test(`a click that needs ${withheld} names it`, async ({ page, host, frame }) => {
+      await host(sandbox(frame(options), withheld));
+      const embed = page.frameLocator('iframe');
+      await embed.getByRole(role, { name }).click();
+      await expect(embed.getByText(`add ${withheld} to the frame’s sandbox`)).toBeVisible();
+    });
+
+  test('an embed that cannot start names the cause', async ({ page, host, frame }) => {
+    await host(sandbox(frame(LESSON), 'allow-same-origin'));
+    await expect(page.frameLocator('iframe').getByText('allow-same-origin')).toBeVisible();
+    await expect(page.frameLocator('iframe').getByText('npm start')).toBeHidden();
+  });
+});

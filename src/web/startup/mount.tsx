@@ -6,6 +6,7 @@ import { SessionProvider } from '../hooks/useSession';
 import { connectToHost } from '../screens/presentation/embed/connectToHost';
 import { EmbedProblem } from '../screens/presentation/embed/EmbedProblem';
 import { openEmbed } from '../screens/presentation/embed/openEmbed';
+import { reportBlockedForms } from '../services/frameSandbox';
 import type { PageSession } from '../services/pageSession';
 import { getSlidesOption } from '../services/url/embedOptions';
 import { App } from './App';
@@ -34,6 +35,7 @@ export async function mountEmbed(element: HTMLElement, session: PageSession): Pr
   if (problem) createRoot(element).render(<EmbedProblem problem={problem} />);
   else {
     connectToHost(session);
+    reportBlockedForms(session.notices.report);
     mountApp(element, session);
   }
 }

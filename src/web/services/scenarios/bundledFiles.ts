@@ -44,6 +44,8 @@ const isPage = ({ headers }: Response) => headers.get('content-type')?.startsWit
 /** Whether the page could be loaded now, from its server or its service worker. */
 export async function isPageReachable(): Promise<boolean> {
   if (isSingleFile()) return true;
-  const response = await fetch(location.pathname, { cache: 'no-store' }).catch(() => null);
+  const response = await fetch(location.origin + location.pathname, { cache: 'no-store' }).catch(
+    () => null,
+  );
   return response?.ok ?? false;
 }

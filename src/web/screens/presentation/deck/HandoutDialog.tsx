@@ -1,9 +1,11 @@
 import { Printer } from 'lucide-react';
 import { type FormEvent, type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import type { Problem } from '#engine/session/state/state';
 import { isJsonEqual } from '#lib/json';
 import { Dialog } from '../../../design-system/Dialog';
 import { usePageSession } from '../../../hooks/useSession';
+import { printPage } from '../../../services/frameSandbox';
 import type { Deck } from './deck';
 import { Handout } from './Handout';
 import { type HandoutOptions, handoutOptions } from './handoutOptions';
@@ -34,6 +36,7 @@ export function HandoutDialog(): ReactElement {
   const options = useStore(handoutOptions);
   const [chosenRange, setChosenRange] = useState<SlideRange | null>(null);
   const [isPrintWanted, setPrintWanted] = useState(false);
+  const [problem, setProblem] = useState<Problem | null>(null);
   const isPrinting = useIsPrinting();
   const slideCount = deck.slides.length;
   const range = chosenRange ?? FIRST_RANGE;
@@ -45,7 +48,7 @@ export function HandoutDialog(): ReactElement {
   useEffect(() => {
     if (!isPrintWanted || !(isDrawn || needsRange)) return;
     setPrintWanted(false);
-    if (isDrawn) void document.fonts.ready.then(() => window.print());
+    if (isDrawn) void document.fonts.ready.then(() => setProblem(printPage()));
   }, [isPrintWanted, isDrawn, needsRange]);
 
   function print(event: FormEvent<HTMLFormElement>): void {
@@ -76,6 +79,11 @@ export function HandoutDialog(): ReactElement {
           </label>
         ))}
         {slideCount > MAX_SLIDES && <RangeFields slideCount={slideCount} />}
+        {problem && (
+          <p className="form-error" role="alert">
+            {problem.title}. {problem.reason}
+          </p>
+        )}
         <p>
           <span className="muted">
             {slideCount === 0 && 'Finding the slides…'}

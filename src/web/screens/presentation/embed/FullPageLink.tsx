@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from 'react';
 import { onPlainClick } from '../../../design-system/onPlainClick';
 import { usePageSession } from '../../../hooks/useSession';
+import { openTab } from '../../../services/frameSandbox';
 import { getFullPageHash } from '../../../services/url/embedOptions';
 import { getOwnUrl } from '../../../services/url/pageUrl';
 import { encodePlaceLink } from '../../../services/url/placeLink';
@@ -29,7 +30,8 @@ export function FullPageLink(): ReactElement {
     const current = update();
     if (!current)
       page.notices.showToast('This run is too large for a link, so the tab starts over.');
-    window.open(getOwnUrl(current ?? getFullPageHash(location.hash)), '_blank', 'noopener');
+    const problem = openTab(getOwnUrl(current ?? getFullPageHash(location.hash)));
+    if (problem) page.notices.report(problem);
   }
 
   return (
