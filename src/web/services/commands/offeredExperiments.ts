@@ -1,4 +1,6 @@
 import { BE_THE_NETWORK_TITLE } from '#engine/scenario/beTheNetwork';
+import type { Scenario } from '#engine/scenario/format/index';
+import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import {
   createExperimentScenario,
   describeReplacement,
@@ -7,6 +9,8 @@ import {
   playExperiment,
 } from '#engine/session/experiments/experiments';
 import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
+import { createSandboxScenario } from '#engine/session/sandbox/newRun';
+import { isJsonEqual } from '#lib/json';
 import type { ClusterSettings } from '#protocols/api/settings';
 import { showPanel } from '../layout';
 import type { PageSession } from '../pageSession';
@@ -31,7 +35,7 @@ export function offerExperiments(
     title: experiment.title,
     summary: experiment.summary,
     play(): void {
-      const scenario = createExperimentScenario(experiment, cluster);
+      const scenario = withUsersSpeed(session, createExperimentScenario(experiment, cluster));
       playExperiment(session, scenario, () => showPanel(session.layout, experiment.panel));
     },
   }));
@@ -44,13 +48,26 @@ export function offerExperiments(
   return [...scripted, beTheNetwork];
 }
 
+/** The experiment at the speed that the user has chosen. A lesson's own speed is no such choice. */
+function withUsersSpeed({ store }: PageSession, experiment: Scenario): Scenario {
+  const { scenario, snapshot, speed } = store.getState();
+  const isOffered = getExperiments(snapshot.protocol).some(({ title }) => title === scenario.title);
+  const isUsers = scenario.script.length === 0 || isOffered || speed !== scenario.playback?.speed;
+  // A speed that suits slower messages would race through the experiment.
+  const { delay } = createSandboxScenario().cluster.network;
+  const fits = isBeTheNetwork(scenario) || isJsonEqual(snapshot.world.weather.delay, delay);
+  return isUsers && fits
+    ? { ...experiment, playback: { ...experiment.playback, speed } }
+    : experiment;
+}
+
 function openBeTheNetwork(session: PageSession, peers: number): void {
   const scenario = createNetworkScenario(peers);
   const replacement = describeReplacement(session, scenario.cluster);
   const { protocol } = session.store.getState().scenario.cluster;
   const changesProtocol = protocol !== scenario.cluster.protocol;
   session.playback.pause();
-  session.open(scenario, null);
+  session.open(withUsersSpeed(session, scenario), null);
   const notes = [
     ...(replacement ? [replacement] : []),
     ...(changesProtocol ? [`${BE_THE_NETWORK_TITLE} plays basic Paxos, without a leader.`] : []),

@@ -1,0 +1,27 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest';
+import { playExperiment } from '#engine/session/experiments/experiments';
+import { SANDBOX_SPEED } from '#engine/session/state/speed';
+import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
+import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
+import { offerExperiments } from './offeredExperiments';
+
+const listOffers = (session) =>
+  offerExperiments(session, session.store.getState().scenario.cluster);
+
+test('one experiment after another keeps the user’s speed', async () => {
+  const { session } = await openTestPage('view=sandbox');
+  session.playback.setSpeed(0.05);
+  for (const { title, play } of [...listOffers(session), listOffers(session)[0]]) {
+    play();
+    expect(session.store.getState().speed, title).toBe(0.05);
+  }
+});
+
+test('an experiment does not take over the speed of a bug’s lesson', async () => {
+  const { session } = await openTestPage('view=sandbox');
+  playExperiment(session, loadBundled('bugs/keep-own-value'));
+  expect(session.store.getState().speed).not.toBe(SANDBOX_SPEED);
+  listOffers(session)[0].play();
+  expect(session.store.getState().speed).toBe(SANDBOX_SPEED);
+});
