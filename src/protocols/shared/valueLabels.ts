@@ -54,6 +54,14 @@ export function formatShortEntry(value: Value): string {
   return owner ? `${shortText(text)} ${owner}` : shortText(text);
 }
 
+/** A log entry as a noun in a sentence, with its client if it has one: "C1’s a=x". */
+export function nameShortEntry(value: Value): string {
+  const { text, owner } = getLogEntryLabel(value);
+  return owner && !decodeReconfiguration(value)
+    ? `${owner}’s ${shortText(text)}`
+    : formatShortEntry(value);
+}
+
 /** Whether a plain value reads like a client's request, such as `a=1`, `get a` or `Put(a, 1)`. */
 export const resemblesRequest = (value: Value): boolean =>
   decodeOperation(value) === null && /^[^=]+=|^\s*(get|put|append)[\s(]/i.test(value);

@@ -12,7 +12,7 @@ import {
 } from '#protocols/registry/serverQueries';
 import { formatBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatShortEntry } from '#protocols/shared/valueLabels';
+import { nameShortEntry } from '#protocols/shared/valueLabels';
 import { type Address, formatAddress } from '#simulator/address';
 import { describeFact } from '../../narration/sentences/factWords';
 import { describeSummaryItem } from '../../narration/sentences/narrator';
@@ -76,7 +76,7 @@ function describeFirstChoice(step: StopCheckContext): PhraseOrString | null {
   for (const position of touched(step)) {
     const [choice] = getSlotFacts(step.after.facts, position).chosen;
     if (choice && getSlotFacts(step.before.facts, position).chosen.length === 0)
-      return phrase`${formatShortEntry(choice.value)} is chosen in ${formatSlot(step, position)}.`;
+      return phrase`${nameShortEntry(choice.value)} is chosen in ${formatSlot(step, position)}.`;
   }
   return null;
 }
@@ -85,7 +85,7 @@ function describeFirstDecision(step: StopCheckContext): PhraseOrString | null {
   for (const position of touched(step)) {
     const [first] = getSlotFacts(step.after.facts, position).learned;
     if (first && getSlotFacts(step.before.facts, position).learned.length === 0)
-      return phrase`${formatShortEntry(first.value)} is decided in ${formatSlot(step, position)}: ${formatAddress(first.server)} is the first to know it.`;
+      return phrase`${nameShortEntry(first.value)} is decided in ${formatSlot(step, position)}: ${formatAddress(first.server)} is the first to know it.`;
   }
   return null;
 }
