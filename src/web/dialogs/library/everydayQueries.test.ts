@@ -163,3 +163,15 @@ test('a scenario’s whole title, or its id, finds it first', { tags: ['slow'] }
 test('the index is built once for a catalogue', () => {
   expect(getSearchIndex(catalogue)).toBe(getSearchIndex(catalogue));
 });
+
+test.each(['p1b with a larger ballot', 'p2a with a larger ballot'])(
+  '“%s” offers the code of Multi-Paxos',
+  async (query) => {
+    const { session: own } = await openTestPage('view=sandbox');
+    const results = searchEverything(own, catalogue, query, commands).flatMap(
+      ({ entries }) => entries,
+    );
+    results.find(({ label }) => label === REFERENCE_TITLE).perform();
+    expect(own.layout.getState().reference.algorithm).toBe('multi');
+  },
+);

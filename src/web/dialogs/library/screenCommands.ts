@@ -25,7 +25,9 @@ export function listScreenCommands(
     {
       label: REFERENCE_TITLE,
       hint: 'The state and pseudo-code of every role, and the glossary',
-      keywords: 'pseudocode pseudo-code summary cheat sheet cheatsheet reference rules print',
+      // The code says what a server does with each message, for each way in which two ballots compare.
+      keywords:
+        'pseudocode pseudo-code summary cheat sheet cheatsheet reference rules print handler larger higher greater smaller lower equal',
       terms: GLOSSARY_TERMS,
       icon: BookOpen,
       perform: () => screens.showReference({ algorithm, part: null }),
@@ -65,7 +67,7 @@ export function listScreenCommands(
   ];
 }
 
-/** The protocol that the query names, or else the one on the screen. */
+/** The protocol that the query names, or one that has a message which it names, or else the one on the screen. */
 function chooseAlgorithm(
   { store, layout }: PageSession,
   query: SearchQuery,
@@ -76,5 +78,9 @@ function chooseAlgorithm(
   );
   if (named) return named.name;
   const { view, reference } = layout.getState();
-  return showsRun(view) ? store.getState().snapshot.protocol : reference.algorithm;
+  const shown = showsRun(view) ? store.getState().snapshot.protocol : reference.algorithm;
+  const sending = PROTOCOLS.filter(({ phaseMessageKinds: { promised, voted } }) =>
+    [...promised, ...voted].some((kind) => query.words.includes(kind)),
+  ).map(({ name }) => name);
+  return sending.find((name) => name === shown) ?? sending[0] ?? shown;
 }
