@@ -183,3 +183,22 @@ test.describe('at 1280×720', () => {
     await expectToFit(page, ['Copy link', 'Copy HTML', 'Save file', 'Export']);
   });
 });
+
+test('closing Share leaves a run that stood still at its event', async ({ page }) => {
+  await page.goto('./#view=sandbox');
+  const scope = new Paxoscope(page);
+  for (let count = 0; count < 2; count++) {
+    await scope.button('Put').click();
+    await scope.toEnd();
+  }
+  await page
+    .getByRole('button', { name: /^Go to the outcome of/ })
+    .first()
+    .click();
+  await expect(scope.position).toHaveValue('24');
+  await scope.button('Share').click();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(scope.button('Play')).toBeVisible();
+  await expect(scope.position).toHaveValue('24');
+});

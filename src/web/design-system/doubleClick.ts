@@ -1,6 +1,8 @@
 /** A button that may be pressed twice in a row. One that switches something would only take its first click back. */
 const REPEATABLE = 'button:not([aria-pressed], [aria-expanded], [aria-checked])';
 
+const CONTROL = 'button, [role="grid"]';
+
 /** The click that counted last: the name of its button, or null if it was on anything else. */
 let last: { readonly name: string | null; readonly isPreview: boolean } | null = null;
 
@@ -19,7 +21,7 @@ export function awaitSecondClick(): void {
 /**
  * Makes a double click one move. Its first click may put something else under the pointer, so the
  * second counts only on a button of the same name. *Play* and *Pause* are one button.
- * @returns a function that removes the listener
+ * @returns a function that removes the listeners
  */
 export function ignoreSecondClicks(): () => void {
   function onClick(event: MouseEvent): void {
@@ -34,6 +36,16 @@ export function ignoreSecondClicks(): () => void {
     event.stopImmediatePropagation();
   }
 
-  window.addEventListener('click', onClick, { capture: true });
-  return () => window.removeEventListener('click', onClick, { capture: true });
+  let isOnControl = false;
+  /** A double click that begins on a control selects no text, neither there nor in what takes its place. */
+  function onMouseDown(event: MouseEvent): void {
+    if (event.detail > 1 && isOnControl) event.preventDefault();
+    else isOnControl = event.target instanceof Element && event.target.closest(CONTROL) !== null;
+  }
+
+  const listeners = new AbortController();
+  const options = { capture: true, signal: listeners.signal };
+  window.addEventListener('click', onClick, options);
+  window.addEventListener('mousedown', onMouseDown, options);
+  return () => listeners.abort();
 }
