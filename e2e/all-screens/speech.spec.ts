@@ -193,16 +193,16 @@ test('the timeline is read in the order of time, under its headings', async ({ p
     - group /^Space-time diagram/:
       - group:
         - heading /^instance 2 tried/ [level=3]
-        - button /^request C1.3, C1 to S1/
+        - button /request C1.3, C1 to S1/
         - button /^prepare 1.S1, S1 to S2/
         - 'img "S1: crashed"'
         - heading /^instance 3/ [level=3]
         - heading /^instance 2 again/ [level=3]
-        - button /^reply C1.3/
+        - button /reply C1.3/
   `);
 });
 
-test('a retry and the marks of Ballots have their visible words in their names', async ({
+test('a retry and the marks of Ballots begin their names with their visible words', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -210,12 +210,13 @@ test('a retry and the marks of Ballots have their visible words in their names',
   await page.goto('./#view=sandbox');
   await scope.button('Put').click();
   await scope.toEnd();
-  await scope.onTimeline(/^reply /).press('Enter');
+  await expect(scope.onTimeline(/^request a=x: request C1\.1/)).toBeAttached();
+  await scope.onTimeline(/^reply ok: reply C1\.1/).press('Enter');
   await scope.toEnd();
   await expect(scope.onTimeline(/^retry C1\.1, C1 to S\d/).first()).toBeAttached();
   await scope.pictureChoice('Ballots').click();
-  await expect(scope.onTimeline(/^prepare 1\.S1, S1 to S2.*\(promised/)).toBeAttached();
-  await expect(scope.onTimeline(/^accept 1\.S1, S1 to S2.*\(accepted/)).toBeAttached();
+  await expect(scope.onTimeline(/^promised: prepare 1\.S1, S1 to S2/)).toBeAttached();
+  await expect(scope.onTimeline(/^accepted: accept 1\.S1, S1 to S2/)).toBeAttached();
 });
 
 test('a leader’s message is named by its label’s word', async ({ page }) => {

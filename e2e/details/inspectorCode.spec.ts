@@ -26,7 +26,7 @@ for (const height of [720, 600])
     const scope = await openFinishedRun(page, 'basic', 'Race two proposers');
     await scope
       .panel('Timeline')
-      .getByRole('button', { name: /^accept 1\.S1, S1 to S2/ })
+      .getByRole('button', { name: /(^|: )accept 1\.S1, S1 to S2/ })
       .click();
     const ran = scope.panel('Inspector').locator('[data-ran="true"]');
     await expect(ran.last()).toContainText('reply reject');

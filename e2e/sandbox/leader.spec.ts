@@ -84,7 +84,7 @@ for (const [width, height] of [
     for (const name of ['Race two proposers', 'Make a hole', 'Block garbage collection'])
       await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
     const hasMenu = width < 1280 || height < 720;
-    if (hasMenu) await page.getByRole('button', { name: 'Experiments', exact: true }).click();
+    if (hasMenu) await page.getByRole('button', { name: /^(All e|E)xperiments$/ }).click();
     const items = page.getByRole(hasMenu ? 'menuitem' : 'button', {
       name: /^(Crash the leader|Race two proposers)/,
     });

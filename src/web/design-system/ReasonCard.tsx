@@ -11,6 +11,7 @@ import {
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { boxesOverlap, clamp } from '#lib/geometry';
+import { BREAKPOINTS } from './breakpoints';
 import { POPUP } from './popups';
 import {
   NO_SUBJECTS,
@@ -59,7 +60,9 @@ function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void
 
 /** Below its subject, which leaves the place above to a click's label, and within the window. */
 function getPosition({ element, parts = [], diagram }: ReasonSubject): CSSProperties {
-  const boxes = [element, ...parts].map((part) => part.getBoundingClientRect());
+  // In a low window, a card below its cell would cover all the other rows of a grid.
+  const grid = matchMedia(BREAKPOINTS.short).matches ? element.closest('[role="grid"]') : null;
+  const boxes = [grid ?? element, ...parts].map((part) => part.getBoundingClientRect());
   const { left, right } = element.getBoundingClientRect();
   const top = Math.min(...boxes.map((box) => box.top));
   const bottom = Math.max(...boxes.map((box) => box.bottom));

@@ -23,7 +23,7 @@ export interface ShortcutGroup {
  * during a lesson.
  */
 export function getAllShortcutGroups(preferences: Preferences): readonly ShortcutGroup[] {
-  const goToNotice = { label: 'Go to the notice’s buttons', keys: NOTICE_KEY };
+  const goToNotice = { label: 'Go to the buttons of the notice or the caption', keys: NOTICE_KEY };
   const page = [...PAGE_COMMANDS.map(withHintAsLabel), ...NETWORK_COMMANDS, goToNotice];
   const rows = (commands: readonly LabelledCommand[], stepping: SteppingMode = 'events') =>
     rowsOf(commands, (command) => getActiveKeys(command, stepping, preferences));

@@ -70,6 +70,14 @@ export function nameSlots({ outline, slotTerm }: LogGridModel, { first, last }: 
   return from === to ? `${slotTerm} ${from}` : `${slotTerm}s ${from} to ${to}`;
 }
 
+/** For example, "slots 5 to 27: 22 chosen". It counts nothing if some are forgotten, since the outline lists only held slots. */
+export function describeChoices(model: LogGridModel, span: Span): string {
+  const slots = nameSlots(model, span);
+  if (span.first < (model.forgottenCount ?? 0)) return slots;
+  const chosen = model.outline?.listChosen() ?? [];
+  return `${slots}: ${bisectRight(chosen, span.last) - bisectLeft(chosen, span.first)} ${model.chosenHeading}`;
+}
+
 /** Round numbers above their chips. They keep clear of the neighbouring columns and of the button to earlier slots. */
 export function placeTicks(
   source: LabelSource,
@@ -127,11 +135,15 @@ function describeStretches({ words }: LogOutline, stretches: readonly ChipStretc
   return counts.map(describe).join(', ');
 }
 
-/** One server's chips in a strip. A band has no element for each slot, so its cost does not grow with the log. */
+/**
+ * One server's chips in a strip. A band has no element for each slot, so its cost does not grow with the log.
+ * @param rowCount what the row says of its length, such as "25 missed"
+ */
 export function placeStrip(
   source: LabelSource,
   track: Track,
   row: number,
+  rowCount?: string,
 ): PlacedStrip | undefined {
   const { model } = source;
   const { outline } = model;
@@ -142,7 +154,7 @@ export function placeStrip(
     ...chip,
     ...placeInStrip(track, chip),
   });
-  const accessibleName = `${model.rows[row]?.name}, ${nameSlots(model, track)}: ${describeStretches(outline, stretches)}`;
+  const accessibleName = `${model.rows[row]?.name}, ${nameSlots(model, track)}: ${describeStretches(outline, stretches)}${rowCount ? `; ${rowCount} in the whole log` : ''}`;
   if (pitch >= LEAST_PITCH[countColumns(track) < MANY_CHIPS ? 'few' : 'many']) {
     const chips = stretches.flatMap(({ kind, first, last }) =>
       range(first, last + 1).map((column) =>

@@ -1,0 +1,28 @@
+import { type RefObject, useEffect, useRef } from 'react';
+import { POPUP } from '../../../design-system/popups';
+import { useSession } from '../../../hooks/useSession';
+
+/**
+ * Scrolls the picture back to its diagrams when the keyboard leaves it, and when a new run opens. In
+ * a low window, Tab scrolls to the state machines on its way, and the run would then play out of sight.
+ * @param holdsDetails Details scrolls with the picture, and has to stay where the user has put it
+ * @returns the ref for the element that scrolls
+ */
+export function useDiagramsInView(holdsDetails: boolean): RefObject<HTMLDivElement | null> {
+  const scroller = useRef<HTMLDivElement>(null);
+  const scenario = useSession((state) => state.scenario);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each new run
+  useEffect(() => {
+    const element = scroller.current;
+    if (!element || holdsDetails) return;
+    element.scrollTop = 0;
+    const onLeave = ({ relatedTarget: next }: FocusEvent): void => {
+      const isElsewhere =
+        next instanceof Element && !element.contains(next) && !next.closest(POPUP);
+      if (isElsewhere && next.matches(':focus-visible')) element.scrollTop = 0;
+    };
+    element.addEventListener('focusout', onLeave);
+    return () => element.removeEventListener('focusout', onLeave);
+  }, [scenario, holdsDetails]);
+  return scroller;
+}
