@@ -136,7 +136,7 @@ test('at 200% zoom, a duel’s controls stay apart, and Tab leaves the diagrams 
 }) => {
   const scope = await openDuel(page, ZOOMS['200%']);
   await scope.button('Controls').click();
-  for (const width of [640, 683, 760]) {
+  for (const width of [640, 760, 683]) {
     await page.setViewportSize({ width, height: 384 });
     const parts = [page.locator('.dock .key-value-requests'), page.locator('.dock-steps')] as const;
     expect(await overlaps(...parts), `${width} px`).toBe(false);
