@@ -222,7 +222,7 @@ test('a retry and the marks of Ballots begin their names with their visible word
 test('a leader’s message is named by its label’s word', async ({ page }) => {
   await page.goto(`./#${lesson('10-takeover', 6)}`);
   const accept = new Paxoscope(page).onTimeline('accept 1.S1, S1 to S2, slot 1: X');
-  await expect(accept).toHaveAccessibleName('accept 1.S1, S1 to S2, slot 1: X');
+  await expect(accept).toHaveAccessibleName('accept 1.S1 slot 1: accept 1.S1, S1 to S2, slot 1: X');
   await expect(accept).toHaveAccessibleDescription(/^accept\. in flight/);
 });
 

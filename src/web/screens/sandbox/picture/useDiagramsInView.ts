@@ -16,13 +16,13 @@ export function useDiagramsInView(holdsDetails: boolean): RefObject<HTMLDivEleme
     const element = scroller.current;
     if (!element || holdsDetails) return;
     element.scrollTop = 0;
-    const onLeave = ({ relatedTarget: next }: FocusEvent): void => {
-      const isElsewhere =
-        next instanceof Element && !element.contains(next) && !next.closest(POPUP);
-      if (isElsewhere && next.matches(':focus-visible')) element.scrollTop = 0;
+    const onFocusIn = ({ target, relatedTarget }: FocusEvent): void => {
+      const next = target as Element;
+      const hasLeft = element.contains(relatedTarget as Node | null) && !element.contains(next);
+      if (hasLeft && next.matches(':focus-visible') && !next.closest(POPUP)) element.scrollTop = 0;
     };
-    element.addEventListener('focusout', onLeave);
-    return () => element.removeEventListener('focusout', onLeave);
+    document.addEventListener('focusin', onFocusIn);
+    return () => document.removeEventListener('focusin', onFocusIn);
   }, [scenario, holdsDetails]);
   return scroller;
 }
