@@ -514,7 +514,7 @@ const SLOT_CLAIMS = {
   ) =>
     hasBeaten(run, value, slot, loser) &&
     decided(run, value, slot).some(
-      (at) => !reachesMajority(run.record.snapshotAt(at), toAddress(name)),
+      (at) => !reachesMajority({ ...run, ...run.record.snapshotAt(at) }, toAddress(name)),
     ),
 };
 
@@ -814,7 +814,7 @@ const ANSWER_CLAIMS = {
   },
   'NODE’s Get was chosen earlier, and (?:returned (.+)|found nothing)'(run, name, value) {
     const get = encodeOperation(getLastCall(run, toAddress(name)));
-    const wasChosenInTime = (at) => hasMajority(run.record.snapshotAt(at));
+    const wasChosenInTime = (at) => hasMajority({ ...run, ...run.record.snapshotAt(at) });
     return hasReturned(run, name, value) && chosen(run, formatValue(get)).some(wasChosenInTime);
   },
   'NODE answered NODE’s Get, which (?:returned (.+)|found nothing)': (run, server, client, value) =>
@@ -876,7 +876,8 @@ const FAULT_CLAIMS = {
         .map(({ index }) => index)
         .filter(
           (at) =>
-            !hasMajority(run.record.snapshotAt(at - 1)) && hasMajority(run.record.snapshotAt(at)),
+            !hasMajority({ ...run, ...run.record.snapshotAt(at - 1) }) &&
+            hasMajority({ ...run, ...run.record.snapshotAt(at) }),
         ),
       chosen(run, value, undefined, isInBallot(ballot)),
     ),
