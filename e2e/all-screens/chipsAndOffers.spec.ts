@@ -120,7 +120,7 @@ test('the backoff offer is spoken as a button, which F8 reaches', async ({ page 
   await page.keyboard.press('F8');
   await expect(scope.button(BACKOFF)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.locator('.dock :focus')).toBeEnabled();
+  await expect(page.locator('.dock :focus')).toHaveAccessibleName(/^(Pause|Play)$/);
 });
 
 test('at 400% zoom, the backoff button leaves its result in view', async ({ page }) => {

@@ -233,10 +233,11 @@ test('a control that goes away when it is used passes the focus on', async ({ pa
   await page.goto('./#view=sandbox');
   await scope.lane('S3').press('Enter');
   await scope.button('Undo').press('Enter');
-  await expect(scope.button('Next phase')).toBeFocused();
+  // Next phase is greyed out in an empty run.
+  await expect(scope.button('Play')).toBeFocused();
 
   for (const name of ['S2', 'S3']) await scope.lane(name).press('Enter');
   await scope.button('Put').press('Enter');
   await scope.narration.getByRole('button', { name: /^Restart/ }).press('Enter');
-  await expect(scope.button('Next phase')).toBeFocused();
+  await expect(page.getByRole('button', { name: /^(Pause|Play)$/ })).toBeFocused();
 });
