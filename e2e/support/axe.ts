@@ -8,6 +8,9 @@ const FALSE_ALARMS: Readonly<Record<string, readonly string[]>> = {
     '.log-cell',
     '.column-body',
     '.cluster-server',
+    '.votes-cell',
+    // The name has the slide's number and its whole caption, with the event between them.
+    '.editor-slides button[aria-label^="Slide "]',
   ],
   // The header above the log's chips has its name in `aria-label`, which screen readers speak.
   'empty-table-header': ['.log-ticks'],

@@ -74,7 +74,7 @@ export function RunMap({ length, current, pointed, onPoint }: RunMapProps): Reac
         <button
           key={label.eventIndex}
           type="button"
-          aria-label={label.name}
+          aria-label={nameWithText(label)}
           aria-current={label.eventIndex === currentRequest?.eventIndex || undefined}
           title={label.request ? undefined : label.name}
           data-kind={label.kind}
@@ -96,4 +96,10 @@ export function RunMap({ length, current, pointed, onPoint }: RunMapProps): Reac
       )}
     </span>
   );
+}
+
+/** A mark's name, with its visible words in front unless the name already has them. */
+function nameWithText({ name, text }: { readonly name: string; readonly text: string }): string {
+  const words = text.replace(/^[^\p{L}\d]+|…$/gu, '');
+  return name.includes(words) ? name : `${words}: ${name}`;
 }
