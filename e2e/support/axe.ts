@@ -9,6 +9,7 @@ const FALSE_ALARMS: Readonly<Record<string, readonly string[]>> = {
     '.column-body',
     '.cluster-server',
     '.votes-cell',
+    '.call-history-call',
     // The name has the slide's number and its whole caption, with the event between them.
     '.editor-slides button[aria-label^="Slide "]',
   ],
@@ -21,6 +22,8 @@ const FALSE_ALARMS: Readonly<Record<string, readonly string[]>> = {
     '.run-marks > button',
     // Next, Back and Overview reach every slide of these dots.
     '.slide-dots button',
+    // This one is a real exception, which the manual lists. It is as high as the line of code that it stands for.
+    '.code-fold',
   ],
 };
 
