@@ -244,7 +244,7 @@ test('the menus and a past arrow set what a slide and its question draw', async 
   await writing.words.fill(FIRST);
   await page.getByRole('combobox', { name: 'Show' }).selectOption('Timeline and log');
   await expect(page.locator('.slide-diagrams')).toHaveAttribute('data-diagrams', 'timeline log');
-  await page.getByRole('button', { name: /^accept 1\.S1, S1 to S2/ }).press('Enter');
+  await page.getByRole('button', { name: /(^|: )accept 1\.S1, S1 to S2/ }).press('Enter');
   await toggle('Draw', 'promise');
   await toggle('Log fields', 'Max');
   await expect(log).toContainText('Max');

@@ -29,7 +29,9 @@ export class Paxoscope {
   }
 
   button(name: string): Locator {
-    return this.page.getByRole('button', { name, exact: true });
+    // Beside a few of the experiments, their menu has a longer name.
+    const names = name === 'Experiments' ? /^(Experiments|All experiments)$/ : name;
+    return this.page.getByRole('button', { name: names, exact: true });
   }
 
   /** A button of Be the network, by the beginning of its name. */
@@ -145,8 +147,13 @@ export class Paxoscope {
       .click();
   }
 
+  /** A pattern's `^` also matches after the visible label, with which a message's name may begin. */
   onTimeline(name: string | RegExp): Locator {
-    return this.panel('Timeline').getByRole('button', { name });
+    const wanted =
+      typeof name === 'string'
+        ? name
+        : new RegExp(name.source.replace(/^\^/, '(^|: )'), name.flags);
+    return this.panel('Timeline').getByRole('button', { name: wanted });
   }
 
   /** Moves the mouse to the middle of a message's arrow, where it offers to drop the message. */

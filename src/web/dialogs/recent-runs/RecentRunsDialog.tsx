@@ -114,7 +114,10 @@ function RunRow({ run, time, onOpen, onOutdated }: RunRowProps): ReactElement {
   return (
     <li>
       {deletion ? (
-        <p role="alert">Deleted.</p>
+        <p role="alert">
+          Deleted.{' '}
+          <span className="visually-hidden">{`That was “${title}”. Undo has the focus.`}</span>
+        </p>
       ) : (
         <button
           type="button"

@@ -13,6 +13,7 @@ import {
   readOptions,
   type StoredState,
 } from './choosePicture';
+import { explainSandbox } from './explainSandbox';
 import { keepPlaceIn } from './takeOver';
 import type { FirstPicture, PicturedScreen } from './types';
 
@@ -119,6 +120,7 @@ function whenPageScriptArrived(): Promise<void> {
 const tryToShowPicture = (): void => void showPicture().catch(() => {});
 
 applyTheme();
+document.addEventListener('readystatechange', explainSandbox, { once: true });
 // DOMContentLoaded would wait for the page's script.
 document.addEventListener('readystatechange', tryToShowPicture, { once: true });
 addEventListener('hashchange', tryToShowPicture);
