@@ -2,8 +2,10 @@
 
 import type { Address } from '#simulator/address';
 import { getDelayRange } from '#simulator/network';
+import { hasSlowServer } from '#simulator/world';
 import { getSlotFacts } from '../safety/recordFacts';
 import type { Snapshot } from '../scenario/run';
+import { getCurrentAcceptors } from './cutOff';
 import { getHighestSlot } from './logCells';
 import { isUp } from './obstacles';
 import type { Remedy } from './remedies';
@@ -24,13 +26,13 @@ export function getFixedRetryMs({ protocol, world }: Snapshot): number | null {
 
 /**
  * The proposers that compete for an open slot with one fixed timeout, which would be long enough for
- * any of them alone. Only a simulation can tell whether they go on for ever.
+ * any of them alone if no server were slow. Only a simulation can tell whether they go on for ever.
  */
 export function findDuel(snapshot: Snapshot): Duel | null {
   const { world, facts } = snapshot;
   const retryMs = getFixedRetryMs(snapshot);
   if (retryMs === null || world.delivery === 'manual') return null;
-  const [, longestDelay] = getDelayRange(world.weather, world.nodes);
+  const [, longestDelay] = world.weather.delay;
   const slot = getHighestSlot(snapshot);
   const rivals = getProposers(world, slot).filter((server) => isUp(world, server));
   const isOpen = getSlotFacts(facts, slot).chosen.length === 0;
@@ -46,7 +48,21 @@ const MIN_FUTILE_RETRIES = 3;
 export function isSteadyDuel(snapshot: Snapshot, retries: number): boolean {
   const { delay, loss, replyLoss } = snapshot.world.weather;
   const isEven = delay[0] === delay[1] && loss + replyLoss === 0;
-  return isEven && retries >= MIN_FUTILE_RETRIES && findDuel(snapshot) !== null;
+  const duel = isEven && retries >= MIN_FUTILE_RETRIES ? findDuel(snapshot) : null;
+  if (!duel || !hasSlowServer(snapshot.world)) return duel !== null;
+  // A proposer may still finish without the slow server, unless every running server is needed.
+  const up = snapshot.world.nodes.filter(({ status }) => status === 'up');
+  const isBare = up.length === getCurrentAcceptors(snapshot).majority;
+  return isBare && listTooSlowServers(snapshot, duel).length > 0;
+}
+
+/** The running servers that are so slow that a round trip to them takes longer than the duel's timeout. */
+export function listTooSlowServers({ world }: Snapshot, { retryMs }: Duel): readonly Address[] {
+  const [usualDelay] = world.weather.delay;
+  return world.nodes
+    .filter((node) => node.isSlow && node.status === 'up')
+    .filter((node) => usualDelay + getDelayRange(world.weather, [node])[0] > retryMs)
+    .map(({ address }) => address);
 }
 
 /** The duel that was under way if this change of state has taken away its fixed timeout. */

@@ -9,6 +9,8 @@ export interface Evidence {
   readonly slot: number | null;
   /** The messages that the sentence rests on. They are always drawn and labelled. */
   readonly citations: readonly Citation[];
+  /** The holes that the sentence is about, or that no-ops have filled. The log shows them as cells. */
+  readonly holes?: readonly number[] | undefined;
   /** The state that the sentence is about: the server's cells or its Min, or a fault that stops the cluster. */
   readonly state?: 'cells' | 'min' | 'obstacle' | undefined;
 }
@@ -61,5 +63,9 @@ export const citeCopies = (copies: readonly Message[]): readonly Citation[] =>
 export function joinEvidence(first: Evidence, second: Evidence): Evidence {
   const known = first.citations.flatMap(({ ids }) => ids);
   const further = second.citations.filter(({ ids }) => !ids.some((id) => known.includes(id)));
-  return { ...first, citations: [...first.citations, ...further].slice(0, MAX_CITATIONS) };
+  return {
+    ...first,
+    holes: first.holes ?? second.holes,
+    citations: [...first.citations, ...further].slice(0, MAX_CITATIONS),
+  };
 }

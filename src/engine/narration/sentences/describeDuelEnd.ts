@@ -14,8 +14,12 @@ import { getCause, type RunSource } from '../facts/recentEvents';
 import { listTimers } from '../facts/timers';
 import { formatSpan } from './timeoutWords';
 
-/** Names the wait during which a duel was decided, if a simulation shows that it would have gone on with the old timeouts. */
-export function describeDuelEnd(source: RunSource, run: Run): Statement | null {
+/**
+ * Names the wait during which a duel was decided, if a simulation shows that it would have gone on
+ * with the old timeouts.
+ * @param drawsWait whether the wait is drawn as a bar, so that its length may be quoted
+ */
+export function describeDuelEnd(source: RunSource, run: Run, drawsWait: boolean): Statement | null {
   const { snapshot, records } = source;
   const duel = findDuelEnd(source);
   if (!duel?.decision) return null;
@@ -37,8 +41,12 @@ export function describeDuelEnd(source: RunSource, run: Run): Statement | null {
       chosenAt < endEventIndex,
   );
   if (!wait) return null;
+  const waiter = formatAddress(wait.node);
+  const during = drawsWait
+    ? `During ${waiter}’s wait of ${formatSpan(wait.setAt, wait.dueAt)}`
+    : `Before ${waiter} tried again`;
   return cite(
-    phrase`${nameCure(snapshot, duel)} ended the duel. During ${formatAddress(wait.node)}’s wait of ${formatSpan(wait.setAt, wait.dueAt)}, ${formatAddress(ballot.server)} got ${nameValue(value)} chosen in ballot ${formatBallot(ballot)}.`,
+    phrase`${nameCure(snapshot, duel)} ended the duel. ${during}, ${formatAddress(ballot.server)} got ${nameValue(value)} chosen in ballot ${formatBallot(ballot)}.`,
     { server: ballot.server, slot, citations: citeMessage(getCause(source, decision.eventIndex)) },
   );
 }

@@ -1,14 +1,17 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { formatBallot } from '#protocols/shared/ballot';
-import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { buildScaledTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
+import { buildScaledTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { getWaits } from '../../../web/diagrams/timeline/model/arrows/timelineWaits';
+import { getText } from '../../../web/diagrams/timeline/types/marks';
+import { findStopToPlay } from '../../narration/stops/rest';
 import { getSlotFacts } from '../../safety/recordFacts';
 import { getServerView } from '../../snapshot/serverView';
 import { applyRemedy } from '../playback/userActions';
 import { getHoldUp } from '../views/holdUp';
+import { getSubject } from '../views/subject';
 import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
 
 const DUEL = getExperiments('basic').find(({ id }) => id === 'duel');
@@ -57,8 +60,11 @@ function expectEndByBackoff(run) {
 
   run.session.playback.finish();
   run.frames(50);
-  expect(run.state().eventIndex).toBe(eventIndex);
-  expect(run.session.playback.nextPhase()).toBe(true);
+  expect(run.state().eventIndex).toBeGreaterThan(eventIndex);
+  expect(run.state().snapshot.facts.calls.filter(({ returnedAt }) => returnedAt === null)).toEqual(
+    [],
+  );
+  expect(findStopToPlay({ ...run.session.record, ...run.state() })).toBeNull();
 }
 
 test.each(sampleCases(cross(range(3, 10), ['Play', 'Go to end'])))(
@@ -105,6 +111,76 @@ test.each([
   run.act({ type: 'timeouts', timerMs });
   run.goByPhase();
   expect(run.caption()).toContain(`${cure} ended the duel.`);
+});
+
+test.each([3, 5])(
+  'with %i servers, the caption and the machines follow a duel that plays on',
+  { tags: ['slow'] },
+  (peers) => {
+    const run = openDuel(peers);
+    const captions = new Set();
+    run.session.playback.playOn();
+    for (let frame = 0; frame < 20_000 && run.state().playing && captions.size < 10; frame++) {
+      run.frames(1);
+      const { trace, eventIndex } = run.state();
+      const prepares = trace.messages.filter(
+        (one) => one.message.kind === 'prepare' && one.sentEventIndex <= eventIndex,
+      );
+      const [newest, previous] = [
+        ...new Set(prepares.map((one) => one.message.ballot.round).reverse()),
+      ];
+      const named = [...run.caption().matchAll(/(\d+)\.S\d/g)].map(([, round]) => Number(round));
+      expect(
+        named.filter((round) => round < previous),
+        run.caption(),
+      ).toEqual([]);
+      const recent = prepares.find(({ message }) => message.ballot.round === previous);
+      expect(getSubject(run.state()).firstEvent).toBeGreaterThanOrEqual(recent.sentEventIndex);
+      if (named.includes(newest)) captions.add(run.caption());
+    }
+    expect(captions.size).toBe(10);
+  },
+);
+
+test.each(cross([3, 5], ['first', 'last']))(
+  'with %i servers, a duel whose %s server is slow says so, and keeps its button',
+  { tags: ['slow'] },
+  (peers, which) => {
+    const run = openDuel(peers);
+    const node = which === 'first' ? 1 : peers;
+    run.act({ type: 'slow', nodes: [node] });
+    const slowedAt = run.state().eventIndex;
+    run.goByPhase();
+    expect(run.state().eventIndex - slowedAt).toBeLessThan(20 * peers);
+    const { text, remedy } = getHoldUp(run.state());
+    expect(text).toContain(`a round trip to the slow S${node} outlasts the 25\u00a0ms timeout`);
+    applyRemedy(run.session.actions, remedy);
+    run.playOut();
+    expect(getFacts(run.state().snapshot).chosen).not.toEqual([]);
+  },
+);
+
+test('in Ballots, the closing caption quotes no wait, since none is drawn', {
+  tags: ['slow'],
+}, () => {
+  const run = openDuel(3);
+  run.session.choosePicture('ballots');
+  applyRemedy(run.session.actions, getHoldUp(run.state()).remedy);
+  run.playOut();
+  expect(run.caption()).toMatch(/^Backoff ended the duel\. Before S\d tried again, S\d got/);
+});
+
+test('each ballot has a band, which names the ballot that preempted it', () => {
+  const run = openDuel(3);
+  const layout = run.layout(undefined, PICTURE_BOXES['1280×720']);
+  expect(listBandNames(layout)).toEqual([
+    'ballot 1.S1 in instance 0: preempted by 1.S3',
+    'ballot 1.S3 in instance 0: preempted by 2.S1',
+    'ballot 2.S1 in instance 0: preempted by 2.S3',
+    'ballot 2.S3 in instance 0',
+  ]);
+  const labels = layout.labels.map(({ request }) => getText(request.rows));
+  expect(labels).toEqual(expect.arrayContaining(['prepare 1.S3', 'prepare 2.S1']));
 });
 
 function startByHand(peers, down, retry) {

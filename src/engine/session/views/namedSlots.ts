@@ -1,6 +1,10 @@
+import { range } from 'd3-array';
+import { NO_OP } from '#protocols/shared/value';
 import type { BranchRecords } from '../../history/branchRecords';
+import { getStanding, listBetween } from '../../history/traceQueries';
 import { explainRun } from '../../narration/facts/explainRun';
 import { skipsSlotInUse } from '../../narration/sentences/milestoneWords';
+import type { MilestonePart } from '../../narration/stops/milestoneParts';
 import type { SessionState } from '../state/state';
 import { resolveCaption } from './caption';
 
@@ -20,8 +24,27 @@ export function listNamedSlots(state: SessionState): readonly number[] {
   const chosen = explainRun(state).choices.map(({ slot }) => slot);
   const ofEvent = captionTopic === 'event' ? listEventSlots(records, state.eventIndex) : [];
   // The current slot is never one that all have forgotten, although the caption may be about one.
-  const cited = resolveCaption(state).evidence.slot ?? getCurrentSlot();
-  return [...new Set([...ofParts, cited, getCurrentSlot(), ...ofEvent, ...chosen])];
+  const { evidence } = resolveCaption(state);
+  const cited = evidence.slot ?? getCurrentSlot();
+  const holes = (evidence.holes ?? parts.flatMap((part) => listHolesOf(state, part))).slice(
+    0,
+    MAX_HOLES,
+  );
+  return [...new Set([...holes, ...ofParts, cited, getCurrentSlot(), ...ofEvent, ...chosen])];
+}
+
+/** More holes than this would crowd every other slot out of the log. */
+const MAX_HOLES = 3;
+
+/** The holes that a milestone's part reports, or the slots in which it proposes or decides a no-op. */
+function listHolesOf({ trace }: SessionState, { kind, step }: MilestonePart): readonly number[] {
+  const { eventIndex, outcome } = step;
+  const holes = getStanding({ trace }, eventIndex).servers[(outcome.node ?? 0) - 1]?.holes;
+  if (kind === 'hole' && holes)
+    return range(holes[0], Math.min(holes[1] + 1, holes[0] + MAX_HOLES));
+  return listBetween(trace.slotEvents, eventIndex, eventIndex).flatMap((event) =>
+    'value' in event && event.value === NO_OP ? event.slot : [],
+  );
 }
 
 /** The facts of a rule that hold a slot's number. */

@@ -91,14 +91,18 @@ export function getCaptionSubject(state: SessionState): Subject {
   const evidence = stepped ?? resolveCaption(state).evidence;
   const seq = stepped?.slot ?? getCitedSlot(state) ?? getKeptSlot(snapshot, getCurrentSlot());
   const server = evidence.server ?? getFollowedProposer(snapshot, seq);
-  const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
+  const steps =
+    typeof captionTopic === 'object' ? captionTopic.parts.map(({ step }) => step.eventIndex) : [];
+  // In a duel, the caption moves on from the latest milestone to the current ballot.
+  const { eventIndex: toldAt = 0 } = evidence;
+  const told = steps.length > 0 && toldAt > Math.max(...steps) ? [toldAt] : steps;
   // A routine request of Keep sending is one stop, so all of its transitions count as just taken.
   const stopStart =
     captionTopic === 'routine' ? getRequestedAt(state.trace, eventIndex) : eventIndex;
   return {
     server,
     seq,
-    firstEvent: Math.min(stopStart, ...parts.map(({ step }) => step.eventIndex)),
+    firstEvent: Math.min(stopStart, ...told),
     lastEvent: eventIndex,
     describedEvent: evidence.eventIndex ?? null,
     isPinned: false,

@@ -39,7 +39,7 @@ const ROOMY_PILL = 6.8;
 /** Three discs stand under it. */
 const MIN_PILL = 5.2;
 const ARROW = { tight: 1.4, roomy: 3.6 };
-/** Keeps a disc's ring off the pill above it. */
+/** The gap between a disc and the pill above it. */
 const RING_GAP = 0.15;
 const HELD_DISC_WIDTH = 1.45;
 const DETOUR_PADDING = 0.4;

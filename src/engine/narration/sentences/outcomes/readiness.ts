@@ -16,11 +16,12 @@ import {
   isOrAre,
   isUp,
 } from '../../../snapshot/obstacles';
-import { lookAhead } from '../../../snapshot/requestOutlook';
+import { getLeaders, lookAhead } from '../../../snapshot/requestOutlook';
 import { getServerView } from '../../../snapshot/serverView';
 import { cite, citeCopies, type Statement } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { listMessagesSentAt } from '../../facts/traceSelections';
+import { describeMissingMajority, describeSendOnlyLeader } from '../oneWayCuts';
 import { nameSlots, type Sentence } from './names';
 
 export function describeObstacle({ snapshot }: OutcomeScope): Sentence {
@@ -66,11 +67,14 @@ export function describeVainAttempt(scope: OutcomeScope): Sentence {
     slot === null
       ? 'has started an election'
       : phrase`has started a round in ${nameSlots(scope, slot)}`;
-  return cite(phrase`${formatAddress(server)} ${deed}, but cannot reach a majority`, {
-    server,
-    slot,
-    citations: citeCopies(listMessagesSentAt(trace, startedAt)),
-  });
+  return cite(
+    phrase`${formatAddress(server)} ${deed}, but ${describeMissingMajority(snapshot, server)}`,
+    {
+      server,
+      slot,
+      citations: citeCopies(listMessagesSentAt(trace, startedAt)),
+    },
+  );
 }
 
 /** Names the candidates whose elections are still open where the run rests, as when their prepares are lost. */
@@ -108,6 +112,9 @@ export function describeStall({ run, snapshot, request }: OutcomeScope): Sentenc
   }
   const clients = listIdleClients(world);
   if (clients.length === 0 || clients.some(wouldBeAnswered)) return null;
+  const [leader = 0] = getLeaders(world);
+  const unheard = leader > 0 && describeSendOnlyLeader(snapshot, leader);
+  if (unheard) return cite(unheard, { server: leader });
   const disruptor = getCutOffServers(
     snapshot,
     servers.filter((one) => isTrying(world, one)),

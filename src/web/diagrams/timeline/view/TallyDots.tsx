@@ -14,7 +14,12 @@ interface TallyDotsProps {
 
 export function TallyDots({ tally, x, y, spacing, px }: TallyDotsProps): ReactElement {
   const { size, dots, value } = tally;
-  const fills = new Map(dots.map(({ place, isLate }) => [place, isLate ? 'late' : 'counted']));
+  const fills = new Map(
+    dots.map(({ place, isLate, isFalse }) => [
+      place,
+      isFalse ? 'wrongly' : isLate ? 'late' : 'counted',
+    ]),
+  );
   return (
     <g className="timeline-tally" data-look={getLook(value)}>
       {range(size).map((i) => (

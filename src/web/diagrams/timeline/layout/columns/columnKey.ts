@@ -1,5 +1,5 @@
 import { SIGN_GAP } from '../../../keySigns';
-import { type ColumnsModel, shorten } from '../../types/columns';
+import { type ColumnsModel, LATE_MARK, shorten } from '../../types/columns';
 import { getText, type Label } from '../../types/marks';
 import { getLabelWidth } from '../geometry/geometry';
 import type { Rows } from './columnRows';
@@ -48,6 +48,7 @@ export function placeKey(
   { keyTop, slotsTop }: Rows,
   width: number,
   clients: PlacedText | undefined,
+  hasDelays: boolean,
 ): PlacedText[] {
   if (keyTop === null) return [];
   const lacksBar = model.namesSlots === true && slotsTop === null;
@@ -74,7 +75,12 @@ export function placeKey(
     ],
     [losses.length > 0 && losses.every(({ text }) => text === '✕'), '✕ lost'],
   ];
+  const hasLateMark = marks.some(({ text }) => text === getText([LATE_MARK.label ?? []]));
+  const lateness = hasDelays
+    ? 'late: arrives where its bent arrow ends'
+    : 'late: arrives further right';
   const signs = [
+    ...(hasLateMark || hasDelays ? [lateness] : []),
     ...model.key.slice(0, 1),
     ...symbols.flatMap(([isNeeded, text]) => (isNeeded ? text : [])),
     ...model.key.slice(1),

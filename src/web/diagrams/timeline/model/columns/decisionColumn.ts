@@ -7,7 +7,7 @@ import { type AcceptorResponse, isVote } from '#engine/narration/facts/ballots/p
 import { listMessagesSentAt } from '#engine/narration/facts/traceSelections';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { formatAddress } from '#simulator/address';
-import type { Column, ColumnMark } from '../../types/columns';
+import { type Column, type ColumnMark, LATE_MARK } from '../../types/columns';
 import type { Label } from '../../types/marks';
 import { getJourney } from '../arrows/timelineArrows';
 import type { BallotContext } from './ballotContext';
@@ -21,7 +21,6 @@ import {
   listAnnouncements,
 } from './columnParts';
 import type { DecisionsEntry, PhaseHistoryEntry } from './phaseHistory';
-import { LATE_MARK } from './turningPoints';
 
 /** Null if a slide hides all its messages. */
 export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry): Column | null {

@@ -10,7 +10,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { renderPhrase, toPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
-import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
+import { type Column, type ColumnMark, type ColumnsModel, LATE_MARK } from '../../types/columns';
 import type { Journey, Label } from '../../types/marks';
 import { getJourney } from '../arrows/timelineArrows';
 import {
@@ -22,7 +22,7 @@ import {
   insertColumn,
   listMessageIds,
 } from './columnParts';
-import { cutAtTurningPoints, LATE_MARK, type TimedMark } from './turningPoints';
+import { cutAtTurningPoints, type TimedMark } from './turningPoints';
 
 export function addMessageColumns(
   source: ColumnSource,

@@ -34,9 +34,6 @@ export const isTurningPoint = ({ kind }: SlotEvent): boolean => TURNING_POINTS.i
 export const hasTurningPoint = ({ trace }: RunSource, after: number, until: number): boolean =>
   listBetween(trace.slotEvents, after + 1, until).some(isTurningPoint);
 
-/** What a request leaves in the column in which it was sent, once it has arrived in a later one. */
-export const LATE_MARK: Omit<ColumnMark, 'lane'> = { kind: 'pending', label: [{ text: 'late' }] };
-
 interface Passage {
   readonly from: Address;
   readonly to: Address;

@@ -20,7 +20,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { isLeading, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { isSameBallot } from '#protocols/shared/ballot';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Column, ColumnMark } from '../../types/columns';
+import { type Column, type ColumnMark, LATE_MARK } from '../../types/columns';
 import type { Label, LabelPart } from '../../types/marks';
 import { getJourney } from '../arrows/timelineArrows';
 import {
@@ -39,7 +39,6 @@ import {
   type ColumnPiece,
   cutAtTurningPoints,
   hasTurningPoint,
-  LATE_MARK,
   type TimedMark,
 } from './turningPoints';
 

@@ -1,0 +1,41 @@
+import { getMessageCategory } from '#protocols/registry/messages';
+import { compareBallots, formatBallot } from '#protocols/shared/ballot';
+import { formatAddress } from '#simulator/address';
+import { type Position, sliceBetween } from '../../history/traceQueries';
+import { findDuel } from '../../snapshot/duel';
+import { getCutOffServers } from '../../snapshot/obstacles';
+import { cite, citeCopies, type Statement } from '../facts/evidence';
+import { listMessagesSentAt } from '../facts/traceSelections';
+
+/** Bounds the search for the rivals' latest ballots. */
+const MAX_ATTEMPTS = 30;
+
+/**
+ * Compares the newest ballot of a duel with its rival's, and gives the event at which that ballot
+ * began. Null if there is no duel, or if no proposer has had to try again.
+ */
+export function describeDuel(
+  position: Position,
+): (Statement & { readonly startedAt: number }) | null {
+  const { trace, eventIndex, snapshot } = position;
+  const duel = findDuel(snapshot);
+  if (!duel || getCutOffServers(snapshot, duel.rivals).length > 0) return null;
+  const { slot, rivals } = duel;
+  const attempts = sliceBetween(
+    trace.attempts,
+    (one) => one.startedAt,
+    0,
+    eventIndex,
+    MAX_ATTEMPTS,
+  ).filter((one) => one.slot === slot && rivals.includes(one.server));
+  const newest = attempts.at(-1);
+  const rival = attempts.findLast(({ server }) => server !== newest?.server);
+  if (!newest?.followsTimeout || !rival) return null;
+  const { server, ballot, startedAt } = newest;
+  const comparison = compareBallots(ballot, rival.ballot) > 0 ? 'higher' : 'lower';
+  const prepares = listMessagesSentAt(trace, startedAt).filter(
+    ({ message }) => getMessageCategory(message) === 'prepare',
+  );
+  const text = `${formatAddress(server)} tries again with ballot ${formatBallot(ballot)}, which is ${comparison} than ${formatAddress(rival.server)}’s ballot ${formatBallot(rival.ballot)}.`;
+  return { ...cite(text, { server, slot, citations: citeCopies(prepares) }), startedAt };
+}

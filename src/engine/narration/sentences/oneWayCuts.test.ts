@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
+import { getHoldUp } from '../../session/views/holdUp';
+import { getLeaders } from '../../snapshot/requestOutlook';
+
+/** Cuts the links from all other servers to one server, which is the leader if there is one. */
+function cutIncomingLinks(protocol, peers, clerks = 1) {
+  const run = openRun({ protocol, peers, clerks });
+  const { world } = run.state().snapshot;
+  const [to = 1] = getLeaders(world);
+  for (const { address: from } of world.nodes)
+    if (from !== to) run.act({ type: 'cut', link: { from, to } });
+  return { run, name: `S${to}` };
+}
+
+test.each([3, 5])(
+  'with %i servers, a leader that can only send says why nobody replaces it',
+  (peers) => {
+    const { run, name } = cutIncomingLinks('multi', peers);
+    const reason = `${name} cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election.`;
+    run.goByPhase();
+    expect(run.caption()).toBe(reason);
+    run.call();
+    visitStops(run, () => expect(getHoldUp(run.state()).text).toBe(reason));
+    run.step(300);
+    const elections = run.state().trace.notables.filter(({ kind }) => kind === 'elect');
+    expect(elections.filter(({ eventIndex }) => eventIndex > run.state().trace.actions[0])).toEqual(
+      [],
+    );
+  },
+);
+
+test('a proposer that can only send is not said to be cut off', () => {
+  const { run } = cutIncomingLinks('basic', 3, 0);
+  run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'A' } });
+  run.goByPhase();
+  expect(getHoldUp(run.state()).text).toBe('S1 can send to a majority, but cannot hear from one.');
+});
+
+test('a leader of PMMC that can only send is replaced, since its pongs need pings', () => {
+  const { run, name } = cutIncomingLinks('pmmc', 3);
+  run.call();
+  run.goByPhase();
+  expect(run.caption()).toContain(
+    `${name} still believes that it leads, but cannot hear from a majority.`,
+  );
+});

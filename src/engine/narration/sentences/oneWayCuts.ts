@@ -1,0 +1,36 @@
+/* The words for a server that can send but not hear, because links to it are cut in one direction. */
+
+import { type Address, formatAddress } from '#simulator/address';
+import { isLinkCut } from '#simulator/links';
+import { getNode } from '#simulator/world';
+import type { Snapshot } from '../../scenario/run';
+import { isCutOff } from '../../snapshot/cutOff';
+import { getCutOffServers, isUp } from '../../snapshot/obstacles';
+import { getLeaders } from '../../snapshot/requestOutlook';
+import { getTimeouts } from '../../snapshot/timeouts';
+
+const canSend = ({ world }: Snapshot, from: Address, to: Address): boolean =>
+  from === to || (isUp(world, to) && !getNode(world, to).deaf && !isLinkCut(world.cuts, from, to));
+
+/** Whether the server's messages reach a majority, although too few answers get back to it. */
+export const canOnlySend = (snapshot: Snapshot, server: Address): boolean =>
+  getCutOffServers(snapshot, [server]).length > 0 &&
+  !isCutOff(snapshot, (to) => canSend(snapshot, server, to));
+
+/** What a server without a majority cannot do. One that can only send does reach a majority, which may even accept its value. */
+export const describeMissingMajority = (snapshot: Snapshot, server: Address): string =>
+  `cannot ${canOnlySend(snapshot, server) ? 'hear from' : 'reach'} a majority`;
+
+/** Explains why a leader that can only send stays the leader. Null unless its heartbeats reach every running server. */
+export function describeSendOnlyLeader(snapshot: Snapshot, leader: Address): string | null {
+  const { protocol, world } = snapshot;
+  const sendsHeartbeats =
+    getLeaders(world).includes(leader) &&
+    getTimeouts(protocol, world.timerMs).heartbeat !== undefined;
+  const isHeard = world.nodes.every(
+    ({ address, status }) => status !== 'up' || canSend(snapshot, leader, address),
+  );
+  return sendsHeartbeats && isHeard && canOnlySend(snapshot, leader)
+    ? `${formatAddress(leader)} cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election`
+    : null;
+}
