@@ -278,7 +278,8 @@ test('a rival proposal, a hole and a crash are added to a finished Put', async (
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await user.button('Propose').click();
   await playUntilCaption(user, /a=x lost instance 0 to pear.* instance 1/);
-  await expect(user.pictureChoice('Ballots')).toBeChecked();
+  await expect(user.pictureChoice('Messages')).toBeChecked();
+  await user.pictureChoice('Ballots').click();
   await expect(page.getByLabel('accept 1.S3, own pear, ★ chosen')).toHaveCount(1);
 
   await user

@@ -226,7 +226,11 @@ test('a lane’s menu starts a rival in the past', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await board.submitProposal('Y');
   await board.nextUntil(OUTCOME);
+  await expect(board.pictureChoice('Messages')).toBeChecked();
+  await board.button('Compare in Ballots').press('Enter');
   await expect(board.pictureChoice('Ballots')).toBeChecked();
+  await expect(board.pictureChoice('Ballots')).toBeFocused();
+  await expect(board.button('Compare in Ballots')).toBeHidden();
   await board.expectColumns('prepare 1.S1, wants X, majority', 'prepare 1.S3, wants Y, majority');
 });
 
@@ -268,6 +272,7 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
   await board.nextUntil(/elected/);
   await board.onArrow('accept .*S2 to S1', /^Release/);
   await page.keyboard.press('End');
+  await board.pictureChoice('Ballots').click();
   await board.expectColumns('accept 1.S2, late a=x, 2.S1 is higher');
 });
 

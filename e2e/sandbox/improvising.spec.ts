@@ -53,6 +53,36 @@ test('one button ends the duel', async ({ page }) => {
   await expectOutcome(scope, /from different ballots/);
   await scope.button('Switch on random backoff').click();
   await expectOutcome(scope, /Backoff ended the duel/);
+  await expect(scope.pictureChoice('Messages')).toBeChecked();
+  await scope.button('Go to end').click();
+  await expect(scope.cell('S1, key/value store: a: x, b: y')).toBeVisible();
+});
+
+test('many requests from several clients open Instances, unless a view has been chosen', async ({
+  page,
+}) => {
+  const scope = await openSandbox(page);
+  async function sendMany() {
+    await page.getByRole('button', { name: /Requests and clients$/ }).click();
+    await scope.button('Send many requests…').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click();
+  }
+  await addClient(scope);
+  await page.keyboard.press('Escape');
+  await sendMany();
+  await expect(scope.pictureChoice('Instances')).toBeChecked();
+  await scope.pictureChoice('Messages').click();
+  await sendMany();
+  await expect(scope.pictureChoice('Messages')).toBeChecked();
+});
+
+test('Present gives five servers two thirds of a projector’s height', async ({ page }) => {
+  const scope = await openSandbox(page);
+  await page.getByRole('combobox', { name: 'Servers' }).selectOption('5');
+  await scope.button('Make a hole').click();
+  await scope.button('Present').click();
+  const timeline = page.locator('.presented-run .timeline');
+  await expect.poll(async () => (await timeline.boundingBox()).height / 720).toBeGreaterThan(2 / 3);
 });
 
 test('a message is delayed by keyboard, and arrives when it is released', async ({ page }) => {

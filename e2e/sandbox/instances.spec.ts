@@ -101,7 +101,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
   await expect(sandbox.onTimeline(/^accept 1\.S1, S1 to S2, instance 0, dropped/)).toBeVisible();
 
   await sandbox.put();
-  await expect(sandbox.pictureChoice('Instances')).toBeChecked();
+  await expect(sandbox.pictureChoice('Messages')).toBeChecked();
 });
 
 test('each of four clicks takes the whole screen to an instance of an outage, and loses nothing', async ({
