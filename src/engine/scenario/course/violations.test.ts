@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { describeViolation } from '../../narration/sentences/violationSummaries';
+import { describeViolationBriefly } from '../../narration/sentences/violationSummaries';
 import { getMainViolation } from '../../safety/mainViolation';
 import type { Snapshot } from '../run';
 import { runToVerdict } from '../verdict';
@@ -17,7 +17,7 @@ function getBanners(id: string): readonly (string | null)[] {
     const shown = snapshots.find(({ cue }) => (cue.saying ?? -1) >= step);
     if (!shown) throw new Error(`${id} never reaches step ${step}`);
     const violation = getMainViolation(shown.violations);
-    return [violation && renderPhrase(describeViolation(violation, shown.protocol))];
+    return [violation && renderPhrase(describeViolationBriefly(violation, shown.protocol))];
   });
 }
 

@@ -26,14 +26,12 @@ export function listNamedSlots(state: SessionState): readonly number[] {
   // The current slot is never one that all have forgotten, although the caption may be about one.
   const { evidence } = resolveCaption(state);
   const cited = evidence.slot ?? getCurrentSlot();
-  const holes = (evidence.holes ?? parts.flatMap((part) => listHolesOf(state, part))).slice(
-    0,
-    MAX_HOLES,
-  );
+  const allHoles = evidence.holes ?? parts.flatMap((part) => listHolesOf(state, part));
+  const holes = allHoles.length <= MAX_HOLES ? allHoles : [];
   return [...new Set([...holes, ...ofParts, cited, getCurrentSlot(), ...ofEvent, ...chosen])];
 }
 
-/** More holes than this would crowd every other slot out of the log. */
+/** More holes than this stay chips, since as cells they would crowd every other slot out of the log. */
 const MAX_HOLES = 3;
 
 /** The holes that a milestone's part reports, or the slots in which it proposes or decides a no-op. */
@@ -41,7 +39,7 @@ function listHolesOf({ trace }: SessionState, { kind, step }: MilestonePart): re
   const { eventIndex, outcome } = step;
   const holes = getStanding({ trace }, eventIndex).servers[(outcome.node ?? 0) - 1]?.holes;
   if (kind === 'hole' && holes)
-    return range(holes[0], Math.min(holes[1] + 1, holes[0] + MAX_HOLES));
+    return range(holes[0], Math.min(holes[1] + 1, holes[0] + MAX_HOLES + 1));
   return listBetween(trace.slotEvents, eventIndex, eventIndex).flatMap((event) =>
     'value' in event && event.value === NO_OP ? event.slot : [],
   );

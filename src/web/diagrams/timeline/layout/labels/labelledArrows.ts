@@ -9,7 +9,10 @@ const MAX_BUNDLED = 3;
  * label serves a whole broadcast, the identical replies to it, a series of equal heartbeats, or all
  * messages to one receiver that were lost for the same reason.
  */
-export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
+export function selectLabelledArrows(
+  arrows: readonly TimelineArrow[],
+  isInBand = false,
+): {
   readonly labelled: readonly TimelineArrow[];
   readonly dropped: readonly TimelineArrow[];
 } {
@@ -48,8 +51,8 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
       return false;
     const text = getText(lines);
     if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
-    // A cited label is placed at any cost, so a second one with the same words would cover arrows.
-    if (category === 'reject' && arrow.isCited) return isFirst(`${text} to ${to}`);
+    // A second label with the same words would cover arrows. On a slide, only its author repeats one.
+    if (category === 'reject' && (arrow.isCited || isInBand)) return isFirst(`${text} to ${to}`);
     const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
     if (!isReply) return isFirst(`${text} from ${from} at ${sent.step}`);
     const isFirstOfItsKind = isFirst(`${text} to ${to}`);
