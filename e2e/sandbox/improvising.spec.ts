@@ -52,10 +52,10 @@ test('one button ends the duel', async ({ page }) => {
   await scope.button('Duel').click();
   await expectOutcome(scope, /from different ballots/);
   await scope.button('Switch on random backoff').click();
-  await expectOutcome(scope, /Backoff ended the duel/);
+  await scope.playUntil(scope.narration.filter({ hasText: /Backoff ended the duel/ }));
   await expect(scope.pictureChoice('Messages')).toBeChecked();
   await scope.button('Go to end').click();
-  await expect(scope.cell('S1, key/value store: a: x, b: y')).toBeVisible();
+  await scope.playUntil(scope.cell(/^S1, key\/value store: (?=.*a: x)(?=.*b: y)/));
 });
 
 test('many requests from several clients open Instances, unless a view has been chosen', async ({

@@ -3,7 +3,7 @@ import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import { type Position, sliceBetween } from '../../history/traceQueries';
 import { findDuel } from '../../snapshot/duel';
-import { getCutOffServers } from '../../snapshot/obstacles';
+import { getCutOffServers, isUp } from '../../snapshot/obstacles';
 import { cite, citeCopies, type Statement } from '../facts/evidence';
 import { listMessagesSentAt } from '../facts/traceSelections';
 
@@ -34,7 +34,7 @@ export function describeDuel(
   const { server, ballot, startedAt } = newest;
   const comparison = compareBallots(ballot, rival.ballot) > 0 ? 'higher' : 'lower';
   const prepares = listMessagesSentAt(trace, startedAt).filter(
-    ({ message }) => getMessageCategory(message) === 'prepare',
+    ({ to, message }) => getMessageCategory(message) === 'prepare' && isUp(snapshot.world, to),
   );
   const text = `${formatAddress(server)} tries again with ballot ${formatBallot(ballot)}, which is ${comparison} than ${formatAddress(rival.server)}’s ballot ${formatBallot(rival.ballot)}.`;
   return { ...cite(text, { server, slot, citations: citeCopies(prepares) }), startedAt };

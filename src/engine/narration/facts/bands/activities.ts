@@ -1,6 +1,6 @@
 /* What a band can be about, and from when until when it lasts. */
 
-import { group, groups, max, min, sort } from 'd3-array';
+import { groups, max, min, sort } from 'd3-array';
 import type { ClusterMessage } from '#protocols/api/world';
 import { getAcceptorsAt } from '#protocols/registry/members';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
@@ -168,21 +168,25 @@ export function lacksMajority(position: Position, { server, slot }: Attempt, at:
 const isInVain = (position: Position, { attempt, end }: AttemptActivity): boolean =>
   !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
 
-/** Marks the attempts in slots with a duel, which is where two servers have been preempted and one of them has tried again. */
+/**
+ * Marks the attempts in slots with a duel. In a duel, a server that was preempted tries again while
+ * its rival's round still lasts, or after that round was preempted too.
+ */
 function markDuels(activities: readonly AttemptActivity[]): readonly AttemptActivity[] {
-  const bySlot = group(
-    activities.map(({ attempt }) => attempt),
-    ({ slot }) => slot,
-  );
-  function isDuel(attempts: readonly Attempt[]): boolean {
-    const preempted = attempts.filter(({ rejectedAt }) => Number.isFinite(rejectedAt));
-    const servers = new Set(preempted.map(({ server }) => server));
-    return (
-      servers.size > 1 && attempts.filter(({ server }) => servers.has(server)).length > servers.size
-    );
-  }
-  const slots = [...bySlot].flatMap(([slot, attempts]) =>
-    slot !== null && isDuel(attempts) ? slot : [],
+  const wasRejected = ({ attempt }: AttemptActivity): boolean =>
+    Number.isFinite(attempt.rejectedAt);
+  const isDuel = (all: readonly AttemptActivity[]): boolean =>
+    all.some((retry, index) => {
+      const isOwn = ({ attempt }: AttemptActivity): boolean =>
+        attempt.server === retry.attempt.server;
+      const earlier = all.slice(0, index);
+      return (
+        earlier.some((one) => isOwn(one) && wasRejected(one)) &&
+        earlier.some((one) => !isOwn(one) && (wasRejected(one) || overlap(one, retry)))
+      );
+    });
+  const slots = groups(activities, ({ attempt }) => attempt.slot).flatMap(([slot, all]) =>
+    slot !== null && isDuel(all) ? slot : [],
   );
   return activities.map((one) =>
     slots.includes(one.attempt.slot ?? -1) ? { ...one, isInDuel: true } : one,
