@@ -80,7 +80,7 @@ export function placeKey(
     ? 'late: arrives where its bent arrow ends'
     : 'late: arrives further right';
   const signs = [
-    ...(hasLateMark || hasDelays ? [lateness] : []),
+    ...(model.explainsLateMarks && (hasLateMark || hasDelays) ? [lateness] : []),
     ...model.key.slice(0, 1),
     ...symbols.flatMap(([isNeeded, text]) => (isNeeded ? text : [])),
     ...model.key.slice(1),
