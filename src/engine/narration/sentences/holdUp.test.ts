@@ -220,7 +220,7 @@ describe('with a Multi-Paxos leader', () => {
     const { sandbox, leader, others } = elect();
     for (const from of others) sandbox.act({ type: 'cut', link: { from, to: leader } });
     sandbox.put();
-    const text = `The leader, S${leader}, is cut off from a majority.`;
+    const text = `S${leader} cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election.`;
     expectHoldUp(sandbox, text, 'Heal the network');
   });
 
