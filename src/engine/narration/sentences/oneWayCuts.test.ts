@@ -36,12 +36,3 @@ test('a proposer that can only send is not said to be cut off', () => {
   run.goByPhase();
   expect(getHoldUp(run.state()).text).toBe('S1 can send to a majority, but cannot hear from one.');
 });
-
-test('a leader of PMMC that can only send is replaced, since its pongs need pings', () => {
-  const { run, name } = cutIncomingLinks('pmmc', 3);
-  run.call();
-  run.goByPhase();
-  expect(run.caption()).toContain(
-    `${name} still believes that it leads, but cannot hear from a majority.`,
-  );
-});

@@ -29,7 +29,6 @@ import {
 } from '../../facts/slots/catchUps';
 import { getDecidedValue } from '../../facts/slots/slotFacts';
 import { describeLostSlot } from '../describeLostSlot';
-import { describeMissingMajority } from '../oneWayCuts';
 import { hasOrHave, nameSlots, nameTakeover, type Sentence } from './names';
 
 export function describeTakeover(scope: OutcomeScope): Sentence {
@@ -124,9 +123,7 @@ export function describeDeposedLeader(scope: OutcomeScope): Sentence {
   const belief = servers[deposed - 1]?.isLeader
     ? 'still believes that it leads'
     : `${takeover ? 'also won' : 'won'} an election, and believes that it leads`;
-  const limit = listConnected(snapshot).includes(deposed)
-    ? ''
-    : `, but ${describeMissingMajority(snapshot, deposed)}`;
+  const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
   return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
 }
 
