@@ -56,9 +56,9 @@ test('a Get at a leader that is cut off has no stop on garbage collection, and n
   playToEnd();
   run.call(1, 'get');
   playToEnd();
-  // The caption says that C2 reaches only the old leader, so its drawn retries go there.
-  const retries = run.model().arrows.filter(({ from, focus }) => from === 102 && focus !== 'past');
-  expect(retries.map(({ to }) => to)).toEqual([leader, leader, leader]);
+  // The caption says that C2 reaches only the old leader, so only that copy of its request is strong.
+  const requests = run.model().arrows.filter(({ from, focus }) => from === 102 && focus !== 'past');
+  expect(requests.map(({ to }) => to)).toEqual([leader]);
   run.act({ type: 'heal' });
   playToEnd();
 
