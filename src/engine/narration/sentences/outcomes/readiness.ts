@@ -16,11 +16,12 @@ import {
   isOrAre,
   isUp,
 } from '../../../snapshot/obstacles';
-import { lookAhead } from '../../../snapshot/requestOutlook';
+import { getLeaders, lookAhead } from '../../../snapshot/requestOutlook';
 import { getServerView } from '../../../snapshot/serverView';
 import { cite, citeCopies, type Statement } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { listMessagesSentAt } from '../../facts/traceSelections';
+import { describeSendOnlyLeader } from '../oneWayCuts';
 import { nameSlots, type Sentence } from './names';
 
 export function describeObstacle({ snapshot }: OutcomeScope): Sentence {
@@ -108,6 +109,9 @@ export function describeStall({ run, snapshot, request }: OutcomeScope): Sentenc
   }
   const clients = listIdleClients(world);
   if (clients.length === 0 || clients.some(wouldBeAnswered)) return null;
+  const [leader = 0] = getLeaders(world);
+  const unheard = leader > 0 && describeSendOnlyLeader(snapshot, leader);
+  if (unheard) return cite(unheard, { server: leader });
   const disruptor = getCutOffServers(
     snapshot,
     servers.filter((one) => isTrying(world, one)),
