@@ -47,7 +47,6 @@ test('Slow down instead replaces a crash, and the caption compares the requestâ€
 });
 
 test('one button ends the duel', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
   const scope = await openSandbox(page);
   await scope.button('Duel').click();
   await expectOutcome(scope, /from different ballots/);

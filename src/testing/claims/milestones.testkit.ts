@@ -211,7 +211,7 @@ function findFalseHopes(run, clauses) {
   return clauses.flatMap((clause) => {
     const [, server] =
       ATTEMPT.exec(clause.replace(/^(A majority promised|In .* reported is .*), so /, '')) ?? [];
-    const lacksWarning = server && !clause.endsWith('but cannot reach a majority');
+    const lacksWarning = server && !/but cannot (reach|hear from) a majority$/.test(clause);
     if (lacksWarning && isInMinority({ ...run, ...after }, Number(server)))
       return `“${clause}” hides that S${server} cannot reach a majority.`;
     if (!clause.startsWith('A majority accepted')) return [];
@@ -227,7 +227,7 @@ const isTrueClause = (run, clause) => checkClause(run, clause).length === 0;
 
 const CLAUSES = [
   [
-    pattern('(S(\\d) .+), but cannot reach a majority'),
+    pattern('(S(\\d) .+), but cannot (?:reach|hear from) a majority'),
     (run, attempt, server) => isTrueClause(run, attempt) && isInMinority(run, Number(server)),
   ],
   [

@@ -625,7 +625,7 @@ const RECOVERY_CLAIMS = {
       ({ from, fate, message }) =>
         from === toAddress(name) && fate === 'cut' && message.kind === 'p1a',
     ),
-  'NODE has started (?:an election|a round in SLOTS), but cannot reach a majority': (
+  'NODE has started (?:an election|a round in SLOTS), but cannot (?:reach|hear from) a majority': (
     run,
     name,
     slot,
@@ -666,21 +666,21 @@ const RECOVERY_CLAIMS = {
     reachesMajority(run, toAddress(name)) &&
     leads(run, rival) &&
     name !== rival,
-  'NODE still believes that it leads(, but cannot reach a majority)?': (run, name, limit) =>
-    isSecondLeader(run, name, limit) && wasElectedBeforeLatestAction(run, name),
+  'NODE still believes that it leads(, but cannot (?:reach|hear from) a majority)?': (
+    run,
+    name,
+    limit,
+  ) => isSecondLeader(run, name, limit) && wasElectedBeforeLatestAction(run, name),
   'NODE won the latest election(?:, but NODE still believes that it leads)?': (run, name, rival) =>
     leads(run, name) &&
     listServers(run).every((one) =>
       noted(run, 'lead', `S${one}`).every((at) => at <= noted(run, 'lead', name).at(-1)),
     ) &&
     (!rival || leads(run, rival)),
-  'NODE (?:also )?won an election, and believes that it leads(, but cannot reach a majority)?': (
-    run,
-    name,
-    limit,
-  ) =>
-    isSecondLeader(run, name, limit) &&
-    inOrder([run.actions[0]?.index ?? 0], noted(run, 'lead', name)),
+  'NODE (?:also )?won an election, and believes that it leads(, but cannot (?:reach|hear from) a majority)?':
+    (run, name, limit) =>
+      isSecondLeader(run, name, limit) &&
+      inOrder([run.actions[0]?.index ?? 0], noted(run, 'lead', name)),
   'NODE saw a higher ballot, and stepped down': (run, name) =>
     !leads(run, name) && inOrder(noted(run, 'lead', name), noted(run, 'stepDown', name)),
   'NODE saw a higher ballot, stepped down, and caught up on SLOTS': (run, name, slots) =>
@@ -991,6 +991,11 @@ const FAULT_CLAIMS = {
     run,
     name,
   ) => !wouldAnswer(run) && (!name || !reachesMajority(run, toAddress(name))),
+  'NODE cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election':
+    (run, name) =>
+      leads(run, name) &&
+      !reachesMajority(run, toAddress(name)) &&
+      listServers(run).every((one) => countFutureElections(run, one) === 0),
   'NODE is back, and has no decision to catch up on': (run, name) =>
     isUp(run, toAddress(name)) && !lacksAny(run, toAddress(name)),
   'every server can reach a majority': (run) =>

@@ -30,9 +30,29 @@ test.each([3, 5])(
   },
 );
 
+test.each(['multi', 'pmmc'])(
+  'in %s, no caption says that a leader cannot reach the majority that accepts its value',
+  (protocol) => {
+    const { run, name } = cutIncomingLinks(protocol, 3);
+    run.call();
+    const captions = run.goByPhase().map(({ caption }) => caption);
+    expect(captions).toContain(`${name} proposes a=x in slot 1, but cannot hear from a majority.`);
+    expect(captions.join()).not.toContain('cannot reach');
+  },
+);
+
 test('a proposer that can only send is not said to be cut off', () => {
   const { run } = cutIncomingLinks('basic', 3, 0);
   run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'A' } });
   run.goByPhase();
   expect(getHoldUp(run.state()).text).toBe('S1 can send to a majority, but cannot hear from one.');
+});
+
+test('a leader of PMMC that can only send is replaced, since its pongs need pings', () => {
+  const { run, name } = cutIncomingLinks('pmmc', 3);
+  run.call();
+  run.goByPhase();
+  expect(run.caption()).toContain(
+    `${name} still believes that it leads, but cannot hear from a majority.`,
+  );
 });

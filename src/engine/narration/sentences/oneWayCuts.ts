@@ -17,6 +17,10 @@ export const canOnlySend = (snapshot: Snapshot, server: Address): boolean =>
   getCutOffServers(snapshot, [server]).length > 0 &&
   !isCutOff(snapshot, (to) => canSend(snapshot, server, to));
 
+/** What a server without a majority cannot do. One that can only send does reach a majority, which may even accept its value. */
+export const describeMissingMajority = (snapshot: Snapshot, server: Address): string =>
+  `cannot ${canOnlySend(snapshot, server) ? 'hear from' : 'reach'} a majority`;
+
 /** Explains why a leader that can only send stays the leader. Null unless its heartbeats reach every running server. */
 export function describeSendOnlyLeader(snapshot: Snapshot, leader: Address): string | null {
   const { protocol, world } = snapshot;

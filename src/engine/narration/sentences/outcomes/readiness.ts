@@ -21,7 +21,7 @@ import { getServerView } from '../../../snapshot/serverView';
 import { cite, citeCopies, type Statement } from '../../facts/evidence';
 import type { OutcomeScope } from '../../facts/focus/outcomeScope';
 import { listMessagesSentAt } from '../../facts/traceSelections';
-import { describeSendOnlyLeader } from '../oneWayCuts';
+import { describeMissingMajority, describeSendOnlyLeader } from '../oneWayCuts';
 import { nameSlots, type Sentence } from './names';
 
 export function describeObstacle({ snapshot }: OutcomeScope): Sentence {
@@ -67,11 +67,14 @@ export function describeVainAttempt(scope: OutcomeScope): Sentence {
     slot === null
       ? 'has started an election'
       : phrase`has started a round in ${nameSlots(scope, slot)}`;
-  return cite(phrase`${formatAddress(server)} ${deed}, but cannot reach a majority`, {
-    server,
-    slot,
-    citations: citeCopies(listMessagesSentAt(trace, startedAt)),
-  });
+  return cite(
+    phrase`${formatAddress(server)} ${deed}, but ${describeMissingMajority(snapshot, server)}`,
+    {
+      server,
+      slot,
+      citations: citeCopies(listMessagesSentAt(trace, startedAt)),
+    },
+  );
 }
 
 /** Names the candidates whose elections are still open where the run rests, as when their prepares are lost. */

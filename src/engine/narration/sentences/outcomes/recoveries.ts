@@ -30,6 +30,7 @@ import {
 } from '../../facts/slots/catchUps';
 import { getDecidedValue } from '../../facts/slots/slotFacts';
 import { describeLostSlot } from '../describeLostSlot';
+import { describeMissingMajority } from '../oneWayCuts';
 import { hasOrHave, nameSlots, nameTakeover, type Sentence } from './names';
 
 export function describeTakeover(scope: OutcomeScope): Sentence {
@@ -124,7 +125,9 @@ export function describeDeposedLeader(scope: OutcomeScope): Sentence {
   const belief = servers[deposed - 1]?.isLeader
     ? 'still believes that it leads'
     : `${takeover ? 'also won' : 'won'} an election, and believes that it leads`;
-  const limit = listConnected(snapshot).includes(deposed) ? '' : ', but cannot reach a majority';
+  const limit = listConnected(snapshot).includes(deposed)
+    ? ''
+    : `, but ${describeMissingMajority(snapshot, deposed)}`;
   return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
 }
 
