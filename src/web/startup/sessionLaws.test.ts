@@ -13,6 +13,8 @@ import type { Snapshot } from '#engine/scenario/run';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import { listStopTexts } from '#engine/session/drafts/describeEdit';
+import { LIBRARY_OPTIONS, openNewRun } from '#engine/session/sandbox/newRun';
+import { getCaller } from '#engine/session/state/requestOptions';
 import { countQueuedCalls } from '#engine/snapshot/queuedCalls';
 import { isJsonEqual } from '#lib/json';
 import { scaleCount } from '#testing/lib/scale.testkit';
@@ -24,11 +26,14 @@ import {
   reload,
   type Tab,
 } from '#testing/web/startup/tab.testkit';
+import { driveTwoTabs, TAB_STEPS, type Turn } from '#testing/web/startup/twoTabs.testkit';
 import {
   ACTIONS,
   EDITS,
   EXERCISE_CONTROLS,
   EXERCISE_MOVES,
+  LIBRARY_ACTIONS,
+  LIBRARY_MOVES,
   MOVES,
   OTHERS,
   perform,
@@ -43,11 +48,12 @@ import { selectionTargetSchema } from '../services/url/sessionLink';
 type Step = readonly [name: UseName | 'reload', n: number];
 type Page = Pick<Tab, 'session' | 'state'>;
 
-/** Gets the tab after the generated steps, one more action, and further actions and moves. */
+/** Gets the tab after the generated steps, one more action, further actions and moves, and turns for two tabs. */
 type Law = (
   tab: Tab,
   action: readonly [UseName, number],
   more: readonly (readonly [UseName, number])[],
+  turns: readonly Turn[],
 ) => Promise<void>;
 
 const getPath = ({ session }: Page) => session.record.getCurrentRun().path;
@@ -58,7 +64,7 @@ const getRun = (page: Page) => ({
 const getMoment = ({ state }: Page) => [state().eventIndex, digestSnapshot(state().snapshot)];
 const getBranches = ({ state }: Page) =>
   state().branches.map(({ name, isCurrent, length }) => [name, isCurrent || length]);
-const getChoices = ({ state }: Page) => state().requestOptions;
+const getChoices = ({ state }: Page) => ({ ...state().requestOptions, caller: getCaller(state()) });
 /** Where Back to the latest leads. Without that button, the cursor stays. */
 const getWayBack = ({ state }: Page) => state().visitOrigin?.eventIndex ?? state().eventIndex;
 /** A script's position is part of a digest, and a recording has another script. */
@@ -102,7 +108,7 @@ const undoRestores =
   (read: (tab: Tab) => unknown): Law =>
   async (tab, action) => {
     // A request is sent at the latest moment, so that is where Undo returns to.
-    if (action[0] === 'put') tab.session.visits.goBack();
+    if (['put', 'done'].includes(action[0])) tab.session.visits.goBack();
     tab.session.playback.setKeepSending(false);
     const before = read(tab);
     if (!(await act(tab, action))) return;
@@ -172,7 +178,7 @@ const UNDO_LAWS: Record<string, Law> = {
   },
   async 'Undo this takes back the action of its notice'(tab, action, [other]) {
     tab.session.playback.setKeepSending(false);
-    if (action[0] === 'put') tab.session.visits.goBack();
+    if (['put', 'done'].includes(action[0])) tab.session.visits.goBack();
     tab.session.notices.dismissToast();
     const before = getWork(tab);
     await act(tab, action);
@@ -197,6 +203,19 @@ const RELOAD_LAWS: Record<string, Law> = {
     getChoices(tab),
     getWayBack(tab),
   ]),
+  async 'a reload keeps what Redo brings back'(tab, [, n]) {
+    tab.session.playback.setKeepSending(false);
+    const before = [];
+    while (before.length <= n && tab.session.getHistory().steps.undo.length > 0) {
+      before.unshift(getWork(tab));
+      await perform(tab, 'undo');
+    }
+    const reloaded = await reload(tab);
+    for (const work of before) {
+      await perform(reloaded, 'redo');
+      expect(getWork(reloaded)).toEqual(work);
+    }
+  },
   async 'a reload keeps what Undo brings back'(tab) {
     tab.session.playback.setKeepSending(false);
     const reloaded = await reload(tab);
@@ -208,6 +227,12 @@ const RELOAD_LAWS: Record<string, Law> = {
 let freeStorage = (): void => {};
 
 const STORAGE_LAWS: Record<string, Law> = {
+  'in two tabs, a reload changes nothing, saved is true, and nothing erased comes back': (
+    tab,
+    _action,
+    _more,
+    turns,
+  ) => driveTwoTabs(tab, turns, (page) => [getWork(page), getMoment(page), getBranches(page)]),
   async 'two tabs overwrite none of each other’s runs'(first, action, more) {
     first.session.playback.setKeepSending(false);
     await first.rest();
@@ -270,7 +295,7 @@ const DELETION_LAWS: Record<string, Law> = {
     const wasWork = !JSON.parse(sessionStorage.getItem('paxoscope.session')).content;
     tab.focus();
     const { sharing, drafts } = tab.session;
-    sharing.deleteWork([...sharing.listRuns(), ...drafts.store.getState().all].map(({ id }) => id));
+    sharing.deleteRuns([...sharing.listRuns(), ...drafts.store.getState().all]);
     while (tab.session.layout.getState().canUndo && tab.state().undoable === 0)
       await perform(tab, 'undo');
     await tab.rest();
@@ -287,8 +312,7 @@ const DELETION_LAWS: Record<string, Law> = {
     await act(tab, action);
     await tab.rest();
     const before = listStored().map(({ title, run, history }) => [title, run, history]);
-    const ids = tab.session.sharing.listRuns().map(({ id }) => id);
-    tab.session.sharing.deleteWork(ids)();
+    tab.session.sharing.deleteRuns(tab.session.sharing.listRuns())?.();
     const after = listStored().map(({ title, run, history }) => [title, run, history]);
     expect(after.sort()).toEqual(before.sort());
   },
@@ -338,7 +362,7 @@ const SANDBOX_LAWS: Record<string, Law> = {
   async 'no link or file holds what Undo took back'(tab, action) {
     tab.session.playback.setKeepSending(false);
     // These end a visit, whose picture a file would name.
-    if (['put', 'experiment'].includes(action[0])) tab.session.visits.goBack();
+    if (['put', 'done', 'experiment'].includes(action[0])) tab.session.visits.goBack();
     const read = () => [decodePath(share(tab)), recordFile(tab.session).text];
     const before = read();
     if (!(await act(tab, action))) return;
@@ -548,6 +572,30 @@ const SETTINGS: readonly Setting[] = [
       laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...DELETION_LAWS, ...EDITOR_LAWS },
     },
   ]),
+  {
+    name: 'the Paxos library alone',
+    async open() {
+      const tab = await openTab('#view=sandbox');
+      openNewRun(tab.session, LIBRARY_OPTIONS);
+      return tab;
+    },
+    actions: [ACTIONS, { put: true, ...LIBRARY_ACTIONS }],
+    moves: { ...MOVES, ...LIBRARY_MOVES },
+    others: { ...OTHERS, writeOnExperiment: undefined },
+    common: [
+      ['put', 'end', 'done'],
+      ['put', 'end', 'pickCaller', 'put', 'end', 'visit'],
+      ['put', 'end', 'status'],
+    ],
+    laws: {
+      ...UNDO_LAWS,
+      ...RELOAD_LAWS,
+      ...STORAGE_LAWS,
+      ...DELETION_LAWS,
+      ...LINK_LAWS,
+      ...SANDBOX_LAWS,
+    },
+  },
   ...Object.entries({
     'an exercise from a file': async () => {
       const tab = await openTab('#view=home');
@@ -595,8 +643,23 @@ function check(
   );
   const steps = fc.array(sequences, { maxLength, size: 'max' }).map((all) => all.flat());
   const more = fc.array(stepsOf(...actions, moves), { maxLength: 5 });
+  const undo = { undo: true };
+  const turn = fc.tuple(
+    fc.constantFrom(0, 1),
+    stepsOf(
+      ...actions,
+      moves,
+      others,
+      undo,
+      undo,
+      { reload: true, deliverEvents: true },
+      TAB_STEPS,
+      TAB_STEPS,
+    ),
+  );
+  const turns = fc.array(turn, { maxLength: 2 * maxLength, size: 'max' });
   return fc.assert(
-    fc.property(steps, stepsOf(...actions), more, async (steps, action, more) => {
+    fc.property(steps, stepsOf(...actions), more, turns, async (steps, action, more, turns) => {
       freeStorage();
       localStorage.clear();
       let tab = await open();
@@ -604,7 +667,7 @@ function check(
         if (name === 'reload') tab = await reload(tab);
         else await perform(tab, name, n);
       }
-      await law(tab, action, more);
+      await law(tab, action, more, turns);
     }),
     { numRuns },
   );

@@ -5,7 +5,7 @@ import { browserLayoutStorage, browserPreferenceStorage } from '../../services/b
 import { readProgressText } from '../../services/course/courseProgress';
 import { hasPlaylistToContinue } from '../../services/course/playlistProgress';
 import { getFileUrl } from '../../services/scenarios/bundledFiles';
-import { loadSession } from '../browserSessionStorage';
+import { loadTabState } from '../browserTabState';
 import {
   getPictureLink,
   getStartTheme,
@@ -13,6 +13,7 @@ import {
   readOptions,
   type StoredState,
 } from './choosePicture';
+import { explainSandbox } from './explainSandbox';
 import { keepPlaceIn } from './takeOver';
 import type { FirstPicture, PicturedScreen } from './types';
 
@@ -25,7 +26,7 @@ const DEFAULT_TITLE = document.title;
 const stored: StoredState = {
   preferences: browserPreferenceStorage.load(),
   hasProgress: readProgressText() !== '' || hasPlaylistToContinue(),
-  restoresSession: (urlHasContent) => loadSession(urlHasContent) !== null,
+  restoresSession: (urlHasContent) => loadTabState(urlHasContent) !== null,
 };
 
 function applyTheme(): void {
@@ -119,6 +120,7 @@ function whenPageScriptArrived(): Promise<void> {
 const tryToShowPicture = (): void => void showPicture().catch(() => {});
 
 applyTheme();
+document.addEventListener('readystatechange', explainSandbox, { once: true });
 // DOMContentLoaded would wait for the page's script.
 document.addEventListener('readystatechange', tryToShowPicture, { once: true });
 addEventListener('hashchange', tryToShowPicture);

@@ -40,6 +40,8 @@ export interface AttemptActivity extends Period {
   readonly repeats: readonly Attempt[];
   /** Whether an earlier attempt at this slot lacked a majority, and this one has finished it or still may. */
   readonly isAfterRepair?: boolean;
+  /** Whether it is one of the ballots of a duel, each of which gets a band of its own. */
+  readonly isInDuel?: boolean;
 }
 
 export interface CatchUpActivity extends Period {
@@ -135,7 +137,9 @@ export function listActivities(position: Position, since: number): readonly Acti
   );
   return sort(
     [
-      ...countRepeats(position, attempts).map((one) => markIfAfterRepair(position, one, all)),
+      ...markDuels(countRepeats(position, attempts)).map((one) =>
+        markIfAfterRepair(position, one, all),
+      ),
       ...catchUps.flatMap((one) => splitAtElection(one, attempts)),
       ...listLostProposals(position, since).map(
         (proposal): Activity => ({
@@ -163,6 +167,31 @@ export function lacksMajority(position: Position, { server, slot }: Attempt, at:
 
 const isInVain = (position: Position, { attempt, end }: AttemptActivity): boolean =>
   !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
+
+/**
+ * Marks the attempts in slots with a duel. In a duel, a server that was preempted tries again while
+ * its rival's round still lasts, or after that round was preempted too.
+ */
+function markDuels(activities: readonly AttemptActivity[]): readonly AttemptActivity[] {
+  const wasRejected = ({ attempt }: AttemptActivity): boolean =>
+    Number.isFinite(attempt.rejectedAt);
+  const isDuel = (all: readonly AttemptActivity[]): boolean =>
+    all.some((retry, index) => {
+      const isOwn = ({ attempt }: AttemptActivity): boolean =>
+        attempt.server === retry.attempt.server;
+      const earlier = all.slice(0, index);
+      return (
+        earlier.some((one) => isOwn(one) && wasRejected(one)) &&
+        earlier.some((one) => !isOwn(one) && (wasRejected(one) || overlap(one, retry)))
+      );
+    });
+  const slots = groups(activities, ({ attempt }) => attempt.slot).flatMap(([slot, all]) =>
+    slot !== null && isDuel(all) ? slot : [],
+  );
+  return activities.map((one) =>
+    slots.includes(one.attempt.slot ?? -1) ? { ...one, isInDuel: true } : one,
+  );
+}
 
 function markIfAfterRepair(
   position: Position,
@@ -297,7 +326,8 @@ function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
   );
 }
 
-const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
+/** Whether the attempt began while its server was cut off from a majority, and has not succeeded. */
+export const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
   !hasSucceeded(attempt) &&
   getStanding({ trace }, attempt.startedAt).servers[attempt.server - 1]?.isCutOff === true;
 

@@ -1,0 +1,132 @@
+// @vitest-environment happy-dom
+
+import { beforeEach, describe, expect, test } from 'vitest';
+import { digestSnapshot } from '#engine/scenario/sharing/digests';
+import recording20 from '../../../fixtures/releases/9ee29b9d/commands/recording-20.json';
+import stored from '../../../fixtures/releases/9ee29b9d/local-storage.json';
+import lastVisit from '../../../fixtures/releases/9ee29b9d/session.json';
+import recording from '../../../fixtures/releases/3766786a/commands/recording-19.json';
+import draft from '../../../fixtures/releases/3766786a/draft.json';
+import playlist from '../../../fixtures/releases/3766786a/playlist.json';
+import playlistLink from '../../../fixtures/releases/3766786a/playlist-link.json';
+import recent from '../../../fixtures/releases/3766786a/recent-runs.json';
+import recordingPage from '../../../fixtures/releases/3766786a/recording-page.json';
+import { openTab, reopenTab } from '../web/startup/tab.testkit';
+import { perform, readLesson } from '../web/startup/uses.testkit';
+
+beforeEach(() => {
+  localStorage.clear();
+  sessionStorage.clear();
+});
+
+async function readAfterEachUndo(tab, count, read = ({ state }) => state().eventIndex) {
+  const seen = [];
+  while (seen.length < count) {
+    await perform(tab, 'undo');
+    seen.push(read(tab));
+  }
+  return seen;
+}
+
+describe('the recent runs of 3766786a', () => {
+  test('are behind Undo in their tab', async () => {
+    const tab = await reopenTab(recent);
+    expect(tab.state()).toMatchObject({ eventIndex: recent.event, branches: { length: 2 } });
+    expect(await readAfterEachUndo(tab, 9)).toEqual(recent.afterEachUndo);
+  });
+
+  test.each([0, 1, 2])('are listed once, and number %i has its branches and Undo', async (i) => {
+    for (const [key, value] of Object.entries(recent.localStorage))
+      localStorage.setItem(key, value);
+    const tab = await openTab('#view=sandbox');
+    const titles = tab.session.sharing.listRuns().map(({ title }) => title);
+    expect(titles).toEqual(recent.recentRuns.map(({ title }) => title));
+    await perform(tab, 'recentRun', i);
+    const { event, afterEachUndo } = recent.recentRuns[i];
+    expect(tab.state()).toMatchObject({ eventIndex: event, branches: { length: 2 } });
+    expect(await readAfterEachUndo(tab, 3)).toEqual(afterEachUndo);
+  });
+});
+
+test('the draft of 3766786a keeps its texts, and Undo through its edits and actions', async () => {
+  function read(tab) {
+    const { draft: edits, slides, questions } = readLesson(tab);
+    return {
+      event: tab.state().eventIndex,
+      slides: slides.length,
+      title: edits?.title ?? tab.state().scenario.title,
+      notes: slides[1]?.notes ?? '',
+      hasQuestion: questions.some(({ question }) => question === draft.unfinishedQuestion),
+    };
+  }
+  const tab = await reopenTab(draft);
+  expect(read(tab)).toEqual({ ...draft.afterEachUndo[0], hasQuestion: true });
+  expect([tab.session.drafts.store.getState().all.length, tab.session.sharing.listRuns()]).toEqual([
+    1,
+    [],
+  ]);
+  expect(await readAfterEachUndo(tab, 7, read)).toEqual(draft.afterEachUndo);
+});
+
+test('the saved file of 3766786a opens at its moment', async () => {
+  const { session, state } = await openTab('#view=sandbox');
+  await session.scenarios.openText(JSON.stringify(recording));
+  const { opensAt, end } = recordingPage;
+  expect([state().eventIndex, state().length]).toEqual([opensAt.event, end.event]);
+});
+
+test.each(['link', 'file'])('the playlist of 3766786a opens from its %s', async (source) => {
+  const { session, state } = await openTab(source === 'link' ? playlistLink.hash : '#view=stage');
+  if (source === 'file') await session.scenarios.openText(JSON.stringify(playlist));
+  for (const [at, start] of playlistLink.slides.entries()) {
+    session.lessonPlayer.goToSlide(at);
+    expect(state().lesson.text.replaceAll('**', '').replace('\n', ' ')).toContain(start);
+  }
+});
+
+describe('the storage of 9ee29b9d', () => {
+  function openWithStorage(hash, items = stored.localStorage) {
+    for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value);
+    return openTab(hash);
+  }
+
+  test('returns to the last visit at the bare address', async () => {
+    const { eventIndex, snapshot } = (await openWithStorage('', lastVisit.localStorage)).state();
+    expect([eventIndex, digestSnapshot(snapshot)]).toEqual([
+      lastVisit.event,
+      lastVisit.snapshotDigest,
+    ]);
+  });
+
+  test('lists its run, which has its branches and Undo', async () => {
+    const tab = await openWithStorage('#view=sandbox');
+    expect(tab.session.sharing.listRuns().map(({ title }) => title)).toEqual(stored.recentRuns);
+    await perform(tab, 'recentRun', 1);
+    expect(tab.state()).toMatchObject({ eventIndex: stored.run.event, branches: { length: 2 } });
+    expect(await readAfterEachUndo(tab, 4)).toEqual(stored.run.afterEachUndo);
+  });
+
+  test('offers its attempt in the homework', async () => {
+    const tab = await openWithStorage(stored.attempt.homework);
+    await perform(tab, 'continueAttempt');
+    expect([tab.session.exercise.getAttempt().actions, tab.state().problem]).toEqual([2, null]);
+  });
+
+  test('keeps the texts of its draft, and Undo through its edits and actions', async () => {
+    const tab = await openWithStorage(stored.draft.hash);
+    const { draft: edits, slides, questions } = readLesson(tab);
+    expect([edits.title, slides[0].notes, questions[0].question]).toEqual([
+      stored.draft.title,
+      stored.draft.notesOfSlide1,
+      stored.draft.question.text,
+    ]);
+    const read = () => ({ event: tab.state().eventIndex, slides: readLesson(tab).slides.length });
+    expect(await readAfterEachUndo(tab, 3, read)).toEqual(stored.draft.afterEachUndo);
+  });
+});
+
+test('the saved file of 9ee29b9d opens at its moment, in its picture', async () => {
+  const { session, state } = await openTab('#view=sandbox');
+  await session.scenarios.openText(JSON.stringify(recording20));
+  expect(state()).toMatchObject({ eventIndex: 28, picture: 'ballots', problem: null });
+});

@@ -1,0 +1,120 @@
+import { parseSavedPlaylist } from '#engine/session/lesson/savedPlaylist';
+import { isJsonEqual } from '#lib/json';
+import { randomId } from '../services/browser';
+import type { PlaylistStorage, TabStateStorage } from '../services/pageSession';
+import type { SafeStorage } from '../services/safeStorage';
+import { deviceStorage, tabStorage } from '../services/storage';
+import type { BrowserHistory, HistoryEntry } from '../services/url/navigation';
+import { getOwnUrl } from '../services/url/pageUrl';
+
+/** Local storage holds the latest state of any tab, and session storage this tab's. */
+const SESSION = 'session';
+/** The URL at which this tab saved its state. */
+const TAB_HASH_KEY = 'session.address';
+/** What earlier releases stored beside a session. It goes with that session. */
+const RELEASED_DETAILS = ['.details', '.migrated', '.position', '.picture', '.id', '.earlier'];
+
+const DEBOUNCE_MS = 700;
+/** Playback never goes idle, so this is the most that a reload can lose. */
+const MAX_WAIT_MS = 5000;
+/** The pending debounced save, with its first and latest request times; null if there is none. */
+let waiting: { callback: () => void; readonly since: number; disturbed: number } | null = null;
+
+/** Reuses one timer, because resetting it on every event would cost more than many events do. */
+function callWhenQuiet(): void {
+  if (!waiting) return;
+  const { callback, since, disturbed } = waiting;
+  const left = Math.min(disturbed + DEBOUNCE_MS, since + MAX_WAIT_MS) - performance.now();
+  if (left > 0) {
+    setTimeout(callWhenQuiet, left);
+    return;
+  }
+  waiting = null;
+  callback();
+}
+
+/** The first picture's script imports only this, and so leaves out the code that saves. */
+export function loadTabState(isAsked: boolean): string | null {
+  const tabSession = tabStorage.read(SESSION);
+  const isSame = tabStorage.read(TAB_HASH_KEY) === location.hash;
+  if (tabSession !== null && isSame && isReload()) return tabSession;
+  return isAsked ? null : (tabSession ?? deviceStorage.read(SESSION));
+}
+
+/** If storage is missing, full or blocked, nothing is saved. */
+export const browserTabState: TabStateStorage = {
+  load: loadTabState,
+  save(text, isForDevice) {
+    const isOnDevice = !isForDevice || writeTabState(deviceStorage, text);
+    // A reload reads this tab's storage, whatever the device's holds.
+    if (!writeTabState(tabStorage, text)) return 'page';
+    tabStorage.write(TAB_HASH_KEY, location.hash);
+    return isOnDevice ? 'device' : 'tab';
+  },
+  forget(isGone) {
+    for (const storage of [deviceStorage, tabStorage]) {
+      const text = storage.read(SESSION);
+      if (text !== null && isGone(text)) writeTabState(storage, null);
+    }
+  },
+  onIdle(callback) {
+    const now = performance.now();
+    if (waiting) Object.assign(waiting, { callback, disturbed: now });
+    else {
+      waiting = { callback, since: now, disturbed: now };
+      setTimeout(callWhenQuiet, DEBOUNCE_MS);
+    }
+  },
+  onPageHide(callback) {
+    addEventListener('pagehide', callback);
+    document.addEventListener('visibilitychange', () => document.hidden && callback());
+  },
+};
+
+function writeTabState(storage: SafeStorage, text: string | null): boolean {
+  if (!storage.write(SESSION, text)) return false;
+  for (const suffix of RELEASED_DETAILS) storage.write(SESSION + suffix, null);
+  return true;
+}
+
+export const browserHistory: BrowserHistory = {
+  hash: () => location.hash,
+  entry: () => (typeof history.state?.key === 'string' ? (history.state as HistoryEntry) : null),
+  newKey: randomId,
+  push: (hash, entry) => setAddress('pushState', hash, entry),
+  replace(hash, entry) {
+    if (hash === location.hash && isJsonEqual(entry, history.state)) return;
+    const isOfSession = tabStorage.read(TAB_HASH_KEY) === location.hash;
+    setAddress('replaceState', hash, entry);
+    // It is still the same run, so a reload still restores it.
+    if (isOfSession) tabStorage.write(TAB_HASH_KEY, location.hash);
+  },
+  onNavigate: (callback) => addEventListener('popstate', callback),
+};
+
+function setAddress(method: 'pushState' | 'replaceState', hash: string, entry: HistoryEntry): void {
+  try {
+    history[method](entry, '', getOwnUrl(hash));
+  } catch {
+    // Safari and Firefox throw when the history changes too often. The address then lags behind.
+  }
+}
+
+const PLAYLIST_KEY = 'order';
+
+/** Per tab, so that two tabs can present different lectures. */
+export const browserPlaylistStorage: PlaylistStorage = {
+  load: () => parseSavedPlaylist(tabStorage.read(PLAYLIST_KEY)),
+  save: (playlist) =>
+    void tabStorage.write(
+      PLAYLIST_KEY,
+      playlist && JSON.stringify({ ...playlist, isMigrated: true }),
+    ),
+  isFromEarlierRelease: () => !tabStorage.read(PLAYLIST_KEY)?.endsWith('"isMigrated":true}'),
+};
+
+/** Also true when the browser restores a closed or discarded tab. */
+function isReload(): boolean {
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return visit !== undefined && visit.type !== 'navigate';
+}
