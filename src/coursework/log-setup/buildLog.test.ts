@@ -135,9 +135,20 @@ test('an unreadable cell is refused at that cell', () => {
   });
 });
 
-test('a search that fails gives way between its plans, and ends', () => {
-  const work = buildLog(typeLog(['A 1.S1', 'A 1.S1', 'A!']), createLogCluster('multi', 3));
-  expect([...work].length).toBeGreaterThan(0);
+test('a search that fails yields after each plan, and proves nothing', { tags: ['slow'] }, () => {
+  const toCell = (server, slot) =>
+    server === slot % 5
+      ? ''
+      : `v${slot}${(server * slot) % 2 || server === (slot + 1) % 5 ? '!' : ''}`;
+  const typed = typeLog(
+    range(5).map((server) =>
+      range(8)
+        .map((slot) => toCell(server, slot))
+        .join('|'),
+    ),
+  );
+  expect([...buildLog(typed, createLogCluster('multi', 5))].length).toBeGreaterThan(200);
+  expect(build('multi', typed).reason).toMatch(/^Paxos allows this log, but no run .* was found/);
 });
 
 test.each(PRESETS)('the preset "$title" builds, and its successor times out first', ({ log }) => {

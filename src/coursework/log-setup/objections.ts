@@ -102,7 +102,7 @@ export function findUntoldDecision(column: Column): Objection | null {
     ? null
     : {
         server: first.server,
-        reason: `Here the server that proposed ${first.label} is always the first to decide it.`,
+        reason: `Here the server that proposed ${first.label} is always the first to mark it as decided.`,
       };
 }
 

@@ -19,8 +19,8 @@ export const PRESETS: readonly Preset[] = [
     log: {
       rows: [
         [decided('put(a,1)'), HOLE, HOLE, decided('append(a,2)')],
-        [decided('put(a,1)'), HOLE, HOLE, accepted('append(a,2)')],
-        [decided('put(a,1)'), HOLE, HOLE, accepted('append(a,2)')],
+        [decided('put(a,1)'), HOLE, HOLE, decided('append(a,2)')],
+        [decided('put(a,1)'), HOLE, HOLE, decided('append(a,2)')],
       ],
       crashed: [],
       successor: 1,

@@ -11,6 +11,7 @@ import { getPlayedPrelude } from '#engine/scenario/prelude';
 import { eventToStep } from '#engine/scenario/sharing/record/eventToStep';
 import type { ClusterWorld } from '#protocols/api/world';
 import { getProtocol } from '#protocols/registry/protocols';
+import { isLeading } from '#protocols/registry/serverQueries';
 import type { Ballot } from '#protocols/shared/ballot';
 import { encodeOperation, FORMER_CLERKS } from '#protocols/shared/kv/operation';
 import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
@@ -56,6 +57,12 @@ export function* searchPrelude(
           : { column: slot - first, server },
       ),
     );
+
+  function isExact(found: FoundPrelude): boolean {
+    const played = getPlayedPrelude(found);
+    const slotAfter = { slot: first + goals.length, cells: [] };
+    return played?.failure === null && listMisses(played.world, [...goals, slotAfter]).length === 0;
+  }
 
   /** Keeps the first plan that reaches the goals, and returns its ballots. Plans with fewer ballots come first. */
   function* tryPlans(
@@ -106,18 +113,19 @@ export function* searchPrelude(
   const mayCallSelf = !hasLeader || !goals.some(lacksLeadersVote);
   for (const toSelf of ['call', 'message'] as const) {
     if (toSelf === 'call' ? !mayCallSelf : !hasLeader) continue;
-    const cluster = { ...base, toSelf };
-    const driver = createDriver(cluster);
+    const driver = createDriver({ ...base, toSelf });
     const build = hasLeader
       ? buildWithLeader(driver, toSelf === 'call')
       : buildWithoutLeader(driver);
     if (!(yield* build)) continue;
     for (const node of log.crashed) driver.act({ type: 'crash', node });
     const prelude = toPrelude(driver);
-    const played = prelude && getPlayedPrelude({ cluster, prelude });
-    const slotAfter = { slot: first + goals.length, cells: [] };
-    if (played && !played.failure && listMisses(played.world, [...goals, slotAfter]).length === 0)
-      return { cluster, prelude };
+    if (!prelude) continue;
+    // Returning to the usual setting restarts the servers, which would depose a leader that is to go on.
+    const keepsLeader = driver.getWorld().nodes.some(({ state }) => state && isLeading(state));
+    const clusters = [...(keepsLeader ? [] : [base]), { ...base, toSelf }];
+    const cluster = clusters.find((one) => isExact({ cluster: one, prelude }));
+    if (cluster) return { cluster, prelude };
   }
   return { missed };
 }

@@ -1,22 +1,29 @@
 /* Plays a scenario's prelude, which gives a run that begins with a log a real history. */
 
 import { type ClerkCall, createCall } from '#protocols/api/clerkCalls';
-import type { ClusterOutcome, ClusterWorld } from '#protocols/api/world';
+import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '#protocols/api/world';
 import { getClusterKernel } from '#protocols/registry/kernels';
 import { getProtocol } from '#protocols/registry/protocols';
 import { decodeOperation, FORMER_CLERKS } from '#protocols/shared/kv/operation';
+import { formatAddress } from '#simulator/address';
 import { createInitialFacts, type HistoryVariables, recordFacts } from '../safety/recordFacts';
 import { createSafetyChecker } from '../safety/safetyChecker';
 import type { ClusterSettings, Scenario, Step } from './format';
 import { createInitialWorld } from './initialWorld';
 import { getStepAction } from './stepEvents';
 
+/** One step of a prelude, with the state just before it. */
+export interface PreludeStep {
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly before: Pick<PlayedPrelude, 'world' | 'facts'>;
+}
+
 /** The state after a prelude, or before its first step that fails. */
 export interface PlayedPrelude {
   readonly world: ClusterWorld;
   readonly facts: HistoryVariables;
-  /** What each step did. */
-  readonly outcomes: readonly ClusterOutcome[];
+  readonly steps: readonly PreludeStep[];
   readonly failure: { readonly step: number; readonly reason: string } | null;
 }
 
@@ -55,25 +62,32 @@ export function getPlayedPrelude({
   return played;
 }
 
+/**
+ * Some logs need a leader to lose a message to itself. A prelude that delivers such messages is
+ * therefore played by servers that send them, even if the run's servers do not.
+ */
 function playPrelude(cluster: ClusterSettings, prelude: readonly Step[]): PlayedPrelude {
-  const kernel = getClusterKernel(cluster);
+  const sendsToSelf = prelude.some(
+    ({ verb, arg }) => verb === 'deliver' && arg.to && arg.from === arg.to,
+  );
+  const played = sendsToSelf ? { ...cluster, toSelf: 'message' as const } : cluster;
   const checker = createSafetyChecker(cluster.protocol, cluster.clerks > 0);
-  const outcomes: ClusterOutcome[] = [];
-  let world = createPreludeWorld(cluster);
+  const steps: PreludeStep[] = [];
+  let world = createPreludeWorld(played);
   let facts = createPreludeFacts(cluster, prelude);
   let checks = checker.initial;
 
   /** Returns the reason if the step fails. */
-  function play(step: Step): string | null {
+  function play(step: Step, settings = played): string | null {
     const action = getStepAction(step, world) ?? { refused: 'it is not an action' };
     if ('refused' in action) return action.refused;
     const { event } = action;
-    const { world: after, outcome } = kernel.step(world, event);
+    const { world: after, outcome } = getClusterKernel(settings).step(world, event);
     const observed = { before: world, event, outcome, after };
+    steps.push({ event, outcome, before: { world, facts } });
     world = after;
     facts = recordFacts(facts, observed);
     checks = checker.step(checks, observed, facts);
-    outcomes.push(outcome);
     const [violation] = checks.violations;
     return violation ? `it violates the property ${violation.property}` : null;
   }
@@ -84,12 +98,19 @@ function playPrelude(cluster: ClusterSettings, prelude: readonly Step[]): Played
     if (reason !== null) failure = { step, reason };
     if (failure) break;
   }
+  // A server takes its settings when it starts, so a restart makes it call itself again.
+  if (played.toSelf !== cluster.toSelf)
+    for (const { address } of world.nodes.filter(({ status }) => status === 'up')) {
+      const arg = { peer: formatAddress(address) };
+      play({ verb: 'kill', arg });
+      play({ verb: 'restart', arg }, cluster);
+    }
   // The run has its own settings and no messages. Only the nodes and their timers carry over.
   const { nodes, timers } = world;
   return {
     world: { ...createInitialWorld(cluster), nodes, timers, wires: [], sent: 0 },
     facts,
-    outcomes,
+    steps,
     failure,
   };
 }

@@ -23,7 +23,7 @@ test('the run opens paused at the log, and has no notice if it has the usual set
 });
 
 test('a notice names what was set aside, and messages that a leader sends to itself', () => {
-  const { state } = openLog(TAKEOVER, { clerks: 2 }, (run) => {
+  const { state } = openLog(typeLog(['', 'A 1.S1', '']), { clerks: 2 }, (run) => {
     run.act({ type: 'rules', broken: ['late-rejections'] });
     run.act({ type: 'timeouts', timerMs: { heartbeat: 70 } });
     run.act({ type: 'weather', weather: { ...run.state().snapshot.world.weather, loss: 0.2 } });

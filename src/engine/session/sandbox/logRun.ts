@@ -3,6 +3,7 @@
 import { isJsonEqual } from '#lib/json';
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
+import { maxBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import type { TypedLog } from '../../scenario/format/types';
@@ -43,9 +44,13 @@ export function createLogScenario(
 }
 
 function describeLeadership(scenario: Scenario, { successor }: TypedLog): string {
-  if (successor) return `${formatAddress(successor)} is about to start an election.`;
-  const [leader] = getLeaders(createRun(scenario).initial.world);
-  return leader ? `${formatAddress(leader)} leads.` : 'No server leads.';
+  const { world, facts } = createRun(scenario).initial;
+  const [leader] = getLeaders(world);
+  if (leader) return `${formatAddress(leader)} leads.`;
+  if (!successor) return 'No server leads.';
+  const last = facts.followed.reduce(maxBallot, null)?.server;
+  const next = `${formatAddress(successor)} is about to start an election.`;
+  return last && last !== successor ? `${formatAddress(last)} led last, and ${next}` : next;
 }
 
 /** Replaces the open run with a paused one, and says how its settings differ from the user's. */
