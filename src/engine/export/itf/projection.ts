@@ -35,14 +35,16 @@ export const ITF_VARIABLES = [
   'chosen',
 ] as const;
 
+type State = Pick<Snapshot, 'world' | 'facts'>;
+
 export type ItfVariable = (typeof ITF_VARIABLES)[number];
 export type ItfState = ReadonlyMap<string, ItfValue>;
 
-export function snapshotToItfState(snapshot: Snapshot): ItfState {
+export function snapshotToItfState(snapshot: State): ItfState {
   return new Map(ITF_VARIABLES.map((name) => [name, VARIABLE_READERS[name](snapshot)]));
 }
 
-const VARIABLE_READERS: Readonly<Record<ItfVariable, (snapshot: Snapshot) => ItfValue>> = {
+const VARIABLE_READERS: Readonly<Record<ItfVariable, (snapshot: State) => ItfValue>> = {
   now: ({ world }) => BigInt(world.now),
   status: ({ world }) =>
     itfMap(world.nodes.map(({ address, status }) => [formatAddress(address), status])),
@@ -80,7 +82,7 @@ const VARIABLE_READERS: Readonly<Record<ItfVariable, (snapshot: Snapshot) => Itf
 type Pairs = ItfMap['pairs'];
 
 function perServer(
-  { world }: Snapshot,
+  { world }: State,
   pairsOf: (serverData: ServerData, name: string) => Pairs,
 ): (readonly [ItfValue, ItfValue])[] {
   return world.nodes.flatMap((node) => {
@@ -98,7 +100,7 @@ function promisesOf(serverData: ServerData, name: string): Pairs {
   ]);
 }
 
-function perSlot(snapshot: Snapshot, what: 'vote' | 'decided'): Pairs {
+function perSlot(snapshot: State, what: 'vote' | 'decided'): Pairs {
   return perServer(snapshot, (serverData, name) =>
     getProtocolOf(serverData)
       .getStoredSlots(serverData)

@@ -1,3 +1,4 @@
+import { getPlayedPrelude } from '../../scenario/prelude';
 import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from '../boundedBuffer';
 import { iterateSteps, type RecordedRun } from '../recordedRun';
 import { toSingleLine } from '../truncate';
@@ -13,10 +14,14 @@ export function writeItf(run: RecordedRun, maxBytes: number = MAX_EXPORT_BYTES):
   const buffer = createBoundedBuffer(maxBytes - HEADER_RESERVE_BYTES);
   const of = run.steps.length;
   let writtenCount = 0;
-  if (!buffer.add(stateText(snapshotToItfState(run.initial), 0, 'begin')))
-    return { text: '', told: writtenCount, of };
+  const opening = listOpeningStates(run);
+  if (!buffer.add(opening.join(',\n'))) return { text: '', told: writtenCount, of };
   for (const { event, after } of iterateSteps(run)) {
-    if (!buffer.add(`,\n${stateText(snapshotToItfState(after), writtenCount + 1, event.type)}`))
+    if (
+      !buffer.add(
+        `,\n${stateText(snapshotToItfState(after), opening.length + writtenCount, event.type)}`,
+      )
+    )
       break;
     writtenCount++;
   }
@@ -25,6 +30,20 @@ export function writeItf(run: RecordedRun, maxBytes: number = MAX_EXPORT_BYTES):
     -1,
   );
   return { text: `${head},"states":[\n${buffer.text()}\n]}\n`, told: writtenCount, of };
+}
+
+/** The run's first state, after the states of its prelude. A checker needs those to see that each vote was allowed. */
+function listOpeningStates({ scenario, initial }: RecordedRun): readonly string[] {
+  const steps = getPlayedPrelude(scenario)?.steps ?? [];
+  // Most of a prelude's messages never arrive, and would fill every state.
+  const delivered = new Set(steps.map(({ outcome }) => outcome.ended?.wire.id));
+  const earlier = steps.map(({ before: { world, facts } }) => ({
+    world: { ...world, wires: world.wires.filter(({ id }) => delivered.has(id)) },
+    facts,
+  }));
+  return [...earlier, initial].map((state, i) =>
+    stateText(snapshotToItfState(state), i, steps[i - 1]?.event.type ?? 'begin'),
+  );
 }
 
 function metaOf({ scenario, steps }: RecordedRun, writtenCount: number) {
