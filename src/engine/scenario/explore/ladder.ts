@@ -37,6 +37,8 @@ export function createLadder(
 
 const SMALL_CLUSTER = {
   ...{ peers: 3, clerks: 0, roles: {}, seed: 1, delivery: 'manual', timers: {} },
+  // The scripts of the searches deliver no message from a server to itself.
+  toSelf: 'call',
   network: { delay: [10, 10], loss: 0, replyLoss: 0, duplicate: 0 },
 } as const satisfies Partial<ClusterSettings>;
 
@@ -61,6 +63,10 @@ function prepareOwnSearch(from: RunPoint): LadderSearch {
     start: `your run has reached event ${from.path.length}`,
     walks: Math.floor(OWN_BUDGETS.walks / size),
     from,
-    bounds: { timeouts: 1, states: Math.ceil(OWN_BUDGETS.states / size) },
+    // A log that was set up has no message in flight, and an election takes two checks.
+    bounds: {
+      timeouts: from.run.scenario.prelude ? 2 : 1,
+      states: Math.ceil(OWN_BUDGETS.states / size),
+    },
   };
 }
