@@ -20,6 +20,7 @@ import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { SLIDE_CLICKS } from '../../web/services/clicks/clickActions';
 import { openRun } from '../engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '../engine/randomFaults.testkit';
+import { createRandomLogScenario } from '../engine/randomLogs.testkit';
 import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit';
 import { createLessonFixture } from '../engine/session/lessonPlayer.testkit';
 
@@ -276,6 +277,15 @@ const GENERATORS = {
       pick(run.common)();
     }
     run.byPhase(40);
+  },
+  firstLogs(open, { pick, protocol, seed }) {
+    if (protocol === 'pmmc') return;
+    const scenario = createRandomLogScenario(protocol, seed);
+    const run = open({ peers: scenario.cluster.peers });
+    run.session.open(scenario, null);
+    run.look();
+    pick([() => run.byPhase(30), () => run.byEvent(40), run.play])();
+    run.wander(3, run.common, () => run.byPhase(12));
   },
   keepSending(open, { pick, seed }) {
     // One such run costs as much as ten others.

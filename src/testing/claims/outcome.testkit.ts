@@ -122,6 +122,17 @@ const listServers = ({ world }) => world.nodes.map(({ address }) => address);
 const leads = (run, name) => getLeaders(run.world).includes(toAddress(name));
 const is = (entry, value) => entry !== undefined && formatValue(entry.value) === value;
 const holds = (run, slot, value) => is(run.slots[slot].learned[0], value);
+/** Whether the run's first log showed the slot as undecided everywhere, with a vote for the value that is now decided. */
+function keepsFirstVote(run, slot) {
+  const first = run.record.snapshotAt(0);
+  const cells = first.world.nodes.map(({ address }) => getLogCell(first, address, slot));
+  return (
+    cells.every(({ state }) => state !== 'decided') &&
+    cells.some(
+      ({ state, value }) => state === 'accepted' && value === run.slots[slot].learned[0]?.value,
+    )
+  );
+}
 const forAll = (names, check) => toAddresses(names).every(check);
 const lacks = (run, server, slot) =>
   run.slots[slot].learned.length > 0 &&
@@ -441,6 +452,13 @@ const SLOT_CLAIMS = {
         (!leaders || String(members.leaders) === String(toAddresses(leaders)))
       );
     },
+  'VALUE was accepted at the start, and is now decided in SLOTS': (run, value, slot) =>
+    holds(run, Number(slot), value) && keepsFirstVote(run, Number(slot)),
+  'SLOTS are now decided, each with a value that was accepted at the start': (run, slots) =>
+    listSlots(slots).every((slot) => keepsFirstVote(run, slot)),
+  'NODE was elected leader, and found no slot to finish': (run, name) =>
+    inOrder(noted(run, 'lead', name)) &&
+    run.messages.every(({ category }) => category !== 'accept'),
   'SLOTS hold (.+), in that order': (run, slots, values) =>
     listSlots(slots).every((slot, i) =>
       holds(run, slot, values.split(/, | and /)[i].replace(/^a (?=no-op)|^“(get .+)”$/, '$1')),

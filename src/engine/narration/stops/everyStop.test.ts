@@ -5,6 +5,7 @@ import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit'
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
+import { createRandomLogScenario, LOG_PROTOCOLS } from '#testing/engine/randomLogs.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { getShownPicture } from '../../session/state/lookBack';
 import { findOutcome } from '../../session/views/findOutcome';
@@ -154,5 +155,42 @@ describe.each(PROTOCOL_NAMES)(
       const stopCount = sum(seeds, (seed) => checkNews(protocol, seed, true));
       expect(stopCount).toBeGreaterThan(5 * seeds.length);
     });
+  },
+);
+
+/** Steps through a run that begins with a random log, and draws each stop. Odd seeds are disturbed on the way. Returns the number of stops. */
+function checkFirstLog(protocol, seed) {
+  const pick = createPicker(seed);
+  const run = openRun({ protocol });
+  const scenario = createRandomLogScenario(protocol, seed);
+  run.session.open({ ...scenario, cluster: { ...scenario.cluster, clerks: 2 } }, null);
+  const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
+  expect(run.caption()).toMatch(/^Suppose the servers hold this\./);
+  let stopCount = 0;
+  for (const action of range(4)) {
+    let previous = run.caption();
+    let presses = action === 0 && seed % 2 === 1 ? pick([0, 1, 2, 3]) : 40;
+    while (presses-- > 0 && run.session.playback.nextPhase()) {
+      const about = `seed ${seed}, action ${action}: ${previous} | ${run.caption()}`;
+      expect.soft(run.caption(), about).not.toBe(previous);
+      expect.soft(run.caption(), about).not.toMatch(/C\d\d/);
+      checkTruth(run, about);
+      run.layout(pick(['messages', 'ballots', 'instances']));
+      previous = run.caption();
+      stopCount++;
+    }
+    disturb(run, faults, pick, `x${action}`, false);
+    checkTruth(run, `seed ${seed}, after action ${action}: ${run.caption()}`);
+  }
+  expect(run.state().snapshot.violations).toEqual([]);
+  return stopCount;
+}
+
+test.each(LOG_PROTOCOLS)(
+  'in %s, each stop of a run that begins with a log tells true news',
+  { tags: ['slow'] },
+  (protocol) => {
+    const seeds = range(scaleCount(48));
+    expect(sum(seeds, (seed) => checkFirstLog(protocol, seed))).toBeGreaterThan(4 * seeds.length);
   },
 );

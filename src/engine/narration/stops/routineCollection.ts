@@ -22,7 +22,8 @@ type CollectionFilter = (
 
 /** The filter must be given the groups in order, since a script's coming faults are in no trace. */
 export function createCollectionFilter(trace: RunTrace, lags: LagFollower): CollectionFilter {
-  let firstFault = trace.actions[0] ?? Infinity;
+  // A log that was set up is about something else, as a run with a fault is.
+  let firstFault = trace.preludeMessages ? 0 : (trace.actions[0] ?? Infinity);
 
   /** Whether the simultaneous moves of one server's Min are news. */
   function isNews(moves: readonly MilestonePart[]): boolean {

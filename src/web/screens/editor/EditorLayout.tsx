@@ -14,7 +14,7 @@ export function EditorLayout({ menu }: { readonly menu: ReactNode }): ReactEleme
   // An empty run starts in action mode, because there is nothing to highlight yet.
   const [isActing, setActing] = useState(() => {
     const { length, scenario } = store.getState();
-    return length === 0 && scenario.script.length === 0;
+    return length === 0 && scenario.script.length === 0 && !scenario.prelude;
   });
   const draft = useLessonDraft();
   // Whoever presents a lesson from here is its author, and no longer the reader of its link.

@@ -4,10 +4,12 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
+import { createRandomLogScenario, LOG_PROTOCOLS } from '#testing/engine/randomLogs.testkit';
 import { LESSON_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { start } from '#testing/engine/scenario/cluster.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
+import { scaleCount } from '#testing/lib/scale.testkit';
 import { findContest } from './contest';
 import { isCountedPromise, listPhases } from './phases';
 import { getSlotVotes, type SlotBallot } from './slotVotes';
@@ -91,6 +93,36 @@ test.each(['basic', 'multi', 'pmmc'])(
         expect(proposals.find(({ isChosen }) => isChosen)?.value).toBe(
           getSlotFacts(state.snapshot.facts, slot).chosen[0]?.value,
         );
+      }
+    }
+    expect([...bases].sort()).toEqual(['forced', 'free']);
+  },
+);
+
+test.each(LOG_PROTOCOLS)(
+  'in runs of %s that begin with a log, every vote has a ballot whose proposal follows the rule',
+  { tags: ['slow'] },
+  (protocol) => {
+    const bases = new Set<string>();
+    for (const seed of range(scaleCount(90))) {
+      const run = openRun({ protocol });
+      run.session.open(createRandomLogScenario(protocol, seed), null);
+      for (const presses of [0, 3, 30]) {
+        run.goByPhase(presses);
+        const position = { ...run.state(), snapshotAt: run.session.record.snapshotAt };
+        for (const slot of range(protocol === 'basic' ? 0 : 1, 9)) {
+          const { ballots, majority } = getSlotVotes(position, slot);
+          const proposing = ballots.filter(({ proposals }) => proposals.length > 0);
+          for (const { ballot, promises, proposals } of proposing) {
+            const about = `seed ${seed}, slot ${slot}, ballot ${formatBallot(ballot)}`;
+            const counted = promises.filter(({ fate }) => fate === 'counted');
+            expect.soft(counted.length, about).toBe(majority);
+            for (const { basis } of proposals) bases.add(basis === 'againstRule' ? about : basis);
+          }
+          const explained = proposing.map(({ ballot }) => formatBallot(ballot));
+          for (const { ballot } of getSlotFacts(position.snapshot.facts, slot).ballots)
+            expect(explained).toContain(formatBallot(ballot));
+        }
       }
     }
     expect([...bases].sort()).toEqual(['forced', 'free']);
