@@ -13,7 +13,9 @@ import type { CellPlace } from '#coursework/log-setup/log';
 import { parseRows } from '#coursework/log-setup/spelling';
 import { LOG_GRID } from '#engine/scenario/format/limits';
 import { getProtocol } from '#protocols/registry/protocols';
+import { phrase, toPhrase } from '#protocols/shared/phrase';
 import { type Address, formatAddress } from '#simulator/address';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary';
 import { getCell, getCellLooks, type LogDraft, withCell, withPastedRows } from './logDraft';
 import '../../../design-system/badges.css';
 
@@ -44,6 +46,8 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
   const table = useRef<HTMLTableElement>(null);
   const reasonId = useId();
   const { first, slotName } = getProtocol(draft.protocol);
+  const text = usePhraseFormatter();
+  const decided = text(phrase`decided`);
   const looks = getCellLooks(draft);
   const nameCell = ({ server, column }: CellPlace): string =>
     `${formatAddress(server)}, ${slotName} ${first + column}`;
@@ -104,13 +108,13 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
         <label>
           <input
             type="checkbox"
-            aria-label={`${nameCell(place)}, decided`}
+            aria-label={`${nameCell(place)}, ${decided}`}
             checked={cell.decided ?? false}
             onChange={({ target }) =>
               onChange(withCell(draft, place, { ...cell, decided: target.checked }))
             }
           />
-          decided
+          {decided}
         </label>
       </td>
     );
@@ -122,7 +126,8 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
         <td colSpan={LOG_GRID.slots + 1}>
           <div className="log-setup-refusal">
             <p id={reasonId} className="form-error" role="alert">
-              <b>{nameCell(place)}:</b> {reason} {suggestion?.description}
+              <b>{nameCell(place)}:</b>{' '}
+              {text(toPhrase(suggestion ? `${reason} ${suggestion.description}` : reason))}
             </p>
             {suggestion && (
               <button
