@@ -30,6 +30,7 @@ const STILLS = {
   'puzzle.png': puzzle,
   'be-the-network.png': beTheNetwork,
   'library.png': library,
+  'set-up-a-log.png': logSetup,
   'messages.png': messages,
   'bands.png': bands,
   'ballots.png': ballots,
@@ -144,6 +145,14 @@ async function lectureLayout() {
 /** A puzzle before the first move, so that the picture gives no solution away. */
 function puzzle() {
   return open('view=sandbox&scenario=puzzles/pear');
+}
+
+/** The dialog Set up a log, with the preset that has two holes. */
+async function logSetup() {
+  const page = await open('view=sandbox');
+  await press(page, 'Set up a log…');
+  await press(page, 'Two holes');
+  return page.getByRole('dialog', { name: 'Set up a log' });
 }
 
 /** A duel of four ballots, in which each accept reaches S2 just after the rival's next prepare. */

@@ -3,6 +3,7 @@
  * something new, add one entry to the table of its kind.
  */
 
+import { PRESETS } from '#coursework/log-setup/presets';
 import {
   type DraftStop,
   getDraftForBranch,
@@ -19,6 +20,7 @@ import {
 } from '#engine/session/drafts/editDraft';
 import { setDraftStop } from '#engine/session/drafts/setDraftStop';
 import { applyRemedy } from '#engine/session/playback/userActions';
+import { openLogRun } from '#engine/session/sandbox/logRun';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
 import { getHoldUp } from '#engine/session/views/holdUp';
@@ -32,6 +34,7 @@ import { NOTHING_TYPED, pickCaller, submitCall } from '../../../web/services/com
 import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands';
 import { offerExperiments } from '../../../web/services/commands/offeredExperiments';
 import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands';
+import { buildScenario } from '../../engine/randomLogs.testkit';
 import type { Tab } from './tab.testkit';
 
 /** The number picks a server, a message, a moment or an entry of a list. */
@@ -39,6 +42,12 @@ type Use = (tab: Tab, n: number) => unknown;
 
 const pick = <T>(list: readonly T[], n: number): T | undefined => list[n % list.length];
 const server = ({ state }: Tab, n: number): number => 1 + (n % state().snapshot.world.nodes.length);
+
+/** Odd numbers are for basic Paxos, in which no server takes over. */
+function toPresetLog(n: number) {
+  const { successor, ...log } = PRESETS[n % PRESETS.length].log;
+  return n % 2 === 0 ? { ...log, successor } : log;
+}
 
 function press({ session }: Tab, id: PageCommandId): void {
   getPageCommand(id).perform(session, { layout: session.layout, panel: 'Timeline' });
@@ -119,6 +128,8 @@ export const ACTIONS = {
     session.branches.remove(pick(state().branches, n)?.id ?? 0),
   startOver: ({ session }) => startOver(session),
   newRun: ({ session }, n) => openNewRun(session, { peers: 4 + (n % 2) }),
+  setUpLog: ({ session }, n) =>
+    openLogRun(session, buildScenario(n % 2 === 0 ? 'multi' : 'basic', toPresetLog(n))),
   experiment: ({ session, state }, n) =>
     pick(offerExperiments(session, state().scenario.cluster), n)?.play(),
   addClient: ({ session, state }) => state().scenario.cluster.clerks > 0 && addClient(session),
