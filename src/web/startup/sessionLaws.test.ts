@@ -34,6 +34,7 @@ import {
   EXERCISE_MOVES,
   LIBRARY_ACTIONS,
   LIBRARY_MOVES,
+  LOG_ACTIONS,
   MOVES,
   OTHERS,
   perform,
@@ -586,6 +587,30 @@ const SETTINGS: readonly Setting[] = [
       ['put', 'end', 'done'],
       ['put', 'end', 'pickCaller', 'put', 'end', 'visit'],
       ['put', 'end', 'status'],
+    ],
+    laws: {
+      ...UNDO_LAWS,
+      ...RELOAD_LAWS,
+      ...STORAGE_LAWS,
+      ...DELETION_LAWS,
+      ...LINK_LAWS,
+      ...SANDBOX_LAWS,
+    },
+  },
+  {
+    name: 'a log that was set up',
+    async open() {
+      const tab = await openTab('#view=sandbox');
+      await perform(tab, 'setUpLog', 4);
+      return tab;
+    },
+    actions: [ACTIONS, ACTIONS, LOG_ACTIONS],
+    moves: MOVES,
+    others: { ...OTHERS, writeOnExperiment: undefined },
+    common: [
+      ['end', 'clickArrow'],
+      ['end', 'setUpLog', 'end'],
+      ['put', 'end', 'startOver', 'takeOffer'],
     ],
     laws: {
       ...UNDO_LAWS,

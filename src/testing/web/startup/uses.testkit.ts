@@ -128,8 +128,6 @@ export const ACTIONS = {
     session.branches.remove(pick(state().branches, n)?.id ?? 0),
   startOver: ({ session }) => startOver(session),
   newRun: ({ session }, n) => openNewRun(session, { peers: 4 + (n % 2) }),
-  setUpLog: ({ session }, n) =>
-    openLogRun(session, buildScenario(n % 2 === 0 ? 'multi' : 'basic', toPresetLog(n))),
   experiment: ({ session, state }, n) =>
     pick(offerExperiments(session, state().scenario.cluster), n)?.play(),
   addClient: ({ session, state }) => state().scenario.cluster.clerks > 0 && addClient(session),
@@ -148,6 +146,12 @@ export const LIBRARY_MOVES = {
     if (hasLibraryControls(state().scenario)) submitCall(session, 'Status', NOTHING_TYPED);
   },
   pickCaller: (tab, n) => pickCaller(tab.session, server(tab, n)),
+} satisfies Record<string, Use>;
+
+/** Begins a run with a preset's log, which is one press of Undo. */
+export const LOG_ACTIONS = {
+  setUpLog: ({ session }, n) =>
+    openLogRun(session, buildScenario(n % 2 === 0 ? 'multi' : 'basic', toPresetLog(n))),
 } satisfies Record<string, Use>;
 
 /** These change what is shown, but no action. */
@@ -284,6 +288,7 @@ export const EXERCISE_CONTROLS = {
 } satisfies Record<string, Use>;
 
 const USES = {
+  ...LOG_ACTIONS,
   ...ACTIONS,
   ...LIBRARY_ACTIONS,
   ...LIBRARY_MOVES,
