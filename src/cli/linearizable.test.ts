@@ -61,7 +61,7 @@ test('the reason names processes as the file does, and a failed write whose valu
     [write(60) + write(50) + failedSwap + read, false],
   ];
   const { lines } = await linearizable(...cases.map(([text]) => text));
-  for (const { message } of lines) expect(message).toMatch(/^P1 get "" → "60"/);
+  for (const { message } of lines) expect(message).toMatch(/^get → 60 by client P1 /);
   expect(
     lines.map(({ message }) => message.includes('P2’s write of "60" is logged as failed')),
   ).toEqual(cases.map(([, isNamed]) => isNamed));

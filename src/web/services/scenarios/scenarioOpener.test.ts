@@ -47,7 +47,12 @@ test('a trace opens on the run with a violation', { tags: ['slow'] }, async () =
 });
 
 test('without a violation, a trace opens on the first failed test', () => {
-  const findings = { violations: [], possibleViolations: [], validity: { status: 'unchecked' } };
+  const findings = {
+    violations: [],
+    possibleViolations: [],
+    leads: [],
+    validity: { status: 'unchecked' },
+  };
   const ok = { ...findings, verdict: 'ok', testResult: 'passed' };
   const failed = { ...ok, testResult: 'failed' };
   const runs = [ok, { ...ok, verdict: 'inconclusive', possibleViolations: [{}] }, failed, failed];
