@@ -300,6 +300,13 @@ function expectTrue(text: string, sandbox): void {
       (name) => isLeader(name) && isCutOff(named(name)[0]),
     ],
     [
+      /^(S\d) cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election$/,
+      (name) => {
+        const [leader] = named(name);
+        return isLeader(name) && isCutOff(leader) && up.every((one) => !isCut(leader, one));
+      },
+    ],
+    [
       /^C1 cannot reach the leader, (S\d)$/,
       (name) => isLeader(name) && !contacts(C1).includes(named(name)[0]),
     ],
