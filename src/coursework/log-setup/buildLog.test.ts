@@ -52,8 +52,9 @@ describe.each(LOG_PROTOCOLS)('logs from random runs of %s', (protocol) => {
   }
 
   test('are built exactly', () => expect(check(4)).toBe(1));
+  // The count is not scaled, because two misses among fifty logs would already be below 97%.
   test('are never called unreachable, and at least 97% are built', { tags: ['slow'] }, () =>
-    expect(check(scaleCount(300))).toBeGreaterThanOrEqual(0.97),
+    expect(check(300)).toBeGreaterThanOrEqual(0.97),
   );
   test('are also built without their ballots', { tags: ['slow'] }, () =>
     expect(check(scaleCount(240), withoutBallots)).toBeGreaterThanOrEqual(0.97),
