@@ -74,12 +74,13 @@ export function findOutcome(state: SessionState): Outcome | null {
     return endsRecovery
       ? cite(describeViolation(brokenRule, snapshot.protocol), { slot: brokenRule.proof.position })
       : null;
-  // A run that nobody has touched is described event by event.
-  if (!isKnownToEnd && trace.actions.length === 0 && explanation.requests.length === 0) return null;
+  // A run that nobody has touched is described event by event. Setting up its log counts as touching it.
+  const isDisturbed = trace.actions.length > 0 || state.scenario.prelude !== undefined;
+  if (!isKnownToEnd && !isDisturbed && explanation.requests.length === 0) return null;
   // Garbage collection follows the outcome, and is the news of its own stops.
   const isCollecting =
     !endsRecovery && (isCollectionStop({ milestone }) || endsWithCollection(records, eventIndex));
-  if (isCollecting && (!isKnownToEnd || trace.actions.length === 0)) return null;
+  if (isCollecting && (!isKnownToEnd || !isDisturbed)) return null;
   const isWrongAnswer = harm !== null && isAtAnswer;
   if (!isKnownToEnd && !isWrongAnswer && !endsStory(state, isAtAnswer)) return null;
   // What the servers did afterwards is beside the point.
