@@ -33,7 +33,9 @@ test('every caption of generated runs has a shape that has been read', async () 
 test('in the words of DSLabs, no caption has a word that only the papers use', () => {
   const captions = [...collectCaptions(0, 'dslabs').keys()];
   const papersOnly = /\b(decid\w+|decisions?|appl(y|ies|ied|ying))\b/i;
-  expect(captions.filter((caption) => papersOnly.test(caption))).toEqual([]);
+  // Decided is also the name of a constant that the MIT lab's Status returns.
+  const prose = captions.map((caption) => caption.replace(') returns Decided', ''));
+  expect(prose.filter((caption) => papersOnly.test(caption))).toEqual([]);
   expect(captions.join()).toContain('majority-accepted');
 });
 
