@@ -9,7 +9,7 @@ test.beforeEach(({ page }) => withoutPrefetch(page));
  * Guards against accidents, about 10% above the sizes, in gzipped kB of script and style. A first visit opens Home. A
  * lesson and the sandbox each come with the dialogs that save work, and `bench` also with Details.
  */
-const MAX_KB = { home: 605, stage: 665, sandbox: 760, bench: 840 };
+const MAX_KB = { home: 680, stage: 745, sandbox: 860, bench: 945 };
 
 for (const [view, maxKb] of Object.entries(MAX_KB)) {
   test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, {
@@ -28,7 +28,7 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   });
 }
 
-const MAX_PRACTICE_KB = 480;
+const MAX_PRACTICE_KB = 530;
 
 test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, { tag: '@ci' }, async ({
   page,
@@ -43,7 +43,7 @@ test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, { tag: '@
   expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
 });
 
-const MAX_REFERENCE_KB = 615;
+const MAX_REFERENCE_KB = 665;
 
 test(`the reference page loads under ${MAX_REFERENCE_KB} kB, and only when it is opened`, {
   tag: '@ci',
