@@ -1,17 +1,19 @@
-import { group, max } from 'd3-array';
+import { group, max, min } from 'd3-array';
+import { binarySearchFirst } from '#lib/binarySearch';
 import { isJsonEqual } from '#lib/json';
 import { type ChosenValue, getSlotFacts } from '#protocols/api/historyVariables';
 import { getConfigurations, getQuorumSizeAt } from '#protocols/registry/members';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
-import { describeMessage } from '#protocols/registry/presenters';
+import { describeMessage, isRoutineMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { NO_OP, type Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
+import type { Attempt } from '../../../history/attemptTrace';
 import { getMessageFateAt, type NotableEvent, type TracedMessage } from '../../../history/runTrace';
-import { countSent } from '../../../history/traceQueries';
+import type { ProposalEvent, SlotEvent } from '../../../history/slotTrace';
 import type { Snapshot } from '../../../scenario/run';
 import { getHighestSlot } from '../../../snapshot/logCells';
 import { explainRun } from '../explainRun';
@@ -23,13 +25,22 @@ import { type BallotProposal, getSlotVotes } from './slotVotes';
 /** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
 export interface Contest {
   readonly slot: number;
-  /** The first event at which a prepare or an accept for the slot was sent. */
+  /** The first event at which one of `ballots` sent a prepare or an accept for the slot. */
   readonly firstEvent: number;
   readonly lastEvent: number;
-  /** The slot's ballots, in the order in which they began. */
+  /** The slot's ballots, in the order in which they began. A long contest lists only the latest. */
   readonly ballots: readonly ContestBallot[];
+  /** The ballots before those, if there are any. */
+  readonly earlier?: EarlierBallots | undefined;
   /** The first choice of each value. Only a bug makes that more than one. */
   readonly choices: readonly ChosenValue[];
+}
+
+interface EarlierBallots {
+  readonly count: number;
+  readonly first: Ballot;
+  /** All values that servers have wanted in the slot, also in these ballots. */
+  readonly values: readonly Value[];
 }
 
 /** One use of a ballot. After a lost disk or with a bug, there may be several. */
@@ -57,7 +68,9 @@ interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
   readonly beaten: Vote | null;
 }
 
-/** The greatest age, in events, of a slot's competing ballots that are still examined. A duel may never end. */
+/** How many of a slot's latest ballots are examined. A duel may never end, and the widest window has room for fewer. */
+export const MAX_BALLOTS_IN_VIEW = 24;
+/** A slot in which no ballot has begun for this many events is no longer contested. */
 const MAX_CONTEST_EVENTS = 3000;
 const MAX_EVENTS_SINCE_REQUEST = 300;
 /** How many of the latest slots are searched for competing ballots. */
@@ -69,6 +82,12 @@ const indexRequests = createAppendOnlyIndex(({ message }: TracedMessage) => {
   if (category !== 'prepare' && category !== 'accept') return null;
   return coversAllSlots ? 'all' : (slots?.[0] ?? null);
 });
+
+const indexAttempts = createAppendOnlyIndex(({ slot }: Attempt) => slot ?? 'all');
+
+const indexProposals = createAppendOnlyIndex((event: SlotEvent) =>
+  event.kind === 'proposal' ? `${event.server} ${event.slot}` : null,
+);
 
 const indexDecisions = createAppendOnlyIndex(({ kind, seq }: NotableEvent) =>
   kind === 'decide' ? seq : null,
@@ -106,12 +125,55 @@ function getBallotKey(source: RunSource, request: TracedMessage): string {
   return `${formatBallot(getMessageBallot(message))} ${from} ${restart?.eventIndex}`;
 }
 
+/** The prepares and accepts for a slot, or a leader's prepares, from the event `since` up to the cursor. */
 function listRequests(
-  { trace, eventIndex }: RunSource,
+  { trace: { messages }, eventIndex }: RunSource,
   key: number | 'all',
+  since = 0,
+  limit = Infinity,
 ): readonly TracedMessage[] {
-  const all = getItemsAt(trace.messages, indexRequests(trace.messages).get(key) ?? []);
-  return all.slice(0, countSent(all, eventIndex));
+  const indexes = indexRequests(messages).get(key) ?? [];
+  const countUpTo = (at: number): number =>
+    binarySearchFirst(
+      indexes.length,
+      (rank) => (messages[indexes[rank] as number] as TracedMessage).sentEventIndex > at,
+    );
+  const start = countUpTo(since - 1);
+  return getItemsAt(messages, indexes.slice(start, Math.min(countUpTo(eventIndex), start + limit)));
+}
+
+/** The ballots of a slot, or the leaders' elections, by their rank in the order in which they began. */
+function selectAttempts({ trace: { attempts } }: RunSource, key: number | 'all') {
+  const indexes = indexAttempts(attempts).get(key) ?? [];
+  const at = (rank: number): Attempt | undefined => attempts[indexes[rank] ?? -1];
+  const countUpTo = (eventIndex: number): number =>
+    binarySearchFirst(indexes.length, (rank) => (at(rank) as Attempt).startedAt > eventIndex);
+  return { at, countUpTo };
+}
+
+/** The event at which the election for this request's ballot began. */
+function findElectionStart(source: RunSource, { message, sentEventIndex }: TracedMessage): number {
+  const elections = selectAttempts(source, 'all');
+  for (let rank = elections.countUpTo(sentEventIndex) - 1; rank >= 0; rank--) {
+    const { ballot, startedAt } = elections.at(rank) as Attempt;
+    if (isSameBallot(ballot, getMessageBallot(message))) return startedAt;
+  }
+  return 0;
+}
+
+/**
+ * The leaders' prepares from the event `since` on. A leader resends its prepare for as long as a
+ * server is down, so the resends before the event `firstEvent` count only if they arrived.
+ */
+function listElectionRequests(
+  source: RunSource,
+  since: number,
+  firstEvent: number,
+): readonly TracedMessage[] {
+  return listRequests(source, 'all', since).filter(
+    (one) =>
+      one.sentEventIndex >= firstEvent || one.fate === 'received' || !isRoutineMessage(one.message),
+  );
 }
 
 /** Where servers have learned the slot's decision, in order. */
@@ -154,7 +216,11 @@ function searchRecentSlots(source: RunSource): Contest | null {
   return null;
 }
 
-type ExplainedSlot = Pick<RunSource, 'snapshot' | 'eventIndex'> & Pick<Contest, 'slot' | 'ballots'>;
+interface ExplainedSlot
+  extends Pick<RunSource, 'snapshot' | 'eventIndex'>,
+    Pick<Contest, 'slot' | 'ballots'> {
+  readonly requestCount: number;
+}
 
 /** The ballots of the slot that was explained last, cached because the caption and the picture ask about the same slot at each step. */
 const LAST_EXPLAINED = new WeakMap<RunSource['trace'], ExplainedSlot>();
@@ -165,31 +231,62 @@ function explainBallotsOnce(
   requests: readonly TracedMessage[],
 ): Contest['ballots'] {
   const { trace, snapshot, eventIndex } = source;
+  const requestCount = requests.length;
   const last = LAST_EXPLAINED.get(trace);
-  const isSame =
-    last?.snapshot === snapshot && last.eventIndex === eventIndex && last.slot === slot;
-  if (isSame) return last.ballots;
+  const isSameMoment = last?.snapshot === snapshot && last.eventIndex === eventIndex;
+  if (isSameMoment && last.slot === slot && last.requestCount === requestCount) return last.ballots;
   const ballots = explainBallots(source, slot, requests);
-  LAST_EXPLAINED.set(trace, { snapshot, eventIndex, slot, ballots });
+  LAST_EXPLAINED.set(trace, { snapshot, eventIndex, slot, requestCount, ballots });
   return ballots;
 }
 
-/** How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority knew its decision. */
-export function findContest(source: RunSource, slot: number, minBallots = 2): Contest | null {
+/**
+ * How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority
+ * knew its decision.
+ * @param maxBallots of more ballots than this, only the latest are described
+ */
+export function findContest(
+  source: RunSource,
+  slot: number,
+  minBallots = 2,
+  maxBallots = MAX_BALLOTS_IN_VIEW,
+): Contest | null {
   const { records, eventIndex, snapshot } = source;
-  const own = listRequests(source, slot);
-  const firstEvent = own[0]?.sentEventIndex;
-  if (firstEvent === undefined || eventIndex - firstEvent > MAX_CONTEST_EVENTS) return null;
-
+  const [firstRequest] = listRequests(source, slot, 0, 1);
+  if (!firstRequest) return null;
+  const openedAt = firstRequest.sentEventIndex;
   // Once a majority knows the decision, a further round only helps a server to catch up.
   const majority = getQuorumSizeAt(snapshot.world, slot);
   const settledAt = listDecisions(source, slot)[majority - 1]?.eventIndex ?? Infinity;
-  const isInPlay = ({ sentEventIndex: sent }: TracedMessage): boolean =>
-    sent >= firstEvent && (sent <= settledAt || records.eventAt(sent)?.type === 'call');
-  const elections = listRequests(source, 'all');
+
+  // With a leader, a ballot begins with an election, which is for all slots.
+  const { hasLeader } = getProtocol(snapshot.protocol);
+  const attempts = selectAttempts(source, hasLeader ? 'all' : slot);
+  const firstRank = attempts.countUpTo(openedAt - 1);
+  const endRank = attempts.countUpTo(hasLeader ? Math.min(settledAt, eventIndex) : eventIndex);
+  const latestStart = Math.max(openedAt, attempts.at(endRank - 1)?.startedAt ?? 0);
+  if (eventIndex - latestStart > MAX_CONTEST_EVENTS) return null;
+  const earlierCount = Math.max(0, endRank - firstRank - maxBallots);
+  const firstEvent =
+    earlierCount > 0 ? (attempts.at(endRank - maxBallots) as Attempt).startedAt : openedAt;
+
   const getKey = (request: TracedMessage): string => getBallotKey(source, request);
+  const isPrepare = ({ message }: TracedMessage): boolean =>
+    getMessageCategory(message) === 'prepare' && !isRoutineMessage(message);
+  const sent = listRequests(source, slot, firstEvent);
+  const electedAt = hasLeader && earlierCount === 0 ? sent : [];
+  const since = min(electedAt, (one) => findElectionStart(source, one)) ?? firstEvent;
+  const prepares = listElectionRequests(source, Math.min(since, firstEvent), firstEvent);
+  // An earlier ballot may still send something after the first listed one has begun.
+  const begun = earlierCount > 0 && new Set([...prepares, ...sent].filter(isPrepare).map(getKey));
+  const isListed = (request: TracedMessage): boolean => !begun || begun.has(getKey(request));
+  const [own, elections] = [sent.filter(isListed), prepares.filter(isListed)];
+
+  const isInPlay = ({ sentEventIndex: at }: TracedMessage): boolean =>
+    at >= firstEvent && (at <= settledAt || records.eventAt(at)?.type === 'call');
   const active = new Set([...own, ...elections].filter(isInPlay).map(getKey));
-  if (active.size < minBallots) return null;
+  const earlierActive = Math.min(earlierCount, attempts.countUpTo(settledAt) - firstRank);
+  if (earlierActive + active.size < minBallots) return null;
 
   const named = new Set([...active, ...own.map(getKey)]);
   const requests = [...elections.filter((one) => named.has(getKey(one))), ...own];
@@ -199,18 +296,20 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
     max([...own, ...elections.filter(isInPlay)], (one) =>
       hasArrived(source, one) ? one.endEventIndex : one.sentEventIndex,
     ) ?? firstEvent;
-  const { chosen } = getSlotFacts(snapshot.facts, slot);
+  const { chosen, proposed } = getSlotFacts(snapshot.facts, slot);
   // An election for which the request had to wait comes before the slot's first message.
   const requestedAt = findRequestBefore(source, firstEvent);
   const start = Math.min(
     firstEvent,
     ...ballots.map(({ startedAt }) => startedAt).filter((at) => at >= requestedAt),
   );
+  const first = getMessageBallot(firstRequest.message) as Ballot;
   return {
     slot,
     firstEvent: start,
     lastEvent,
     ballots,
+    earlier: earlierCount > 0 ? { count: earlierCount, first, values: proposed } : undefined,
     choices: chosen.filter((one) => chosen.find(({ value }) => value === one.value) === one),
   };
 }
@@ -222,7 +321,8 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
  */
 export function findElection(source: RunSource, prepare: TracedMessage): Contest | null {
   const { snapshot, eventIndex } = source;
-  const elections = listRequests(source, 'all');
+  const since = findElectionStart(source, prepare);
+  const elections = listElectionRequests(source, since, prepare.sentEventIndex);
   const key = getBallotKey(source, prepare);
   const requests = elections.filter((one) => getBallotKey(source, one) === key);
   if (requests.length === 0 || getConfigurations(snapshot.world).length > 1) return null;
@@ -243,12 +343,12 @@ export function findElection(source: RunSource, prepare: TracedMessage): Contest
  */
 export function findContestWithElections(source: RunSource, slot: number): Contest | null {
   const contest = findContest(source, slot, 1);
-  const elections = listRequests(source, 'all');
-  const firstEvent = elections[0]?.sentEventIndex;
+  const firstEvent = listRequests(source, 'all', 0, 1)[0]?.sentEventIndex;
   if (firstEvent === undefined || source.eventIndex - firstEvent > MAX_CONTEST_EVENTS)
     return contest;
-  const ballots = explainBallots(source, slot, [...elections, ...listRequests(source, slot)]);
-  return { slot, lastEvent: source.eventIndex, choices: [], ...contest, firstEvent, ballots };
+  const requests = [...listRequests(source, 'all'), ...listRequests(source, slot)];
+  const whole = { firstEvent, ballots: explainBallots(source, slot, requests), earlier: undefined };
+  return { slot, lastEvent: source.eventIndex, choices: [], ...contest, ...whole };
 }
 
 /** So many ballots are more than the picture has room for. */
@@ -260,11 +360,12 @@ const MAX_OPEN_ELECTIONS = 8;
  */
 export function findOpenElections(source: RunSource, slot: number): Contest | null {
   const { eventIndex, snapshot } = source;
-  if (listRequests(source, slot).length > 0 || getConfigurations(snapshot.world).length > 1)
+  if (listRequests(source, slot, 0, 1).length > 0 || getConfigurations(snapshot.world).length > 1)
     return null;
-  const recent = listRequests(source, 'all').filter(
-    ({ sentEventIndex }) => eventIndex - sentEventIndex <= MAX_CONTEST_EVENTS,
-  );
+  const elections = selectAttempts(source, 'all');
+  const oldest = elections.at(elections.countUpTo(eventIndex) - MAX_OPEN_ELECTIONS);
+  const since = Math.max(oldest?.startedAt ?? 0, eventIndex - MAX_CONTEST_EVENTS);
+  const recent = listRequests(source, 'all', since);
   const byBallot = group(recent, (request) => getBallotKey(source, request));
   const requests = [...byBallot.values()].slice(-MAX_OPEN_ELECTIONS).flat();
   const ballots = explainBallots(source, slot, requests);
@@ -306,9 +407,9 @@ function explainBallot(
   const messages = [...requests, ...replies].sort((a, b) => a.id - b.id);
   const proposal = explainProposal(source, slot, ballot, messages);
   // The network's copy of an older request does not mean that its sender has moved on.
+  const own = new Set(requests);
   const successor = all.find(
-    (one) =>
-      one.from === first.from && one.id > first.id && !requests.includes(one) && !isCopy(one),
+    (one) => one.from === first.from && one.id > first.id && !own.has(one) && !isCopy(one),
   );
   return {
     ballot,
@@ -330,7 +431,7 @@ function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage
   if (getProtocol(source.snapshot.protocol).hasLeader) return null;
   const decision = listDecisions(source, slot).find(({ server }) => server === prepare.from);
   if (!decision) return null;
-  const latest = listRequests(source, slot).findLast(
+  const latest = listRequests(source, slot, prepare.sentEventIndex).findLast(
     ({ from, sentEventIndex }) => from === prepare.from && sentEventIndex < decision.eventIndex,
   );
   const wasLatest =
@@ -348,27 +449,13 @@ export function findReply(source: RunSource, request: TracedMessage): TracedMess
   );
 }
 
-/** The value that each ballot's proposer wanted, cached by its first prepare because reading an old event may replay it. */
-const OWN_VALUES = new WeakMap<TracedMessage, Value | null>();
-
-/**
- * The value that a prepare's sender set out to propose, or null for a leader. Only a proposer's
- * first ballot records it, so a retry takes it from the ballot before.
- */
+/** The value that a prepare's sender set out to propose, also in a retry. Null for a leader. */
 function findOwnValue(source: RunSource, slot: number, prepare: TracedMessage): Value | null {
   if (getProtocol(source.snapshot.protocol).hasLeader) return null;
-  if (OWN_VALUES.has(prepare)) return OWN_VALUES.get(prepare) ?? null;
-  const stated = source.records
-    .recordAt(prepare.sentEventIndex)
-    ?.explanations.find(({ rule, because }) => rule === 'proposer.start' && because.seq === slot)
-    ?.because.own;
-  const earlier = listRequests(source, slot).findLast(
-    (one) => one.from === prepare.from && one.sentEventIndex < prepare.sentEventIndex,
-  );
-  const inherit = (): Value | null => (earlier ? findOwnValue(source, slot, earlier) : null);
-  const value = typeof stated === 'string' ? stated : inherit();
-  OWN_VALUES.set(prepare, value);
-  return value;
+  const { slotEvents } = source.trace;
+  const indexes = indexProposals(slotEvents).get(`${prepare.from} ${slot}`);
+  const proposals = getItemsAt(slotEvents, indexes) as ProposalEvent[];
+  return proposals.findLast((one) => one.eventIndex <= prepare.sentEventIndex)?.value ?? null;
 }
 
 function explainProposal(
@@ -403,11 +490,11 @@ function explainProposal(
 }
 
 /** The values that were wanted or proposed in the slot, and not chosen. */
-export function listLosers({ ballots, choices }: Contest): readonly Value[] {
+export function listLosers({ ballots, earlier, choices }: Contest): readonly Value[] {
   const values = ballots.flatMap(({ ownValue, proposal }) =>
     [ownValue ?? [], proposal?.value ?? []].flat(),
   );
   const isLoser = (value: Value): boolean =>
     value !== NO_OP && !choices.some((one) => one.value === value);
-  return [...new Set(values)].filter(isLoser);
+  return [...new Set([...(earlier?.values ?? []), ...values])].filter(isLoser);
 }

@@ -4,6 +4,7 @@ import {
   findContestWithElections,
   findOpenElections,
   listDecisions,
+  MAX_BALLOTS_IN_VIEW,
 } from '#engine/narration/facts/ballots/contest';
 import { findRoundEnd } from '#engine/narration/facts/openRound';
 import { getHighestSlot } from '#engine/snapshot/logCells';
@@ -63,14 +64,16 @@ export function buildBallotsTimeline(
   const isInOtherSlot = (event: SlotEvent): boolean => 'slot' in event && event.slot !== slot;
   const isDecidedAlone =
     source.snapshot.world.nodes.length === 1 && listDecisions(source, slot).length > 0;
-  const recent = findContest(source, slot, 1);
+  // In steady columns, the user may still click a message of any ballot.
+  const maxBallots = options.isSteady ? Infinity : MAX_BALLOTS_IN_VIEW + (options.pannedBy ?? 0);
+  const recent = findContest(source, slot, 1, maxBallots);
   if (isDecidedAlone && !recent)
     return buildInstancesTimeline(source, { isLeftOut: isInOtherSlot, showsMin: false });
   const seen = toColumnSource(recent ? source : goBackToDecision(source, slot));
   const shownSlot = Math.max(slot, seen.terms.first);
   const ownContest = options.showsElections
     ? findContestWithElections(seen, shownSlot)
-    : (recent ?? findContest(seen, slot, 1));
+    : (recent ?? findContest(seen, slot, 1, maxBallots));
   const drawn = ownContest ?? (options.isWholeStory ? findOpenElections(seen, shownSlot) : null);
   const contest = addCitedElections(seen, shownSlot, drawn, options.citedIds ?? []);
   const namesSlot = options.isWholeStory || getHighestSlot(source.snapshot) > seen.terms.first;

@@ -94,9 +94,9 @@ const hasAcceptInFlight = ({ entries }: BallotContext, ballot: ContestBallot): b
   );
 
 /** A value's first votes are what later promises report. */
-function castsFirstVotes({ ballots }: Contest, { kind, ballot }: BallotPhase): boolean {
+function castsFirstVotes({ ballots, earlier }: Contest, { kind, ballot }: BallotPhase): boolean {
   const value = ballot.proposal?.value;
-  if (kind !== 'accept' || value === NO_OP) return false;
+  if (kind !== 'accept' || value === NO_OP || earlier) return false;
   return ballots.find(({ proposal }) => proposal?.value === value) === ballot;
 }
 
@@ -109,10 +109,10 @@ function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: Contest
 }
 
 /** Whether a user's value first failed because too few acceptors answered, which its later ballots only repeat. */
-function isUnansweredFirstTry({ ballots }: Contest, ballot: ContestBallot): boolean {
+function isUnansweredFirstTry({ ballots, earlier }: Contest, ballot: ContestBallot): boolean {
   const { ownValue, supersededAt, messages } = ballot;
   const isUsersValue = ownValue !== null && ownValue !== NO_OP;
-  const isFirstTry = ballots.find((one) => one.ownValue === ownValue) === ballot;
+  const isFirstTry = !earlier && ballots.find((one) => one.ownValue === ownValue) === ballot;
   const wasRejected = messages.some(
     ({ message }) => describeMessage(message).category === 'reject',
   );
