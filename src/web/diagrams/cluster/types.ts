@@ -142,6 +142,8 @@ export interface ClusterModel {
   readonly chosenTerm?: string;
   /** The server that the sandbox's caption is about. */
   readonly subject?: number | null | undefined;
+  /** How many messages in flight are not drawn, because their links are full. */
+  readonly omittedCount?: number;
   /** The lines to reserve below each card's heading. Constant in a run, so that nothing moves. */
   readonly cardLines: number;
   /** Constant in a run. Without groups, the servers stand in a ring. */

@@ -1,3 +1,4 @@
+import { groups, sort } from 'd3-array';
 import type { TracedMessage } from '#engine/history/runTrace';
 import { countSent } from '#engine/history/traceQueries';
 import type { EventLookup } from '#engine/narration/facts/highlight';
@@ -20,6 +21,23 @@ export function getPendingMessages({ world }: Snapshot): readonly DrawnMessage[]
   return [...world.wires, ...world.held]
     .sort((a, b) => a.id - b.id)
     .map((envelope) => ({ ...envelope, state: isHeld(world, envelope.id) ? 'held' : 'in-flight' }));
+}
+
+/** More arrows than this between two nodes could be neither told apart nor clicked. */
+const MAX_MESSAGES_PER_LINK = 4;
+
+/**
+ * The few messages that each direction of a link has room for, oldest first. The cited ones take
+ * precedence, and then the oldest.
+ */
+export function selectDrawable(
+  messages: readonly DrawnMessage[],
+  cited: ReadonlySet<number>,
+): readonly DrawnMessage[] {
+  const drawable = groups(messages, ({ from, to }) => `${from} ${to}`).flatMap(([, all]) =>
+    sort(all, ({ id }) => !cited.has(id)).slice(0, MAX_MESSAGES_PER_LINK),
+  );
+  return sort(drawable, ({ id }) => id);
 }
 
 export const toEndedMessage = (message: TracedMessage): DrawnMessage => ({

@@ -29,6 +29,7 @@ import {
   type DrawnMessage,
   getDroppedMessages,
   getPendingMessages,
+  selectDrawable,
   toEndedMessage,
 } from './messageModels';
 
@@ -75,12 +76,13 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
   const isTopic = isSelected || evidence.slot === slot || !isEarlierRequest(snapshot, slot);
   const voters = findVotersOfChoice(snapshot, slot);
   const showsMajority = observer && evidence.kind === 'chosen' && evidence.slot === slot;
+  const { messages, omittedCount } = selectMessages(source);
   const model = buildClusterModel({
     scenario,
     snapshot,
     slot,
     preferences: { words, observer: observer && isTopic },
-    messages: selectMessages(source),
+    messages,
     // What a message does for Min is to carry a Done.
     citations: evidence.citations.map((one) =>
       evidence.state === 'min' ? { ...one, fact: one.fact ?? 'done' } : one,
@@ -94,6 +96,7 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
     ...model,
     messages: completeBroadcasts(model.messages, snapshot),
     subject: evidence.server,
+    omittedCount,
   };
 }
 
@@ -130,23 +133,31 @@ function isBackground({ message }: DrawnMessage, { preferences, isBrief }: Clust
   return isBrief && getMessageCategory(message) === 'ack';
 }
 
-function selectMessages(source: ClusterSource): readonly DrawnMessage[] {
+interface SelectedMessages {
+  readonly messages: readonly DrawnMessage[];
+  readonly omittedCount: number;
+}
+
+function selectMessages(source: ClusterSource): SelectedMessages {
   const { snapshot, trace, records, eventIndex, evidence, preferences } = source;
   const { heartbeats } = preferences;
   const cited = new Set(evidence.citations.flatMap(({ ids }) => ids));
   const isIdleTraffic = ({ id, message }: DrawnMessage): boolean =>
     heartbeats !== 'full' && isHeartbeat(message) && !cited.has(id);
   const pending = getPendingMessages(snapshot);
-  const major = [
-    ...pending,
-    ...getDroppedMessages(trace.messages, records.eventAt, eventIndex),
-  ].filter((one) => !isIdleTraffic(one));
+  const inFlight = pending.filter((one) => !isIdleTraffic(one));
+  const drawable = selectDrawable(inFlight, cited);
+  const dropped = getDroppedMessages(trace.messages, records.eventAt, eventIndex).filter(
+    (one) => !isIdleTraffic(one),
+  );
+  const major = [...drawable, ...selectDrawable(dropped, cited)];
   const isAtRest =
     source.isStill &&
     major.length === 0 &&
     records.eventAt(eventIndex)?.type !== 'fire' &&
     isCaughtUp(snapshot);
-  const idle = heartbeats === 'hidden' || isAtRest ? [] : pending.filter(isIdleTraffic);
+  const idle =
+    heartbeats === 'hidden' || isAtRest ? [] : selectDrawable(pending.filter(isIdleTraffic), cited);
   const ended = listEndedCitations(source).filter(({ id }) => !major.some((one) => one.id === id));
 
   const current = [...major, ...ended, ...idle];
@@ -164,7 +175,7 @@ function selectMessages(source: ClusterSource): readonly DrawnMessage[] {
     state === 'in-flight' &&
     snapshot.world.clerks.some((clerk) => clerk.address === from && clerk.state?.context.asksAll);
   // A message that ends keeps its place in the order, so that the others do not move.
-  return [...current, ...losses]
+  const messages = [...current, ...losses]
     .sort((a, b) => a.id - b.id)
     .map((one) => ({
       ...one,
@@ -172,6 +183,7 @@ function selectMessages(source: ClusterSource): readonly DrawnMessage[] {
         !cited.has(one.id) &&
         (source.isAftermath || isStraggler(one) || isSpareRequest(one) || losses.includes(one)),
     }));
+  return { messages, omittedCount: inFlight.length - drawable.length };
 }
 
 /** How many messages a search looks at, so that the work does not grow with the run. */

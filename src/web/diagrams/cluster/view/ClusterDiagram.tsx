@@ -1,7 +1,7 @@
 import { type ButtonHTMLAttributes, type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { clamp } from '#lib/geometry';
-import { formatList } from '#protocols/shared/ruleText';
+import { formatList, formatThousands } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { useElementSize } from '../../../design-system/useElementSize';
 import { formatClusterKey } from '../layout/clusterKey';
@@ -104,7 +104,15 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   }
 
   const { bounds, zoom } = layout;
-  const corner = cornerButton && findFreeCorner(cornerButton.text, layout, scene);
+  const omitted = model.omittedCount
+    ? `${formatThousands(model.omittedCount)} more in flight`
+    : null;
+  const cornerText = cornerButton?.text ?? omitted;
+  const corner = cornerText === null ? undefined : findFreeCorner(cornerText, layout, scene);
+  const cornerProps = {
+    'data-placed': corner !== undefined,
+    style: corner && getPointStyle({ x: corner.x * zoom, y: corner.y * zoom }),
+  };
   const pointsAtServers =
     options.mutesOtherServers && model.servers.some(({ id }) => highlight?.servers.has(id));
   return (
@@ -204,12 +212,16 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
         <button
           type="button"
           className={cornerButton.className}
-          data-placed={corner !== undefined}
-          style={corner && getPointStyle({ x: corner.x * zoom, y: corner.y * zoom })}
+          {...cornerProps}
           onClick={cornerButton.onClick}
         >
           {cornerButton.text}
         </button>
+      )}
+      {omitted && (
+        <p className="cluster-omitted" {...cornerProps}>
+          {omitted}
+        </p>
       )}
       {options.hasKey && <p className="cluster-key">{formatClusterKey(model, scene)}</p>}
     </div>
