@@ -1,4 +1,5 @@
 import { isJsonEqual } from '#lib/json';
+import { noteCopy } from '../../history/appendOnlyIndex';
 import type { BranchStep } from '../../history/branch';
 import type { BranchRecords } from '../../history/branchRecords';
 import { isAction } from '../../history/externalEvents';
@@ -22,6 +23,9 @@ export interface Forecast extends RunSource {
 const MAX_STEPS_TO_REST = 400;
 /** The further steps show whether it stays at rest, or retries in vain. */
 const MAX_STEPS = MAX_STEPS_TO_REST + MAX_ROUTINE_EVENTS;
+
+/** The lists of a trace that grow with the run and have indexes, which a forecast must not build anew. */
+const LONG_LISTS = ['messages', 'notables', 'slotEvents', 'attempts', 'choices'] as const;
 
 interface Attempt {
   readonly start: RunSource;
@@ -116,6 +120,8 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
   if (length > MAX_STEPS_TO_REST) return { start, steps, forecast: null };
   steps.length = length;
   const trace = createRunTraceBuilder(run, start);
+  const copied = trace.snapshot();
+  for (const list of LONG_LISTS) noteCopy<unknown>(copied[list], start.trace[list]);
   for (const { eventIndex, event, outcome, after } of steps)
     trace.append(eventIndex, event, outcome, after);
   const getStep = (eventIndex: number): BranchStep | undefined =>
