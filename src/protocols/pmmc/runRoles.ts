@@ -5,7 +5,7 @@ import { type RouterState, routeEffect } from '../shared/router';
 import type { AcceptorRole } from './acceptor';
 import type { AcceptorEvent } from './acceptorRules';
 import type { CommanderRole, CommanderState } from './commander';
-import type { CommanderEvent } from './commanderRules';
+import { type CommanderEvent, includesSlot } from './commanderRules';
 import type { LeaderRole } from './leader';
 import type { LeaderEvent } from './leaderRules';
 import { createLeaderContext } from './leaderRules';
@@ -59,9 +59,10 @@ export function runCommander(
 
 /** A commander stops once its slot is known to be decided. */
 export function notifyCommanders(router: PmmcRouter, first: number, last: number): void {
-  if (last < first) return;
+  const event = { type: 'DECIDED', first, last } as const;
+  // A leader that catches up has a commander for each missed slot, and the others would ignore the event.
   for (const commander of router.server.commanders)
-    runCommander(router, commander, { type: 'DECIDED', first, last });
+    if (includesSlot(commander.context, event)) runCommander(router, commander, event);
 }
 
 function replaced<T extends { readonly value: string }>(
@@ -69,10 +70,9 @@ function replaced<T extends { readonly value: string }>(
   before: T,
   after: T,
 ): readonly T[] {
-  return all.flatMap((one) => {
-    if (one !== before) return [one];
-    return after.value === 'waiting' ? [after] : [];
-  });
+  const index = all.indexOf(before);
+  if (index < 0 || after === before) return all;
+  return after.value === 'waiting' ? all.with(index, after) : all.toSpliced(index, 1);
 }
 
 // ---- long-lived roles ----
