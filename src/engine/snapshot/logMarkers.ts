@@ -40,12 +40,15 @@ export function getLogProgress({ world, protocol }: Snapshot, server: Address): 
   };
 }
 
-/** Whether a running server has decided the slot after the last one that it has applied. */
-export const hasSlotToApply = ({ world }: Snapshot): boolean =>
-  world.nodes.some(({ state, status }) => {
-    const applied = state && status === 'up' ? getLastExecutedSlot(state) : null;
-    return state !== null && applied !== null && isDecidedIn(state, applied + 1);
-  });
+/** Whether a server runs, and has decided the slot after the last one that it has applied. */
+export function canApplySlot({ world }: Snapshot, server: Address): boolean {
+  const { state = null, status } = findServer(world, server) ?? {};
+  const applied = state && status === 'up' ? getLastExecutedSlot(state) : null;
+  return state !== null && applied !== null && isDecidedIn(state, applied + 1);
+}
+
+export const hasSlotToApply = (snapshot: Snapshot): boolean =>
+  snapshot.world.nodes.some(({ address }) => canApplySlot(snapshot, address));
 
 /** Whether a server that executes the log has yet to apply this slot. */
 export function hasYetToApply({ world }: Snapshot, server: Address, slot: number): boolean {

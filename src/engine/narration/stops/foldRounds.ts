@@ -120,7 +120,8 @@ function isOver(fold: OpenFold, step: BranchStep): boolean {
   return countMissing(fold.lags) === 0 || isStalled(fold, step) || isTooLong;
 }
 
-const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
+/** Whether the server learns a decision in this step. */
+export const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
   outcome.node === server &&
   outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'decide');
 

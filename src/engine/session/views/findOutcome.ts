@@ -5,12 +5,14 @@ import {
   hasBusyClient,
   hasMessageInFlight,
   isRunning,
+  MAX_ROUTINE_EVENTS,
   type RunCursor,
 } from '../../history/visibleChanges';
 import { cite, type Statement } from '../../narration/facts/evidence';
 import { type ExplainedRun, explainRun } from '../../narration/facts/explainRun';
 import { getAnswerEvidence } from '../../narration/facts/focus/outcomeEvidence';
 import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/focus/outcomeScope';
+import { isInProgress, isLongCatchUp, listCatchUps } from '../../narration/facts/slots/catchUps';
 import { describeHarm } from '../../narration/sentences/describeHarm';
 import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
@@ -18,11 +20,13 @@ import { describeMinGoal } from '../../narration/sentences/outcomes/minGoal';
 import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries';
 import { toSentence } from '../../narration/sentences/toSentence';
 import { describeViolation } from '../../narration/sentences/violationSummaries';
+import { hasDecided } from '../../narration/stops/foldRounds';
 import { hasPart } from '../../narration/stops/milestones';
 import { isAtRest } from '../../narration/stops/rest';
 import { getStops, isCollectionStop } from '../../narration/stops/stops';
 import { getMainViolation } from '../../safety/mainViolation';
 import type { Snapshot } from '../../scenario/run';
+import { canApplySlot } from '../../snapshot/logMarkers';
 import type { CurrentBranchReader } from '../state/currentBranchReader';
 import type { SessionState } from '../state/state';
 
@@ -99,12 +103,28 @@ function describePuzzleGoal(scope: OutcomeScope): Outcome | null {
 }
 
 /** Whether the run rests at the cursor. An answer also ends its story if no further milestone follows in it. */
-function endsStory({ eventIndex, snapshot, records }: SessionState, isAtAnswer: boolean): boolean {
+function endsStory(state: SessionState, isAtAnswer: boolean): boolean {
+  const { eventIndex, snapshot, records } = state;
+  // The next stop lies beyond the whole catch-up, which a step should not have to simulate.
+  if (!isAtAnswer && isAdvancingCatchUp(state)) return false;
   // Routine events change nothing, so one look ahead serves them all.
   const changed = records.snapshotAt(findLastChange(records, eventIndex)) ?? snapshot;
   const sequel = SEQUELS.get(changed) ?? findSequel({ ...records, eventIndex, length: eventIndex });
   SEQUELS.set(changed, sequel);
   return sequel === 'nothing' || (isAtAnswer && sequel === 'ending');
+}
+
+/** Whether a server in a long catch-up has a slot to apply, or will soon learn another. */
+function isAdvancingCatchUp(state: SessionState): boolean {
+  const { eventIndex, snapshot, records } = state;
+  const long = listCatchUps(state).filter(({ missed }) => isLongCatchUp(missed.length));
+  if (long.some(({ server }) => canApplySlot(snapshot, server))) return true;
+  const learners = long.filter(isInProgress).map(({ server }) => server);
+  if (learners.length === 0) return false;
+  return records
+    .stepsAfter(eventIndex, eventIndex)
+    .take(MAX_ROUTINE_EVENTS)
+    .some((step) => learners.some((server) => hasDecided(step, server)));
 }
 
 function findSequel(cursor: RunCursor): Sequel {
