@@ -6,8 +6,8 @@ import { type CpuMs, createPageMeter } from './meter';
  * however slow the machine is.
  */
 export interface FrameGate {
-  /** Clicks the button matching the selector and renders a frame. */
-  press(button: string): Promise<CpuMs>;
+  /** Clicks the button matching the selector, if there is one, and renders a frame. */
+  press(button: string | null): Promise<CpuMs>;
   /** Sends one auto-repeat of a held key. */
   hold(key: string): Promise<CpuMs>;
   /** Moves the sandbox's position slider and renders until that event is shown. */

@@ -107,7 +107,9 @@ function withPromise(known: SlotFacts, ballot: Ballot | null, acceptor: Address)
   for (const given of known.promises)
     if (given.acceptor === acceptor && isSameBallot(given.ballot, ballot)) return known;
   const vote = highestVoteBelow(known, acceptor, ballot);
-  const kept = known.promises.filter((given) => !isSuperseded(given, known, acceptor, ballot));
+  const ownVotes = known.asked.filter((one) => one.ballot.server === ballot.server);
+  const usedRounds = new Set(ownVotes.map((one) => one.ballot.round));
+  const kept = known.promises.filter((given) => !isSuperseded(given, usedRounds, acceptor, ballot));
   return { ...known, promises: [...kept, { ballot, acceptor, vote }] };
 }
 
@@ -115,10 +117,11 @@ function withPromise(known: SlotFacts, ballot: Ballot | null, acceptor: Address)
  * Whether this is a promise to the same proposer for a lower ballot in which no value was issued.
  * It can no longer matter, and dropping it stops an endlessly retrying proposer from adding one
  * record per round.
+ * @param usedRounds the rounds in which that proposer has issued a value
  */
 function isSuperseded(
   given: PromiseFact,
-  { asked }: SlotFacts,
+  usedRounds: ReadonlySet<number>,
   acceptor: Address,
   ballot: Ballot,
 ): boolean {
@@ -126,7 +129,7 @@ function isSuperseded(
     given.acceptor === acceptor &&
     given.ballot.server === ballot.server &&
     compareBallots(given.ballot, ballot) < 0 &&
-    !asked.some((vote) => isSameBallot(vote.ballot, given.ballot))
+    !usedRounds.has(given.ballot.round)
   );
 }
 
