@@ -15,6 +15,7 @@ import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace'
 import { countSent } from '../../../history/traceQueries';
 import type { Snapshot } from '../../../scenario/run';
 import type { RunSource } from '../recentEvents';
+import { getBallotFacts } from './ballotFacts';
 import { type Contest, type ContestBallot, findReply, listDecisions } from './contest';
 import { selectCountedPromises } from './countedPromises';
 
@@ -287,8 +288,8 @@ function checkAgainstVotes(
 ): AcceptorResponse {
   const { acceptor, result, eventIndex } = response;
   const listValues = ({ facts }: Snapshot = snapshot): readonly Value[] =>
-    getSlotFacts(facts, slot)
-      .ballots.filter((one) => isSameBallot(one.ballot, ballot) && one.acceptors.includes(acceptor))
+    getBallotFacts(getSlotFacts(facts, slot), ballot)
+      .ballots.filter((one) => one.acceptors.includes(acceptor))
       .map(({ value }) => value);
   const hasVoted = (at?: Snapshot): boolean =>
     listValues(at).some((value) => value === proposal?.value);
