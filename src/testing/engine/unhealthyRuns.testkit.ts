@@ -1,0 +1,223 @@
+/* Runs that stay unhealthy for as long as one likes. `npm run bench:steps` times them, and tests count their work. */
+
+import { type Branch, createBranch } from '#engine/history/branch';
+import { hasBusyClient, hasMessageInFlight } from '#engine/history/visibleChanges';
+import type { Scenario } from '#engine/scenario/format/index';
+import { createRun } from '#engine/scenario/run';
+import { createExperimentScenario, getExperiments } from '#engine/session/experiments/experiments';
+import { simulateFirstElection } from '#engine/session/playback/firstElection';
+import {
+  createLibraryScenario,
+  createNewRun,
+  createSandboxScenario,
+  getUsualTimers,
+} from '#engine/session/sandbox/newRun';
+import { getLeaders } from '#engine/snapshot/requestOutlook';
+import type { ProtocolName } from '#protocols/api/settings';
+import type { ClusterCall } from '#protocols/api/world';
+import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import type { Address } from '#simulator/address';
+import type { UntimedEvent } from '#simulator/events';
+
+export interface UnhealthyRun {
+  readonly name: string;
+  readonly protocols: readonly ProtocolName[];
+  /**
+   * Plays the run, and leaves it while it is still busy.
+   * @param scale 1 for the usual length, and 10 for ten times that
+   */
+  play(protocol: ProtocolName, scale: number): Branch;
+}
+
+/** The usual length of a run that never ends by itself. */
+const USUAL_EVENTS = 500;
+/** The usual length of a run that consists of requests. */
+const USUAL_REQUESTS = 50;
+const KEYS = ['a', 'b', 'c'];
+
+/** Timeouts with which no ballot lasts long enough, since a round trip takes 20 ms. */
+const SHORT_TIMEOUTS: Readonly<Record<ProtocolName, Readonly<Record<string, number>>>> = {
+  basic: { retry: 15, retryMax: 15, retryCap: 15 },
+  multi: { election: 8, electionMax: 10 },
+  pmmc: { election: 2, electionMax: 4 },
+};
+
+function open(scenario: Scenario): Branch {
+  const branch = createBranch(createRun(scenario, { lenient: true }));
+  for (const event of simulateFirstElection(branch.run)) branch.apply(event);
+  return branch;
+}
+
+function openSandbox(protocol: ProtocolName, clerks = 1, peers = 3): Branch {
+  const scenario = createNewRun(createSandboxScenario(), { protocol, clerks, peers });
+  return open({ ...scenario, cluster: { ...scenario.cluster, timers: getUsualTimers(protocol) } });
+}
+
+function act(branch: Branch, action: UntimedEvent<ClusterCall>): void {
+  branch.apply({ ...action, at: branch.snapshot.world.now });
+}
+
+function playUntil(branch: Branch, isReached: () => boolean): Branch {
+  while (!isReached()) if (!branch.forward()) throw new Error('The run ended early.');
+  return branch;
+}
+
+function playEvents(branch: Branch, count: number): Branch {
+  const end = branch.length + count;
+  return playUntil(branch, () => branch.length >= end);
+}
+
+const listServers = ({ snapshot }: Branch): Address[] =>
+  snapshot.world.nodes.map(({ address }) => address);
+
+/** A server that does not lead. */
+function findFollower(branch: Branch): Address {
+  const leaders = getLeaders(branch.snapshot.world);
+  return listServers(branch).findLast((server) => !leaders.includes(server)) as Address;
+}
+
+/** Gives a client so many Puts, as *Send many requests…* does. */
+function sendPuts(branch: Branch, client: number, count: number, servers: Address[]): void {
+  const node = branch.snapshot.world.clerks[client]?.address as Address;
+  const calls = Array.from({ length: count }, (_, i) => {
+    const key = KEYS[i % KEYS.length] as string;
+    return { op: 'put', key, value: `v${client}.${i}`, servers, pauseMs: 1 } as const;
+  });
+  act(branch, { type: 'call', node, request: { type: 'workload', calls } });
+}
+
+/** The most requests that *Send many requests…* sends at once. */
+const MAX_BATCH = 200;
+
+/** Has the first client's Puts answered, in batches. */
+function playPuts(branch: Branch, count: number, servers: Address[]): void {
+  for (let sent = 0; sent < count; sent += MAX_BATCH) {
+    sendPuts(branch, 0, Math.min(MAX_BATCH, count - sent), servers);
+    playUntil(branch, () => !hasBusyClient(branch.snapshot.world));
+  }
+}
+
+/** Plays so many Puts, and then the beginning of a further batch, which is the same at any length. */
+function playLoad(branch: Branch, count: number, servers = listServers(branch)): Branch {
+  playPuts(branch, count, servers);
+  sendPuts(branch, 0, USUAL_REQUESTS, servers);
+  return playEvents(branch, 200);
+}
+
+/** A run in which one server has been down for so many requests, and that server. */
+export function playWithCrashedServer(protocol: ProtocolName, requests: number): [Branch, Address] {
+  const branch = openSandbox(protocol);
+  const crashed = findFollower(branch);
+  act(branch, { type: 'crash', node: crashed });
+  playPuts(branch, requests, listServers(branch));
+  return [branch, crashed];
+}
+
+export const UNHEALTHY_RUNS: readonly UnhealthyRun[] = [
+  {
+    name: 'duel',
+    protocols: ['basic'],
+    play(protocol, scale) {
+      const duel = getExperiments(protocol).find(({ id }) => id === 'duel');
+      if (!duel) throw new Error(`There is no duel in ${protocol}.`);
+      const { cluster } = createSandboxScenario();
+      return playEvents(open(createExperimentScenario(duel, cluster)), USUAL_EVENTS * scale);
+    },
+  },
+  {
+    name: 'livelock',
+    protocols: PROTOCOL_NAMES,
+    play(protocol, scale) {
+      const branch = openSandbox(protocol);
+      act(branch, { type: 'timeouts', timerMs: SHORT_TIMEOUTS[protocol] });
+      // PMMC's elections go on only while its leaders have something to propose.
+      sendPuts(branch, 0, MAX_BATCH, listServers(branch));
+      return playEvents(branch, USUAL_EVENTS * scale);
+    },
+  },
+  {
+    name: 'minority',
+    protocols: PROTOCOL_NAMES,
+    play(protocol, scale) {
+      const branch = openSandbox(protocol, 1, 5);
+      const servers = listServers(branch);
+      const [leader = 1] = getLeaders(branch.snapshot.world);
+      const minority = [leader, servers.find((server) => server !== leader) as Address];
+      const majority = servers.filter((server) => !minority.includes(server));
+      act(branch, { type: 'partition', groups: [minority, majority] });
+      sendPuts(branch, 0, 1, minority);
+      return playEvents(branch, USUAL_EVENTS * scale);
+    },
+  },
+  {
+    name: 'crashed server',
+    protocols: PROTOCOL_NAMES,
+    play(protocol, scale) {
+      const [branch] = playWithCrashedServer(protocol, USUAL_REQUESTS * scale);
+      return playLoad(branch, 0);
+    },
+  },
+  {
+    name: 'catch-up',
+    protocols: PROTOCOL_NAMES,
+    play(protocol, scale) {
+      const [branch, crashed] = playWithCrashedServer(protocol, USUAL_REQUESTS * scale);
+      act(branch, { type: 'restart', node: crashed });
+      const { notables } = branch.trace;
+      const hasLearned = (): boolean =>
+        notables.at(-1)?.kind === 'decide' && notables.at(-1)?.server === crashed;
+      const restartedAt = branch.length;
+      return playUntil(branch, () => hasLearned() || branch.length > restartedAt + 100 * scale);
+    },
+  },
+  {
+    name: 'lossy network',
+    protocols: PROTOCOL_NAMES,
+    play(protocol, scale) {
+      const branch = openSandbox(protocol);
+      const weather = { ...branch.snapshot.world.weather, loss: 0.2, replyLoss: 0.2 };
+      act(branch, { type: 'weather', weather });
+      return playLoad(branch, USUAL_REQUESTS * scale);
+    },
+  },
+  {
+    name: '30 clients',
+    protocols: PROTOCOL_NAMES,
+    play(protocol, scale) {
+      const branch = openSandbox(protocol, 30);
+      const sendFromAll = (count: number): void => {
+        for (let client = 0; client < 30; client++)
+          sendPuts(branch, client, count, listServers(branch));
+      };
+      sendFromAll(scale);
+      playUntil(branch, () => !hasBusyClient(branch.snapshot.world));
+      sendFromAll(1);
+      return playEvents(branch, 200);
+    },
+  },
+  {
+    name: 'library',
+    protocols: ['basic'],
+    play(_protocol, scale) {
+      // Nobody calls Done, so every instance is kept.
+      const branch = open(createLibraryScenario());
+      const start = (seq: number): void => {
+        const request = { type: 'start', seq, value: `v${seq}` } as const;
+        act(branch, { type: 'call', node: 1 + (seq % 3), request });
+      };
+      const count = USUAL_REQUESTS * scale;
+      for (let seq = 0; seq < count; seq++) {
+        start(seq);
+        playUntil(branch, () => !hasMessageInFlight(branch.snapshot.world));
+      }
+      for (let seq = count; seq < count + 3; seq++) start(seq);
+      return branch;
+    },
+  },
+];
+
+export function playUnhealthyRun(name: string, protocol: ProtocolName, scale: number): Branch {
+  const run = UNHEALTHY_RUNS.find((one) => one.name === name);
+  if (!run) throw new Error(`There is no run called "${name}".`);
+  return run.play(protocol, scale);
+}
