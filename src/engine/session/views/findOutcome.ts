@@ -121,10 +121,11 @@ function isAdvancingCatchUp(state: SessionState): boolean {
   if (long.some(({ server }) => canApplySlot(snapshot, server))) return true;
   const learners = long.filter(isInProgress).map(({ server }) => server);
   if (learners.length === 0) return false;
-  return records
-    .stepsAfter(eventIndex, eventIndex)
-    .take(MAX_ROUTINE_EVENTS)
-    .some((step) => learners.some((server) => hasDecided(step, server)));
+  for (const step of records.stepsAfter(eventIndex, eventIndex)) {
+    if (step.eventIndex > eventIndex + MAX_ROUTINE_EVENTS) break;
+    if (learners.some((server) => hasDecided(step, server))) return true;
+  }
+  return false;
 }
 
 function findSequel(cursor: RunCursor): Sequel {
