@@ -43,13 +43,30 @@ function openBranch({ run, runPath, length, snapshot }: Branch): Promise<OpenRun
   return openRun(browser, address, link.text, length);
 }
 
+const getBlock = ({ usual, long }: Row): StepCosts['block'] =>
+  usual.block.ms > long.block.ms ? usual.block : long.block;
+const describeCost = ({ usual, long }: Row, action: (typeof ACTIONS)[number]): string =>
+  `${show(usual[action])} → ${show(long[action])} (${(long[action] / usual[action]).toFixed(2)})`;
+const describeBlock = (row: Row): string => `${show(getBlock(row).ms)} (${getBlock(row).action})`;
+
+function printRows(title: string, own: readonly Row[]): void {
+  printTable(
+    [title, ...ACTIONS, 'longest block'],
+    own.map((row) => [
+      row.name,
+      ...ACTIONS.map((action) => describeCost(row, action)),
+      describeBlock(row),
+    ]),
+  );
+  console.log('');
+}
+
 const rows: Row[] = [];
 for (const run of UNHEALTHY_RUNS)
   for (const protocol of run.protocols) {
     const getName = (view: string): string => `${run.name}, ${protocol}, ${view}`;
     const views = VIEWS.filter((view) => only.test(getName(view)));
     if (!views[0]) continue;
-    console.error(`Measuring: ${run.name}, ${protocol}`);
     const pages = await Promise.all([
       openBranch(run.play(protocol, 1)),
       openBranch(run.play(protocol, 10)),
@@ -63,24 +80,11 @@ for (const run of UNHEALTHY_RUNS)
       const [usual, long] = await measure(view, samples);
       rows.push({ name: getName(view), usual, long });
     }
+    printRows('ms, usual → ten times the length', rows.slice(-views.length));
     for (const { page } of pages) await page.close();
   }
 await browser.close();
 
-const getBlock = ({ usual, long }: Row): StepCosts['block'] =>
-  usual.block.ms > long.block.ms ? usual.block : long.block;
-const describeCost = ({ usual, long }: Row, action: (typeof ACTIONS)[number]): string =>
-  `${show(usual[action])} → ${show(long[action])} (${(long[action] / usual[action]).toFixed(2)})`;
-const describeBlock = (row: Row): string => `${show(getBlock(row).ms)} (${getBlock(row).action})`;
-
-printTable(
-  ['ms, usual → ten times the length', ...ACTIONS, 'longest block'],
-  rows.map((row) => [
-    row.name,
-    ...ACTIONS.map((action) => describeCost(row, action)),
-    describeBlock(row),
-  ]),
-);
 for (const action of ACTIONS) {
   const worst = greatest(rows, ({ usual, long }) => long[action] / usual[action]);
   if (worst)

@@ -29,7 +29,7 @@ const LOAD_TIMEOUT_MS = 600_000;
 const SPEED = '0.1';
 /** Frames counted after a click, so that work put off until the next frames is included. */
 const SETTLE_FRAMES = 2;
-/** Enough frames for throttled panels to catch up after playing. */
+/** Enough frames for throttled panels to catch up after the run has opened. */
 const IDLE_FRAMES = 10;
 const FRAMES_PER_SAMPLE = 4;
 /** Seeks go to the events within this distance of the run's end, where the run is as long as it claims. */
@@ -92,6 +92,12 @@ async function measureView(
     settle(name, await gate.press(toButton(name)));
   const seek = async (eventIndex: number): Promise<CpuMs> =>
     settle('seek', await gate.seek(eventIndex));
+  /** Makes a click that may take many frames, and renders until its progress is gone. */
+  async function finish(name: string): Promise<void> {
+    await click(name);
+    const stop = page.getByRole('button', { name: 'Stop', exact: true });
+    while ((await stop.count()) > 0) await settle(name, 0);
+  }
   async function average(count: number, act: (i: number) => Promise<CpuMs>): Promise<CpuMs> {
     let total = 0;
     for (let i = 1; i <= count; i++) total += await act(i);
@@ -104,14 +110,11 @@ async function measureView(
   );
   await seek(length);
   const step = await average(2 * samples, () => click('Step'));
-  for (const name of ['Step back', 'Next phase', 'Previous phase']) await click(name);
-
-  await seek(length);
   await click('Play');
   const frames = await gate.renderFrames(samples * FRAMES_PER_SAMPLE);
   await settle('frame', max(frames) ?? 0);
   await click('Pause');
-  await gate.renderFrames(IDLE_FRAMES);
-  await seek(length);
+  // The search for a stop is the same in every view.
+  if (view === 'messages') for (const name of ['Previous phase', 'Next phase']) await finish(name);
   return { step, seek: seekCost, frame: sum(frames) / frames.length, block };
 }
