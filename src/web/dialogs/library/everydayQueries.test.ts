@@ -174,3 +174,15 @@ test.each(['Start', 'Status', 'Done', 'Min', 'Max', 'library'])(
 test('"Max" finds the option that shows it', () => {
   expect(search('Max').slice(0, 3)).toContain('Show Max in the log');
 });
+
+test.each(['p1b with a larger ballot', 'p2a with a larger ballot'])(
+  '“%s” offers the code of Multi-Paxos',
+  async (query) => {
+    const { session: own } = await openTestPage('view=sandbox');
+    const results = searchEverything(own, catalogue, query, commands).flatMap(
+      ({ entries }) => entries,
+    );
+    results.find(({ label }) => label === REFERENCE_TITLE).perform();
+    expect(own.layout.getState().reference.algorithm).toBe('multi');
+  },
+);
