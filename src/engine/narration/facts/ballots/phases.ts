@@ -231,8 +231,15 @@ function getReplyFate(
   return fate === 'received' ? 'counted' : 'lost';
 }
 
-/** The response of a proposer's own acceptor to each broadcast, cached because reading an old snapshot may replay events. */
-const OWN_RESPONSES = new WeakMap<TracedMessage, AcceptorResponse>();
+/** What a proposer's own acceptor had promised after it sent a broadcast, and what it held before. */
+interface OwnAcceptor {
+  readonly promised: Ballot | null;
+  readonly before: ReturnType<typeof getServerDataAt>;
+}
+
+/** Cached by the broadcast, because reading an old snapshot may replay events, and a leader's prepare serves every slot. */
+const OWN_ACCEPTORS = new WeakMap<TracedMessage, OwnAcceptor>();
+const OWN_VOTES = new WeakMap<TracedMessage, AcceptorResponse>();
 
 function getOwnResponse(
   { records, snapshot }: RunSource,
@@ -240,27 +247,33 @@ function getOwnResponse(
   ballot: Ballot,
   broadcast: TracedMessage,
 ): AcceptorResponse {
-  const known = OWN_RESPONSES.get(broadcast);
-  if (known) return known;
   const { from: acceptor, sentEventIndex: eventIndex, message } = broadcast;
-  const after = records.snapshotAt(eventIndex) ?? snapshot;
-  const promised = getPromisedBallot(after, acceptor, slot);
   const about = { acceptor, eventIndex, request: null, replyFate: 'counted' } as const;
-  const rejection = { ...about, result: 'rejected', higherBallot: promised } as const;
+  const getAfter = (): Snapshot => records.snapshotAt(eventIndex) ?? snapshot;
+  const reject = (higherBallot: Ballot | null): AcceptorResponse => ({
+    ...about,
+    result: 'rejected',
+    higherBallot,
+  });
   if (getMessageCategory(message) === 'prepare') {
-    if (promised && compareBallots(promised, ballot) > 0) return rejection;
-    const before = records.snapshotAt(eventIndex - 1) ?? after;
-    const vote = getSlotState(getServerDataAt(before.world, acceptor), slot)?.vote ?? null;
-    const response = { ...about, result: 'promised', vote } as const;
-    // A leader's prepare serves every slot, and reports another vote in each.
-    if (!describeMessage(message).coversAllSlots) OWN_RESPONSES.set(broadcast, response);
-    return response;
+    const own = OWN_ACCEPTORS.get(broadcast) ?? {
+      promised: getPromisedBallot(getAfter(), acceptor, slot),
+      before: getServerDataAt((records.snapshotAt(eventIndex - 1) ?? getAfter()).world, acceptor),
+    };
+    OWN_ACCEPTORS.set(broadcast, own);
+    if (own.promised && compareBallots(own.promised, ballot) > 0) return reject(own.promised);
+    return { ...about, result: 'promised', vote: getSlotState(own.before, slot)?.vote ?? null };
   }
+  const known = OWN_VOTES.get(broadcast);
+  if (known) return known;
+  const after = getAfter();
   const hasVoted = getSlotFacts(after.facts, slot).ballots.some(
     (vote) => isSameBallot(vote.ballot, ballot) && vote.acceptors.includes(acceptor),
   );
-  const response = hasVoted ? ({ ...about, result: 'accepted' } as const) : rejection;
-  OWN_RESPONSES.set(broadcast, response);
+  const response: AcceptorResponse = hasVoted
+    ? { ...about, result: 'accepted' }
+    : reject(getPromisedBallot(after, acceptor, slot));
+  OWN_VOTES.set(broadcast, response);
   return response;
 }
 
