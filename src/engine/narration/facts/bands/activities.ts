@@ -5,7 +5,7 @@ import type { ClusterMessage } from '#protocols/api/world';
 import { getAcceptorsAt } from '#protocols/registry/members';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { isRoutineMessage } from '#protocols/registry/presenters';
-import { isSameBallot } from '#protocols/shared/ballot';
+import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
 import { type Attempt, getAttemptAt } from '../../../history/attemptTrace';
 import { type Lag, type LearnedSlot, listLagsBetween } from '../../../history/lagTrace';
@@ -119,9 +119,10 @@ export function listActivities(position: Position, since: number): readonly Acti
     .sort((a, b) => a.start - b.start);
   const redundant = all.filter(({ attempt }) => attempt.isRedundant && !isFutile(trace, attempt));
   const repeating = new Set(
-    redundant.filter(
-      (one) => redundant.filter((other) => overlap(one, other)).length >= MIN_REPEATING_ROUNDS,
-    ),
+    redundant.filter((one) => {
+      let count = 0;
+      return redundant.some((other) => overlap(one, other) && ++count >= MIN_REPEATING_ROUNDS);
+    }),
   );
   const lags = listLagsBetween(trace, since, eventIndex);
   const catchUps = lags.flatMap((lag) =>
@@ -299,22 +300,38 @@ const getLastLanding = ({ startedAt, proposedAt, landings }: Attempt): number =>
   Math.max(Number.isFinite(proposedAt) ? proposedAt : startedAt, ...landings);
 
 /** The activity of an attempt, which lasts until its proposer has a majority, or else until its first messages arrive. */
-function toActivity(
-  { trace, snapshot: { world }, eventIndex }: Position,
-  attempt: Attempt,
-): AttemptActivity {
-  const { startedAt: start, succeededAt } = attempt;
+function toActivity(position: Position, attempt: Attempt): AttemptActivity {
+  const { startedAt: start, succeededAt, slot, ballot } = attempt;
   if (hasSucceeded(attempt))
     return { kind: 'attempt', attempt, repeats: [], start, end: succeededAt };
-  const isOnTime = (id: number): boolean => (trace.messages[id - 1]?.dueAt ?? 0) >= world.now;
-  const isRunning =
-    world.delivery !== 'manual' &&
-    world.wires.some(
-      ({ id, message }) =>
-        isOnTime(id) && isMessageOf(attempt, message) && !isRoutineMessage(message),
-    );
-  const end = isRunning ? eventIndex : getLastLanding(attempt);
+  const isRunning = getRunningRounds(position).has(getRoundKey(slot, ballot));
+  const end = isRunning ? position.eventIndex : getLastLanding(attempt);
   return { kind: 'attempt', attempt, repeats: [], start, end, isRunning };
+}
+
+const getRoundKey = (slot: number | null, ballot: Ballot | null): string =>
+  `${slot} ${formatBallot(ballot)}`;
+
+/** Cached because a catch-up may have hundreds of rounds, and as many messages in flight. */
+const RUNNING_ROUNDS = new WeakMap<Position['snapshot'], ReadonlySet<string>>();
+
+/** The keys of the rounds that have a message in flight which is on time and no resend. */
+function getRunningRounds({ trace, snapshot }: Position): ReadonlySet<string> {
+  const { wires, now, delivery } = snapshot.world;
+  const isRunning = ({ id, message }: (typeof wires)[number]): boolean =>
+    delivery !== 'manual' &&
+    (trace.messages[id - 1]?.dueAt ?? 0) >= now &&
+    PHASE_MESSAGES.includes(getMessageCategory(message)) &&
+    !isRoutineMessage(message);
+  const keys =
+    RUNNING_ROUNDS.get(snapshot) ??
+    new Set(
+      wires
+        .filter(isRunning)
+        .map(({ message }) => getRoundKey(getMessageSlot(message), getMessageBallot(message))),
+    );
+  RUNNING_ROUNDS.set(snapshot, keys);
+  return keys;
 }
 
 /** Whether an attempt was needless: its server timed out on a slot just before the decision arrived as usual. */
@@ -362,17 +379,18 @@ function listCatchUpActivities(
   repeating: ReadonlySet<AttemptActivity>,
 ): readonly CatchUpActivity[] {
   const isLong = isLongCatchUp(lag.missed.length);
+  const missed = new Set<number | null>(lag.missed.map(({ slot }) => slot));
   const own = redundant.filter(
     ({ attempt, start }) =>
       attempt.server === lag.server &&
       start <= (lag.closedAt ?? eventIndex) &&
-      lag.missed.some(({ slot }) => slot === attempt.slot),
+      missed.has(attempt.slot),
   );
   const isSimultaneous = (one: AttemptActivity): boolean =>
     redundant.some((other) => other.attempt.slot !== one.attempt.slot && overlap(one, other));
-  const joining = own.filter((one) => isLong || repeating.has(one) || isSimultaneous(one));
+  const joining = new Set(own.filter((one) => isLong || repeating.has(one) || isSimultaneous(one)));
   const toldByRounds = own
-    .filter((one) => !joining.includes(one))
+    .filter((one) => !joining.has(one))
     .map(({ attempt }) => attempt.succeededAt);
   const repairs = listFaultsBetween(trace, lag.openedAt, eventIndex)
     .filter((event) => event.kind === 'network' || event.server === lag.server)

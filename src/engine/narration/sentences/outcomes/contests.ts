@@ -104,9 +104,8 @@ function explainLoss(
       citations: citeMessage(reported.reply),
     });
   // A vote would have been adopted if the winner had heard of it, whatever was rejected afterwards.
-  const hasVotes = own.some(({ responses }) =>
-    responses.some(({ result }) => result === 'accepted'),
-  );
+  const { ballots: votes } = getSlotFacts(scope.snapshot.facts, contest.slot);
+  const hasVotes = votes.some(({ value }) => value === loser);
   const promise = winning?.responses.findLast((one) => isCountedPromise(one) && one.reply);
   if (hasVotes && winning)
     return cite(
