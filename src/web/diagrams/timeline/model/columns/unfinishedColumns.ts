@@ -99,9 +99,9 @@ function findProgress(source: ColumnSource, entry: UnfinishedEntry): Progress {
   if (known && known.seenIn === seenIn) return known;
   const then = goBackTo(source, lastEvent);
   const contest = findContest(then, proposal.slot, 1);
-  const own = (contest ? listPhases(then, contest) : []).filter(
-    ({ ballot, startedAt }) =>
-      ballot.proposer === proposal.server && startedAt >= proposal.eventIndex,
+  const ballots = contest?.ballots.filter(({ proposer }) => proposer === proposal.server) ?? [];
+  const own = (contest ? listPhases(then, { ...contest, ballots }) : []).filter(
+    ({ startedAt }) => startedAt >= proposal.eventIndex,
   );
   const interrupted = findFurthest(own.filter(({ startedAt }) => startedAt < overtakenAt));
   const progress = { interrupted, latest: findFurthest(own), seenIn };
