@@ -3,6 +3,7 @@
  * something new, add one entry to the table of its kind.
  */
 
+import { PRESETS } from '#coursework/log-setup/presets';
 import {
   type DraftStop,
   getDraftForBranch,
@@ -19,6 +20,7 @@ import {
 } from '#engine/session/drafts/editDraft';
 import { setDraftStop } from '#engine/session/drafts/setDraftStop';
 import { applyRemedy } from '#engine/session/playback/userActions';
+import { openLogRun } from '#engine/session/sandbox/logRun';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
 import { getHoldUp } from '#engine/session/views/holdUp';
@@ -32,6 +34,7 @@ import { NOTHING_TYPED, pickCaller, submitCall } from '../../../web/services/com
 import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands';
 import { offerExperiments } from '../../../web/services/commands/offeredExperiments';
 import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands';
+import { buildScenario } from '../../engine/randomLogs.testkit';
 import type { Tab } from './tab.testkit';
 
 /** The number picks a server, a message, a moment or an entry of a list. */
@@ -39,6 +42,12 @@ type Use = (tab: Tab, n: number) => unknown;
 
 const pick = <T>(list: readonly T[], n: number): T | undefined => list[n % list.length];
 const server = ({ state }: Tab, n: number): number => 1 + (n % state().snapshot.world.nodes.length);
+
+/** Odd numbers are for basic Paxos, in which no server takes over. */
+function toPresetLog(n: number) {
+  const { successor, ...log } = PRESETS[n % PRESETS.length].log;
+  return n % 2 === 0 ? { ...log, successor } : log;
+}
 
 function press({ session }: Tab, id: PageCommandId): void {
   getPageCommand(id).perform(session, { layout: session.layout, panel: 'Timeline' });
@@ -137,6 +146,12 @@ export const LIBRARY_MOVES = {
     if (hasLibraryControls(state().scenario)) submitCall(session, 'Status', NOTHING_TYPED);
   },
   pickCaller: (tab, n) => pickCaller(tab.session, server(tab, n)),
+} satisfies Record<string, Use>;
+
+/** Begins a run with a preset's log, which is one press of Undo. */
+export const LOG_ACTIONS = {
+  setUpLog: ({ session }, n) =>
+    openLogRun(session, buildScenario(n % 2 === 0 ? 'multi' : 'basic', toPresetLog(n))),
 } satisfies Record<string, Use>;
 
 /** These change what is shown, but no action. */
@@ -273,6 +288,7 @@ export const EXERCISE_CONTROLS = {
 } satisfies Record<string, Use>;
 
 const USES = {
+  ...LOG_ACTIONS,
   ...ACTIONS,
   ...LIBRARY_ACTIONS,
   ...LIBRARY_MOVES,
