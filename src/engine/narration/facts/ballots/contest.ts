@@ -20,7 +20,7 @@ import { explainRun } from '../explainRun';
 import { getRequestedAt } from '../openRound';
 import { isRepair, type RunSource } from '../recentEvents';
 import { listMessagesSentAt } from '../traceSelections';
-import { type BallotProposal, getSlotVotes } from './slotVotes';
+import { type BallotProposal, findSlotBallot } from './slotVotes';
 
 /** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
 export interface Contest {
@@ -468,9 +468,7 @@ function explainProposal(
   if (!accept) return null;
   const trace = { messages, notables };
   const position = { snapshot, eventIndex, trace, snapshotAt: records.snapshotAt };
-  const votes = getSlotVotes(position, slot).ballots.find((one) =>
-    isSameBallot(one.ballot, ballot),
-  );
+  const votes = findSlotBallot(position, slot, ballot);
   const [sent] = describeMessage(accept.message).values;
   const proposal = votes?.proposals.find(({ value }) => value === sent?.value);
   if (!votes || !proposal) return null;
