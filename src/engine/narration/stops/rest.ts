@@ -25,11 +25,6 @@ export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
   }
 }
 
-/** The stops that *Go to end* passes. Unlike *Play*, it does not pause where backoff ends a duel. */
-export function* getStopsUntilEnd(cursor: RunCursor): Generator<Stop> {
-  for (const stop of getStops(cursor)) if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
-}
-
 /** The next stop that Play goes to. Null if the run is at rest. */
 export function findStopToPlay(cursor: RunCursor): Stop | null {
   const [stop] = getStopsUntilRest(cursor);

@@ -1,6 +1,6 @@
 import type { Branch } from '../../../history/branch';
 import type { RequestedStop } from '../../../history/slides';
-import type { Stop } from '../../../narration/stops/stops';
+import type { Stop, StopSearch } from '../../../narration/stops/stops';
 import type { Snapshot } from '../../../scenario/run';
 import { runInFrameChunks } from './chunkedWork';
 import { getRunLimitWarning } from './runLimits';
@@ -15,6 +15,52 @@ export function goToStop(core: SessionCore, stop: Stop | null, slide?: Requested
   advanceTo(core.branch(), stop?.step.eventIndex ?? 0);
   core.clock.set(core.branch().snapshot.world.now);
   core.show(slide, stop ? (stop.milestone ?? 'outcome') : 'event');
+}
+
+/**
+ * The most events that a move reads or simulates at once. An ordinary move takes fewer, so that it
+ * shows no progress and can be animated, however slow the machine is.
+ */
+const MAX_EVENTS_AT_ONCE = 1200;
+
+/**
+ * Goes to the stop that a search finds. A long way takes several frames, and shows its progress.
+ * @param arrived is called with that stop, or with null if there is none, unless the user cancels
+ */
+export function goToFoundStop(
+  core: SessionCore,
+  label: string,
+  search: StopSearch,
+  arrived: (stop: Stop | null) => void,
+): void {
+  const shown = core.branch();
+  if (!core.beginMove()) return;
+
+  function* walk(): StopSearch {
+    const stop = yield* search;
+    if (!stop || stop.step.eventIndex <= shown.length) return stop;
+    shown.seek(shown.length);
+    while (shown.eventIndex < stop.step.eventIndex && shown.forward()) yield;
+    return stop;
+  }
+
+  const way = walk();
+  let next = way.next();
+  for (let count = 0; count < MAX_EVENTS_AT_ONCE && !next.done; count++) next = way.next();
+  runInFrameChunks(core, {
+    label,
+    last: null,
+    event: () => shown.eventIndex,
+    step() {
+      if (!next.done) next = way.next();
+      return next.done === true;
+    },
+    onEnd() {
+      if (core.branch() !== shown) return;
+      if (next.done) arrived(next.value);
+      else publishCancelledMove(core);
+    },
+  });
 }
 
 /** Seeks to an event, and simulates up to it if the branch is shorter. */
@@ -33,6 +79,8 @@ interface PlayTarget {
   /** Progress label, such as "Going to the end". */
   readonly label: string;
   isReached(): boolean;
+  /** Searches a little further for a target that is not known yet. Returns false if there is no need to. */
+  searchOn?(): boolean;
   /**
    * Called before the result is shown. `reason` says why the target could not be reached, or is
    * null.
@@ -46,7 +94,7 @@ interface PlayTarget {
 /** Extends the branch, one chunk per frame, until the target is reached. */
 export function playUntilReached(
   core: SessionCore,
-  { label, isReached, arrived, stop, onShown }: PlayTarget,
+  { label, isReached, searchOn, arrived, stop, onShown }: PlayTarget,
 ): void {
   const shown = core.branch();
   let reason: string | null = null;
@@ -58,6 +106,7 @@ export function playUntilReached(
     event: () => shown.eventIndex,
     step() {
       if (isReached()) return true;
+      if (searchOn?.()) return false;
       if (shown.forward())
         reason = isReached() ? null : getRunLimitWarning(shown, core.isMemoryTight);
       else reason = describeIdleRun(shown.snapshot);
