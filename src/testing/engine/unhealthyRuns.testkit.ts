@@ -1,11 +1,15 @@
 /* Runs that stay unhealthy for as long as one likes. `npm run bench:steps` times them, and tests count their work. */
 
+import { buildLog } from '#coursework/log-setup/buildLog';
+import { PRESETS, type Preset } from '#coursework/log-setup/presets';
 import { type Branch, createBranch } from '#engine/history/branch';
 import { hasBusyClient, hasMessageInFlight } from '#engine/history/visibleChanges';
 import type { Scenario } from '#engine/scenario/format/index';
 import { createRun } from '#engine/scenario/run';
+import { runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import { createExperimentScenario, getExperiments } from '#engine/session/experiments/experiments';
 import { simulateFirstElection } from '#engine/session/playback/firstElection';
+import { createLogCluster, createLogScenario } from '#engine/session/sandbox/logRun';
 import {
   createLibraryScenario,
   createNewRun,
@@ -212,6 +216,19 @@ export const UNHEALTHY_RUNS: readonly UnhealthyRun[] = [
       }
       for (let seq = count; seq < count + 3; seq++) start(seq);
       return branch;
+    },
+  },
+  {
+    name: 'from a log',
+    protocols: ['basic', 'multi'],
+    play(protocol, scale) {
+      // The log has two holes, and S3 stays down, so nothing is forgotten.
+      const { rows } = (PRESETS[0] as Preset).log;
+      const log = { rows, crashed: [3] };
+      const built = runGeneratorToEnd(buildLog(log, createLogCluster(protocol, rows.length)));
+      if ('reason' in built) throw new Error(built.reason);
+      const branch = createBranch(createRun(createLogScenario(built, log), { lenient: true }));
+      return playLoad(branch, USUAL_REQUESTS * scale);
     },
   },
 ];
