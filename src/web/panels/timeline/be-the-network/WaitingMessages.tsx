@@ -10,7 +10,6 @@ import {
 import { handleMessage } from '#engine/session/sandbox/networkRun';
 import { listWaitingMessages, nameWaitingMessage } from '#engine/snapshot/singleValue';
 import type { Box } from '#lib/geometry';
-import { pluralize } from '#protocols/shared/ruleText';
 import { Menu, MenuItem } from '../../../design-system/Menu';
 import { withLabel } from '../../../diagrams/timeline/types/marks';
 import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
@@ -119,12 +118,11 @@ function FoldMenu({ fold, names, style }: FoldMenuProps): ReactNode {
           type="button"
           className="waiting-fold"
           translate="no"
-          aria-label={`${title}, ${pluralize(ids.length, 'waiting message')}`}
+          aria-label={`${count}: ${title}`}
           data-upright={isUpright}
           style={style}
         >
-          <b>{count}</b>
-          {fold.hasRoomForTitle && <span>{title}</span>}
+          <b>{count}</b> {fold.hasRoomForTitle && <span>{title}</span>}
         </button>
       }
     >
