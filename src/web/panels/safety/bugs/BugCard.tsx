@@ -65,8 +65,8 @@ export const BugCard = memo(function BugCard({
           <Subscripts text={card.summary} />
         </p>
         <p id={`${id}-scope`} className="bug-list-summary">
-          The switch applies from now on. It does not change what has already happened, so you may
-          need to send a new request.
+          The switch takes effect from now on. It does not change what has already happened, so you
+          may need to send a new request.
         </p>
         <BrokenProperty card={card} />
         <MissingSetting bug={card} />
