@@ -137,9 +137,9 @@ test.each([
   expect(replay(answer, [id])).toBe(text);
 });
 
-test('a harm whose bug has acted before the first event names no server', async () => {
+test('a harm whose bug has acted before the first event names its server too', async () => {
   const answer = await askIsItSafe(getSandboxCluster('pmmc', { broken: ['scout-needs-one'] }));
-  expect(replay(answer, ['scout-needs-one'])).toMatch(/, with the bug “[^”]+” enabled\.$/);
+  expect(replay(answer, ['scout-needs-one'])).toMatch(/, because of the bug “[^”]+” at S\d\.$/);
 });
 
 test('an unsafe bug stays unsafe if its lesson cannot be loaded', async () => {

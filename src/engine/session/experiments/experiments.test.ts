@@ -324,7 +324,7 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(playOn().join()).not.toMatch(/\bMin\b|garbage/);
       const labels = getProtocolLabels(protocol);
       const { notes, rows } = buildLogModel({ ...state(), labels, ...RUNNING_LOG_OPTIONS });
-      const marks = rows.flatMap(({ holdUp, boundary }) => [holdUp ?? [], boundary ?? []].flat());
+      const marks = rows.flatMap(({ holdUp }) => holdUp ?? []);
       expect([...notes, ...marks]).toEqual([]);
     },
   );

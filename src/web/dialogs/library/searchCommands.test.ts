@@ -66,6 +66,8 @@ describe('in a puzzle', () => {
   const WAYS_OUT = [
     'Try to break it',
     'New run…',
+    'Set up a log…',
+    'Paxos library alone',
     'Recent runs…',
     'The algorithm on one page',
     'Glossary',

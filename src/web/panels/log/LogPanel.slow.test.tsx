@@ -77,7 +77,7 @@ describe('the log', () => {
       ['ArrowDown', 'S2, instance 1, untouched'],
       ['Home', 'S2'],
       ['End', 'S2, Min 0'],
-      ['ArrowLeft', 'S2, nothing applied'],
+      ['ArrowLeft', 'S2, no Done yet'],
       ['ArrowLeft', 'S2, Max none'],
       ['ArrowUp', 'S1, Max 1'],
       ['Home', 'S1'],

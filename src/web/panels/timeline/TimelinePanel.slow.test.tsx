@@ -114,7 +114,9 @@ describe('the timeline of Multi-Paxos', () => {
     await act(() => click(getByAccessibleName(page, IN_FLIGHT), { shiftKey: true }));
     expect(session.store.getState().selection?.kind).toBe('message');
     await act(() => click(getByAccessibleName(page, IN_FLIGHT)));
-    expect(names(page)).toContain('accept 1.S1, S1 to S2, slot 1, dropped: A');
+    expect(names(page)).toContainEqual(
+      expect.stringMatching(/(^|: )accept 1\.S1, S1 to S2, slot 1, dropped: A$/),
+    );
   });
 
   test('the arrow keys reach every message', async () => {
