@@ -96,7 +96,10 @@ function isTrue(source, band) {
     return result.startsWith(`S${candidate} leads`) === Boolean(state && isLeading(state));
   }
 
-  const values = band.titles[0].filter(({ kind }) => kind === 'value').map(({ text }) => text);
+  // The title of a duel's band names its ballot, and leaves its value to the arrows.
+  const parts =
+    title.startsWith('ballot') && result.startsWith('★') ? [band.value] : band.titles[0];
+  const values = parts.filter(({ kind }) => kind === 'value').map(({ text }) => text);
   const offered = listSentBetween(source.trace, band.firstStep, band.lastStep).flatMap(
     ({ message }) => (message.kind === 'propose' && message.slot === slot ? message.value : []),
   );
