@@ -1,4 +1,4 @@
-import { group, max, min } from 'd3-array';
+import { group, max, min, range } from 'd3-array';
 import { binarySearchFirst } from '#lib/binarySearch';
 import { isJsonEqual } from '#lib/json';
 import { type ChosenValue, getSlotFacts } from '#protocols/api/historyVariables';
@@ -243,7 +243,7 @@ function explainBallotsOnce(
 /**
  * How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority
  * knew its decision.
- * @param maxBallots of more ballots than this, only the latest are described
+ * @param maxBallots of more ballots than this, only the latest are described, and those since a value was chosen
  */
 export function findContest(
   source: RunSource,
@@ -266,9 +266,17 @@ export function findContest(
   const endRank = attempts.countUpTo(hasLeader ? Math.min(settledAt, eventIndex) : eventIndex);
   const latestStart = Math.max(openedAt, attempts.at(endRank - 1)?.startedAt ?? 0);
   if (eventIndex - latestStart > MAX_CONTEST_EVENTS) return null;
-  const earlierCount = Math.max(0, endRank - firstRank - maxBallots);
-  const firstEvent =
-    earlierCount > 0 ? (attempts.at(endRank - maxBallots) as Attempt).startedAt : openedAt;
+  // The later ballots make no sense without the choice that binds them, so its ballot is never left out.
+  const { chosen, proposed } = getSlotFacts(snapshot.facts, slot);
+  const latestRank = Math.max(firstRank, endRank - maxBallots);
+  const findRank = ({ ballot }: ChosenValue): number =>
+    range(firstRank, endRank).find((rank) =>
+      isSameBallot((attempts.at(rank) as Attempt).ballot, ballot),
+    ) ?? firstRank;
+  const startRank = Math.min(latestRank, ...chosen.map(findRank));
+  const earlierCount = startRank - firstRank;
+  const firstEvent = earlierCount > 0 ? (attempts.at(startRank) as Attempt).startedAt : openedAt;
+  if (startRank < latestRank && eventIndex - firstEvent > MAX_CONTEST_EVENTS) return null;
 
   const getKey = (request: TracedMessage): string => getBallotKey(source, request);
   const isPrepare = ({ message }: TracedMessage): boolean =>
@@ -296,7 +304,6 @@ export function findContest(
     max([...own, ...elections.filter(isInPlay)], (one) =>
       hasArrived(source, one) ? one.endEventIndex : one.sentEventIndex,
     ) ?? firstEvent;
-  const { chosen, proposed } = getSlotFacts(snapshot.facts, slot);
   // An election for which the request had to wait comes before the slot's first message.
   const requestedAt = findRequestBefore(source, firstEvent);
   const start = Math.min(
