@@ -4,7 +4,8 @@ import { countCalls } from '#testing/countCalls.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { playUnhealthyRun, playWithCrashedServer } from '#testing/engine/unhealthyRuns.testkit';
 import { createWaitTracer } from '../../history/waitTrace';
-import { findNextStop, findPreviousStop } from '../../narration/stops/stops';
+import { findNextStop, searchPreviousStop } from '../../narration/stops/stops';
+import { runGeneratorToEnd } from '../../scenario/sharing/replay';
 import { getLogProgress } from '../../snapshot/logMarkers';
 
 /** @param clockReadMs the time that each event takes */
@@ -80,12 +81,12 @@ describe('a distant stop', () => {
     session.playback.previousPhase();
     expect(state().work?.label).toBe('Going to the previous phase');
     finishWork();
-    expect(state().eventIndex).toBe(findPreviousStop(branch).step.eventIndex);
+    expect(state().eventIndex).toBe(runGeneratorToEnd(searchPreviousStop(branch)).step.eventIndex);
   });
 
   test('the search for the previous stop reads the run only a few times', async () => {
     const branch = playUnhealthyRun('minority', 'pmmc', 10);
-    const read = await countCalls(() => findPreviousStop(branch), 'findParts');
+    const read = await countCalls(() => runGeneratorToEnd(searchPreviousStop(branch)), 'findParts');
     expect(read).toBeLessThan(4 * branch.length);
   });
 });
