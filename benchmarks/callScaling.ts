@@ -1,8 +1,8 @@
-import { decodeScenario, type Scenario } from '../src/engine/scenario/format';
-import { createRun, type Snapshot } from '../src/engine/scenario/run';
-import type { ProtocolName } from '../src/protocols/api/settings';
-import { getCpuTimeMs } from './cpu';
-import type { Measurement } from './report';
+import { decodeScenario, type Scenario } from '../src/engine/scenario/format/index.ts';
+import { createRun, type Snapshot } from '../src/engine/scenario/run.ts';
+import type { ProtocolName } from '../src/protocols/api/settings.ts';
+import { getCpuTimeMs } from './cpu.ts';
+import type { Measurement } from './report.ts';
 
 const CALLS = 6000;
 const CLERKS = ['C1', 'C2', 'C3'];

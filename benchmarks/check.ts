@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { median } from 'd3-array';
-import { printComparison, printTable, show } from './report';
-import { type TraceWorkload, writeTrace } from './traceWorkload';
+import { printComparison, printTable, show } from './report.ts';
+import { type TraceWorkload, writeTrace } from './traceWorkload.ts';
 
 // `npm run bench:check`: measures `paxoscope check` on traces of 1× and 10× size. With the
 // `dist-commands` folder of another build as its argument, it compares the two at 4×.

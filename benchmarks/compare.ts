@@ -6,13 +6,13 @@ import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { buildPage } from '../scripts/build/build.mjs';
-import { decodeScenario } from '../src/engine/scenario/format';
-import { runToVerdict } from '../src/engine/scenario/verdict';
-import { comparePlayback } from './page/comparison';
-import { compareFirstPuts } from './page/firstPuts';
-import { measureLateFrames } from './page/lateFrames';
-import { openPlaybackDriver } from './page/playbackDriver';
-import { type ComparedMetric, printComparison } from './report';
+import { decodeScenario } from '../src/engine/scenario/format/index.ts';
+import { runToVerdict } from '../src/engine/scenario/verdict.ts';
+import { comparePlayback } from './page/comparison.ts';
+import { compareFirstPuts } from './page/firstPuts.ts';
+import { measureLateFrames } from './page/lateFrames.ts';
+import { openPlaybackDriver } from './page/playbackDriver.ts';
+import { type ComparedMetric, printComparison } from './report.ts';
 
 const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--details] [--lessons] [--put]
 

@@ -1,11 +1,11 @@
 import { Worker } from 'node:worker_threads';
-import { createActorSpace } from '../src/engine/safety/explorer/actors/actorSpace';
-import { paxosRegister } from '../src/engine/safety/explorer/models/paxosRegister.testkit';
-import type { SearchResult } from '../src/engine/safety/explorer/result';
-import { createSearch } from '../src/engine/safety/explorer/search';
-import { naiveSearch } from '../src/testing/engine/safety/naive.testkit';
-import { getCpuTimeMs } from './cpu';
-import { printReport } from './report';
+import { createActorSpace } from '../src/engine/safety/explorer/actors/actorSpace.ts';
+import { paxosRegister } from '../src/engine/safety/explorer/models/paxosRegister.testkit.ts';
+import type { SearchResult } from '../src/engine/safety/explorer/result.ts';
+import { createSearch } from '../src/engine/safety/explorer/search.ts';
+import { naiveSearch } from '../src/testing/engine/safety/naive.testkit.ts';
+import { getCpuTimeMs } from './cpu.ts';
+import { printReport } from './report.ts';
 
 // `npm run bench:explorer`: measures state-space search speed on a three-server Paxos register. Two
 // clients are searched by both the explorer and the naive reference, three clients in a worker. The

@@ -10,7 +10,7 @@ import { type Browser, chromium } from 'playwright-core';
 import { CONTENT_TYPES } from '../bin/fileServer.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { listFiles } from '../scripts/build/pageFiles.mjs';
-import { printTable, show } from './report';
+import { printTable, show } from './report.ts';
 
 const USAGE = `Usage: npm run bench:load -- DIST OTHER_DIST [--samples N]
 

@@ -1,9 +1,9 @@
-import { createRun, type Snapshot } from '../src/engine/scenario/run';
-import type { ClusterEvent, ClusterOutcome } from '../src/protocols/api/world';
-import { createHistory } from '../src/simulator/history';
-import { getCpuTimeMs } from './cpu';
-import type { Measurement } from './report';
-import { createBenchmarkScenario, createWorkload, type WorkloadOptions } from './workload';
+import { createRun, type Snapshot } from '../src/engine/scenario/run.ts';
+import type { ClusterEvent, ClusterOutcome } from '../src/protocols/api/world.ts';
+import { createHistory } from '../src/simulator/history.ts';
+import { getCpuTimeMs } from './cpu.ts';
+import type { Measurement } from './report.ts';
+import { createBenchmarkScenario, createWorkload, type WorkloadOptions } from './workload.ts';
 
 const DELIVERIES = 100_000;
 const WARM_UP = 20_000;

@@ -2,12 +2,12 @@
 
 import { cpus } from 'node:os';
 import { range } from 'd3-array';
-import { answerTable } from '../src/coursework/practice/answer';
-import { findProblem } from '../src/coursework/practice/problems';
-import { SERIES_LENGTH } from '../src/coursework/practice/series';
-import { formatTable, type VoteTable } from '../src/coursework/practice/table';
-import { FIRST_HARD_POSITION } from '../src/coursework/practice/tableProblems';
-import { getCpuTimeMs } from './cpu';
+import { answerTable } from '../src/coursework/practice/answer.ts';
+import { findProblem } from '../src/coursework/practice/problems.ts';
+import { SERIES_LENGTH } from '../src/coursework/practice/series.ts';
+import { formatTable, type VoteTable } from '../src/coursework/practice/table.ts';
+import { FIRST_HARD_POSITION } from '../src/coursework/practice/tableProblems.ts';
+import { getCpuTimeMs } from './cpu.ts';
 
 const SIZE = 5;
 const SEEDS = 40;

@@ -3,12 +3,12 @@ import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { buildPage } from '../scripts/build/build.mjs';
-import { measureEventCostScaling, measureHeadlessThroughput } from './model';
-import { measureCalibrationJob } from './page/calibration';
-import { measureKeepSending } from './page/keepSending';
-import type { CpuMs } from './page/meter';
-import { createPageBenchmarks } from './page/pageBenchmarks';
-import { type Measurement, printReport } from './report';
+import { measureEventCostScaling, measureHeadlessThroughput } from './model.ts';
+import { measureCalibrationJob } from './page/calibration.ts';
+import { measureKeepSending } from './page/keepSending.ts';
+import type { CpuMs } from './page/meter.ts';
+import { createPageBenchmarks } from './page/pageBenchmarks.ts';
+import { type Measurement, printReport } from './report.ts';
 
 // `npm run bench`: measures the rendering cost of the built page. `npm run bench -- FOLDER`
 // measures an existing build.

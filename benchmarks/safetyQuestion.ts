@@ -1,16 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { getAvailableBugs } from '../src/engine/scenario/bugCatalogue';
-import { playUntilHarm } from '../src/engine/scenario/explore/runPoint';
-import { parseScenario } from '../src/engine/scenario/format/decode';
-import { scenarioToJson } from '../src/engine/scenario/format/encode';
-import type { ClusterSettings } from '../src/engine/scenario/format/index';
-import { PROTOCOL_NAMES } from '../src/protocols/registry/protocols';
+import { getAvailableBugs } from '../src/engine/scenario/bugCatalogue.ts';
+import { playUntilHarm } from '../src/engine/scenario/explore/runPoint.ts';
+import { parseScenario } from '../src/engine/scenario/format/decode.ts';
+import { scenarioToJson } from '../src/engine/scenario/format/encode.ts';
+import type { ClusterSettings } from '../src/engine/scenario/format/index.ts';
+import { PROTOCOL_NAMES } from '../src/protocols/registry/protocols.ts';
 import {
   askIsItSafe,
   getSandboxCluster,
-} from '../src/testing/engine/scenario/safetyQuestion.testkit';
-import { getCpuTimeMs } from './cpu';
-import { type Measurement, printReport } from './report';
+} from '../src/testing/engine/scenario/safetyQuestion.testkit.ts';
+import { getCpuTimeMs } from './cpu.ts';
+import { type Measurement, printReport } from './report.ts';
 
 // `npm run bench:safe`: the time until "Is it still safe?" first answers for an unsafe bug, and the
 // time and memory of each correct protocol's whole ladder, with a request in flight in the user's run.

@@ -5,8 +5,8 @@ import { chromium, type Locator, type Page } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { buildPage } from '../scripts/build/build.mjs';
-import { type CpuMs, createPageMeter } from './page/meter';
-import { printTable, show } from './report';
+import { type CpuMs, createPageMeter } from './page/meter.ts';
+import { printTable, show } from './report.ts';
 
 /** The longest of the bundled playlists. */
 const PLAYLIST = '#view=stage&playlist=stable-leader-2';

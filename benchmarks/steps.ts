@@ -4,12 +4,12 @@ import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { buildPage } from '../scripts/build/build.mjs';
-import type { Branch } from '../src/engine/history/branch';
-import { encodeSharedRun } from '../src/engine/scenario/sharing/link/sharedRun';
-import { UNHEALTHY_RUNS } from '../src/testing/engine/unhealthyRuns.testkit';
-import { selectionTargetSchema } from '../src/web/services/url/sessionLink';
-import { type OpenRun, openRun, type StepCosts, VIEWS, type View } from './page/stepCosts';
-import { printTable, show } from './report';
+import type { Branch } from '../src/engine/history/branch.ts';
+import { encodeSharedRun } from '../src/engine/scenario/sharing/link/sharedRun.ts';
+import { UNHEALTHY_RUNS } from '../src/testing/engine/unhealthyRuns.testkit.ts';
+import { selectionTargetSchema } from '../src/web/services/url/sessionLink.ts';
+import { type OpenRun, openRun, type StepCosts, VIEWS, type View } from './page/stepCosts.ts';
+import { printTable, show } from './report.ts';
 
 // `npm run bench:steps`: checks that a step, a seek and a frame cost no more in a run of ten times the usual length.
 //   --only PATTERN  measure only the rows whose name matches, such as "duel.*ballots"

@@ -5,8 +5,8 @@ import { chromium, type Page } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
 import { buildPage } from '../scripts/build/build.mjs';
-import { createPageMeter } from './page/meter';
-import { printTable, show } from './report';
+import { createPageMeter } from './page/meter.ts';
+import { printTable, show } from './report.ts';
 
 const RUN_COUNTS = [200, 1000];
 const ROUNDS = 7;

@@ -1,9 +1,9 @@
-import { createBranch } from '../src/engine/history/branch';
-import { decodeScenario, type Scenario } from '../src/engine/scenario/format';
-import { createRun } from '../src/engine/scenario/run';
-import type { ClusterSettings } from '../src/protocols/api/settings';
-import { getCpuTimeMs } from './cpu';
-import type { Measurement } from './report';
+import { createBranch } from '../src/engine/history/branch.ts';
+import { decodeScenario, type Scenario } from '../src/engine/scenario/format/index.ts';
+import { createRun } from '../src/engine/scenario/run.ts';
+import type { ClusterSettings } from '../src/protocols/api/settings.ts';
+import { getCpuTimeMs } from './cpu.ts';
+import type { Measurement } from './report.ts';
 
 const CALLS = 2000;
 const ROUNDS = 3;

@@ -1,7 +1,7 @@
-import type { Scenario } from '../src/engine/scenario/format';
-import { decodeScenario } from '../src/engine/scenario/format';
-import type { ClusterEvent, ClusterWorld } from '../src/protocols/api/world';
-import { getClusterKernel } from '../src/protocols/registry/kernels';
+import type { Scenario } from '../src/engine/scenario/format/index.ts';
+import { decodeScenario } from '../src/engine/scenario/format/index.ts';
+import type { ClusterEvent, ClusterWorld } from '../src/protocols/api/world.ts';
+import { getClusterKernel } from '../src/protocols/registry/kernels.ts';
 
 export interface WorkloadOptions {
   readonly peers: number;

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { says } from '../src/testing/captions.testkit';
-import { expect, test } from './support/test';
-import { Visitor } from './support/visitor';
+import { says } from '../src/testing/captions.testkit.ts';
+import { expect, test } from './support/test.ts';
+import { Visitor } from './support/visitor.ts';
 
 // What the sandbox is for, from a new run of basic Paxos with three servers.
 

@@ -7,13 +7,13 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { decodeScenario, type Scenario } from '../src/engine/scenario/format';
+import { decodeScenario, type Scenario } from '../src/engine/scenario/format/index.ts';
 import {
   digestRun,
   digestScenario,
   hasReleasedRun,
   shortenDigest,
-} from '../src/engine/scenario/sharing/digests';
+} from '../src/engine/scenario/sharing/digests.ts';
 
 /** By scenario id. */
 type Digests = Record<string, [scenario: string, run: string]>;

@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { estimateEventCount } from '../src/engine/scenario/estimateLength';
-import { buildCatalogue, withoutSearchTexts } from '../src/engine/scenario/format/catalogue';
+import { estimateEventCount } from '../src/engine/scenario/estimateLength.ts';
+import { buildCatalogue, withoutSearchTexts } from '../src/engine/scenario/format/catalogue.ts';
 import {
   buildPlaylistJsonSchema,
   buildScenarioJsonSchema,
-} from '../src/engine/scenario/format/jsonSchema';
+} from '../src/engine/scenario/format/jsonSchema.ts';
 import { LAYER_RULES } from './lint/layers.mjs';
 
 const root = fileURLToPath(new URL('../public', import.meta.url));

@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright-core';
-import { closeFrameGate, installFrameGate } from './frameGate';
-import type { CpuMs } from './meter';
+import { closeFrameGate, installFrameGate } from './frameGate.ts';
+import type { CpuMs } from './meter.ts';
 
 const TIMES = 40;
 

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
-import type { ComparedMetric, Pair } from '../report';
-import type { PlaybackDriver } from './playbackDriver';
+import type { ComparedMetric, Pair } from '../report.ts';
+import type { PlaybackDriver } from './playbackDriver.ts';
 
 const FRAMES_PER_SAMPLE = 6;
 /** Multiples of this fraction spread evenly over a range, with long jumps between neighbors. */

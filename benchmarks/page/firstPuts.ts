@@ -1,8 +1,8 @@
 import { mean } from 'd3-array';
 import type { Browser, ViewportSize } from 'playwright-core';
-import type { ComparedMetric, Pair } from '../report';
-import { closeFrameGate, installFrameGate } from './frameGate';
-import type { CpuMs } from './meter';
+import type { ComparedMetric, Pair } from '../report.ts';
+import { closeFrameGate, installFrameGate } from './frameGate.ts';
+import type { CpuMs } from './meter.ts';
 
 /** Frames counted after a click, so that work put off until the next frames is included. */
 const SETTLE_FRAMES = 2;

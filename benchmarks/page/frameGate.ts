@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { type CpuMs, createPageMeter } from './meter';
+import { type CpuMs, createPageMeter } from './meter.ts';
 
 /**
  * Renders a page one frame at a time. Every frame advances the page's clock by the same amount,

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
-import type { Measurement } from '../report';
-import { closeFrameGate, installFrameGate } from './frameGate';
-import { type CpuMs, createPageMeter } from './meter';
+import type { Measurement } from '../report.ts';
+import { closeFrameGate, installFrameGate } from './frameGate.ts';
+import { type CpuMs, createPageMeter } from './meter.ts';
 
 /** So many requests are averaged. They are one turn of Puts, Appends and Gets. */
 const SAMPLE_SIZE = 7;

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { sum } from 'd3-array';
 import type { Browser, Page } from 'playwright-core';
-import { closeFrameGate, installFrameGate } from './frameGate';
-import { type CpuMs, createPageMeter } from './meter';
+import { closeFrameGate, installFrameGate } from './frameGate.ts';
+import { type CpuMs, createPageMeter } from './meter.ts';
 
 /** Measures a built page by driving its own buttons and slider. */
 export interface PageBenchmarks {

@@ -1,6 +1,6 @@
 import type { Browser, ViewportSize } from 'playwright-core';
-import { closeFrameGate, installFrameGate } from './frameGate';
-import { type CpuMs, createPageMeter } from './meter';
+import { closeFrameGate, installFrameGate } from './frameGate.ts';
+import { type CpuMs, createPageMeter } from './meter.ts';
 
 /** Drives the playback bar of any build by its accessible names, one frame at a time. */
 export interface PlaybackDriver {

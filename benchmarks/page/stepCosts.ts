@@ -1,9 +1,9 @@
 import { max, sum } from 'd3-array';
 import type { Browser, Page } from 'playwright-core';
-import { PICTURE_NAMES } from '../../src/engine/narration/facts/focus/pictures';
-import { PANEL_TABS } from '../../src/web/services/details';
-import { closeFrameGate, type FrameGate, installFrameGate } from './frameGate';
-import type { CpuMs } from './meter';
+import { PICTURE_NAMES } from '../../src/engine/narration/facts/focus/pictures.ts';
+import { PANEL_TABS } from '../../src/web/services/details.ts';
+import { closeFrameGate, type FrameGate, installFrameGate } from './frameGate.ts';
+import type { CpuMs } from './meter.ts';
 
 /** The pictures, and then the tabs of *Details*, which stays open once it has been opened. */
 export const VIEWS = [...PICTURE_NAMES, ...PANEL_TABS];

@@ -1,6 +1,6 @@
-import { axe } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { axe } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const SIZES = { projector: { width: 1280, height: 720 }, phone: { width: 390, height: 844 } };
 

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { findLastingBlemishes } from '../support/blemishes';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { findLastingBlemishes } from '../support/blemishes.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 /** Each style plants one fault in the sandbox. */
 const FAULTS = [

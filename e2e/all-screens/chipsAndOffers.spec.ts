@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { expectAccessible } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { listen } from '../support/speech';
-import { expect, test } from '../support/test';
+import { expectAccessible } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { listen } from '../support/speech.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

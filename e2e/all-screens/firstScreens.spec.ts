@@ -1,13 +1,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
-import { getExperiments } from '../../src/engine/session/experiments/experiments';
-import { PROTOCOL_NAMES } from '../../src/protocols/registry/protocols';
-import { anyOf, says } from '../../src/testing/captions.testkit';
-import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
-import { findLayoutProblems } from '../support/layoutProblems';
-import { listControlsUnderNotice } from '../support/notice';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { getExperiments } from '../../src/engine/session/experiments/experiments.ts';
+import { PROTOCOL_NAMES } from '../../src/protocols/registry/protocols.ts';
+import { anyOf, says } from '../../src/testing/captions.testkit.ts';
+import { findDrawnTexts, waitForLayout } from '../support/drawnTexts.ts';
+import { findLayoutProblems } from '../support/layoutProblems.ts';
+import { listControlsUnderNotice } from '../support/notice.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 // The screens of a first visit, in the windows that visitors really have. The tour is in tour.spec.ts.
 

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { chooseLargeSlides } from '../support/largeSlides';
-import { Paxoscope } from '../support/paxoscope';
-import { listen } from '../support/speech';
-import { expect, test } from '../support/test';
+import { chooseLargeSlides } from '../support/largeSlides.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { listen } from '../support/speech.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

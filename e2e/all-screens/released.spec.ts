@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
-import { Paxoscope } from '../support/paxoscope';
-import { StaticHost } from '../support/staticHost';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { StaticHost } from '../support/staticHost.ts';
+import { expect, test } from '../support/test.ts';
 
 const readFixture = (name: string) =>
   JSON.parse(readFileSync(`fixtures/releases/${name}.json`, 'utf8'));

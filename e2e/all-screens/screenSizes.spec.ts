@@ -1,8 +1,8 @@
-import { axe } from '../support/axe';
-import { findLayoutProblems } from '../support/layoutProblems';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
-import { simulateBrowserTranslation } from '../support/translate';
+import { axe } from '../support/axe.ts';
+import { findLayoutProblems } from '../support/layoutProblems.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
+import { simulateBrowserTranslation } from '../support/translate.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

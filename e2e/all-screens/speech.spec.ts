@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { Paxoscope } from '../support/paxoscope';
-import { listen } from '../support/speech';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { listen } from '../support/speech.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,7 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import { axe } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { axe } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

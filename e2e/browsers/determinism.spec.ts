@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 /** The hash the CLI reports for a bundled scenario. */
 function hashInNode(id: string): string {

@@ -1,8 +1,8 @@
 import { test as base, firefox, type Page } from '@playwright/test';
 import { findFirefox } from '../../scripts/browser/system.mjs';
-import { unpackLinkJson } from '../../src/engine/scenario/sharing/link/codec';
-import { Paxoscope } from '../support/paxoscope';
-import { expect } from '../support/test';
+import { unpackLinkJson } from '../../src/engine/scenario/sharing/link/codec.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect } from '../support/test.ts';
 
 const { path: executablePath, reason } = findFirefox();
 

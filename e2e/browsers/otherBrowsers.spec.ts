@@ -1,7 +1,7 @@
 // What other browsers and stricter settings do differently, reproduced in Chromium.
 import type { Locator, Page } from '@playwright/test';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

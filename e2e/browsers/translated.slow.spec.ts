@@ -1,15 +1,15 @@
-import { getSlides } from '../../src/engine/history/slides';
-import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
-import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
-import { Lesson } from '../support/lesson';
-import { Paxoscope } from '../support/paxoscope';
-import { listen } from '../support/speech';
-import { expect, test } from '../support/test';
+import { getSlides } from '../../src/engine/history/slides.ts';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit.ts';
+import { Lesson } from '../support/lesson.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { listen } from '../support/speech.ts';
+import { expect, test } from '../support/test.ts';
 import {
   findTranslatable,
   listTranslatedPieces,
   simulateBrowserTranslation,
-} from '../support/translate';
+} from '../support/translate.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { withoutPrefetch } from '../support/prefetch';
-import { expect, test } from '../support/test';
+import { withoutPrefetch } from '../support/prefetch.ts';
+import { expect, test } from '../support/test.ts';
 
 test.beforeEach(({ page }) => withoutPrefetch(page));
 

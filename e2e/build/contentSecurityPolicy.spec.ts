@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { expect, type PageProblems, test } from '../support/test';
+import { expect, type PageProblems, test } from '../support/test.ts';
 
 // The policy must block these attempts; otherwise the absence of violations elsewhere would prove
 // nothing.

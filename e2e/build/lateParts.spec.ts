@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { PREFETCH_DELAY_MS } from '../../src/web/services/loadCode';
-import { holdRequest } from '../support/holdRequest';
-import { Paxoscope } from '../support/paxoscope';
-import { withoutPrefetch } from '../support/prefetch';
-import { expect, test } from '../support/test';
+import { PREFETCH_DELAY_MS } from '../../src/web/services/loadCode.ts';
+import { holdRequest } from '../support/holdRequest.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { withoutPrefetch } from '../support/prefetch.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' });
 

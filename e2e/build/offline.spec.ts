@@ -1,7 +1,7 @@
 import type { Locator, Page, Route } from '@playwright/test';
-import { Paxoscope } from '../support/paxoscope';
-import { withoutPrefetch } from '../support/prefetch';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { withoutPrefetch } from '../support/prefetch.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

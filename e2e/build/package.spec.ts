@@ -4,8 +4,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CHECKOUT_DIR, InstalledPackage, IS_WINDOWS } from '../support/installedPackage';
-import { test as base, expect } from '../support/test';
+import { CHECKOUT_DIR, InstalledPackage, IS_WINDOWS } from '../support/installedPackage.ts';
+import { test as base, expect } from '../support/test.ts';
 
 /** These tests use the page served by the installed command. */
 const test = base.extend<

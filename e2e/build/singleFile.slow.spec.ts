@@ -7,9 +7,9 @@ import {
   exportExperiment,
   findCounterexample,
   sendRequest,
-} from '../support/mainFlows';
-import { Paxoscope } from '../support/paxoscope';
-import { test as base, expect } from '../support/test';
+} from '../support/mainFlows.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { test as base, expect } from '../support/test.ts';
 
 /** Saves the served page's download under another name, and opens it with the network off. */
 const test = base.extend<{ html: string; fileUrl: string }>({

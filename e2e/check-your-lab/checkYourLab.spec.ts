@@ -1,9 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { writeTrace } from '../../benchmarks/traceWorkload';
-import { expectAccessible } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { writeTrace } from '../../benchmarks/traceWorkload.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const fixture = (name: string) => `src/coursework/lab-checker/fixtures/${name}`;
 const choose = (page: Page, path: string) => page.locator('input[type=file]').setInputFiles(path);

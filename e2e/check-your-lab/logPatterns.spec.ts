@@ -1,5 +1,5 @@
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const files = 'input[type=file]';
 const logOf = (...lines: string[]) => ({

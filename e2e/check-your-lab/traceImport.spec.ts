@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const files = 'input[type=file]';
 

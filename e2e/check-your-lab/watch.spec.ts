@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildCommands } from '../../scripts/build/build.mjs';
 import { freePort } from '../../scripts/test/freePort.mjs';
-import { CHECKOUT_DIR, type RunningServer, serve } from '../support/installedPackage';
-import { Paxoscope } from '../support/paxoscope';
-import { test as base, expect } from '../support/test';
+import { CHECKOUT_DIR, type RunningServer, serve } from '../support/installedPackage.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { test as base, expect } from '../support/test.ts';
 
 /** `paxoscope watch` on a file that does not exist yet. */
 class Watching {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { COURSE_LESSONS, getTextsAfter } from '../../src/engine/scenario/course/course';
-import type { SlideText } from '../../src/engine/scenario/course/types';
-import { tapOnce } from '../support/tap';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { COURSE_LESSONS, getTextsAfter } from '../../src/engine/scenario/course/course.ts';
+import type { SlideText } from '../../src/engine/scenario/course/types.ts';
+import { tapOnce } from '../support/tap.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 /** The buttons that each exercise's last hint describes. */
 const SOLUTIONS = {

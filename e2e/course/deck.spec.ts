@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { DomUtils, parseDocument } from 'htmlparser2';
-import { expectAccessible } from '../support/axe';
-import { saveSlides } from '../support/mainFlows';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { expectAccessible } from '../support/axe.ts';
+import { saveSlides } from '../support/mainFlows.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 // Overview, Handout and Save slides, which share one deck.
 

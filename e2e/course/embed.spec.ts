@@ -4,11 +4,11 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { FrameLocator, Page } from '@playwright/test';
-import { axe } from '../support/axe';
-import { CHECKOUT_DIR } from '../support/installedPackage';
-import { findLayoutProblems } from '../support/layoutProblems';
-import { StaticHost } from '../support/staticHost';
-import { test as base, expect } from '../support/test';
+import { axe } from '../support/axe.ts';
+import { CHECKOUT_DIR } from '../support/installedPackage.ts';
+import { findLayoutProblems } from '../support/layoutProblems.ts';
+import { StaticHost } from '../support/staticHost.ts';
+import { test as base, expect } from '../support/test.ts';
 
 const LESSON = 'scenario=course/06-holes';
 const EXERCISE = `${LESSON}-exercise`;

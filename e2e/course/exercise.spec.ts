@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import type { Locator, Page } from '@playwright/test';
-import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
-import { axe } from '../support/axe';
-import { CHECKOUT_DIR } from '../support/installedPackage';
-import { Paxoscope } from '../support/paxoscope';
-import { tapOnce } from '../support/tap';
-import { expect, test } from '../support/test';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { axe } from '../support/axe.ts';
+import { CHECKOUT_DIR } from '../support/installedPackage.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { tapOnce } from '../support/tap.ts';
+import { expect, test } from '../support/test.ts';
 
 const ID = 'course/01-why-consensus-exercise';
 const SOLUTION = ['prepare S1 to S2', 'promise S2 to S1', 'accept S1 to S2', 'accepted S2 to S1'];

@@ -1,4 +1,4 @@
-import { expect, test } from '../support/test';
+import { expect, test } from '../support/test.ts';
 
 /** For each figure of a lesson, by its heading: what its caption mentions. */
 const DRAWN = {

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { isTourScenario, TOUR_VERSIONS } from '../../src/engine/scenario/course/tour';
+import { isTourScenario, TOUR_VERSIONS } from '../../src/engine/scenario/course/tour.ts';
 import {
   LIBRARY_LESSON_IDS,
   loadBundled,
-} from '../../src/testing/engine/scenario/catalogue.testkit';
-import { type DeckSlide, listSlides } from '../support/courseDeck';
-import { createHighlightCheck } from '../support/highlightCheck';
-import { expect, sharedPageTest, test } from '../support/test';
+} from '../../src/testing/engine/scenario/catalogue.testkit.ts';
+import { type DeckSlide, listSlides } from '../support/courseDeck.ts';
+import { createHighlightCheck } from '../support/highlightCheck.ts';
+import { expect, sharedPageTest, test } from '../support/test.ts';
 
 // The highlights of the tour and the library at lecture hall size. `motion.slow.spec.ts` checks those
 // of the course as it walks it.

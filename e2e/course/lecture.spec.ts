@@ -1,10 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { axe } from '../support/axe';
-import { downloadText } from '../support/mainFlows';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { axe } from '../support/axe.ts';
+import { downloadText } from '../support/mainFlows.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, test } from '../support/test';
+import { expect, test } from '../support/test.ts';
 
 // A lesson as presented in a lecture hall: with a clicker, a blank screen, a jump to a slide number
 // and a what-if about a lost message.

@@ -1,16 +1,16 @@
 import { cross } from 'd3-array';
-import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
-import { listDeck } from '../support/courseDeck';
-import { createHighlightCheck } from '../support/highlightCheck';
-import { chooseLargeSlides } from '../support/largeSlides';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { listDeck } from '../support/courseDeck.ts';
+import { createHighlightCheck } from '../support/highlightCheck.ts';
+import { chooseLargeSlides } from '../support/largeSlides.ts';
 import {
   type Frame,
   installFrameClock,
   pressNext,
   type Step,
   showAllMessages,
-} from '../support/slideFrames';
-import { expect, test } from '../support/test';
+} from '../support/slideFrames.ts';
+import { expect, test } from '../support/test.ts';
 
 // The whole course with motion on, frame by frame. Except on a phone, its highlights are checked too.
 

@@ -1,6 +1,6 @@
-import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
-import { TOUR_VERSIONS } from '../../src/engine/scenario/course/tour';
-import { expect, test } from '../support/test';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { TOUR_VERSIONS } from '../../src/engine/scenario/course/tour.ts';
+import { expect, test } from '../support/test.ts';
 
 // Every slide, question and exercise on a phone, held upright and sideways.
 

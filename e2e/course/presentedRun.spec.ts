@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { anyOf, says } from '../../src/testing/captions.testkit';
-import { axe } from '../support/axe';
-import { findLayoutProblems } from '../support/layoutProblems';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { anyOf, says } from '../../src/testing/captions.testkit.ts';
+import { axe } from '../support/axe.ts';
+import { findLayoutProblems } from '../support/layoutProblems.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 // Present, with a run of one's own.
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { axe } from '../support/axe';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { axe } from '../support/axe.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
-import { TOUR_ID } from '../../src/engine/scenario/course/tour';
-import { chooseLargeSlides } from '../support/largeSlides';
-import { findMissing, type SlideStop, walkDeck } from '../support/slideStops';
-import { expect, test } from '../support/test';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { TOUR_ID } from '../../src/engine/scenario/course/tour.ts';
+import { chooseLargeSlides } from '../support/largeSlides.ts';
+import { findMissing, type SlideStop, walkDeck } from '../support/slideStops.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block', trace: 'off' });
 

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { axe } from '../support/axe';
-import { expect, test } from '../support/test';
+import { axe } from '../support/axe.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280, height: 720 } });
 

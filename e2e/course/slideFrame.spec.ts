@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { Paxoscope } from '../support/paxoscope';
-import { type FrameClock, installFrameClock } from '../support/slideFrames';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { type FrameClock, installFrameClock } from '../support/slideFrames.ts';
+import { expect, test } from '../support/test.ts';
 
 const banner = (page: Page): Locator => page.locator('.presentation .slide-banner');
 const slide = (page: Page, number: number): Locator =>

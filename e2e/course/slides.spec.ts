@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { axe } from '../support/axe';
-import { Lesson } from '../support/lesson';
-import { describeFirstDifference } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { axe } from '../support/axe.ts';
+import { Lesson } from '../support/lesson.ts';
+import { describeFirstDifference } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

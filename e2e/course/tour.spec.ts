@@ -1,15 +1,15 @@
 import type { Locator, Page } from '@playwright/test';
 import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
-import { getSlides } from '../../src/engine/history/slides';
-import { TOUR } from '../../src/engine/scenario/course/tour';
-import { says } from '../../src/testing/captions.testkit';
-import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
-import { axe } from '../support/axe';
-import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
-import { findLayoutProblems } from '../support/layoutProblems';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
-import { CURRENT, type Drawn, FORMER } from '../support/tourSlides';
+import { getSlides } from '../../src/engine/history/slides.ts';
+import { TOUR } from '../../src/engine/scenario/course/tour.ts';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit.ts';
+import { axe } from '../support/axe.ts';
+import { findDrawnTexts, waitForLayout } from '../support/drawnTexts.ts';
+import { findLayoutProblems } from '../support/layoutProblems.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
+import { CURRENT, type Drawn, FORMER } from '../support/tourSlides.ts';
 
 test.use({
   contextOptions: { reducedMotion: 'reduce' },

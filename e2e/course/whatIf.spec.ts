@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { says } from '../../src/testing/captions.testkit';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,5 +1,5 @@
-import { BugLab, LATE_REJECTIONS_TITLE } from '../support/bugLab';
-import { expect, test } from '../support/test';
+import { BugLab, LATE_REJECTIONS_TITLE } from '../support/bugLab.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

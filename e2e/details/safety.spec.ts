@@ -1,6 +1,6 @@
-import { expectAccessible } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { expectAccessible } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

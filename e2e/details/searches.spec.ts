@@ -1,5 +1,5 @@
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 

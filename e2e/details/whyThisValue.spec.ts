@@ -1,7 +1,7 @@
-import { says } from '../../src/testing/captions.testkit';
-import { axe } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { axe } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 for (const [width, height] of [
   [1280, 720],

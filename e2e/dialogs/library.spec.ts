@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { expectAccessible } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const sheet = (page: Page) => page.getByRole('dialog', { name: 'Search' });
 const chosen = (page: Page) => sheet(page).getByRole('option', { selected: true });

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
-import { StaticHost } from '../support/staticHost';
-import { expect, test } from '../support/test';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { StaticHost } from '../support/staticHost.ts';
+import { expect, test } from '../support/test.ts';
 
 const LESSON = '#view=stage&scenario=course/02-two-phases';
 const SIZES = { laptop: { width: 1280, height: 720 }, phone: { width: 390, height: 844 } };

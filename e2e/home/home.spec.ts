@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { says } from '../../src/testing/captions.testkit';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 async function openHome(page: Page, input: Visitor['input'] = 'mouse') {
   const visitor = new Visitor(page, input);

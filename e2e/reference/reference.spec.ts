@@ -1,8 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
-import { expectAccessible } from '../support/axe';
-import { listen } from '../support/speech';
-import { expect, test } from '../support/test';
+import { expectAccessible } from '../support/axe.ts';
+import { listen } from '../support/speech.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1366, height: 768 } });
 

@@ -1,5 +1,5 @@
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 const listBands = (page) =>
   page.locator('.timeline-band-title').evaluateAll((all) => all.map((one) => one.ariaLabel));

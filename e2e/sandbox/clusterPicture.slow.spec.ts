@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 async function openExperiment(page: Page, name: string, servers = 3): Promise<Paxoscope> {
   const scope = new Paxoscope(page);

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
-import { findDrawnTexts } from '../support/drawnTexts';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { findDrawnTexts } from '../support/drawnTexts.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 test.use({ viewport: { width: 1280, height: 650 } });
 

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 async function openSandbox(page: Page, input: Visitor['input'], options = ''): Promise<Visitor> {
   const user = new Visitor(page, input);

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { listControlsUnderNotice } from '../support/notice';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { listControlsUnderNotice } from '../support/notice.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 

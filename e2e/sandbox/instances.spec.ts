@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { inOrder, says, startsWith } from '../../src/testing/captions.testkit';
-import { axe } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { inOrder, says, startsWith } from '../../src/testing/captions.testkit.ts';
+import { axe } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 // The whole run as columns, built by the clicks that a newcomer would try.
 

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { inOrder, says } from '../../src/testing/captions.testkit';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { inOrder, says } from '../../src/testing/captions.testkit.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const SERVERS = ['S1', 'S2', 'S3'];
 

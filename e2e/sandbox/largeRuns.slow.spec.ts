@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 /** Far more than any layout needs, and far fewer than one element per slot or event. */
 const MAX_ELEMENTS = 4000;

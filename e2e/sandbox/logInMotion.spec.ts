@@ -1,6 +1,6 @@
-import { findLogBlemishes, stepFrame, stopAnimations } from '../support/logFrames';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { findLogBlemishes, stepFrame, stopAnimations } from '../support/logFrames.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const FRAME_MS = 100;
 const MAX_FRAMES = 600;

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { axe } from '../support/axe';
-import { LogSetup } from '../support/logSetup';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { axe } from '../support/axe.ts';
+import { LogSetup } from '../support/logSetup.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280, height: 720 } });
 

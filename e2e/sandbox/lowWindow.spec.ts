@@ -1,5 +1,5 @@
-import { COURSE_LESSONS } from '../../src/engine/scenario/course/course';
-import { expect, test } from '../support/test';
+import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

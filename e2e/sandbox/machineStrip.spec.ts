@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
-import { ROLE_SUMMARIES } from '../../src/protocols/basic/inspector/roleSummaries';
-import { says } from '../../src/testing/captions.testkit';
-import { axe } from '../support/axe';
-import { openMachinesLesson } from '../support/machinesLesson';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { ROLE_SUMMARIES } from '../../src/protocols/basic/inspector/roleSummaries.ts';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { axe } from '../support/axe.ts';
+import { openMachinesLesson } from '../support/machinesLesson.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

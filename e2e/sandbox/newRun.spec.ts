@@ -1,6 +1,6 @@
-import { says } from '../../src/testing/captions.testkit';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 test('a new run starts with the chosen number of servers and survives a reload', async ({
   page,

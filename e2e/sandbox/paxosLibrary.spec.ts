@@ -1,7 +1,7 @@
-import { says } from '../../src/testing/captions.testkit';
-import { expectAccessible } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const LIBRARY = 'Paxos library alone';
 /** Opening the protocol menu and choosing the library. */

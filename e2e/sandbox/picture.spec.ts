@@ -1,11 +1,11 @@
-import { createSandboxScenario } from '../../src/engine/session/sandbox/newRun';
-import { describeMessage } from '../../src/protocols/registry/presenters';
-import { says } from '../../src/testing/captions.testkit';
-import { describeRun, digestOfLiveRun } from '../../src/testing/engine/liveRun.testkit';
-import { createTestSession } from '../../src/testing/engine/session/session.testkit';
-import { openSessionLink } from '../../src/web/services/url/sessionLink';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { createSandboxScenario } from '../../src/engine/session/sandbox/newRun.ts';
+import { describeMessage } from '../../src/protocols/registry/presenters.ts';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { describeRun, digestOfLiveRun } from '../../src/testing/engine/liveRun.testkit.ts';
+import { createTestSession } from '../../src/testing/engine/session/session.testkit.ts';
+import { openSessionLink } from '../../src/web/services/url/sessionLink.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 // The joined timeline and log of the sandbox, and clicks on the past of a finished Put.
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { boxesOverlap } from '../../src/lib/geometry';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { boxesOverlap } from '../../src/lib/geometry.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,7 +1,7 @@
-import { findDrawnTexts, waitForLayout } from '../support/drawnTexts';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { findDrawnTexts, waitForLayout } from '../support/drawnTexts.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 const SIX_REQUESTS = ['a=1', 'b=2', 'a+=x', 'c=3', 'get a', 'b=7'];
 /** Half of its picture holds those six. */

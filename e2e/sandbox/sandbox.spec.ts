@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { says } from '../../src/testing/captions.testkit';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 const DEVICES = [
   { input: 'touch', viewport: { width: 390, height: 844 } },

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
-import { says } from '../../src/testing/captions.testkit';
-import { axe } from '../support/axe';
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
+import { says } from '../../src/testing/captions.testkit.ts';
+import { axe } from '../support/axe.ts';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
 
 const PROTOCOLS = [
   ['basic Paxos', ['Proposer', 'Acceptor', 'Learner', 'Replica']],

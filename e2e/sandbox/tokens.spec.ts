@@ -1,6 +1,6 @@
-import { Paxoscope } from '../support/paxoscope';
-import { expect, test } from '../support/test';
-import { Visitor } from '../support/visitor';
+import { Paxoscope } from '../support/paxoscope.ts';
+import { expect, test } from '../support/test.ts';
+import { Visitor } from '../support/visitor.ts';
 
 // Messages travel. The tests drive the clock, so each frame is one that they have asked for.
 

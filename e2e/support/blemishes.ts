@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { findTextPieces, type TextPiece } from './drawnTexts';
+import { findTextPieces, type TextPiece } from './drawnTexts.ts';
 
 /** What the design allows, as selectors. Add an exception only after looking at its picture. */
 const DESIGN = {

@@ -1,6 +1,6 @@
-import { getSlides, type Slide } from '../../src/engine/history/slides';
-import { getTextsAfter, type NumberedLesson } from '../../src/engine/scenario/course/course';
-import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
+import { getSlides, type Slide } from '../../src/engine/history/slides.ts';
+import { getTextsAfter, type NumberedLesson } from '../../src/engine/scenario/course/course.ts';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit.ts';
 
 /** A slide with the id of its scenario, or null for a title or text slide. */
 export type DeckSlide = (Slide & { readonly id: string }) | null;

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import type { DeckSlide } from './courseDeck';
-import { expect } from './test';
+import type { DeckSlide } from './courseDeck.ts';
+import { expect } from './test.ts';
 
 interface Pointed {
   readonly server?: string;

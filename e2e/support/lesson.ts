@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { Paxoscope } from './paxoscope';
+import { Paxoscope } from './paxoscope.ts';
 
 /** Page object for presenting a lesson with a two-key clicker. */
 export class Lesson {

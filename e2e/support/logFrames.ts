@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { findTextPieces, type TextPiece } from './drawnTexts';
+import { findTextPieces, type TextPiece } from './drawnTexts.ts';
 
 /** Stops the browser's own animations, which do not follow the test's clock, so that `stepFrame` can drive them. */
 export async function stopAnimations(page: Page): Promise<void> {

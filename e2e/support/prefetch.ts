@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { PREFETCH_DELAY_MS } from '../../src/web/services/loadCode';
+import { PREFETCH_DELAY_MS } from '../../src/web/services/loadCode.ts';
 
 /** Keeps the background downloads from starting, so that a test which counts requests does not race with them. */
 export async function withoutPrefetch(page: Page): Promise<void> {

@@ -1,6 +1,6 @@
-import { getSlides } from '../../src/engine/history/slides';
-import { FORMER_TOUR, TOUR } from '../../src/engine/scenario/course/tour';
-import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit';
+import { getSlides } from '../../src/engine/history/slides.ts';
+import { FORMER_TOUR, TOUR } from '../../src/engine/scenario/course/tour.ts';
+import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit.ts';
 
 /** What a caption mentions. The script's `expect` conditions check the state behind it. */
 export interface Drawn {

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { axe } from './axe';
-import { Paxoscope } from './paxoscope';
-import { expect } from './test';
+import { axe } from './axe.ts';
+import { Paxoscope } from './paxoscope.ts';
+import { expect } from './test.ts';
 
 type Input = 'mouse' | 'touch' | 'keyboard';
 

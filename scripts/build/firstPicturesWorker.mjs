@@ -25,7 +25,7 @@ console.error = (...parts) => {
   throw new Error(format(...parts));
 };
 
-/** @type {Partial<typeof import('../../src/web/startup/first-picture/renderPictures')>} */
+/** @type {Partial<typeof import('../../src/web/startup/first-picture/renderPictures.ts')>} */
 const bundled = {};
 compileFunction(workerData.code, ['require', 'exports'])(createRequire(import.meta.url), bundled);
 parentPort?.postMessage(

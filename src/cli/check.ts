@@ -1,7 +1,7 @@
-import { formatCheckTotal, printCheckLine } from './checkOutput';
-import { checkTraceFiles } from './checkTraceFiles';
-import { readCommandLine } from './command';
-import { escapeControls } from './escapeControls';
+import { formatCheckTotal, printCheckLine } from './checkOutput.ts';
+import { checkTraceFiles } from './checkTraceFiles.ts';
+import { readCommandLine } from './command.ts';
+import { escapeControls } from './escapeControls.ts';
 
 const STATUSES = { invalid: 2, violation: 1, inconclusive: 3, ok: 0 };
 

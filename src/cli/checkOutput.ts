@@ -4,8 +4,8 @@ import { PEER_NUMBERING, summarizeVerdicts } from '#coursework/lab-checker/verdi
 import { getViolationKind } from '#coursework/lab-checker/verdict/violationKinds';
 import { VIOLATION_TITLES } from '#protocols/api/properties/property';
 import { formatThousands } from '#protocols/shared/ruleText';
-import type { CheckLine, RunLine } from './checkTraceFiles';
-import { escapeControls } from './escapeControls';
+import type { CheckLine, RunLine } from './checkTraceFiles.ts';
+import { escapeControls } from './escapeControls.ts';
 
 const isLeading = (
   { leadingFinding }: RunLine,

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { runCli } from '#testing/cli/runCli.testkit';
-import { formatCheckLine } from './checkOutput';
-import { checkTraceFiles } from './checkTraceFiles';
+import { formatCheckLine } from './checkOutput.ts';
+import { checkTraceFiles } from './checkTraceFiles.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'check-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -10,8 +10,8 @@ import { getFinding } from '#coursework/lab-checker/verdict/finding';
 import type { LogVerdict, RunVerdict } from '#coursework/lab-checker/verdict/verdict';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
 import { describeOffence, getViolationKind } from '#coursework/lab-checker/verdict/violationKinds';
-import { readText } from './readText';
-import { suggestCommand } from './suggestCommand';
+import { readText } from './readText.ts';
+import { suggestCommand } from './suggestCommand.ts';
 
 /** What the page's card says about a run's leading finding. */
 interface Explanation {

@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
-import { EXERCISE, fixture, writeFolder } from './submissions/submissions.testkit';
+import { EXERCISE, fixture, writeFolder } from './submissions/submissions.testkit.ts';
 
 test.each([['scenario'], ['explore'], ['linearizable'], ['grade', EXERCISE]])(
   '%s expands wildcards in names of files and folders',

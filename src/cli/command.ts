@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { describeAmbiguity, parseDecimalNumber, parseWholeNumber } from '#lib/typedNumber';
 import { expandWildcards } from '../../bin/expandWildcards.mjs';
-import { escapeControls } from './escapeControls';
+import { escapeControls } from './escapeControls.ts';
 
 /** A numeric flag. By default it takes a non-negative integer. */
 interface NumberFlag {

@@ -22,8 +22,8 @@ import { recordAsScenario } from '#engine/scenario/sharing/record/recordAsScenar
 import { MAX_RUN_EVENTS, runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import type { ClusterEvent } from '#protocols/api/world';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { type FlagValues, runCommand } from './command';
-import { readScenarioFile } from './readScenarioFile';
+import { type FlagValues, runCommand } from './command.ts';
+import { readScenarioFile } from './readScenarioFile.ts';
 
 /**
  * Losses are not separate steps by default: a message that is never delivered is equivalent to a

@@ -12,7 +12,7 @@ import {
   RECORDING,
   SOLVED,
   writeFolder,
-} from './submissions/submissions.testkit';
+} from './submissions/submissions.testkit.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'grade-'));
 afterAll(() => rmSync(folder, { recursive: true }));

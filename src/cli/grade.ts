@@ -1,10 +1,10 @@
 import { gradeSubmission } from '#engine/scenario/exercise/grade';
-import { readCommandLine, reportUsageError } from './command';
-import { escapeControls } from './escapeControls';
-import { isSameFile, wouldOverwriteInput, writeLines } from './gradeOutput';
-import { formatCsv, formatTextLine, formatTotal, type GradeLine } from './gradeReport';
-import { readExercise } from './readExercise';
-import { findSubmissions } from './submissions/findSubmissions';
+import { readCommandLine, reportUsageError } from './command.ts';
+import { escapeControls } from './escapeControls.ts';
+import { isSameFile, wouldOverwriteInput, writeLines } from './gradeOutput.ts';
+import { formatCsv, formatTextLine, formatTotal, type GradeLine } from './gradeReport.ts';
+import { readExercise } from './readExercise.ts';
+import { findSubmissions } from './submissions/findSubmissions.ts';
 
 const COMMAND = {
   name: 'grade',

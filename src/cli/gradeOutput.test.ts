@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli } from '#testing/cli/runCli.testkit';
-import { EXERCISE, LINK, writeFolder } from './submissions/submissions.testkit';
+import { EXERCISE, LINK, writeFolder } from './submissions/submissions.testkit.ts';
 
 const LIST = `Name,Link\nZoë,${LINK}\nBo,`;
 const read = (file: string): string => readFileSync(file, 'utf8');

@@ -1,7 +1,7 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
-import { isGradeReport } from './gradeReport';
-import { readText } from './readText';
+import { isGradeReport } from './gradeReport.ts';
+import { readText } from './readText.ts';
 
 /** Whether writing to `out` would destroy one of the inputs, or a file in an input folder. */
 export function wouldOverwriteInput(out: string, inputs: readonly string[]): boolean {

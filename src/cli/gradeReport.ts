@@ -2,9 +2,9 @@ import { basename } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { formatActionCount } from '#engine/scenario/exercise/attempt';
 import type { Grade } from '#engine/scenario/exercise/gradeRun';
-import { escapeControls } from './escapeControls';
-import { isLink, type SubmissionSource } from './submissions/findSubmissions';
-import { IDENTITY_KEYS } from './submissions/identity';
+import { escapeControls } from './escapeControls.ts';
+import { isLink, type SubmissionSource } from './submissions/findSubmissions.ts';
+import { IDENTITY_KEYS } from './submissions/identity.ts';
 
 export type GradeLine = SubmissionSource & Grade;
 

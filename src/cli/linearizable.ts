@@ -6,8 +6,8 @@ import {
 } from '#engine/safety/linearizability/check';
 import { quoteValue } from '#engine/safety/linearizability/format';
 import { pluralize } from '#protocols/shared/ruleText';
-import { type FlagValues, runCommand } from './command';
-import { readText } from './readText';
+import { type FlagValues, runCommand } from './command.ts';
+import { readText } from './readText.ts';
 
 interface ResultLine {
   readonly file: string;

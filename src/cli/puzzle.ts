@@ -6,8 +6,8 @@ import { createRun, type Run } from '#engine/scenario/run';
 import { isPuzzle } from '#engine/scenario/runKinds';
 import type { Deviation } from '#engine/scenario/sharing/deviations';
 import { pluralize } from '#protocols/shared/ruleText';
-import { type FlagValues, runCommand } from './command';
-import { readScenarioFile } from './readScenarioFile';
+import { type FlagValues, runCommand } from './command.ts';
+import { readScenarioFile } from './readScenarioFile.ts';
 
 interface SearchLine extends TimeBounds {
   readonly file: string;

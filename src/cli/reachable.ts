@@ -4,7 +4,7 @@ import { readTable } from '#coursework/practice/reading/readTable';
 import { describeAttempt, describeReason, explainReason } from '#coursework/practice/reasonText';
 import { formatTable } from '#coursework/practice/table';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { runCommand } from './command';
+import { runCommand } from './command.ts';
 
 interface ResultLine {
   readonly table: string;

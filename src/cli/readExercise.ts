@@ -8,9 +8,9 @@ import { createRun } from '#engine/scenario/run';
 import { isPuzzle } from '#engine/scenario/runKinds';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import { resolveLinkScenario } from '#engine/scenario/sharing/link/sharedRun';
-import { readScenarioFile } from './readScenarioFile';
-import { readText } from './readText';
-import { isLink } from './submissions/findSubmissions';
+import { readScenarioFile } from './readScenarioFile.ts';
+import { readText } from './readText.ts';
+import { isLink } from './submissions/findSubmissions.ts';
 
 const EXPECTED = 'the first argument must be the exercise or its homework link';
 const IS_PUZZLE =

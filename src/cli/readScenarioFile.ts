@@ -1,7 +1,7 @@
 import { decodeScenario, type Scenario } from '#engine/scenario/format/index';
 import { formatParseError } from '#engine/scenario/format/parseError';
 import { findScenarioError } from '#engine/scenario/run';
-import { readText } from './readText';
+import { readText } from './readText.ts';
 
 /** Returns the scenario, or an error message with the location and reason. */
 export function readScenarioFile(file: string): Scenario | string {

@@ -2,7 +2,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import { detectFileKind, FILE_HEAD_LENGTH } from '#coursework/lab-checker/input/fileKind';
 import { MAX_FILE_BYTES } from '#engine/scenario/format/limits';
 import { createDecoder, type DecodedText, decodeText } from '#lib/decodeText';
-import { suggestCommand } from './suggestCommand';
+import { suggestCommand } from './suggestCommand.ts';
 
 /**
  * Reads a command's input file. Stops just past the size limit, so huge files and endless pipes are

@@ -2,8 +2,8 @@ import { findExerciseFlaw } from '#engine/scenario/exercise/findExerciseFlaw';
 import { formatParseError } from '#engine/scenario/format/parseError';
 import { findPuzzleFlaw } from '#engine/scenario/puzzle/findPuzzleFlaw';
 import { runToVerdict, type ScenarioVerdict } from '#engine/scenario/verdict';
-import { type FlagValues, runCommand } from './command';
-import { readScenarioFile } from './readScenarioFile';
+import { type FlagValues, runCommand } from './command.ts';
+import { readScenarioFile } from './readScenarioFile.ts';
 
 type ResultLine =
   | ({ file: string; seed?: number } & ScenarioVerdict)

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { runCommand } from './command';
-import { readScenarioFile } from './readScenarioFile';
-import { readText } from './readText';
+import { runCommand } from './command.ts';
+import { readScenarioFile } from './readScenarioFile.ts';
+import { readText } from './readText.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'input-'));
 const argv = process.argv;

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { workerData } from 'node:worker_threads';
 import { listWatchedFiles } from '../../bin/watchedFiles.mjs';
-import { printCheckLine } from './checkOutput';
-import { type CheckLine, checkTraceFiles } from './checkTraceFiles';
+import { printCheckLine } from './checkOutput.ts';
+import { type CheckLine, checkTraceFiles } from './checkTraceFiles.ts';
 
 // A thread of `paxoscope watch` that prints each run's verdict whenever it changes.
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeText } from './decodeText';
+import { decodeText } from './decodeText.ts';
 
 const TEXT = '{"value":"café 甲"}\n';
 const utf8 = new TextEncoder().encode(TEXT);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { digestToHex, EMPTY_DIGEST, updateDigest } from './digest';
+import { digestToHex, EMPTY_DIGEST, updateDigest } from './digest.ts';
 
 const digestOf = (...texts: readonly string[]) =>
   digestToHex(texts.reduce(updateDigest, EMPTY_DIGEST));

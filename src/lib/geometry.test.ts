@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { segmentCrossesBox } from './geometry';
+import { segmentCrossesBox } from './geometry.ts';
 
 const BOX = { x: 2, y: 2, width: 4, height: 2 };
 

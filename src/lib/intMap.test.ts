@@ -13,7 +13,7 @@ import {
   keysFrom,
   lastKey,
   setAt,
-} from './intMap';
+} from './intMap.ts';
 
 const entriesOf = <T>(map: IntMap<T>) => {
   const entries: [number, T][] = [];

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { canonicalJson, isJsonEqual } from './json';
+import { canonicalJson, isJsonEqual } from './json.ts';
 
 const json = fc.jsonValue({ maxDepth: 3 });
 

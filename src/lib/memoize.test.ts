@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoize } from './memoize';
+import { memoize } from './memoize.ts';
 
 test('returns the function’s results and calls it once per repeated argument', () => {
   const asked: string[] = [];

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
-import { JsonSyntaxError, parseJson, parseJsonAt, parseJsonLineAt } from './parseJson';
+import { JsonSyntaxError, parseJson, parseJsonAt, parseJsonLineAt } from './parseJson.ts';
 
 function reasonOf(text: string): string {
   try {

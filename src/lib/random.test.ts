@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { keyedHash, randomChance, randomIntBetween } from './random';
+import { keyedHash, randomChance, randomIntBetween } from './random.ts';
 
 const word = fc.integer({ min: 0, max: 0xffffffff });
 const part = fc.oneof(fc.integer(), fc.string());

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortenText, shortenTextAtStart } from './shortenText';
+import { shortenText, shortenTextAtStart } from './shortenText.ts';
 
 const FAMILY = '👨‍👩‍👧';
 

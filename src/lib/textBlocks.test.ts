@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTextBlocks } from './textBlocks';
+import { parseTextBlocks } from './textBlocks.ts';
 
 test.each(['\n', '\r\n'])('splits paragraphs and lists, with line ending %j', (eol) => {
   const lines = ['One', 'two', '', '**Three**', '- a', '  more', '* b', '3. c', '4) d', '', '-1'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isolateNames, isRightToLeft } from './textDirection';
+import { isolateNames, isRightToLeft } from './textDirection.ts';
 
 test.each([
   ['השרת S1 שולח prepare אל S2, ואז מחכה לרוב.', true],

@@ -4,7 +4,7 @@ import {
   parseDecimalNumber,
   parseWholeNumber,
   toAsciiDigits,
-} from './typedNumber';
+} from './typedNumber.ts';
 
 test('reads the digits of every numbering system that the platform writes', () => {
   const written = Intl.supportedValuesOf('numberingSystem')

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { deleteKeysBelow, emptyIntMap, findLastKey, setAt } from './intMap';
-import { createValueIndex } from './valueIndex';
+import { deleteKeysBelow, emptyIntMap, findLastKey, setAt } from './intMap.ts';
+import { createValueIndex } from './valueIndex.ts';
 
 test('agrees with a scan while maps grow, shrink and branch', async () => {
   const values = ['a', 'b', 'c', 'd'];

@@ -1,4 +1,4 @@
-import { changedKeys, emptyIntMap, getAt, type IntMap } from './intMap';
+import { changedKeys, emptyIntMap, getAt, type IntMap } from './intMap.ts';
 
 /** Finds the highest key that holds a value, or -1. */
 export type ValueIndex<T> = (map: IntMap<T>, value: T) => number;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createHistory, type History, ROOT_SNAPSHOT_ID, type SnapshotId } from './history';
+import { createHistory, type History, ROOT_SNAPSHOT_ID, type SnapshotId } from './history.ts';
 
 /** A minimal world: a string that events append to. Counts the steps taken. */
 function texts(initial = '') {

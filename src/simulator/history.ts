@@ -1,6 +1,6 @@
-import { createSnapshotTree, ROOT_SNAPSHOT_ID, type SnapshotId } from './snapshotTree';
+import { createSnapshotTree, ROOT_SNAPSHOT_ID, type SnapshotId } from './snapshotTree.ts';
 
-export { ROOT_SNAPSHOT_ID, type SnapshotId } from './snapshotTree';
+export { ROOT_SNAPSHOT_ID, type SnapshotId } from './snapshotTree.ts';
 
 /** The state after a step, and a record of what the step did. */
 export interface HistoryStep<State, Record, Finding = unknown> {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ImpossibleEvent } from './events';
-import { microsToMs } from './time';
+import { ImpossibleEvent } from './events.ts';
+import { microsToMs } from './time.ts';
 import {
   addAction,
   applyActions,
@@ -18,7 +18,7 @@ import {
   type ToyEvent,
   type ToyWorld,
   toyKernel,
-} from './toy.testkit';
+} from './toy.testkit.ts';
 
 const step = (world: ToyWorld, action: ToyAction) =>
   toyKernel.step(world, { ...action, at: world.now } as ToyEvent);

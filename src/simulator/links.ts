@@ -1,5 +1,5 @@
-import type { Address } from './address';
-import type { CutLink, World } from './world';
+import type { Address } from './address.ts';
+import type { CutLink, World } from './world.ts';
 
 export function isLinkCut(cuts: readonly CutLink[], from: Address, to: Address): boolean {
   return cuts.some((cut) => cut.from === from && cut.to === to);

@@ -1,6 +1,6 @@
-import type { UntimedEvent } from './events';
-import type { Micros } from './time';
-import { findEnvelope, type World } from './world';
+import type { UntimedEvent } from './events.ts';
+import type { Micros } from './time.ts';
+import { findEnvelope, type World } from './world.ts';
 
 /**
  * The time of a manually triggered event: now, or no earlier than it is due if the world has

@@ -1,4 +1,4 @@
-import type { Micros } from './time';
+import type { Micros } from './time.ts';
 
 interface Due {
   readonly at: Micros;

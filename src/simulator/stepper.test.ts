@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
-import { createRoleStepper } from './stepper';
+import { createRoleStepper } from './stepper.ts';
 
 const actions = { count: assign({ count: 1 }), print: () => {} };
 const createStepper = (idle, root = {}) =>

@@ -1,5 +1,5 @@
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode, EventObject } from 'xstate';
-import type { Effect } from './actor';
+import type { Effect } from './actor.ts';
 
 export type RoleMachine = AnyStateMachine;
 

@@ -1,9 +1,9 @@
-import { type Actor, type ActorConfig, createExplanation, type Effect } from './actor';
-import type { Address } from './address';
-import type { SimEvent } from './events';
-import { createKernel, type Kernel, type WorldConfig } from './kernel';
-import type { MessageTraits } from './network';
-import type { World } from './world';
+import { type Actor, type ActorConfig, createExplanation, type Effect } from './actor.ts';
+import type { Address } from './address.ts';
+import type { SimEvent } from './events.ts';
+import { createKernel, type Kernel, type WorldConfig } from './kernel.ts';
+import type { MessageTraits } from './network.ts';
+import type { World } from './world.ts';
 
 /**
  * A gossiping counter, unrelated to Paxos: the highest count wins, and receivers acknowledge it.

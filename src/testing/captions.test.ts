@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { anyOf, inOrder, listFullPatterns, says, wholeCaption } from './captions.testkit';
-import { openRun } from './engine/narration/clicks.testkit';
-import { openBusySandbox } from './engine/session/busySandbox.testkit';
+import { anyOf, inOrder, listFullPatterns, says, wholeCaption } from './captions.testkit.ts';
+import { openRun } from './engine/narration/clicks.testkit.ts';
+import { openBusySandbox } from './engine/session/busySandbox.testkit.ts';
 
 const crash = (node) => (run) => run.act({ type: 'crash', node });
 const restart = (node) => (run) => run.act({ type: 'restart', node });

@@ -1,7 +1,7 @@
 import { group, max } from 'd3-array';
-import type { Entry } from './entries';
-import { createIdentity, type Identity } from './identity';
-import { openEntry } from './openEntry';
+import type { Entry } from './entries.ts';
+import { createIdentity, type Identity } from './identity.ts';
+import { openEntry } from './openEntry.ts';
 
 /** A student's latest attempt in an export of Blackboard. */
 interface BlackboardAttempt {

@@ -15,7 +15,7 @@ import {
   under,
   writeFolder,
   zip,
-} from './submissions.testkit';
+} from './submissions.testkit.ts';
 
 // The forms in which a whole class arrives.
 

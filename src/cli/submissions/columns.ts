@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
-import type { Cells } from './cells';
-import type { Identity } from './identity';
+import type { Cells } from './cells.ts';
+import type { Identity } from './identity.ts';
 
 // Tells what the columns of a class list hold, by their headers or, in any language, their contents.
 

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { MAX_FILE_BYTES } from '#engine/scenario/format/limits';
-import { readAtMost } from '../readText';
+import { readAtMost } from '../readText.ts';
 
 /** A file or folder on the disk, in a zip file or attached to a mail. */
 export type Entry = FileEntry | FolderEntry;

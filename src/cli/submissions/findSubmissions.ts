@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { SubmissionPart } from '#engine/scenario/exercise/grade';
-import { type Entry, getFileSystemEntry, type IsSkipped } from './entries';
-import { stripHtml } from './html';
-import type { Identity } from './identity';
-import { type Content, openEntry } from './openEntry';
-import { groupByStudent, groupMoodleFolders, isFromMoodle, type StudentFiles } from './students';
-import { readClassTable } from './table';
+import { type Entry, getFileSystemEntry, type IsSkipped } from './entries.ts';
+import { stripHtml } from './html.ts';
+import type { Identity } from './identity.ts';
+import { type Content, openEntry } from './openEntry.ts';
+import { groupByStudent, groupMoodleFolders, isFromMoodle, type StudentFiles } from './students.ts';
+import { readClassTable } from './table.ts';
 
 /** Says whose submission this is. A file that is named on the command line has only `file`. */
 export interface SubmissionSource extends Identity {

@@ -11,7 +11,7 @@ import {
   SOLVED,
   writeFolder,
   zip,
-} from './submissions.testkit';
+} from './submissions.testkit.ts';
 
 // The forms in which one student's attempt arrives.
 

@@ -2,8 +2,15 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, test } from 'vitest';
 import { runCli } from '#testing/cli/runCli.testkit';
-import { EXERCISE, grade, HOMEWORK_LINK, LINK, SOLVED, writeFolder } from './submissions.testkit';
-import { readClassTable } from './table';
+import {
+  EXERCISE,
+  grade,
+  HOMEWORK_LINK,
+  LINK,
+  SOLVED,
+  writeFolder,
+} from './submissions.testkit.ts';
+import { readClassTable } from './table.ts';
 
 const getIdentity = ({ id, name, email }) => ({ id, name, email });
 

@@ -1,9 +1,9 @@
 import PostalMime from 'postal-mime';
 import { findRunLinks } from '#engine/scenario/exercise/findRunLinks';
 import { createDecoder, decodeText, isUnmarkedUtf16, UNMARKED_UTF16 } from '#lib/decodeText';
-import { checkSize, type Entry, type FileEntry, RefusedFile } from './entries';
-import { describeOfficeZip, describeUnreadFormat } from './unreadFormats';
-import { isZip, listZip } from './zip';
+import { checkSize, type Entry, type FileEntry, RefusedFile } from './entries.ts';
+import { describeOfficeZip, describeUnreadFormat } from './unreadFormats.ts';
+import { isZip, listZip } from './zip.ts';
 
 export type Content =
   /** A folder or a zip file. */

@@ -13,7 +13,7 @@ import {
   SOLVED,
   under,
   zip,
-} from './submissions.testkit';
+} from './submissions.testkit.ts';
 
 // The exports of course platforms.
 

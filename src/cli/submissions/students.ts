@@ -2,10 +2,10 @@ import { extname } from 'node:path';
 import { group } from 'd3-array';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { findBlackboardAttempts, isFromBlackboard } from './blackboard';
-import { type Entry, RefusedFile } from './entries';
-import { createIdentity, type Identity } from './identity';
-import { openEntry } from './openEntry';
+import { findBlackboardAttempts, isFromBlackboard } from './blackboard.ts';
+import { type Entry, RefusedFile } from './entries.ts';
+import { createIdentity, type Identity } from './identity.ts';
+import { openEntry } from './openEntry.ts';
 
 /** The entries of a class's folder that one student handed in. */
 export interface StudentFiles {

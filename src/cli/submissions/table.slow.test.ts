@@ -14,8 +14,8 @@ import {
   RECORDING,
   SOLVED,
   writeFolder,
-} from './submissions.testkit';
-import { readClassTable } from './table';
+} from './submissions.testkit.ts';
+import { readClassTable } from './table.ts';
 
 const HOLES = 'public/scenarios/course/06-holes-exercise.json';
 const solved = (student: string): object => ({ student, verdict: 'solved' });

@@ -1,13 +1,13 @@
 import { groups } from 'd3-array';
-import { type Cells, checkQuotes, detectDelimiter, hasText, parseRecords } from './cells';
+import { type Cells, checkQuotes, detectDelimiter, hasText, parseRecords } from './cells.ts';
 import {
   findIdentityColumns,
   findNameColumns,
   isStudentHeader,
   looksLikeHeader,
   RUN,
-} from './columns';
-import { createIdentity, type Identity } from './identity';
+} from './columns.ts';
+import { createIdentity, type Identity } from './identity.ts';
 
 export interface StudentRow {
   /** From 1, as in a spreadsheet. */

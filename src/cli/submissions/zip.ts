@@ -10,7 +10,7 @@ import {
   MAX_ZIP_BYTES,
   MIB,
   RefusedFile,
-} from './entries';
+} from './entries.ts';
 
 /** For a zip file on the disk, and for one inside a zip file or a mail. */
 const LIMITS = [

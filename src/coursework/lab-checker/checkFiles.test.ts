@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkFiles } from './checkFiles';
-import { CUSTOM_STRUCTS_PRESET } from './lines/lineRulePresets';
-import { findClosestPreset } from './lines/previewPatterns';
-import { isNetworkMessage, LOG_FORMATTERS, toLogFiles } from './studentLogs.testkit';
-import { getLineNumberInFile } from './trace';
-import { countNotUnderstood } from './verdict/verdictText';
+import { checkFiles } from './checkFiles.ts';
+import { CUSTOM_STRUCTS_PRESET } from './lines/lineRulePresets.ts';
+import { findClosestPreset } from './lines/previewPatterns.ts';
+import { isNetworkMessage, LOG_FORMATTERS, toLogFiles } from './studentLogs.testkit.ts';
+import { getLineNumberInFile } from './trace.ts';
+import { countNotUnderstood } from './verdict/verdictText.ts';
 
 const sample = (name: string) => readFileSync(`public/foreign/${name}.jsonl`, 'utf8');
 const check = (files, options = {}) => checkFiles(files, options, (_pattern, match) => match());

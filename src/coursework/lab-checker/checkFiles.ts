@@ -1,18 +1,18 @@
-import { importTraceFiles } from './importTrace';
-import { LINE_RULE_PRESETS } from './lines/lineRulePresets';
-import { parseLineRules } from './lines/lineRules';
-import { mayHoldJson, type TextFile } from './lines/logEntries';
-import { adviseOnTestOutput } from './lines/onlyTestOutput';
-import { type PatternGuard, probePatterns } from './lines/patternGuard';
-import { parseEntriesWithRules } from './lines/readLines';
-import { findSuspectLines } from './lines/suspectLines';
-import { isDslabsLog } from './lines/testOutput';
-import { type DeclaredAcceptors, parseAcceptorList } from './runs/declaredCluster';
-import { type ImportedRun, type ImportResult, parseLogFiles } from './runs/parseLog';
-import { MAX_IMPORTED_PEERS } from './runs/peers';
-import { type CheckedLog, checkLog } from './verdict/verdict';
-import type { InputGap } from './verdict/verdictText';
-import { countNotUnderstood } from './verdict/verdictText';
+import { importTraceFiles } from './importTrace.ts';
+import { LINE_RULE_PRESETS } from './lines/lineRulePresets.ts';
+import { parseLineRules } from './lines/lineRules.ts';
+import { mayHoldJson, type TextFile } from './lines/logEntries.ts';
+import { adviseOnTestOutput } from './lines/onlyTestOutput.ts';
+import { type PatternGuard, probePatterns } from './lines/patternGuard.ts';
+import { parseEntriesWithRules } from './lines/readLines.ts';
+import { findSuspectLines } from './lines/suspectLines.ts';
+import { isDslabsLog } from './lines/testOutput.ts';
+import { type DeclaredAcceptors, parseAcceptorList } from './runs/declaredCluster.ts';
+import { type ImportedRun, type ImportResult, parseLogFiles } from './runs/parseLog.ts';
+import { MAX_IMPORTED_PEERS } from './runs/peers.ts';
+import { type CheckedLog, checkLog } from './verdict/verdict.ts';
+import type { InputGap } from './verdict/verdictText.ts';
+import { countNotUnderstood } from './verdict/verdictText.ts';
 
 /** Facts about a run that the user supplies because the log does not show them. */
 export interface RunCorrection {

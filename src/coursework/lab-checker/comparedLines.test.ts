@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkFiles } from './checkFiles';
+import { checkFiles } from './checkFiles.ts';
 
 // `ok` means that every event was read, and that its value was compared with its type.
 

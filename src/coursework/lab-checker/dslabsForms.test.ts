@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
-import { check, fixture, logged, outline } from './dslabsLogs.testkit';
-import { runDslabsSolution } from './dslabsSolution.testkit';
+import { check, fixture, logged, outline } from './dslabsLogs.testkit.ts';
+import { runDslabsSolution } from './dslabsSolution.testkit.ts';
 
 test.each([
   ['two-promises-of-five', 'SD-quorum-distinct@17', ''],

@@ -1,11 +1,19 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
-import { checkFiles } from './checkFiles';
-import { check, checkRuns, FIELDS, fixture, logged, outline, rename } from './dslabsLogs.testkit';
-import { type PlantedBug, runDslabsSolution } from './dslabsSolution.testkit';
-import { LINE_RULE_PRESETS } from './lines/lineRulePresets';
-import type { RunVerdict } from './verdict/verdict';
+import { checkFiles } from './checkFiles.ts';
+import {
+  check,
+  checkRuns,
+  FIELDS,
+  fixture,
+  logged,
+  outline,
+  rename,
+} from './dslabsLogs.testkit.ts';
+import { type PlantedBug, runDslabsSolution } from './dslabsSolution.testkit.ts';
+import { LINE_RULE_PRESETS } from './lines/lineRulePresets.ts';
+import type { RunVerdict } from './verdict/verdict.ts';
 
 const editLines = (text: string, edit: (lines: string[]) => string[]): string =>
   edit(text.split('\n')).join('\n');

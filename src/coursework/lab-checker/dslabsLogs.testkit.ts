@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { checkFiles } from './checkFiles';
-import type { RunVerdict } from './verdict/verdict';
+import { checkFiles } from './checkFiles.ts';
+import type { RunVerdict } from './verdict/verdict.ts';
 
 export const fixture = (name: string): string =>
   readFileSync(new URL(`fixtures/dslabs-${name}`, import.meta.url), 'utf8');

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
-import { check, FIELDS, fixture, logged, outline, rename } from './dslabsLogs.testkit';
-import { runDslabsSolution } from './dslabsSolution.testkit';
+import { check, FIELDS, fixture, logged, outline, rename } from './dslabsLogs.testkit.ts';
+import { runDslabsSolution } from './dslabsSolution.testkit.ts';
 
 const CLASSES = 'accept = Ask\naccepted = Answer\nvalue = payload';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { checkFiles } from './checkFiles';
-import { check, fixture, logged, outline } from './dslabsLogs.testkit';
+import { checkFiles } from './checkFiles.ts';
+import { check, fixture, logged, outline } from './dslabsLogs.testkit.ts';
 
 // Bugs that could pass as ok, each with a correct twin, and advice that must fit the log.
 

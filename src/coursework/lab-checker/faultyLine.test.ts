@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
-import { checkFiles } from './checkFiles';
-import { getAdvice, USUAL_CAUSES } from './verdict/advice';
-import { getFinding } from './verdict/finding';
+import { checkFiles } from './checkFiles.ts';
+import { getAdvice, USUAL_CAUSES } from './verdict/advice.ts';
+import { getFinding } from './verdict/finding.ts';
 
 // A verdict has to send the student to the code that is wrong. Line 1 of each log is its cluster.
 

@@ -9,8 +9,8 @@ import {
 } from '#testing/engine/scenario/interactiveRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
 import { arbitraryNetwork } from '#testing/random/randomRun.testkit';
-import { checkFiles } from './checkFiles';
-import { isNetworkMessage } from './studentLogs.testkit';
+import { checkFiles } from './checkFiles.ts';
+import { isNetworkMessage } from './studentLogs.testkit.ts';
 
 // Correct runs of the simulator, written as different solutions would write them.
 

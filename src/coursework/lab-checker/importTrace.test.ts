@@ -8,8 +8,8 @@ import {
 } from '#testing/coursework/lab-checker/logLines.testkit';
 import { anyRun, createStartRun } from '#testing/engine/export/runs.testkit';
 import { scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
-import { randomWalk, toItf } from './abstractPaxos.testkit';
-import { checkImportedTrace } from './properties/checkTrace';
+import { randomWalk, toItf } from './abstractPaxos.testkit.ts';
+import { checkImportedTrace } from './properties/checkTrace.ts';
 
 test('imports an implementation’s log', () => {
   const sample = new URL('../../../public/foreign/wrong.jsonl', import.meta.url);

@@ -1,11 +1,11 @@
 import { isPaxoscopeItf, parseItf } from '#engine/export/itf/read';
 import { formatParseError, ParseError } from '#engine/scenario/format/parseError';
-import { importAbstractPaxosItf } from './itf/fromItf';
-import { importPaxoscopeItf } from './itf/fromPaxoscopeItf';
-import { parseTlcTrace } from './itf/fromTlc';
-import { readJsonItems, type TextFile } from './lines/logEntries';
-import type { DeclaredAcceptors } from './runs/declaredCluster';
-import { type ImportResult, parseLogFiles } from './runs/parseLog';
+import { importAbstractPaxosItf } from './itf/fromItf.ts';
+import { importPaxoscopeItf } from './itf/fromPaxoscopeItf.ts';
+import { parseTlcTrace } from './itf/fromTlc.ts';
+import { readJsonItems, type TextFile } from './lines/logEntries.ts';
+import type { DeclaredAcceptors } from './runs/declaredCluster.ts';
+import { type ImportResult, parseLogFiles } from './runs/parseLog.ts';
 
 /** Imports untrusted text: a model checker's states, or logs, such as one per server. */
 export function importTraceFiles(

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { checkFiles } from './checkFiles';
-import { setMessageKind } from './lines/lineRules';
+import { checkFiles } from './checkFiles.ts';
+import { setMessageKind } from './lines/lineRules.ts';
 
 // Logs as students' solutions of the MIT and DSLabs labs write them. Each correct variant is paired
 // with a similar log that has a real bug.

@@ -1,11 +1,17 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
-import { checkFiles } from './checkFiles';
-import { BALLOT_NAMES, LEADER_FORMS, playLab, SAFE_VARIANTS, STYLES } from './labVariants.testkit';
-import { getAdvice } from './verdict/advice';
-import { getFinding } from './verdict/finding';
-import { getViolationKind } from './verdict/violationKinds';
+import { checkFiles } from './checkFiles.ts';
+import {
+  BALLOT_NAMES,
+  LEADER_FORMS,
+  playLab,
+  SAFE_VARIANTS,
+  STYLES,
+} from './labVariants.testkit.ts';
+import { getAdvice } from './verdict/advice.ts';
+import { getFinding } from './verdict/finding.ts';
+import { getViolationKind } from './verdict/violationKinds.ts';
 
 function check(variants, seed) {
   const { files, ...truth } = playLab(variants, seed);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
-import { checkFiles } from './checkFiles';
+import { checkFiles } from './checkFiles.ts';
 
 const read = (name) => readFileSync(`src/coursework/lab-checker/fixtures/${name}`, 'utf8');
 const eventsOf = (name) =>

@@ -1,6 +1,6 @@
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
-import type { ImportedAction } from './trace';
+import type { ImportedAction } from './trace.ts';
 
 /** A kind of line in an imported trace. */
 export interface LineKind {

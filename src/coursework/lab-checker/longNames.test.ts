@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkFiles } from './checkFiles';
-import { shortenLongValues } from './input/shortenValues';
+import { checkFiles } from './checkFiles.ts';
+import { shortenLongValues } from './input/shortenValues.ts';
 
 function check(text, options = {}) {
   const outcome = checkFiles([{ name: '', text }], options, (_, match) => match());

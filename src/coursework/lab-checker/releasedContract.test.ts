@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { checkFiles } from './checkFiles';
-import type { RunVerdict } from './verdict/verdict';
+import { checkFiles } from './checkFiles.ts';
+import type { RunVerdict } from './verdict/verdict.ts';
 
 const fixture = (name: string): string =>
   readFileSync(new URL(`fixtures/${name}.jsonl`, import.meta.url), 'utf8');

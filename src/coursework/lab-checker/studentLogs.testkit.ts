@@ -1,4 +1,4 @@
-import type { TextFile } from './lines/logEntries';
+import type { TextFile } from './lines/logEntries.ts';
 
 type Line = Readonly<Record<string, unknown>>;
 

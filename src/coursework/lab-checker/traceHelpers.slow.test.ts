@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectSingleTrace, parseLogText } from '#testing/coursework/lab-checker/logLines.testkit';
-import { parseLogEntries } from './lines/logEntries';
-import { checkLog } from './verdict/verdict';
+import { parseLogEntries } from './lines/logEntries.ts';
+import { checkLog } from './verdict/verdict.ts';
 
 // Tests the tracing helpers that users copy into their servers. Each example beside this test uses
 // one to write the same lines.

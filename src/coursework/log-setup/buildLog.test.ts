@@ -16,8 +16,8 @@ import {
   typeLog,
 } from '#testing/engine/randomLogs.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { buildLog } from './buildLog';
-import { PRESETS } from './presets';
+import { buildLog } from './buildLog.ts';
+import { PRESETS } from './presets.ts';
 
 /** Saves and reopens the run, and plays it on with all safety checks. Returns the log with which it begins. */
 function reopen(built, typed) {

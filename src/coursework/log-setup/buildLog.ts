@@ -7,11 +7,11 @@ import type { TypedCell, TypedLog } from '#engine/scenario/format/types';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
-import { withFirstTimeout } from './firstTimeout';
-import type { Cell, CellPlace, Column, WantedLog } from './log';
-import { findObjection, findUntoldDecision, isSettledBySolver } from './objections';
-import { type FoundPrelude, searchPrelude } from './searchPrelude';
-import { parseCell } from './spelling';
+import { withFirstTimeout } from './firstTimeout.ts';
+import type { Cell, CellPlace, Column, WantedLog } from './log.ts';
+import { findObjection, findUntoldDecision, isSettledBySolver } from './objections.ts';
+import { type FoundPrelude, searchPrelude } from './searchPrelude.ts';
+import { parseCell } from './spelling.ts';
 
 /** Why a grid gives no run, and the cell to mark. */
 export interface Refusal extends CellPlace {

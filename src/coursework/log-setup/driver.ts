@@ -7,7 +7,7 @@ import { getMessageBallot, isMessageAboutSlot } from '#protocols/registry/messag
 import { type Ballot, isSameBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
 import type { UntimedEvent } from '#simulator/events';
-import { type Cell, readCell } from './log';
+import { type Cell, readCell } from './log.ts';
 
 interface MessageFilter {
   readonly from?: Address;

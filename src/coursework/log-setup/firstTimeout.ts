@@ -3,7 +3,7 @@ import { createPreludeWorld } from '#engine/scenario/prelude';
 import { getClusterKernel } from '#protocols/registry/kernels';
 import { getProtocolOf } from '#protocols/registry/protocols';
 import type { Address } from '#simulator/address';
-import type { FoundPrelude } from './searchPrelude';
+import type { FoundPrelude } from './searchPrelude.ts';
 
 /** Long enough for a candidate's prepares to arrive, and for the picture to show whose timer ran out. */
 const HEAD_START_MICROS = 25_000;

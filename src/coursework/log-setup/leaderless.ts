@@ -3,8 +3,8 @@
 import { least } from 'd3-array';
 import { getProposal, getSlotState, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { type Ballot, compareBallots, nextBallot } from '#protocols/shared/ballot';
-import type { Driver } from './driver';
-import { getLabel } from './log';
+import type { Driver } from './driver.ts';
+import { getLabel } from './log.ts';
 import {
   type Goal,
   getDecidedLabel,
@@ -14,7 +14,7 @@ import {
   pickLabel,
   showsVote,
   type Turn,
-} from './plans';
+} from './plans.ts';
 
 /** Makes the ballot's owner propose, and retry until it sends the prepares of that ballot. */
 function beginRound(driver: Driver, { slot, toValue }: Goal, ballot: Ballot, label: string): void {

@@ -9,8 +9,8 @@ import {
   nextBallot,
 } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
-import { solve } from '../practice/solver';
-import type { Cell, Column } from './log';
+import { solve } from '../practice/solver.ts';
+import type { Cell, Column } from './log.ts';
 
 /** Why a slot cannot have its cells, and the server whose cell to mark. */
 export interface Objection {

@@ -3,9 +3,9 @@
 import { type Ballot, compareBallots, isSameBallot, nextBallot } from '#protocols/shared/ballot';
 import type { Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
-import { getMajorities } from '../practice/table';
-import type { Driver } from './driver';
-import { type Cell, type Column, matchesCell } from './log';
+import { getMajorities } from '../practice/table.ts';
+import type { Driver } from './driver.ts';
+import { type Cell, type Column, matchesCell } from './log.ts';
 
 /** The cells that one slot is to have. */
 export interface Goal {

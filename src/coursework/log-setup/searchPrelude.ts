@@ -15,12 +15,12 @@ import { isLeading } from '#protocols/registry/serverQueries';
 import type { Ballot } from '#protocols/shared/ballot';
 import { encodeOperation, FORMER_CLERKS } from '#protocols/shared/kv/operation';
 import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
-import { createDriver, type Driver } from './driver';
-import { announceDecision, playRound, settleProposers } from './leaderless';
-import { type CellPlace, matchesCell, readCell, type WantedLog } from './log';
-import { type Goal, listBallots, listPlans, type Turn } from './plans';
-import { parseRequest } from './spelling';
-import { lacksLeadersVote, playTerm, settleLeader } from './withLeader';
+import { createDriver, type Driver } from './driver.ts';
+import { announceDecision, playRound, settleProposers } from './leaderless.ts';
+import { type CellPlace, matchesCell, readCell, type WantedLog } from './log.ts';
+import { type Goal, listBallots, listPlans, type Turn } from './plans.ts';
+import { parseRequest } from './spelling.ts';
+import { lacksLeadersVote, playTerm, settleLeader } from './withLeader.ts';
 
 /** A prelude, and the cluster that it is written for. */
 export interface FoundPrelude {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseCell, parseRows } from './spelling';
+import { parseCell, parseRows } from './spelling.ts';
 
 const read = (text) => parseCell({ text }, 3);
 

@@ -4,7 +4,7 @@ import { LOG_GRID } from '#engine/scenario/format/limits';
 import type { TypedCell } from '#engine/scenario/format/types';
 import type { KvRequest } from '#protocols/shared/kv/index';
 import { NO_OP } from '#protocols/shared/value';
-import type { Cell } from './log';
+import type { Cell } from './log.ts';
 
 const MAX_ROUND = 20;
 

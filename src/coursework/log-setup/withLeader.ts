@@ -11,8 +11,8 @@ import {
 import { type Ballot, compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
-import type { Driver } from './driver';
-import { getLabel, type WantedLog } from './log';
+import type { Driver } from './driver.ts';
+import { getLabel, type WantedLog } from './log.ts';
 import {
   type Goal,
   getDecidedLabel,
@@ -23,7 +23,7 @@ import {
   pickLabel,
   showsVote,
   type Turn,
-} from './plans';
+} from './plans.ts';
 
 const CHECK_TIMER = 'heartbeatCheck';
 

@@ -1,9 +1,9 @@
 import { isJsonEqual } from '#lib/json';
 import { type Phrase, phrase } from '#protocols/shared/phrase';
-import { type Frame, getLatestVotes, playHistory } from './machines';
-import { findReason, type Reason } from './reasons';
-import { type Solution, solve } from './solver';
-import { formatTable, getHighestVote, getMajorities, type VoteTable } from './table';
+import { type Frame, getLatestVotes, playHistory } from './machines.ts';
+import { findReason, type Reason } from './reasons.ts';
+import { type Solution, solve } from './solver.ts';
+import { formatTable, getHighestVote, getMajorities, type VoteTable } from './table.ts';
 
 /** What a new ballot proposes with promises from a majority. A null value is its own, any value. */
 export interface Proposal {

@@ -1,6 +1,6 @@
-import type { Change } from './changes';
-import { type Frame, play } from './machines';
-import type { BallotFormat } from './table';
+import type { Change } from './changes.ts';
+import { type Frame, play } from './machines.ts';
+import type { BallotFormat } from './table.ts';
 
 export interface ChangeRun {
   readonly frames: readonly Frame[];

@@ -8,11 +8,11 @@ import { BASIC_RULES, type BasicRules } from '#protocols/basic/rules';
 import type { Ballot } from '#protocols/shared/ballot';
 import { applyBugs } from '#protocols/shared/bug';
 import type { Vote } from '#protocols/shared/vote';
-import { playChange } from './changeRun';
-import { CHANGES } from './changes';
-import { type Frame, play } from './machines';
-import { narrate } from './narration';
-import { getSubsets } from './table';
+import { playChange } from './changeRun.ts';
+import { CHANGES } from './changes.ts';
+import { type Frame, play } from './machines.ts';
+import { narrate } from './narration.ts';
+import { getSubsets } from './table.ts';
 
 const decisions = (frames: Frame[]): Set<string> =>
   new Set(frames.flatMap(({ isDecided, proposal }) => (isDecided && proposal) || []));

@@ -1,5 +1,5 @@
-import type { Request, Step } from './machines';
-import { VALUE_NAMES } from './series';
+import type { Request, Step } from './machines.ts';
+import { VALUE_NAMES } from './series.ts';
 
 /** A change to basic Paxos. It is unsafe only if two different values can be decided. */
 export interface Change {

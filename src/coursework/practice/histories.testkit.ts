@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import * as fc from 'fast-check';
-import { formatTable, getSubsets, type VoteTable } from './table';
+import { formatTable, getSubsets, type VoteTable } from './table.ts';
 
 interface World {
   readonly votes: VoteTable;

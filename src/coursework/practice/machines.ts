@@ -13,8 +13,8 @@ import { BASIC_RULES } from '#protocols/basic/rules';
 import type { Ballot } from '#protocols/shared/ballot';
 import { applyBugs } from '#protocols/shared/bug';
 import type { Vote } from '#protocols/shared/vote';
-import type { Round } from './solver';
-import type { TableVote } from './table';
+import type { Round } from './solver.ts';
+import type { TableVote } from './table.ts';
 
 // Basic Paxos's state machines, with whole-number ballots and proposers that are not acceptors.
 

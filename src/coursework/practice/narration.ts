@@ -1,8 +1,8 @@
 import { joinPhrases, type Phrase, type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { formatList } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import type { Frame } from './machines';
-import { type BallotFormat, getHighestVote, type TableVote, type VoteTable } from './table';
+import type { Frame } from './machines.ts';
+import { type BallotFormat, getHighestVote, type TableVote, type VoteTable } from './table.ts';
 
 export const formatAcceptor = (acceptor: number): string => formatAddress(acceptor + 1);
 

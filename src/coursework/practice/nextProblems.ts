@@ -1,11 +1,11 @@
 import { range } from 'd3-array';
 import { majoritySize } from '#protocols/shared/quorum';
 import { NO_OP } from '#protocols/shared/value';
-import { type Acceptor, getProposal, type Reply, type Request, stepAcceptor } from './machines';
-import { formatAcceptor, formatVote } from './narration';
-import { VALUE_NAMES } from './series';
-import { getValues, getVotes, type TableVote } from './table';
-import { getTakeoverProposals, type LogPromise, type SlotProposal } from './takeover';
+import { type Acceptor, getProposal, type Reply, type Request, stepAcceptor } from './machines.ts';
+import { formatAcceptor, formatVote } from './narration.ts';
+import { VALUE_NAMES } from './series.ts';
+import { getValues, getVotes, type TableVote } from './table.ts';
+import { getTakeoverProposals, type LogPromise, type SlotProposal } from './takeover.ts';
 
 export interface AcceptorProblem {
   readonly acceptor: Acceptor;

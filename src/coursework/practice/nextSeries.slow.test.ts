@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto';
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { findLessonPractice } from '../../web/services/url/practiceLink';
-import { getLatestVotes, playHistory } from './machines';
+import { findLessonPractice } from '../../web/services/url/practiceLink.ts';
+import { getLatestVotes, playHistory } from './machines.ts';
 import {
   type LeaderProblem,
   markNextProblem,
   type NextProblem,
   type ProposerProblem,
-} from './nextProblems';
-import { findProblem, getFirstProblemId } from './problems';
-import { SERIES_LENGTH } from './series';
-import { solve } from './solver';
-import { getValues, getVotes, type VoteTable } from './table';
+} from './nextProblems.ts';
+import { findProblem, getFirstProblemId } from './problems.ts';
+import { SERIES_LENGTH } from './series.ts';
+import { solve } from './solver.ts';
+import { getValues, getVotes, type VoteTable } from './table.ts';
 
 const SEEDS = range(10);
 

@@ -3,7 +3,7 @@ import { isJsonEqual } from '#lib/json';
 import { keyedHash } from '#lib/random';
 import { majoritySize } from '#protocols/shared/quorum';
 import { NO_OP } from '#protocols/shared/value';
-import type { Reply } from './machines';
+import type { Reply } from './machines.ts';
 import {
   type AcceptorProblem,
   COMMAND_NAMES,
@@ -12,11 +12,11 @@ import {
   markNextProblem,
   type NextProblem,
   type ProposerProblem,
-} from './nextProblems';
-import { type Draw, getFromSeries, VALUE_NAMES } from './series';
-import { solve } from './solver';
-import { getMajorities, getValues, getVotes, type TableVote, type VoteTable } from './table';
-import { getTakeoverProposals } from './takeover';
+} from './nextProblems.ts';
+import { type Draw, getFromSeries, VALUE_NAMES } from './series.ts';
+import { solve } from './solver.ts';
+import { getMajorities, getValues, getVotes, type TableVote, type VoteTable } from './table.ts';
+import { getTakeoverProposals } from './takeover.ts';
 
 type NextDraw = Draw<NextProblem>;
 

@@ -1,14 +1,14 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { findLessonPractice } from '../../web/services/url/practiceLink';
-import { CHANGES } from './changes';
-import { markNextProblem } from './nextProblems';
-import { findProblem, getFirstProblemId, PROBLEM_KINDS } from './problems';
-import { generateReleasedNextProblem } from './releasedNextSeries';
-import { SERIES_LENGTH } from './series';
-import { solve } from './solver';
-import { formatTable, getVotes, type VoteTable } from './table';
-import { generateTable, getShape } from './tableProblems';
+import { findLessonPractice } from '../../web/services/url/practiceLink.ts';
+import { CHANGES } from './changes.ts';
+import { markNextProblem } from './nextProblems.ts';
+import { findProblem, getFirstProblemId, PROBLEM_KINDS } from './problems.ts';
+import { generateReleasedNextProblem } from './releasedNextSeries.ts';
+import { SERIES_LENGTH } from './series.ts';
+import { solve } from './solver.ts';
+import { formatTable, getVotes, type VoteTable } from './table.ts';
+import { generateTable, getShape } from './tableProblems.ts';
 
 const POSITIONS = range(SERIES_LENGTH).map((i) => i + 1);
 

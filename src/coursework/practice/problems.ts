@@ -1,10 +1,10 @@
-import { CHANGES, type Change } from './changes';
-import type { NextProblem } from './nextProblems';
-import { generateNextProblem } from './nextSeries';
-import { generateReleasedNextProblem } from './releasedNextSeries';
-import { SERIES_LENGTH } from './series';
-import type { VoteTable } from './table';
-import { FIRST_HARD_POSITION, generateTable } from './tableProblems';
+import { CHANGES, type Change } from './changes.ts';
+import type { NextProblem } from './nextProblems.ts';
+import { generateNextProblem } from './nextSeries.ts';
+import { generateReleasedNextProblem } from './releasedNextSeries.ts';
+import { SERIES_LENGTH } from './series.ts';
+import type { VoteTable } from './table.ts';
+import { FIRST_HARD_POSITION, generateTable } from './tableProblems.ts';
 
 export const PROBLEM_KINDS = ['table', 'next', 'change'] as const;
 export type ProblemKind = (typeof PROBLEM_KINDS)[number];

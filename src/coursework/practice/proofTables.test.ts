@@ -6,7 +6,7 @@ import {
   listBallots,
   MAJORITIES,
   NOT_CHOSEN_TABLE,
-} from './proofTables';
+} from './proofTables.ts';
 
 test.each([
   ['a value is chosen', CHOSEN_TABLE, ['Bob', 'Ann chosen'], []],

@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import { type Frame, play, type Reply, type Step } from './machines';
+import { type Frame, play, type Reply, type Step } from './machines.ts';
 
 // The tables of lesson 3, in which the student leads the next ballot. Acceptors count from 0.
 

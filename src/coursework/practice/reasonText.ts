@@ -1,7 +1,7 @@
 import { formatList } from '#protocols/shared/ruleText';
-import { formatAcceptor } from './narration';
-import type { Attempt, CastVote, Conflict, Obstacle, Reason } from './reasons';
-import { type BallotFormat, getBallots, getValues, getVotes, type VoteTable } from './table';
+import { formatAcceptor } from './narration.ts';
+import type { Attempt, CastVote, Conflict, Obstacle, Reason } from './reasons.ts';
+import { type BallotFormat, getBallots, getValues, getVotes, type VoteTable } from './table.ts';
 
 /** A clause without a capital or a full stop. */
 export const describeReason = ({ ballot, values }: Reason, formatBallot: BallotFormat): string =>

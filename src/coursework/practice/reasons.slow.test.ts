@@ -2,13 +2,13 @@ import { range } from 'd3-array';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { allTables, enumerate, highestOf, tables } from './histories.testkit';
-import { getLatestVotes, play, type Step } from './machines';
-import { searchMessages } from './messageSearch.testkit';
-import { type ReadTable, readTable } from './reading/readTable';
-import { type CastVote, findReason, type Obstacle, type Reason } from './reasons';
-import { describeAttempt, explainReason } from './reasonText';
-import { formatTable, getBallots, getMajorities, type TableVote, type VoteTable } from './table';
+import { allTables, enumerate, highestOf, tables } from './histories.testkit.ts';
+import { getLatestVotes, play, type Step } from './machines.ts';
+import { searchMessages } from './messageSearch.testkit.ts';
+import { type ReadTable, readTable } from './reading/readTable.ts';
+import { type CastVote, findReason, type Obstacle, type Reason } from './reasons.ts';
+import { describeAttempt, explainReason } from './reasonText.ts';
+import { formatTable, getBallots, getMajorities, type TableVote, type VoteTable } from './table.ts';
 
 // Nothing here calls the solver.
 

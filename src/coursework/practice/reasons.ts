@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { majoritySize } from '#protocols/shared/quorum';
-import { getValues, getVotes, type TableVote, type VoteTable } from './table';
+import { getValues, getVotes, type TableVote, type VoteTable } from './table.ts';
 
 // Short proofs that a table cannot occur. Each can be checked by hand, and none uses the solver.
 

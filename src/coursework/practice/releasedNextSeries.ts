@@ -1,10 +1,10 @@
 import { range } from 'd3-array';
 import { isJsonEqual } from '#lib/json';
 import { majoritySize } from '#protocols/shared/quorum';
-import { getProposal, type Reply } from './machines';
-import { markNextProblem, type NextProblem } from './nextProblems';
-import { drawAcceptor } from './nextSeries';
-import { type Draw, getFromSeries, VALUE_NAMES } from './series';
+import { getProposal, type Reply } from './machines.ts';
+import { markNextProblem, type NextProblem } from './nextProblems.ts';
+import { drawAcceptor } from './nextSeries.ts';
+import { type Draw, getFromSeries, VALUE_NAMES } from './series.ts';
 
 // The problems of the links `next-SEED-POSITION`, which must not change. No new series starts here.
 

@@ -3,13 +3,13 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { type Answer, answerTable, describeChosen } from './answer';
-import { allTables, enumerate, highestOf, tables } from './histories.testkit';
-import { searchMessages } from './messageSearch.testkit';
-import { type ReadTable, readTable } from './reading/readTable';
-import { describeReason } from './reasonText';
-import { solve } from './solver';
-import { formatTable, getSubsets, type VoteTable } from './table';
+import { type Answer, answerTable, describeChosen } from './answer.ts';
+import { allTables, enumerate, highestOf, tables } from './histories.testkit.ts';
+import { searchMessages } from './messageSearch.testkit.ts';
+import { type ReadTable, readTable } from './reading/readTable.ts';
+import { describeReason } from './reasonText.ts';
+import { solve } from './solver.ts';
+import { formatTable, getSubsets, type VoteTable } from './table.ts';
 
 const answer = (text: string): Answer => answerTable((readTable(text) as ReadTable).table);
 

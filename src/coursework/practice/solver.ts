@@ -7,7 +7,7 @@ import {
   getValues,
   getVotes,
   type VoteTable,
-} from './table';
+} from './table.ts';
 
 /** One whole ballot. Any run of Paxos casts the same votes as a series of these, in order. */
 export interface Round {

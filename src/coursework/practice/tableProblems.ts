@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
-import { type Draw, getFromSeries, VALUE_NAMES } from './series';
-import { solve } from './solver';
-import { getBallots, getValues, getVotes, type VoteTable } from './table';
+import { type Draw, getFromSeries, VALUE_NAMES } from './series.ts';
+import { solve } from './solver.ts';
+import { getBallots, getValues, getVotes, type VoteTable } from './table.ts';
 
 /** From here on, most tables need a hidden vote to occur, or cannot occur although nothing is chosen. */
 export const FIRST_HARD_POSITION = 7;

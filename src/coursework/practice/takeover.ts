@@ -2,7 +2,7 @@ import { emptyIntMap, setAt } from '#lib/intMap';
 import type { PromiseReport } from '#protocols/multi/leaderTypes';
 import { mergeReports } from '#protocols/multi/mergeReports';
 import type { Vote } from '#protocols/shared/vote';
-import type { TableVote } from './table';
+import type { TableVote } from './table.ts';
 
 // Multi-Paxos's rule for a new leader, with whole-number ballots and no slot known to be decided.
 

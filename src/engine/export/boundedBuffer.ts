@@ -1,4 +1,4 @@
-import { MAX_FILE_BYTES } from '../scenario/format/limits';
+import { MAX_FILE_BYTES } from '../scenario/format/limits.ts';
 
 /** An export that exceeds its size limit is truncated at the end. */
 export interface ExportResult {

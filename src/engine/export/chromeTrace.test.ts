@@ -10,8 +10,8 @@ import {
   roundTripUtf8,
 } from '#testing/engine/export/runs.testkit';
 import { scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
-import { type ChromeTraceEvent, writeChromeTrace } from './chromeTrace';
-import { getFinalSnapshot, type RecordedRun } from './recordedRun';
+import { type ChromeTraceEvent, writeChromeTrace } from './chromeTrace.ts';
+import { getFinalSnapshot, type RecordedRun } from './recordedRun.ts';
 
 function eventsIn(text: string): readonly ChromeTraceEvent[] {
   const file = JSON.parse(roundTripUtf8(text)) as {

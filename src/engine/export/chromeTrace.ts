@@ -2,10 +2,10 @@ import type { ClusterMessage, ClusterWorld } from '#protocols/api/world';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Micros } from '#simulator/time';
 import type { Envelope } from '#simulator/world';
-import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from './boundedBuffer';
-import { formatMessageLabel, formatStepTitle } from './labels';
-import { iterateSteps, type RecordedRun, type StepWithBefore } from './recordedRun';
-import { toSingleLine, truncateWithDigest } from './truncate';
+import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from './boundedBuffer.ts';
+import { formatMessageLabel, formatStepTitle } from './labels.ts';
+import { iterateSteps, type RecordedRun, type StepWithBefore } from './recordedRun.ts';
+import { toSingleLine, truncateWithDigest } from './truncate.ts';
 
 /** One entry of the Trace Event Format. `ts` and `dur` are in microseconds, like virtual time. */
 export interface ChromeTraceEvent {

@@ -7,8 +7,8 @@ import {
   recordRun,
 } from '#testing/engine/export/runs.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { writeEventLog } from './eventLog';
-import { getFinalSnapshot } from './recordedRun';
+import { writeEventLog } from './eventLog.ts';
+import { getFinalSnapshot } from './recordedRun.ts';
 
 test('one line per event, after the title', () => {
   const network = { delay: [10, 10] };

@@ -1,13 +1,13 @@
 import { formatAddress } from '#simulator/address';
 import { microsToMs } from '#simulator/time';
-import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from './boundedBuffer';
+import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from './boundedBuffer.ts';
 import {
   iterateSteps,
   type RecordedRun,
   type StepDescriber,
   type StepWithBefore,
-} from './recordedRun';
-import { toSingleLine } from './truncate';
+} from './recordedRun.ts';
+import { toSingleLine } from './truncate.ts';
 
 /** Milliseconds with exactly three decimals ("12.345"), so that columns line up. */
 export function formatStepTime(step: Pick<StepWithBefore, 'event'>): string {

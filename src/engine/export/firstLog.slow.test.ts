@@ -9,9 +9,9 @@ import {
 import { describeByRuleIds } from '#testing/engine/export/runs.testkit';
 import { createRandomLogScenario, LOG_PROTOCOLS } from '#testing/engine/randomLogs.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { checkLinearizability } from '../safety/linearizability/check';
-import { createRun } from '../scenario/run';
-import { WRITERS } from './writers';
+import { checkLinearizability } from '../safety/linearizability/check.ts';
+import { createRun } from '../scenario/run.ts';
+import { WRITERS } from './writers.ts';
 
 /** A run that begins with a random log, in which a client then reads both keys. */
 function record(protocol, seed) {

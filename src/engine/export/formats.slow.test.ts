@@ -4,15 +4,15 @@ import { toLinearizabilityHistory } from '#protocols/api/clerkCalls';
 import { describeByRuleIds, getByteSize, recordRun } from '#testing/engine/export/runs.testkit';
 import { LESSON_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { EXPORT_FORMATS } from './formats';
-import { digestItfStates } from './itf/digest.testkit';
-import { snapshotToItfState } from './itf/projection';
-import { parseItf } from './itf/read';
-import { writeItf } from './itf/write';
-import { digestHistory } from './jepsen/digest.testkit';
-import { writeJepsenJson } from './jepsen/write';
-import { getFinalSnapshot } from './recordedRun';
-import { WRITERS } from './writers';
+import { EXPORT_FORMATS } from './formats.ts';
+import { digestItfStates } from './itf/digest.testkit.ts';
+import { snapshotToItfState } from './itf/projection.ts';
+import { parseItf } from './itf/read.ts';
+import { writeItf } from './itf/write.ts';
+import { digestHistory } from './jepsen/digest.testkit.ts';
+import { writeJepsenJson } from './jepsen/write.ts';
+import { getFinalSnapshot } from './recordedRun.ts';
+import { WRITERS } from './writers.ts';
 
 test('no two formats share an id, a title or an extension', () => {
   for (const key of ['id', 'title', 'extension'] as const)

@@ -1,4 +1,4 @@
-import type { WRITERS } from './writers';
+import type { WRITERS } from './writers.ts';
 
 export interface ExportFormat {
   readonly id: keyof typeof WRITERS;

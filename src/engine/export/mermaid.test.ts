@@ -10,7 +10,7 @@ import {
 } from '#testing/engine/export/runs.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
-import { MAX_MERMAID_BYTES, writeMermaid } from './mermaid';
+import { MAX_MERMAID_BYTES, writeMermaid } from './mermaid.ts';
 
 /** Every line of a diagram must match one of these, with no Mermaid syntax in its text. */
 const NODE = '[SC]\\d+';

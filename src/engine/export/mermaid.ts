@@ -4,11 +4,11 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import type { DeliveryResult, LossReason } from '#simulator/events';
-import { getSlotFacts } from '../safety/recordFacts';
-import { createBoundedBuffer, type ExportResult } from './boundedBuffer';
-import { formatEntryLabel, formatMessageLabel, formatStepTitle } from './labels';
-import { iterateSteps, type RecordedRun, type StepWithBefore } from './recordedRun';
-import { toSingleLine } from './truncate';
+import { getSlotFacts } from '../safety/recordFacts.ts';
+import { createBoundedBuffer, type ExportResult } from './boundedBuffer.ts';
+import { formatEntryLabel, formatMessageLabel, formatStepTitle } from './labels.ts';
+import { iterateSteps, type RecordedRun, type StepWithBefore } from './recordedRun.ts';
+import { toSingleLine } from './truncate.ts';
 
 /** Mermaid's default `maxTextSize`. */
 export const MAX_MERMAID_BYTES = 50_000;

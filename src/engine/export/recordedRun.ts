@@ -1,6 +1,6 @@
 import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
-import type { Scenario } from '../scenario/format';
-import type { Snapshot } from '../scenario/run';
+import type { Scenario } from '../scenario/format/index.ts';
+import type { Snapshot } from '../scenario/run.ts';
 
 export interface RecordedStep {
   readonly event: ClusterEvent;

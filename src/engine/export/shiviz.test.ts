@@ -12,9 +12,14 @@ import {
 } from '#testing/engine/export/runs.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
-import { iterateSteps, type RecordedRun } from './recordedRun';
-import { writeShiViz } from './shiviz';
-import { findShiVizErrors, happenedBefore, type LoggedEvent, parseShiViz } from './shiviz.testkit';
+import { iterateSteps, type RecordedRun } from './recordedRun.ts';
+import {
+  findShiVizErrors,
+  happenedBefore,
+  type LoggedEvent,
+  parseShiViz,
+} from './shiviz.testkit.ts';
+import { writeShiViz } from './shiviz.ts';
 
 const logOf = (run: RecordedRun, describeStep = describeByRuleIds) =>
   parseShiViz(roundTripUtf8(writeShiViz(run, describeStep).text));

@@ -4,15 +4,15 @@ import {
   createBoundedBuffer,
   type ExportResult,
   MAX_EXPORT_BYTES,
-} from './boundedBuffer';
-import { formatStepTime } from './eventLog';
+} from './boundedBuffer.ts';
+import { formatStepTime } from './eventLog.ts';
 import {
   iterateSteps,
   type RecordedRun,
   type StepDescriber,
   type StepWithBefore,
-} from './recordedRun';
-import { toSingleLine } from './truncate';
+} from './recordedRun.ts';
+import { toSingleLine } from './truncate.ts';
 
 /** ShiViz's parser expression: an event on one line, its host and vector clock on the next. */
 const PARSER = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';

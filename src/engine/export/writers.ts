@@ -1,11 +1,11 @@
-import type { ExportResult } from './boundedBuffer';
-import { writeChromeTrace } from './chromeTrace';
-import { writeEventLog } from './eventLog';
-import { writeItf } from './itf/write';
-import { writeJepsenEdn, writeJepsenJson } from './jepsen/write';
-import { writeMermaid } from './mermaid';
-import type { RecordedRun, StepDescriber } from './recordedRun';
-import { writeShiViz } from './shiviz';
+import type { ExportResult } from './boundedBuffer.ts';
+import { writeChromeTrace } from './chromeTrace.ts';
+import { writeEventLog } from './eventLog.ts';
+import { writeItf } from './itf/write.ts';
+import { writeJepsenEdn, writeJepsenJson } from './jepsen/write.ts';
+import { writeMermaid } from './mermaid.ts';
+import type { RecordedRun, StepDescriber } from './recordedRun.ts';
+import { writeShiViz } from './shiviz.ts';
 
 export type Writer = (run: RecordedRun, describe: StepDescriber) => ExportResult;
 

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { createAppendOnlyIndex, noteCopy } from './appendOnlyIndex';
+import { createAppendOnlyIndex, noteCopy } from './appendOnlyIndex.ts';
 
 test('an index follows a growing list and examines each item once', () => {
   const keyOf = vi.fn((word: string) => word[0] ?? null);

@@ -8,9 +8,9 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { NO_OP, type Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
-import { getMessageSlot } from '../snapshot/messageTitles';
-import type { RunTrace, TracedMessage } from './runTrace';
-import type { MarkedStep, SlotEvent } from './slotTrace';
+import { getMessageSlot } from '../snapshot/messageTitles.ts';
+import type { RunTrace, TracedMessage } from './runTrace.ts';
+import type { MarkedStep, SlotEvent } from './slotTrace.ts';
 
 /** One server's ballot in one slot, or its election. An event that has not happened is infinite. */
 export interface Attempt {

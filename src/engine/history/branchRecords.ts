@@ -3,7 +3,7 @@ import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { Explanation } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
+import type { Snapshot } from '../scenario/run.ts';
 
 /** Looks up the events, outcomes and snapshots of the current branch. */
 export interface BranchRecords {

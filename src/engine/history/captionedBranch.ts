@@ -1,7 +1,7 @@
 import type { SnapshotId } from '#simulator/history';
-import type { Run } from '../scenario/run';
-import type { RecordedCaption, RecordedQuestion } from '../scenario/sharing/record/scriptWriter';
-import type { Branch } from './branch';
+import type { Run } from '../scenario/run.ts';
+import type { RecordedCaption, RecordedQuestion } from '../scenario/sharing/record/scriptWriter.ts';
+import type { Branch } from './branch.ts';
 
 /** `order` sorts the slides and questions at the same event index. */
 export interface DraftPosition {

@@ -1,9 +1,9 @@
 /* A snapshot's id means nothing in another run, so branches are copied as the actions that made them. */
 
 import { isJsonEqual } from '#lib/json';
-import { type RunPath, replayRunPath } from '../scenario/sharing/replay';
-import type { Branch } from './branch';
-import type { BranchEntry, BranchTree } from './branchTree';
+import { type RunPath, replayRunPath } from '../scenario/sharing/replay.ts';
+import type { Branch } from './branch.ts';
+import type { BranchEntry, BranchTree } from './branchTree.ts';
 
 interface ReplayedTree {
   readonly tree: BranchTree;

@@ -1,8 +1,8 @@
 /* A snapshot's id means nothing in another run, so a copy of a lesson names each slide's branch instead. */
 
-import type { Run } from '../scenario/run';
-import type { BranchReader } from './branch';
-import { type DraftStop, isDraftQuestion, type LessonDraft } from './lessonDraft';
+import type { Run } from '../scenario/run.ts';
+import type { BranchReader } from './branch.ts';
+import { type DraftStop, isDraftQuestion, type LessonDraft } from './lessonDraft.ts';
 
 /** A slide or question with the id of its branch. */
 export interface CopiedStop {

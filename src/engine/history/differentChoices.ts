@@ -1,7 +1,7 @@
 import { keysFrom } from '#lib/intMap';
 import type { Value } from '#protocols/shared/value';
 import { getLogEntryLabel } from '#protocols/shared/valueLabels';
-import { getSlotFacts, type HistoryVariables } from '../safety/recordFacts';
+import { getSlotFacts, type HistoryVariables } from '../safety/recordFacts.ts';
 
 /** A slot in which two branches chose different values. */
 export interface DifferentChoice {

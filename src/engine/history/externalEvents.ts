@@ -4,12 +4,12 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { getManualEventTime } from '#simulator/manualEventTime';
 import type { PendingTimer } from '#simulator/world';
 import { findEnvelope, getNode, isHeld } from '#simulator/world';
-import type { Snapshot } from '../scenario/run';
-import { getHighestSlot } from '../snapshot/logCells';
-import { getLogProgress } from '../snapshot/logMarkers';
-import { findClusterObstacle } from '../snapshot/obstacles';
-import type { BranchStep } from './branch';
-import type { TracedMessage } from './runTrace';
+import type { Snapshot } from '../scenario/run.ts';
+import { getHighestSlot } from '../snapshot/logCells.ts';
+import { getLogProgress } from '../snapshot/logMarkers.ts';
+import { findClusterObstacle } from '../snapshot/obstacles.ts';
+import type { BranchStep } from './branch.ts';
+import type { TracedMessage } from './runTrace.ts';
 
 /** Whether the event comes from a script or the user rather than from the simulation itself. */
 export function isExternalEvent(event: ClusterEvent, world: ClusterWorld): boolean {

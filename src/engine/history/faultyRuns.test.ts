@@ -11,12 +11,12 @@ import {
   buildSandboxTimeline,
   layOutSandboxTimeline,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { explainRun } from '../narration/facts/explainRun';
-import { getOutcomeScope } from '../narration/facts/focus/outcomeScope';
-import { describeOutcome } from '../narration/sentences/outcome';
-import { listMissingSlots } from '../snapshot/missingSlots';
-import { listLackingSlots, listLagsBetween } from './lagTrace';
-import { createRunTraceBuilder } from './runTrace';
+import { explainRun } from '../narration/facts/explainRun.ts';
+import { getOutcomeScope } from '../narration/facts/focus/outcomeScope.ts';
+import { describeOutcome } from '../narration/sentences/outcome.ts';
+import { listMissingSlots } from '../snapshot/missingSlots.ts';
+import { listLackingSlots, listLagsBetween } from './lagTrace.ts';
+import { createRunTraceBuilder } from './runTrace.ts';
 
 /** A lag holds only missing slots, and is the same after a fork. */
 function checkLags({ branch }, seed) {

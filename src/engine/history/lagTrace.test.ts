@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { OUTAGES, openBareRun, PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
-import { listMissingSlots } from '../snapshot/missingSlots';
-import { listLackingSlots } from './lagTrace';
+import { listMissingSlots } from '../snapshot/missingSlots.ts';
+import { listLackingSlots } from './lagTrace.ts';
 
 /** The first of the others proposes or leads. */
 const FOLLOWERS = { basic: [3, [1, 2]], multi: [3, [2, 1]], pmmc: [1, [3, 2]] };

@@ -17,12 +17,12 @@ import { getTouchedSlots } from '#protocols/registry/serverQueries';
 import { isSameBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
 import type { Envelope } from '#simulator/world';
-import type { Snapshot } from '../scenario/run';
-import { isMissing, listMissingSlots } from '../snapshot/missingSlots';
-import { getServerRoles } from '../snapshot/serverRoles';
-import { createAppendOnlyIndex } from './appendOnlyIndex';
-import type { RunTrace, TracedMessage } from './runTrace';
-import type { Happening, MarkedStep } from './slotTrace';
+import type { Snapshot } from '../scenario/run.ts';
+import { isMissing, listMissingSlots } from '../snapshot/missingSlots.ts';
+import { getServerRoles } from '../snapshot/serverRoles.ts';
+import { createAppendOnlyIndex } from './appendOnlyIndex.ts';
+import type { RunTrace, TracedMessage } from './runTrace.ts';
+import type { Happening, MarkedStep } from './slotTrace.ts';
 
 /** The time from when a replica misses a slot until it has all that it has missed. */
 export interface Lag {

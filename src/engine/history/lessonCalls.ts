@@ -4,16 +4,16 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { isLeading } from '#protocols/registry/serverQueries';
 import { formatAddress } from '#simulator/address';
 import { getNode } from '#simulator/world';
-import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
-import type { ScriptVerb, Step, StepOf } from '../scenario/format';
-import type { Scenario } from '../scenario/format/types';
-import type { Snapshot } from '../scenario/run';
-import { getStepAction } from '../scenario/stepEvents';
-import { isHeartbeat } from '../snapshot/messageTitles';
-import { describeProgressObstacle } from '../snapshot/obstacles';
-import { getServerRoles } from '../snapshot/serverRoles';
-import type { Branch } from './branch';
-import { nextManualEvent } from './externalEvents';
+import { isBeforePaxos } from '../scenario/course/isBeforePaxos.ts';
+import type { ScriptVerb, Step, StepOf } from '../scenario/format/index.ts';
+import type { Scenario } from '../scenario/format/types.ts';
+import type { Snapshot } from '../scenario/run.ts';
+import { getStepAction } from '../scenario/stepEvents.ts';
+import { isHeartbeat } from '../snapshot/messageTitles.ts';
+import { describeProgressObstacle } from '../snapshot/obstacles.ts';
+import { getServerRoles } from '../snapshot/serverRoles.ts';
+import type { Branch } from './branch.ts';
+import { nextManualEvent } from './externalEvents.ts';
 
 /** The steps of a lesson that can still happen in a what-if. Its faults, repairs and message deliveries do not. */
 const CALL_ACTIONS = ['start', 'propose', 'reconfigure', 'call', 'workload'] as const;

@@ -1,7 +1,12 @@
 import type { SnapshotId } from '#simulator/history';
-import type { Run } from '../scenario/run';
-import type { CaptionedBranch, DraftPosition, DraftQuestion, DraftSlide } from './captionedBranch';
-import type { LessonPosition } from './slides';
+import type { Run } from '../scenario/run.ts';
+import type {
+  CaptionedBranch,
+  DraftPosition,
+  DraftQuestion,
+  DraftSlide,
+} from './captionedBranch.ts';
+import type { LessonPosition } from './slides.ts';
 
 export type DraftStop = DraftSlide | DraftQuestion;
 

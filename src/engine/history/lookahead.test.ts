@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { createRun } from '../scenario/run';
-import { createNewRun, createSandboxScenario } from '../session/sandbox/newRun';
-import { createBranch } from './branch';
-import { createLookahead } from './lookahead';
+import { createRun } from '../scenario/run.ts';
+import { createNewRun, createSandboxScenario } from '../session/sandbox/newRun.ts';
+import { createBranch } from './branch.ts';
+import { createLookahead } from './lookahead.ts';
 
 test('a step is simulated once, and another event after the same snapshot is not mistaken for it', () => {
   const run = createRun(loadBundled('opening'));

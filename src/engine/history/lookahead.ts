@@ -1,5 +1,5 @@
 import type { ClusterEvent } from '#protocols/api/world';
-import type { Run, RunStep, Snapshot } from '../scenario/run';
+import type { Run, RunStep, Snapshot } from '../scenario/run.ts';
 
 /** Enough for a request, and for the routine events that show that the run rests after it. */
 const MAX_KEPT_STEPS = 600;

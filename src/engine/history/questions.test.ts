@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
-import { explainAnswer, getAnsweredQuestionsAtSlide } from './questions';
+import { explainAnswer, getAnsweredQuestionsAtSlide } from './questions.ts';
 
 const ask = (question: string, starred = true) => ({
   ask: { question, options: ['yes', 'no'], answer: 1, because: 'It is so.', starred },

@@ -1,6 +1,6 @@
-import type { Scenario } from '../scenario/format';
-import type { StepArgs } from '../scenario/format/types';
-import { getSlides } from './slides';
+import type { Scenario } from '../scenario/format/index.ts';
+import type { StepArgs } from '../scenario/format/types.ts';
+import { getSlides } from './slides.ts';
 
 /** One `ask` step of the expanded script, between two slides. */
 export type QuizQuestion = StepArgs['ask'] & {

@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { decodeScenario, type Scenario } from '../scenario/format';
-import { getDefaultSteppingMode } from '../scenario/runKinds';
-import type { Session } from '../session/session';
+import { decodeScenario, type Scenario } from '../scenario/format/index.ts';
+import { getDefaultSteppingMode } from '../scenario/runKinds.ts';
+import type { Session } from '../session/session.ts';
 import {
   createSlideTracker,
   findFirstSlideAtSameEvent,
   findPreviousSlide,
   findSlideAtEvent,
-} from './slides';
+} from './slides.ts';
 
 const say = (text: string) => ({ say: text });
 const start = (peer: string, seq: number) => ({ start: { peer, seq, value: 'x' } });

@@ -4,9 +4,9 @@ import type {
   Scenario,
   ScriptHighlightTarget,
   ScriptPanelName,
-} from '../scenario/format';
-import { isExperiment, type SteppingMode, stopsOnlyAtCaptions } from '../scenario/runKinds';
-import type { QuizQuestion } from './questions';
+} from '../scenario/format/index.ts';
+import { isExperiment, type SteppingMode, stopsOnlyAtCaptions } from '../scenario/runKinds.ts';
+import type { QuizQuestion } from './questions.ts';
 
 /** One `say` step of the expanded script. */
 export interface Slide extends DrawingKeys {

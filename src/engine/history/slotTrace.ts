@@ -17,11 +17,11 @@ import type { ServerStatus } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
 import type { CutLink } from '#simulator/world';
-import type { EventStep, Snapshot } from '../scenario/run';
-import { getCutOffByPartition } from '../snapshot/cutOff';
-import { getHighestMin } from '../snapshot/logMarkers';
-import { findMinStanding } from '../snapshot/minStanding';
-import { getPartitionGroups } from '../snapshot/partitionGroups';
+import type { EventStep, Snapshot } from '../scenario/run.ts';
+import { getCutOffByPartition } from '../snapshot/cutOff.ts';
+import { getHighestMin } from '../snapshot/logMarkers.ts';
+import { findMinStanding } from '../snapshot/minStanding.ts';
+import { getPartitionGroups } from '../snapshot/partitionGroups.ts';
 
 /**
  * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds

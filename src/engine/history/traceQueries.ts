@@ -1,12 +1,12 @@
 /* Queries on a trace, which take logarithmic time. A range includes its first and last event. */
 
 import { bisector } from 'd3-array';
-import { getMainHarm } from '../safety/mainViolation';
-import type { Lapse } from '../scenario/lapse';
-import type { Snapshot } from '../scenario/run';
-import type { LibraryCall } from './libraryCalls';
-import type { RunTrace, TracedMessage } from './runTrace';
-import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace';
+import { getMainHarm } from '../safety/mainViolation.ts';
+import type { Lapse } from '../scenario/lapse.ts';
+import type { Snapshot } from '../scenario/run.ts';
+import type { LibraryCall } from './libraryCalls.ts';
+import type { RunTrace, TracedMessage } from './runTrace.ts';
+import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace.ts';
 
 /** A run up to a cursor. */
 export interface Position {

@@ -1,9 +1,9 @@
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { SnapshotId } from '#simulator/history';
-import type { RunPath } from '../scenario/sharing/replay';
-import type { BranchTree } from './branchTree';
-import type { CopiedLesson } from './copyLesson';
-import type { LessonDraft } from './lessonDraft';
+import type { RunPath } from '../scenario/sharing/replay.ts';
+import type { BranchTree } from './branchTree.ts';
+import type { CopiedLesson } from './copyLesson.ts';
+import type { LessonDraft } from './lessonDraft.ts';
 
 /** A state that Undo or Redo returns to, and what it thereby takes back or does again. */
 interface Step {

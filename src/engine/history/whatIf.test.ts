@@ -7,8 +7,8 @@ import { describeRun, digestOfLiveRun } from '#testing/engine/liveRun.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases, scaleCount } from '#testing/lib/scale.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { SANDBOX_CLICKS } from '../../web/services/clicks/clickActions';
-import { digestSnapshot } from '../scenario/sharing/digests';
+import { SANDBOX_CLICKS } from '../../web/services/clicks/clickActions.ts';
+import { digestSnapshot } from '../scenario/sharing/digests.ts';
 
 function finishPut(options) {
   const run = openRun(options);

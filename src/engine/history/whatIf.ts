@@ -6,14 +6,14 @@ import type { UntimedEvent } from '#simulator/events';
 import { ImpossibleEvent } from '#simulator/events';
 import { getManualEventTime } from '#simulator/manualEventTime';
 import { type Envelope, findServer, isHeld } from '#simulator/world';
-import type { Snapshot } from '../scenario/run';
-import { isExperiment } from '../scenario/runKinds';
-import type { Branch, BranchStep } from './branch';
-import type { Action } from './externalEvents';
-import { isAction } from './externalEvents';
-import { getPendingLessonCalls } from './lessonCalls';
-import type { RunTrace, TracedMessage } from './runTrace';
-import { findLastChange, getStep, hasBusyClient, hasMessageInFlight } from './visibleChanges';
+import type { Snapshot } from '../scenario/run.ts';
+import { isExperiment } from '../scenario/runKinds.ts';
+import type { Branch, BranchStep } from './branch.ts';
+import type { Action } from './externalEvents.ts';
+import { isAction } from './externalEvents.ts';
+import { getPendingLessonCalls } from './lessonCalls.ts';
+import type { RunTrace, TracedMessage } from './runTrace.ts';
+import { findLastChange, getStep, hasBusyClient, hasMessageInFlight } from './visibleChanges.ts';
 
 /** What the user does differently, and where. */
 export interface WhatIf {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { playUntil, scenario } from '#testing/engine/scenario/cluster.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
-import { createRun } from '../scenario/run';
-import { getMainViolation } from './mainViolation';
+import { createRun } from '../scenario/run.ts';
+import { getMainViolation } from './mainViolation.ts';
 
 test('an outcome takes over from an earlier broken rule, and a later rule does not take it back', () => {
   const { violations } = getBundledScenarios('course').play('01-why-consensus.json');

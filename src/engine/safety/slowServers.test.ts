@@ -11,7 +11,7 @@ import {
   getUserAction,
   repeatVerb,
 } from '#testing/random/randomRun.testkit';
-import { createRun } from '../scenario/run';
+import { createRun } from '../scenario/run.ts';
 
 const VERBS = [...COMMON_USER_VERBS, ...repeatVerb(6, 'slow'), ...repeatVerb(2, 'speedUp')];
 

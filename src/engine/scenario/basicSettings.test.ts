@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { runToVerdict } from './verdict';
+import { runToVerdict } from './verdict.ts';
 
 // Each script passes with its basic Paxos setting and fails without it.
 

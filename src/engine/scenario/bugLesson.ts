@@ -1,6 +1,6 @@
 import type { ProtocolName } from '#protocols/api/settings';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { isKnownBug } from './bugCatalogue';
+import { isKnownBug } from './bugCatalogue.ts';
 
 /**
  * If several protocols share a bug id, the lesson id includes the protocol name for all but the

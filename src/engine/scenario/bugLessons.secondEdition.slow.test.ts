@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { getAvailableBugs } from './bugCatalogue';
-import { getBugLessonId } from './bugLesson';
-import type { Scenario } from './format';
-import type { Snapshot } from './run';
-import { runToVerdict } from './verdict';
+import { getAvailableBugs } from './bugCatalogue.ts';
+import { getBugLessonId } from './bugLesson.ts';
+import type { Scenario } from './format/index.ts';
+import type { Snapshot } from './run.ts';
+import { runToVerdict } from './verdict.ts';
 
 // Basic Paxos and replica bugs apply to any edition: their lessons, written for edition 1, end the
 // same way in edition 2.

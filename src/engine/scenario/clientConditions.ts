@@ -1,8 +1,8 @@
 import type { ClerkCall } from '#protocols/api/clerkCalls';
 import { CLERK_ADDRESS_BASE, parseAddress } from '#simulator/address';
 import { type Micros, microsToMs } from '#simulator/time';
-import type { HistoryVariables } from '../safety/recordFacts';
-import type { ClerkName } from './format';
+import type { HistoryVariables } from '../safety/recordFacts.ts';
+import type { ClerkName } from './format/index.ts';
 
 /** The checks that DSLabs' `PaxosTest` makes on client results. */
 

@@ -3,7 +3,7 @@ import { lastKey } from '#lib/intMap';
 import { getLastExecutedSlot } from '#protocols/registry/serverQueries';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
-import type { Snapshot } from './run';
+import type { Snapshot } from './run.ts';
 
 // DSLabs' run tests, except the one about Java threads. Every property is checked at every event,
 // including LOGS_CONSISTENT and its markers. Each file ends with its own assertions on those and on

@@ -2,8 +2,8 @@ import { describe, expect } from 'vitest';
 import { getLastExecutedSlot } from '#protocols/registry/serverQueries';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
-import type { Snapshot } from './run';
-import { runToVerdict } from './verdict';
+import type { Snapshot } from './run.ts';
+import { runToVerdict } from './verdict.ts';
 
 // DSLabs' run tests require only replies and consistent logs, so PMMC must pass them unchanged.
 // Omits the memory test (d11), because PMMC replicas keep every decision, and the 30-second tests.

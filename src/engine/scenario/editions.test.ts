@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { runToVerdict } from './verdict';
+import { runToVerdict } from './verdict.ts';
 
 // Whole clusters under edition 2, and under edition 1, whose runs must replay unchanged.
 

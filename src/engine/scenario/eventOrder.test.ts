@@ -6,10 +6,10 @@ import type { ClusterEvent } from '#protocols/api/world';
 import { PROTOCOLS } from '#protocols/registry/protocols';
 import { atCurrentTime, scenario } from '#testing/engine/scenario/cluster.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
-import { toJepsenEvents } from '../export/jepsen/events';
-import { createKeyHistoryChecker } from '../narration/facts/keyHistories';
-import { checkLinearizability } from '../safety/linearizability/check';
-import { createRun, type Snapshot } from './run';
+import { toJepsenEvents } from '../export/jepsen/events.ts';
+import { createKeyHistoryChecker } from '../narration/facts/keyHistories.ts';
+import { checkLinearizability } from '../safety/linearizability/check.ts';
+import { createRun, type Snapshot } from './run.ts';
 
 // Every verdict on linearizability is compared with a search through all orders of the calls. That
 // search knows only in which step each call appeared and got its result, and no time or rank.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatCondition } from './formatCondition';
+import { formatCondition } from './formatCondition.ts';
 
 test('a condition is quoted as the digests of stored runs have it', () => {
   const sent = { kind: ['prepare'], to: ['S2'], is: 1 };

@@ -1,4 +1,4 @@
-import type { Condition } from './format/types';
+import type { Condition } from './format/types.ts';
 
 /** These follow the other keys, in this order. */
 const LATER_KEYS: readonly string[] =

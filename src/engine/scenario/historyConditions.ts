@@ -8,7 +8,7 @@ import { NO_OP } from '#protocols/shared/kv/index';
 import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import { parseAddress } from '#simulator/address';
-import type { AllowedValues, Condition } from './format';
+import type { AllowedValues, Condition } from './format/index.ts';
 
 export type Test<Key extends keyof Condition> = NonNullable<Condition[Key]>;
 

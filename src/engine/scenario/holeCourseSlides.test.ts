@@ -7,8 +7,8 @@ import { formatBallot } from '#protocols/shared/ballot';
 import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import { formatAddress } from '#simulator/address';
-import { decodeScenario } from './format';
-import { createRun, type Snapshot } from './run';
+import { decodeScenario } from './format/index.ts';
+import { createRun, type Snapshot } from './run.ts';
 
 // The thirteen frames of the CS 505 lecture slides on holes in the log. Each must match one
 // snapshot of the scenario exactly.

@@ -1,6 +1,6 @@
 import type { ClusterWorld } from '#protocols/api/world';
 import { getClusterKernel } from '#protocols/registry/kernels';
-import type { ClusterSettings } from './format';
+import type { ClusterSettings } from './format/index.ts';
 
 /** The world of a cluster whose nodes have just started, with empty logs. */
 export function createInitialWorld(cluster: ClusterSettings): ClusterWorld {

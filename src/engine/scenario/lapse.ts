@@ -12,8 +12,8 @@ import { CLUSTER_MESSAGE_TRAITS } from '#protocols/registry/messages';
 import type { Address } from '#simulator/address';
 import { ImpossibleEvent } from '#simulator/events';
 import { findEnvelope } from '#simulator/world';
-import { getAvailableBugs } from './bugCatalogue';
-import type { EventStep, Run, Snapshot } from './run';
+import { getAvailableBugs } from './bugCatalogue.ts';
+import type { EventStep, Run, Snapshot } from './run.ts';
 
 /** The last event from which on correct servers, given the same events, would have averted a harm. */
 export interface Lapse {

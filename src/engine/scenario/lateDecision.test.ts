@@ -12,15 +12,15 @@ import {
   getUserAction,
   type StepResult,
 } from '#testing/random/randomRun.testkit';
-import { getSlotFacts, type HistoryVariables } from '../safety/recordFacts';
+import { getSlotFacts, type HistoryVariables } from '../safety/recordFacts.ts';
 import {
   createLateDecisionScript,
   DEFAULT_LATE_DECISION_ROLES,
   type LateDecisionRoles,
   NINE_SERVER_CLUSTER,
-} from './lateDecision.testkit';
-import { createRun, type Snapshot } from './run';
-import { runToVerdict } from './verdict';
+} from './lateDecision.testkit.ts';
+import { createRun, type Snapshot } from './run.ts';
+import { runToVerdict } from './verdict.ts';
 
 // A leader can learn that the decided value differs from the one its own ballot proposes. Servers
 // that voted in that ballot must not mistake their vote for the decision.

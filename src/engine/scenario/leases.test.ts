@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { playUntil, scenario } from '#testing/engine/scenario/cluster.testkit';
-import { summarizeViolation } from '../narration/sentences/violationSummaries';
-import { createRun } from './run';
-import { runToVerdict } from './verdict';
+import { summarizeViolation } from '../narration/sentences/violationSummaries.ts';
+import { createRun } from './run.ts';
+import { runToVerdict } from './verdict.ts';
 
 // Leases rely only on clocks, not on fast messages, servers staying up or a fixed configuration.
 

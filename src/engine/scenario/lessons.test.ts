@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
-import type { Snapshot } from './run';
-import { runToVerdict } from './verdict';
+import type { Snapshot } from './run.ts';
+import { runToVerdict } from './verdict.ts';
 
 // The bundled Multi-Paxos and PMMC lessons. Each has slides, passes with twenty seeds, and is
 // always safe unless a bug is enabled.

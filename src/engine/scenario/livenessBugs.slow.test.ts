@@ -20,8 +20,8 @@ import {
   type RandomTurn,
   repeatVerb,
 } from '#testing/random/randomRun.testkit';
-import { getAvailableBugs } from './bugCatalogue';
-import { createRun, type Snapshot } from './run';
+import { getAvailableBugs } from './bugCatalogue.ts';
+import { createRun, type Snapshot } from './run.ts';
 
 // Bugs documented as only slowing or stalling a cluster must violate no property in random runs, with
 // random network conditions, user actions, restarts and early elections.

@@ -5,8 +5,8 @@ import { getKvState } from '#protocols/registry/serverQueries';
 import { lookUpKey, NO_OP } from '#protocols/shared/kv/index';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
-import { checkLinearizability } from '../safety/linearizability/check';
-import type { Snapshot } from './run';
+import { checkLinearizability } from '../safety/linearizability/check.ts';
+import type { Snapshot } from './run.ts';
 
 // Runs the MIT lab's key/value tests with several seeds, plus assertions that scenario files cannot
 // express.

@@ -7,9 +7,9 @@ import {
   getSlotStatus,
 } from '#protocols/registry/serverQueries';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
-import { decodeScenario, type Scenario } from './format';
-import type { Snapshot } from './run';
-import { runToVerdict } from './verdict';
+import { decodeScenario, type Scenario } from './format/index.ts';
+import type { Snapshot } from './run.ts';
+import { runToVerdict } from './verdict.ts';
 
 // Runs the MIT lab's Paxos library tests with twenty seeds each, checking agreement at every
 // snapshot independently of src/engine/safety.

@@ -4,8 +4,8 @@ import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
 import type { Pvalue } from '#protocols/pmmc/messages';
 import type { PmmcImprovement } from '#protocols/pmmc/settings';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import type { Snapshot } from './run';
-import { runToVerdict } from './verdict';
+import type { Snapshot } from './run.ts';
+import { runToVerdict } from './verdict.ts';
 
 // Tests each of the PMMC paper's practical improvements by running the same clients with and
 // without it.

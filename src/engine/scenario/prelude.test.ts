@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { FORMER_CLERKS } from '#protocols/shared/kv/operation';
-import { decodeScenario } from './format';
-import { encodeScenario } from './format/encode';
-import { MAX_CLERKS } from './format/limits';
-import { createRun, findScenarioError } from './run';
-import { digestRun, digestScenario } from './sharing/digests';
-import { runToVerdict } from './verdict';
+import { encodeScenario } from './format/encode.ts';
+import { decodeScenario } from './format/index.ts';
+import { MAX_CLERKS } from './format/limits.ts';
+import { createRun, findScenarioError } from './run.ts';
+import { digestRun, digestScenario } from './sharing/digests.ts';
+import { runToVerdict } from './verdict.ts';
 
 const chooseAtTwo = (value) => [
   { start: { peer: 'S1', seq: 0, value } },

@@ -6,11 +6,11 @@ import { getClusterKernel } from '#protocols/registry/kernels';
 import { getProtocol } from '#protocols/registry/protocols';
 import { decodeOperation, FORMER_CLERKS } from '#protocols/shared/kv/operation';
 import { formatAddress } from '#simulator/address';
-import { createInitialFacts, type HistoryVariables, recordFacts } from '../safety/recordFacts';
-import { createSafetyChecker } from '../safety/safetyChecker';
-import type { ClusterSettings, Scenario, Step } from './format';
-import { createInitialWorld } from './initialWorld';
-import { getStepAction } from './stepEvents';
+import { createInitialFacts, type HistoryVariables, recordFacts } from '../safety/recordFacts.ts';
+import { createSafetyChecker } from '../safety/safetyChecker.ts';
+import type { ClusterSettings, Scenario, Step } from './format/index.ts';
+import { createInitialWorld } from './initialWorld.ts';
+import { getStepAction } from './stepEvents.ts';
 
 /** One step of a prelude, with the state just before it. */
 export interface PreludeStep {

@@ -10,9 +10,9 @@ import {
   start,
   type UntimedClusterEvent,
 } from '#testing/engine/scenario/cluster.testkit';
-import type { Scenario } from './format';
-import { createRun } from './run';
-import { getMessageIdentity, runToVerdict } from './verdict';
+import type { Scenario } from './format/index.ts';
+import { createRun } from './run.ts';
+import { getMessageIdentity, runToVerdict } from './verdict.ts';
 
 interface Recorded {
   readonly event: ClusterEvent;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { runToVerdict } from './verdict';
+import { runToVerdict } from './verdict.ts';
 
 /**
  * One client puts and gets its own key back to back: each call starts at the time of the previous

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { withSlideStepping } from '../../web/services/course/playlists';
-import { isExercise, isExperiment, isLesson, isPuzzle } from './runKinds';
+import { withSlideStepping } from '../../web/services/course/playlists.ts';
+import { isExercise, isExperiment, isLesson, isPuzzle } from './runKinds.ts';
 
 const KINDS = { isPuzzle, isExercise, isExperiment, isLesson };
 const listKinds = (scenario) => Object.keys(KINDS).filter((name) => KINDS[name](scenario));

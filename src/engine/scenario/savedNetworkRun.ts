@@ -1,10 +1,10 @@
 /* A run of *Be the network* in a file. Its clicks are a script there, and become the user's own again when it is opened. */
 
 import type { ClusterEvent } from '#protocols/api/world';
-import type { Scenario } from './format';
-import { createRun } from './run';
-import { isAuthored, isBeTheNetwork } from './runKinds';
-import { replayRunPath } from './sharing/replay';
+import type { Scenario } from './format/index.ts';
+import { createRun } from './run.ts';
+import { isAuthored, isBeTheNetwork } from './runKinds.ts';
+import { replayRunPath } from './sharing/replay.ts';
 
 /** The most events that a file may replay as clicks. They are replayed at once, so a longer one stays a script. */
 const MAX_CLICKS = 2000;

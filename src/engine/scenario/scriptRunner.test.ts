@@ -7,9 +7,9 @@ import {
   start,
   type UntimedClusterEvent,
 } from '#testing/engine/scenario/cluster.testkit';
-import { createRun } from './run';
-import { createScriptRunner } from './scriptRunner';
-import { runToVerdict } from './verdict';
+import { createRun } from './run.ts';
+import { createScriptRunner } from './scriptRunner.ts';
+import { runToVerdict } from './verdict.ts';
 
 const START = { start: { peer: 'S1', seq: 0, value: 'x' } };
 const DECIDED = { decided: { seq: 0, peers: 3, value: 'x' } };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { runToVerdict } from './verdict';
+import { runToVerdict } from './verdict.ts';
 
 test('a script stops at the limit of a run’s events, and fails', () => {
   const endless = scenario([{ run: 10_000_000 }], { protocol: 'multi', delivery: 'auto' });

@@ -4,9 +4,9 @@ import type { ClusterEvent, ClusterMessage, ClusterOutcome } from '#protocols/ap
 import { getProtocolOf } from '#protocols/registry/protocols';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { microsToMs } from '#simulator/time';
-import type { Scenario } from './format';
-import { createRun, type Snapshot } from './run';
-import { MAX_RUN_EVENTS } from './sharing/replay';
+import type { Scenario } from './format/index.ts';
+import { createRun, type Snapshot } from './run.ts';
+import { MAX_RUN_EVENTS } from './sharing/replay.ts';
 
 export interface ScenarioVerdict {
   readonly verdict: 'pass' | 'fail';

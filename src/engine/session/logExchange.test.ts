@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { multiPresenter } from '#protocols/multi/presenter/index';
 import { log } from '#testing/protocols/multi.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
-import { getMessageLabel } from '../narration/sentences/messageLabel';
-import { decodeScenario } from '../scenario/format';
-import { encodeScenario } from '../scenario/format/encode';
-import { createNewRun, createSandboxScenario } from './sandbox/newRun';
+import { getMessageLabel } from '../narration/sentences/messageLabel.ts';
+import { encodeScenario } from '../scenario/format/encode.ts';
+import { decodeScenario } from '../scenario/format/index.ts';
+import { createNewRun, createSandboxScenario } from './sandbox/newRun.ts';
 
 test.each([
   ['multi', 'gossip', 'expected "heartbeats" or "logs"'],

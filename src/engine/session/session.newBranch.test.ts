@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ClusterEvent } from '#protocols/api/world';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import type { Session } from './session';
+import type { Session } from './session.ts';
 
 const ONE = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 2000 }], { seed: 3 });
 

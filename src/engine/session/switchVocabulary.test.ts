@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { phrase } from '#protocols/shared/phrase';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { parseEventSearch } from './state/eventSearch';
+import { parseEventSearch } from './state/eventSearch.ts';
 
 const START = { start: { peer: 'S1', seq: 0, value: 'decided' } };
 

@@ -4,7 +4,7 @@ import type { MembershipConfiguration } from '#protocols/api/protocol';
 import { getConfigurations } from '#protocols/registry/members';
 import { formatList } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
+import type { Snapshot } from '../scenario/run.ts';
 
 /** A change of acceptors or leaders that takes effect at a slot. */
 export interface ConfigurationChange {

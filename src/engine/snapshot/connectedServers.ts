@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
-import { getCutOffServers, isUp } from './obstacles';
+import type { Snapshot } from '../scenario/run.ts';
+import { getCutOffServers, isUp } from './obstacles.ts';
 
 export const listServers = ({ world }: Snapshot): readonly Address[] =>
   world.nodes.map(({ address }) => address);

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getAcceptorsAt } from '#protocols/registry/members';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { loadScenarioFromText } from '../../web/services/scenarios/loadScenario';
-import { createRun } from '../scenario/run';
-import { runToVerdict } from '../scenario/verdict';
-import { getCurrentAcceptors, getCutOffByPartition } from './cutOff';
-import { getCutOffServers } from './obstacles';
+import { loadScenarioFromText } from '../../web/services/scenarios/loadScenario.ts';
+import { createRun } from '../scenario/run.ts';
+import { runToVerdict } from '../scenario/verdict.ts';
+import { getCurrentAcceptors, getCutOffByPartition } from './cutOff.ts';
+import { getCutOffServers } from './obstacles.ts';
 
 const ONE_ACCEPTOR = {
   protocol: 'pmmc',

@@ -3,9 +3,9 @@ import { getConfigurationAt, getConfigurations } from '#protocols/registry/membe
 import { getProtocol } from '#protocols/registry/protocols';
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Address } from '#simulator/address';
-import { getSlotFacts } from '../safety/recordFacts';
-import type { Snapshot } from '../scenario/run';
-import { getPartitionGroups } from './partitionGroups';
+import { getSlotFacts } from '../safety/recordFacts.ts';
+import type { Snapshot } from '../scenario/run.ts';
+import { getPartitionGroups } from './partitionGroups.ts';
 
 interface CurrentAcceptors {
   readonly acceptors: readonly Address[];

@@ -3,14 +3,14 @@
 import type { Address } from '#simulator/address';
 import { getDelayRange } from '#simulator/network';
 import { hasSlowServer } from '#simulator/world';
-import { getSlotFacts } from '../safety/recordFacts';
-import type { Snapshot } from '../scenario/run';
-import { getCurrentAcceptors } from './cutOff';
-import { getHighestSlot } from './logCells';
-import { isUp } from './obstacles';
-import type { Remedy } from './remedies';
-import { getProposers } from './requestOutlook';
-import { getTimeouts } from './timeouts';
+import { getSlotFacts } from '../safety/recordFacts.ts';
+import type { Snapshot } from '../scenario/run.ts';
+import { getCurrentAcceptors } from './cutOff.ts';
+import { getHighestSlot } from './logCells.ts';
+import { isUp } from './obstacles.ts';
+import type { Remedy } from './remedies.ts';
+import { getProposers } from './requestOutlook.ts';
+import { getTimeouts } from './timeouts.ts';
 
 export interface Duel {
   readonly slot: number;

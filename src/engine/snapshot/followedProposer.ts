@@ -3,8 +3,8 @@ import { getServerState } from '#protocols/api/world';
 import { isLeading } from '#protocols/registry/serverQueries';
 import { compareBallots } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import { getSlotFacts } from '../safety/recordFacts';
-import type { Snapshot } from '../scenario/run';
+import { getSlotFacts } from '../safety/recordFacts.ts';
+import type { Snapshot } from '../scenario/run.ts';
 
 /**
  * The server to watch for a slot: the last that began to propose in it, or else the leader, or else

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { playToEnd } from '#testing/engine/branch.testkit';
-import { isRoutineHeartbeat } from './heartbeats';
+import { isRoutineHeartbeat } from './heartbeats.ts';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 const fireHeartbeat = { fire: { peer: 'S1', timer: 'heartbeat' } };

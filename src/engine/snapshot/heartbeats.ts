@@ -1,6 +1,6 @@
 import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
 import { ALL_PRESENTERS } from '#protocols/registry/presenters';
-import { isHeartbeat } from './messageTitles';
+import { isHeartbeat } from './messageTitles.ts';
 
 const ROUTINE_RULES = new Set(ALL_PRESENTERS.flatMap(({ events }) => events.routineRules));
 const TIMERS = new Set(ALL_PRESENTERS.flatMap(({ events }) => events.routineTimers));

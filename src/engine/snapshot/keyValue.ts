@@ -10,7 +10,7 @@ import {
 } from '#protocols/registry/serverQueries';
 import { encodeOperation, formatOperation, isSameOperation } from '#protocols/shared/kv/index';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
+import type { Snapshot } from '../scenario/run.ts';
 
 /** One replica, as shown in the Key/value panel. */
 export interface ReplicaView {

@@ -1,5 +1,5 @@
 import { type ClerkCall, precedes } from '#protocols/api/clerkCalls';
-import type { Snapshot } from '../scenario/run';
+import type { Snapshot } from '../scenario/run.ts';
 
 /** The latest call, and each other client's last call if that was still open when it began. */
 export function listLatestCalls({ world, facts: { calls } }: Snapshot): readonly ClerkCall[] {

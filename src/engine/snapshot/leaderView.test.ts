@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { formatBallot } from '#protocols/shared/ballot';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { getSlotView } from '#testing/engine/leaderView.testkit';
-import { getActiveLeaders, getLeaderView } from './leaderView';
+import { getActiveLeaders, getLeaderView } from './leaderView.ts';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 const deliver = (kind: string, from: string, to: string) => ({ deliver: { kind, from, to } });

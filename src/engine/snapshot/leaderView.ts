@@ -1,8 +1,8 @@
 import { getPresenter } from '#protocols/registry/presenters';
 import type { LeaderView } from '#protocols/shared/leaderViewModels';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
-import { getServerContext } from './serverView';
+import type { Snapshot } from '../scenario/run.ts';
+import { getServerContext } from './serverView.ts';
 
 /** @throws TypeError if the protocol has no leader */
 function getLeaderPresenter({ protocol }: Snapshot) {

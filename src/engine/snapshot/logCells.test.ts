@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { TAKEOVER_SCRIPT } from '#testing/engine/narration/takeoverScripts.testkit';
-import type { Branch } from '../history/branch';
-import { formatLogCellLabel, getLogCell } from './logCells';
-import { getProtocolLabels } from './protocolLabels';
+import type { Branch } from '../history/branch.ts';
+import { formatLogCellLabel, getLogCell } from './logCells.ts';
+import { getProtocolLabels } from './protocolLabels.ts';
 
 const namesIn = ({ snapshot }: Branch, seq: number) =>
   snapshot.world.nodes.map(({ address }) =>

@@ -12,8 +12,8 @@ import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import type { LogCellState } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
 import { findServer } from '#simulator/world';
-import { type ChosenValue, getSlotFacts } from '../safety/recordFacts';
-import type { Snapshot } from '../scenario/run';
+import { type ChosenValue, getSlotFacts } from '../safety/recordFacts.ts';
+import type { Snapshot } from '../scenario/run.ts';
 
 export function getServerData(snapshot: Snapshot, server: Address): ServerData | null {
   return getServerDataAt(snapshot.world, server);

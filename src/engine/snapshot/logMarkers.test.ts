@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { formatLogMarkerLabel, getLogMarkers, getLogProgress } from './logMarkers';
-import { getProtocolLabels } from './protocolLabels';
+import { formatLogMarkerLabel, getLogMarkers, getLogProgress } from './logMarkers.ts';
+import { getProtocolLabels } from './protocolLabels.ts';
 
 /** S1's log bounds after the whole script. */
 function reachAfter(cluster: object, script: readonly unknown[]) {

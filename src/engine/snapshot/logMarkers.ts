@@ -13,8 +13,8 @@ import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import type { LogMarker, LogProgress } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
 import { findServer } from '#simulator/world';
-import type { Snapshot } from '../scenario/run';
-import { getProtocolLabels } from './protocolLabels';
+import type { Snapshot } from '../scenario/run.ts';
+import { getProtocolLabels } from './protocolLabels.ts';
 
 export function getLogMarkers(
   protocol: Snapshot['protocol'],

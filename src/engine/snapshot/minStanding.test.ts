@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { getLogProgress } from './logMarkers';
-import { findMinStanding } from './minStanding';
+import { getLogProgress } from './logMarkers.ts';
+import { findMinStanding } from './minStanding.ts';
 
 test('a server is behind until it is done with the instance at Min, and then only unheard', () => {
   const run = openRun({ protocol: 'basic', peers: 3 });

@@ -4,10 +4,10 @@ import type { ClusterMessage } from '#protocols/api/world';
 import { describeMessage, getPresenter } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
-import { getLogProgress } from './logMarkers';
-import { canCall, getCutOffServers } from './obstacles';
-import { getServerContext } from './serverView';
+import type { Snapshot } from '../scenario/run.ts';
+import { getLogProgress } from './logMarkers.ts';
+import { canCall, getCutOffServers } from './obstacles.ts';
+import { getServerContext } from './serverView.ts';
 
 /** How garbage collection stands. With a leader, Min is the first slot kept, and Done the last slot applied. */
 export interface MinStanding {

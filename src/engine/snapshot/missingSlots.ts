@@ -6,9 +6,9 @@ import {
   isDecidedIn,
 } from '#protocols/registry/serverQueries';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
-import { listServers } from './connectedServers';
-import { getHighestSlot } from './logCells';
+import type { Snapshot } from '../scenario/run.ts';
+import { listServers } from './connectedServers.ts';
+import { getHighestSlot } from './logCells.ts';
 
 /** A proposal far beyond the log's end leaves more slots than are worth searching. */
 const MAX_SEARCHED_SLOTS = 5000;

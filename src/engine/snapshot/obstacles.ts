@@ -6,11 +6,11 @@ import type { ServerRole, ServerStatus } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
 import { getNode } from '#simulator/world';
-import type { Snapshot } from '../scenario/run';
-import { getCurrentAcceptors, getCurrentConfiguration, isCutOff } from './cutOff';
-import { getPartitionGroups } from './partitionGroups';
-import { createRestartRemedy, HEAL_REMEDY, type Remedy } from './remedies';
-import { getServerRoles } from './serverRoles';
+import type { Snapshot } from '../scenario/run.ts';
+import { getCurrentAcceptors, getCurrentConfiguration, isCutOff } from './cutOff.ts';
+import { getPartitionGroups } from './partitionGroups.ts';
+import { createRestartRemedy, HEAL_REMEDY, type Remedy } from './remedies.ts';
+import { getServerRoles } from './serverRoles.ts';
 
 /** A present condition that stands in the way of progress. */
 export interface Obstacle {

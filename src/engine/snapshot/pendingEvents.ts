@@ -3,7 +3,7 @@ import { isClerk } from '#protocols/api/clerkCalls';
 import type { ClusterMessage, ClusterWorld } from '#protocols/api/world';
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import type { Envelope, PendingTimer } from '#simulator/world';
-import { isUp } from './obstacles';
+import { isUp } from './obstacles.ts';
 
 export interface MessageInFlight extends Envelope<ClusterMessage> {
   readonly isHeld: boolean;

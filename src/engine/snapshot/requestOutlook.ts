@@ -7,11 +7,11 @@ import { NO_OP, type Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
 import { getDelayRange } from '#simulator/network';
 import { type Micros, msToMicros } from '#simulator/time';
-import { getSlotFacts } from '../safety/recordFacts';
-import type { Run, Snapshot } from '../scenario/run';
-import { getHighestSlot } from './logCells';
-import { findClusterObstacle } from './obstacles';
-import type { Remedy } from './remedies';
+import { getSlotFacts } from '../safety/recordFacts.ts';
+import type { Run, Snapshot } from '../scenario/run.ts';
+import { getHighestSlot } from './logCells.ts';
+import { findClusterObstacle } from './obstacles.ts';
+import type { Remedy } from './remedies.ts';
 
 /** A client's call without a reply, or a slot that is proposed in but decided nowhere. */
 export type WaitingRequest =

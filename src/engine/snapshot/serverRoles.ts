@@ -2,8 +2,8 @@ import { getPresenter } from '#protocols/registry/presenters';
 import { ALL_SERVER_ROLES } from '#protocols/shared/presenterHelpers';
 import type { ServerRole } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../scenario/run';
-import { getServerData } from './logCells';
+import type { Snapshot } from '../scenario/run.ts';
+import { getServerData } from './logCells.ts';
 
 /**
  * All roles, unless the protocol separates them. For a crashed server they are read from its disk.

@@ -10,9 +10,9 @@ import type { ServerContext } from '#protocols/shared/presenter';
 import type { ServerView } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
 import { findServer } from '#simulator/world';
-import { getSlotFacts } from '../safety/recordFacts';
-import type { Snapshot } from '../scenario/run';
-import { getServerRoles } from './serverRoles';
+import { getSlotFacts } from '../safety/recordFacts.ts';
+import type { Snapshot } from '../scenario/run.ts';
+import { getServerRoles } from './serverRoles.ts';
 
 /** The server data available to a presenter. */
 export function getServerContext(

@@ -8,9 +8,9 @@ import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, formatAddress } from '#simulator/address';
 import type { UntimedEvent } from '#simulator/events';
 import { type Envelope, findServer } from '#simulator/world';
-import type { Snapshot } from '../scenario/run';
-import { getServerData } from './logCells';
-import { getMessageTitle } from './messageTitles';
+import type { Snapshot } from '../scenario/run.ts';
+import { getServerData } from './logCells.ts';
+import { getMessageTitle } from './messageTitles.ts';
 
 /** The instance in which the value is chosen. */
 export const ONLY_SLOT = 0;

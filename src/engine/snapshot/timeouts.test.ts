@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findTimeoutFlaw, isCertain } from './timeouts';
+import { findTimeoutFlaw, isCertain } from './timeouts.ts';
 
 const createWorld = (delay) => ({ weather: { delay }, nodes: [{}, {}, {}] });
 

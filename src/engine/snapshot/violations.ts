@@ -1,9 +1,9 @@
 import type { Violation } from '#protocols/api/properties/property';
 import { type PhraseOrString, toPhrase } from '#protocols/shared/phrase';
-import { findPropertyById } from '../safety/properties/lookup';
-import type { Scenario } from '../scenario/format';
-import type { Snapshot } from '../scenario/run';
-import { isExperiment } from '../scenario/runKinds';
+import { findPropertyById } from '../safety/properties/lookup.ts';
+import type { Scenario } from '../scenario/format/index.ts';
+import type { Snapshot } from '../scenario/run.ts';
+import { isExperiment } from '../scenario/runKinds.ts';
 
 /** If a broken rule went on to do harm of its own, returns that. */
 export function findViolation(snapshot: Snapshot, property: string): Violation | null {

@@ -1,9 +1,9 @@
 import type { Address } from '#simulator/address';
-import { type Ballot, isSameBallot } from '../shared/ballot';
-import type { Value } from '../shared/value';
-import type { HistoryVariables, SlotFacts } from './historyVariables';
-import type { Protocol } from './protocol';
-import type { ObservedStep } from './world';
+import { type Ballot, isSameBallot } from '../shared/ballot.ts';
+import type { Value } from '../shared/value.ts';
+import type { HistoryVariables, SlotFacts } from './historyVariables.ts';
+import type { Protocol } from './protocol.ts';
+import type { ObservedStep } from './world.ts';
 
 /**
  * Records the facts that depend on how a protocol works. Votes, decisions and client calls are

@@ -1,9 +1,9 @@
 import type { Address } from '#simulator/address';
-import { type Ballot, compareBallots, isSameBallot } from '../shared/ballot';
-import { type FactRecorder, withAcceptRequest, withProposedValue } from './factRecorder';
-import type { HistoryVariables } from './historyVariables';
-import type { Protocol } from './protocol';
-import { getServerState, type ObservedStep, type ServerState } from './world';
+import { type Ballot, compareBallots, isSameBallot } from '../shared/ballot.ts';
+import { type FactRecorder, withAcceptRequest, withProposedValue } from './factRecorder.ts';
+import type { HistoryVariables } from './historyVariables.ts';
+import type { Protocol } from './protocol.ts';
+import { getServerState, type ObservedStep, type ServerState } from './world.ts';
 
 /** For protocols in which a leader's ballot covers the whole log. */
 export const LEADER_FACT_RECORDER: FactRecorder = {

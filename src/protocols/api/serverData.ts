@@ -2,7 +2,7 @@ import type { Json } from '#lib/json';
 import type { Address } from '#simulator/address';
 import type { SimNode } from '#simulator/world';
 import { findServer } from '#simulator/world';
-import type { ClusterWorld, ServerData, ServerState } from './world';
+import type { ClusterWorld, ServerData, ServerState } from './world.ts';
 
 /** A running server's state, or a crashed server's disk contents; null if it has neither. */
 export function getServerData({ state, disk }: SimNode<ServerState>): ServerData | null {

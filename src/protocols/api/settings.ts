@@ -1,6 +1,6 @@
-import type { ProtocolName, ProtocolTypes } from '../registry/protocolTypes';
-import type { Edition } from '../shared/edition';
-import type { PreemptionPolicy } from '../shared/preemption';
+import type { ProtocolName, ProtocolTypes } from '../registry/protocolTypes.ts';
+import type { Edition } from '../shared/edition.ts';
+import type { PreemptionPolicy } from '../shared/preemption.ts';
 
 export type { ProtocolName };
 

@@ -1,8 +1,8 @@
 import type { Address } from '#simulator/address';
 import type { SimEvent, StepOutcome } from '#simulator/events';
 import { findServer, type World } from '#simulator/world';
-import type { ProtocolName, ProtocolTypes } from '../registry/protocolTypes';
-import type { ClerkCommand, ClerkState, KvMessage } from '../shared/kv';
+import type { ProtocolName, ProtocolTypes } from '../registry/protocolTypes.ts';
+import type { ClerkCommand, ClerkState, KvMessage } from '../shared/kv/index.ts';
 
 /** All servers in a cluster run the same protocol. */
 export type ServerState = ProtocolTypes[ProtocolName]['state'];

@@ -2,10 +2,10 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getFiredRules, getSentMessages } from '#testing/protocols/effects.testkit';
 import { ballot, ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
-import { type Ballot, compareBallots, formatBallot } from '../shared/ballot';
-import { type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor';
-import type { AcceptorEvent } from './acceptorRules';
-import type { BasicRoleMessage, Vote } from './messages';
+import { type Ballot, compareBallots, formatBallot } from '../shared/ballot.ts';
+import { type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor.ts';
+import type { AcceptorEvent } from './acceptorRules.ts';
+import type { BasicRoleMessage, Vote } from './messages.ts';
 
 const ASKER = 2;
 

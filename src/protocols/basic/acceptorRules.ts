@@ -1,7 +1,7 @@
 import type { Address } from '#simulator/address';
-import { type Ballot, compareBallots } from '../shared/ballot';
-import type { Value } from '../shared/value';
-import type { Vote } from './messages';
+import { type Ballot, compareBallots } from '../shared/ballot.ts';
+import type { Value } from '../shared/value.ts';
+import type { Vote } from './messages.ts';
 
 /** The acceptor's registers for one instance: the lab's n_p, and n_a with v_a. */
 export interface AcceptorRegisters {

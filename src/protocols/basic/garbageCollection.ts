@@ -1,13 +1,13 @@
 import { deleteKeysBelow, forEachEntry } from '#lib/intMap';
 import type { Effect } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { BasicMessage } from './messages';
-import type { Peer } from './peer';
-import type { PeerRules } from './peerRules';
-import type { ProposerState } from './proposer';
-import { getRetryTimerName } from './proposerActions';
-import { getUnackedServers } from './resendDecision';
-import { explainRule } from './ruleFacts';
+import type { BasicMessage } from './messages.ts';
+import type { Peer } from './peer.ts';
+import type { PeerRules } from './peerRules.ts';
+import type { ProposerState } from './proposer.ts';
+import { getRetryTimerName } from './proposerActions.ts';
+import { getUnackedServers } from './resendDecision.ts';
+import { explainRule } from './ruleFacts.ts';
 
 type Effects = Effect<BasicMessage>[];
 

@@ -1,10 +1,10 @@
 import type { Address } from '#simulator/address';
 import type { Outbox, RoleState } from '#simulator/stepper';
-import type { Ballot } from '../shared/ballot';
-import { setupRole } from '../shared/roleMachine';
-import type { Value } from '../shared/value';
-import type { BasicRoleMessage } from './messages';
-import { explainRule } from './ruleFacts';
+import type { Ballot } from '../shared/ballot.ts';
+import { setupRole } from '../shared/roleMachine.ts';
+import type { Value } from '../shared/value.ts';
+import type { BasicRoleMessage } from './messages.ts';
+import { explainRule } from './ruleFacts.ts';
 
 /** The decided value of one instance, if this server knows it. */
 export interface LearnerContext {

@@ -1,9 +1,9 @@
 import { keyedHash } from '#lib/random';
-import type { Ballot } from '../shared/ballot';
-import type { Value } from '../shared/value';
-import type { Vote } from '../shared/vote';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Value } from '../shared/value.ts';
+import type { Vote } from '../shared/vote.ts';
 
-export type { Vote } from '../shared/vote';
+export type { Vote } from '../shared/vote.ts';
 
 export type RejectedPhase = 'prepare' | 'accept';
 

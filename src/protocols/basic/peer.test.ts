@@ -3,7 +3,7 @@ import { getAt } from '#lib/intMap';
 import { formatTimerEffects, getFiredRules } from '#testing/protocols/effects.testkit';
 import { BasicTestCluster } from '#testing/protocols/testCluster.testkit';
 import { onlyBetween, type TestEnvelope } from '#testing/simulator/testNetwork.testkit';
-import { BASIC_MESSAGE_KINDS, type BasicMessage, isBasicReply } from './messages';
+import { BASIC_MESSAGE_KINDS, type BasicMessage, isBasicReply } from './messages.ts';
 
 const requests = (sent: readonly TestEnvelope<BasicMessage>[]) =>
   sent.filter(({ message }) => !isBasicReply(message));

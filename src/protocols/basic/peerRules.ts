@@ -1,9 +1,9 @@
 import type { Address } from '#simulator/address';
-import type { AcceptorRegisters } from './acceptorRules';
-import type { LearnerState } from './learner';
-import type { BasicRoleMessage } from './messages';
-import { getOwnDone, type PaxosInstance, type Peer } from './peer';
-import type { AcceptorReplyEvent } from './proposerRules';
+import type { AcceptorRegisters } from './acceptorRules.ts';
+import type { LearnerState } from './learner.ts';
+import type { BasicRoleMessage } from './messages.ts';
+import { getOwnDone, type PaxosInstance, type Peer } from './peer.ts';
+import type { AcceptorReplyEvent } from './proposerRules.ts';
 
 export type AcceptorReply = Extract<BasicRoleMessage, { kind: 'promise' | 'accepted' | 'reject' }>;
 

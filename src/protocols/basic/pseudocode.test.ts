@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { getExecutedLines } from '../shared/pseudocode';
-import { BASIC_PSEUDOCODE } from './pseudocode';
-import { BASIC_RULE_DESCRIPTIONS } from './ruleDescriptions';
+import { getExecutedLines } from '../shared/pseudocode.ts';
+import { BASIC_PSEUDOCODE } from './pseudocode.ts';
+import { BASIC_RULE_DESCRIPTIONS } from './ruleDescriptions.ts';
 
 const textsRun = (...rules: string[]) =>
   BASIC_PSEUDOCODE.flatMap(({ lines }) =>

@@ -1,18 +1,18 @@
 import { send } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import type { Outbox } from '#simulator/stepper';
-import type { Ballot } from '../shared/ballot';
-import type { Value } from '../shared/value';
-import type { BasicRoleMessage } from './messages';
-import { RETRY_TIMER } from './proposerActions';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Value } from '../shared/value.ts';
+import type { BasicRoleMessage } from './messages.ts';
+import { RETRY_TIMER } from './proposerActions.ts';
 import type {
   Announcement,
   AnsweredEvent,
   ProposerContext,
   ProposerRules,
   RetryEvent,
-} from './proposerRules';
-import { explainRule } from './ruleFacts';
+} from './proposerRules.ts';
+import { explainRule } from './ruleFacts.ts';
 
 /**
  * Resending state is kept only in memory. If the proposer crashes, a server that missed the

@@ -1,10 +1,10 @@
 import { createExplanation, type Explain } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { Ballot } from '../shared/ballot';
-import type { Received, Tally } from '../shared/ruleFacts';
-import type { Value } from '../shared/value';
-import type { Vote } from '../shared/vote';
-import type { BasicMessageKind } from './messages';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Received, Tally } from '../shared/ruleFacts.ts';
+import type { Value } from '../shared/value.ts';
+import type { Vote } from '../shared/vote.ts';
+import type { BasicMessageKind } from './messages.ts';
 
 /** The acceptor's registers before it handled the message. */
 type Registers = { promised: Ballot | null; vote: Vote | null };

@@ -1,8 +1,8 @@
-import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules';
-import { getEditionOverrides } from './editions';
-import { PEER_RULES, type PeerRules } from './peerRules';
-import { PROPOSER_RULES, type ProposerRules } from './proposerRules';
-import type { BasicSettings } from './settings';
+import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules.ts';
+import { getEditionOverrides } from './editions.ts';
+import { PEER_RULES, type PeerRules } from './peerRules.ts';
+import { PROPOSER_RULES, type ProposerRules } from './proposerRules.ts';
+import type { BasicSettings } from './settings.ts';
 
 /** All decisions that a peer's correctness depends on, by role. */
 export interface BasicRules {

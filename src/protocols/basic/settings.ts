@@ -1,4 +1,4 @@
-import type { Edition } from '../shared/edition';
+import type { Edition } from '../shared/edition.ts';
 
 export interface BasicSettings {
   /** Version of the correct protocol; 1 is the behaviour of the first release. */

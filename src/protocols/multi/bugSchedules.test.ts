@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { Address } from '#simulator/address';
 import { MultiTestCluster } from '#testing/protocols/multi.testkit';
 import { onlyBetween, type TestEnvelope } from '#testing/simulator/testNetwork.testkit';
-import { formatBallot } from '../shared/ballot';
-import type { MultiMessage } from './messages';
+import { formatBallot } from '../shared/ballot.ts';
+import type { MultiMessage } from './messages.ts';
 
 // The schedules that expose each bug, run on correct servers, where nothing goes wrong.
 

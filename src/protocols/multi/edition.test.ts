@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MultiTestCluster } from '#testing/protocols/multi.testkit';
-import { LeaderHarness } from './leaderHarness.testkit';
+import { LeaderHarness } from './leaderHarness.testkit.ts';
 
 // How edition 2 of the correct protocol differs from edition 1.
 

@@ -1,5 +1,5 @@
-import type { Edition } from '../shared/edition';
-import type { LeaderRules } from './proposingRules';
+import type { Edition } from '../shared/edition.ts';
+import type { LeaderRules } from './proposingRules.ts';
 
 // How earlier editions depart from the rules of the latest. Stored runs replay with them. A
 // transition that exists only in some editions says so in its `meta`.

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LeaderHarness } from './leaderHarness.testkit';
+import { LeaderHarness } from './leaderHarness.testkit.ts';
 
 const CHECK_LATER = '+heartbeatCheck 100..150';
 

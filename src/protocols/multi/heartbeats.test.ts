@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LeaderHarness } from './leaderHarness.testkit';
+import { LeaderHarness } from './leaderHarness.testkit.ts';
 
 const alphabet = (first: number, last: number) =>
   Array.from({ length: last - first + 1 }, (_, i) => `v${first + i}`);

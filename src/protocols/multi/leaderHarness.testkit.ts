@@ -3,15 +3,15 @@ import type { Address } from '#simulator/address';
 import { formatTimerEffects, getFiredRules } from '#testing/protocols/effects.testkit';
 import { getBugsById, log, showSent, showSlots, votes } from '#testing/protocols/multi.testkit';
 import { ballot, ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
-import { formatBallot } from '../shared/ballot';
-import { applyBugs } from '../shared/bug';
-import { createLeaderContext } from './electionRules';
-import { createLeaderRole, type LeaderRole, type LeaderState } from './leader';
-import type { LeaderEvent, WithLog } from './leaderTypes';
-import type { LearnerContext } from './learnerRules';
-import type { MultiRoleMessage } from './roleMessages';
-import { getCorrectMultiRules } from './rules';
-import { DEFAULT_MULTI_SETTINGS, type MultiSettings } from './settings';
+import { formatBallot } from '../shared/ballot.ts';
+import { applyBugs } from '../shared/bug.ts';
+import { createLeaderContext } from './electionRules.ts';
+import { createLeaderRole, type LeaderRole, type LeaderState } from './leader.ts';
+import type { LeaderEvent, WithLog } from './leaderTypes.ts';
+import type { LearnerContext } from './learnerRules.ts';
+import type { MultiRoleMessage } from './roleMessages.ts';
+import { getCorrectMultiRules } from './rules.ts';
+import { DEFAULT_MULTI_SETTINGS, type MultiSettings } from './settings.ts';
 
 type WithoutLog<E> = E extends WithLog<infer Plain> ? Omit<Plain, 'log'> : never;
 

@@ -1,13 +1,13 @@
 import type { IntMap } from '#lib/intMap';
 import type { Address } from '#simulator/address';
-import type { Ballot } from '../shared/ballot';
-import type { PreemptionPolicy } from '../shared/preemption';
-import type { Value } from '../shared/value';
-import type { Vote } from '../shared/vote';
-import type { ClearEvent } from './acceptorRules';
-import type { LearnerContext } from './learnerRules';
-import type { HeartbeatReply, P1B, P2B, PreVote, PreVoteReply } from './messages';
-import type { MultiSettings, MultiTimeouts } from './settings';
+import type { Ballot } from '../shared/ballot.ts';
+import type { PreemptionPolicy } from '../shared/preemption.ts';
+import type { Value } from '../shared/value.ts';
+import type { Vote } from '../shared/vote.ts';
+import type { ClearEvent } from './acceptorRules.ts';
+import type { LearnerContext } from './learnerRules.ts';
+import type { HeartbeatReply, P1B, P2B, PreVote, PreVoteReply } from './messages.ts';
+import type { MultiSettings, MultiTimeouts } from './settings.ts';
 
 /** One acceptor's report in its promise for the current ballot. */
 export interface PromiseReport {

@@ -3,8 +3,8 @@ import { lastKey } from '#lib/intMap';
 import type { Explanation } from '#simulator/actor';
 import { log, showLog, showSent, votes } from '#testing/protocols/multi.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
-import { INITIAL_LEARNER, type LearnerState, learnerRole } from './learner';
-import type { LearnerEvent } from './learnerRules';
+import { INITIAL_LEARNER, type LearnerState, learnerRole } from './learner.ts';
+import type { LearnerEvent } from './learnerRules.ts';
 
 function holding(decided: string, executed: number, cleared = 0): LearnerState {
   const known = log(decided);

@@ -5,7 +5,7 @@ import {
   showLog,
 } from '#testing/protocols/multi.testkit';
 import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
-import { isPhase2Message } from './messages';
+import { isPhase2Message } from './messages.ts';
 
 const LOGS = { sync: 'logs', edition: 3 } as const;
 

@@ -6,7 +6,7 @@ import {
 } from '#testing/protocols/multi.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
 import { onlyBetween, type TestEnvelope } from '#testing/simulator/testNetwork.testkit';
-import type { MultiMessage } from './messages';
+import type { MultiMessage } from './messages.ts';
 
 const is =
   (...kinds: MultiMessage['kind'][]) =>

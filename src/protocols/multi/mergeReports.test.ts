@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { log, votes } from '#testing/protocols/multi.testkit';
-import { formatBallot } from '../shared/ballot';
-import type { PromiseReport } from './leaderTypes';
-import { mergeReports } from './mergeReports';
+import { formatBallot } from '../shared/ballot.ts';
+import type { PromiseReport } from './leaderTypes.ts';
+import { mergeReports } from './mergeReports.ts';
 
 interface ReportSpec {
   readonly votes?: string;

@@ -1,9 +1,9 @@
 import { getAt, lastKey } from '#lib/intMap';
-import { type Ballot, compareBallots } from '../shared/ballot';
-import { NO_OP, type Value } from '../shared/value';
-import type { Vote } from '../shared/vote';
-import type { PromiseReport } from './leaderTypes';
-import type { LearnerContext, LogEntry } from './learnerRules';
+import { type Ballot, compareBallots } from '../shared/ballot.ts';
+import { NO_OP, type Value } from '../shared/value.ts';
+import type { Vote } from '../shared/vote.ts';
+import type { PromiseReport } from './leaderTypes.ts';
+import type { LearnerContext, LogEntry } from './learnerRules.ts';
 
 /** A slot in which a new leader must propose. */
 export interface OpenSlot extends LogEntry {

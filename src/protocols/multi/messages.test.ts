@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { log, votes } from '#testing/protocols/multi.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
-import { formatBallot } from '../shared/ballot';
+import { formatBallot } from '../shared/ballot.ts';
 import {
   getHighestBallot,
   getMultiMessageIdentity,
@@ -10,7 +10,7 @@ import {
   MULTI_MESSAGE_KINDS,
   type MultiMessage,
   type MultiMessageKind,
-} from './messages';
+} from './messages.ts';
 
 const own = ballot('2.S1');
 

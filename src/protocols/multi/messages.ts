@@ -1,8 +1,8 @@
 import type { IntMap } from '#lib/intMap';
 import { keyedHash } from '#lib/random';
-import type { Ballot } from '../shared/ballot';
-import type { Value } from '../shared/value';
-import type { Vote } from '../shared/vote';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Value } from '../shared/value.ts';
+import type { Vote } from '../shared/vote.ts';
 
 /**
  * Messages between Multi-Paxos servers (PMMC's p1a to p2b with all roles merged; DSLabs lab 3). A

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createClusterWithLeader } from '#testing/protocols/multi.testkit';
 import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
-import { formatBallot } from '../shared/ballot';
+import { formatBallot } from '../shared/ballot.ts';
 
 // The pre-vote policy: a follower that misses the leader asks the others first.
 

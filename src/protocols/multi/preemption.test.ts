@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { PreemptionPolicy } from '../shared/preemption';
-import { LeaderHarness } from './leaderHarness.testkit';
+import type { PreemptionPolicy } from '../shared/preemption.ts';
+import { LeaderHarness } from './leaderHarness.testkit.ts';
 
 const CHECK_LATER = '+heartbeatCheck 100..150';
 const POLICIES: readonly PreemptionPolicy[] = ['wait', 'retry', 'backoff'];

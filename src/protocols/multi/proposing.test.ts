@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LeaderHarness } from './leaderHarness.testkit';
+import { LeaderHarness } from './leaderHarness.testkit.ts';
 
 const to = (servers: readonly number[], roleMessage: string) =>
   servers.map((s) => `S${s}: ${roleMessage}`);

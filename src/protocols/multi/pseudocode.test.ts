@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { getExecutedLines, UNREPORTED } from '../shared/pseudocode';
-import { MULTI_PSEUDOCODE } from './pseudocode';
-import { MULTI_RULE_DESCRIPTIONS } from './ruleDescriptions';
+import { getExecutedLines, UNREPORTED } from '../shared/pseudocode.ts';
+import { MULTI_PSEUDOCODE } from './pseudocode.ts';
+import { MULTI_RULE_DESCRIPTIONS } from './ruleDescriptions.ts';
 
 const textsRun = (...rules: string[]) =>
   MULTI_PSEUDOCODE.flatMap(({ lines }) =>

@@ -1,5 +1,5 @@
-import type { LogEntry } from './learnerRules';
-import type { MultiMessage } from './messages';
+import type { LogEntry } from './learnerRules.ts';
+import type { MultiMessage } from './messages.ts';
 
 /** A network message, or a local message to other roles on the same server. */
 export type MultiRoleMessage =

@@ -8,8 +8,8 @@ import {
 } from '#testing/protocols/multi.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
 import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
-import { MULTI_MESSAGE_KINDS, type MultiMessage } from './messages';
-import { createMultiPeer } from './router';
+import { MULTI_MESSAGE_KINDS, type MultiMessage } from './messages.ts';
+import { createMultiPeer } from './router.ts';
 
 /** Sent messages by kind. */
 function counts(cluster: MultiTestCluster): Record<string, number> {

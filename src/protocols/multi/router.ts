@@ -8,37 +8,37 @@ import {
   type RoleDelivery,
   type RouterState,
   routeEffect,
-} from '../shared/router';
-import type { Value } from '../shared/value';
-import { type AcceptorRole, createAcceptorRole } from './acceptor';
-import type { AcceptorEvent } from './acceptorRules';
-import { createLeaderRole, type LeaderRole } from './leader';
-import type { LeaderEvent, WithLog } from './leaderTypes';
-import { createLearnerRole, type LearnerRole } from './learner';
-import type { LearnerEvent } from './learnerRules';
+} from '../shared/router.ts';
+import type { Value } from '../shared/value.ts';
+import { type AcceptorRole, createAcceptorRole } from './acceptor.ts';
+import type { AcceptorEvent } from './acceptorRules.ts';
+import { createLeaderRole, type LeaderRole } from './leader.ts';
+import type { LeaderEvent, WithLog } from './leaderTypes.ts';
+import { createLearnerRole, type LearnerRole } from './learner.ts';
+import type { LearnerEvent } from './learnerRules.ts';
 import {
   getHighestBallot,
   type Heartbeat,
   isPhase2Message,
   type MultiMessage,
   type MultiMessageOfKind,
-} from './messages';
-import type { MultiRoleMessage } from './roleMessages';
-import { explainRule } from './ruleFacts';
-import { getCorrectMultiRules, type MultiRules } from './rules';
+} from './messages.ts';
+import type { MultiRoleMessage } from './roleMessages.ts';
+import { explainRule } from './ruleFacts.ts';
+import { getCorrectMultiRules, type MultiRules } from './rules.ts';
 import {
   createMultiServer,
   type DurableMultiServer,
   type MultiServer,
   restoreMultiServer,
-} from './server';
+} from './server.ts';
 import {
   BACKOFF_TIMER,
   DEFAULT_MULTI_SETTINGS,
   HEARTBEAT_CHECK_TIMER,
   HEARTBEAT_TIMER,
   type MultiSettings,
-} from './settings';
+} from './settings.ts';
 
 /** A call from the application: agree on this command in some slot. */
 export interface MultiCall {

@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
-import { type PhraseOrString, phrase } from '../shared/phrase';
+import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot.ts';
+import { type PhraseOrString, phrase } from '../shared/phrase.ts';
 import {
   explainDeed,
   formatAnyServer,
@@ -16,8 +16,8 @@ import {
   pluralize,
   type RuleDescriptions,
   type Sentence,
-} from '../shared/ruleText';
-import type { ElectionReason, MultiRuleFacts } from './ruleFacts';
+} from '../shared/ruleText.ts';
+import type { ElectionReason, MultiRuleFacts } from './ruleFacts.ts';
 
 /**
  * All English descriptions of Multi-Paxos rules. They keep these terms distinct: accepted (one

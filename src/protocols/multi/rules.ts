@@ -1,10 +1,10 @@
-import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules';
-import { getLeaderOverrides } from './editions';
-import { ELECTION_RULES } from './electionRules';
-import { LEARNER_RULES, type LearnerRules } from './learnerRules';
-import { type LeaderRules, PROPOSING_RULES } from './proposingRules';
-import { type DurableMultiServer, type MultiServer, toDurableMultiServer } from './server';
-import type { MultiSettings } from './settings';
+import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules.ts';
+import { getLeaderOverrides } from './editions.ts';
+import { ELECTION_RULES } from './electionRules.ts';
+import { LEARNER_RULES, type LearnerRules } from './learnerRules.ts';
+import { type LeaderRules, PROPOSING_RULES } from './proposingRules.ts';
+import { type DurableMultiServer, type MultiServer, toDurableMultiServer } from './server.ts';
+import type { MultiSettings } from './settings.ts';
 
 /**
  * All decisions that a Multi-Paxos server's correctness depends on, by role. Its machines are built

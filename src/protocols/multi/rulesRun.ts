@@ -1,8 +1,8 @@
 /* Apart from the listing, which only the screens that show it download. */
 
-import type { ListRulesRun } from '../shared/pseudocode';
-import type { MultiServer } from './server';
-import { HEARTBEAT_CHECK_TIMER } from './settings';
+import type { ListRulesRun } from '../shared/pseudocode.ts';
+import type { MultiServer } from './server.ts';
+import { HEARTBEAT_CHECK_TIMER } from './settings.ts';
 
 export const listMultiRulesRun: ListRulesRun<MultiServer> = (step) => {
   const { reported, trigger, getStateBefore } = step;

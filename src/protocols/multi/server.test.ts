@@ -3,9 +3,9 @@ import { formatTimerEffects } from '#testing/protocols/effects.testkit';
 import { log, MultiTestCluster, votes } from '#testing/protocols/multi.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
 import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
-import { formatBallot } from '../shared/ballot';
-import { createMultiPeer } from './router';
-import type { MultiServer } from './server';
+import { formatBallot } from '../shared/ballot.ts';
+import { createMultiPeer } from './router.ts';
+import type { MultiServer } from './server.ts';
 import {
   firstNonCleared,
   getCommandAt,
@@ -13,7 +13,7 @@ import {
   isMultiLeader,
   lastNonEmpty,
   type MultiRecords,
-} from './slots';
+} from './slots.ts';
 
 const blank = new MultiTestCluster(3).state(1);
 

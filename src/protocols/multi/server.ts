@@ -1,12 +1,12 @@
 import type { ActorConfig } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import { createInitialState } from '#simulator/stepper';
-import type { Ballot } from '../shared/ballot';
-import { type AcceptorState, INITIAL_ACCEPTOR } from './acceptor';
-import { createLeaderContext } from './electionRules';
-import { type LeaderState, leaderMachine } from './leader';
-import { INITIAL_LEARNER, type LearnerState } from './learner';
-import type { MultiSettings } from './settings';
+import type { Ballot } from '../shared/ballot.ts';
+import { type AcceptorState, INITIAL_ACCEPTOR } from './acceptor.ts';
+import { createLeaderContext } from './electionRules.ts';
+import { type LeaderState, leaderMachine } from './leader.ts';
+import { INITIAL_LEARNER, type LearnerState } from './learner.ts';
+import type { MultiSettings } from './settings.ts';
 
 /**
  * A server has one machine per role, covering all slots. No role reads another's context directly.

@@ -1,7 +1,7 @@
 import { getAt, lastKey } from '#lib/intMap';
-import type { DslabsSlotStatus } from '../shared/slotStatus';
-import type { Value } from '../shared/value';
-import type { MultiServer } from './server';
+import type { DslabsSlotStatus } from '../shared/slotStatus.ts';
+import type { Value } from '../shared/value.ts';
+import type { MultiServer } from './server.ts';
 
 /** The log and votes, available from both a running server and a crashed server's disk. */
 export type MultiRecords = Pick<MultiServer, 'acceptor' | 'learner'>;

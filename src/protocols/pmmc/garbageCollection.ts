@@ -1,5 +1,5 @@
 import type { Address } from '#simulator/address';
-import type { PmmcConfiguration } from './configuration';
+import type { PmmcConfiguration } from './configuration.ts';
 
 /** This is f + 1, unless there are fewer replicas. */
 export function countNeededReplicas(replicas: number, acceptors: number): number {

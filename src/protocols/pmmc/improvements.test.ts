@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { getGcBound } from './garbageCollection';
-import { PmmcTestCluster } from './pmmc.testkit';
-import { mayReadLocally, servesClients } from './server';
+import { getGcBound } from './garbageCollection.ts';
+import { PmmcTestCluster } from './pmmc.testkit.ts';
+import { mayReadLocally, servesClients } from './server.ts';
 import {
   LEASE_EXPIRY_TIMER,
   LEASE_REQUEST_TIMER,
   type PmmcImprovement,
   PROGRESS_REPORT_TIMER,
-} from './settings';
+} from './settings.ts';
 
 const cluster = (...improvements: PmmcImprovement[]) =>
   new PmmcTestCluster(3, { roles: { leaders: [1, 2] }, improvements }).run();

@@ -1,5 +1,5 @@
-import { majoritySize } from '../shared/quorum';
-import type { GrantEvent, LeaseHolderContext, LeaseTerm, ReceivedGrant } from './leaseTypes';
+import { majoritySize } from '../shared/quorum.ts';
+import type { GrantEvent, LeaseHolderContext, LeaseTerm, ReceivedGrant } from './leaseTypes.ts';
 
 // A replica numbers its requests by round, and a grant is valid for one lease from the start of
 // its round, however long it travelled. Each configuration has its own lease.

@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import type { PmmcConfiguration } from './configuration';
-import type { LeaseGrantMessage, LeaseRequestMessage } from './messages';
+import type { PmmcConfiguration } from './configuration.ts';
+import type { LeaseGrantMessage, LeaseRequestMessage } from './messages.ts';
 
 /** The state of the lease in one configuration. */
 export interface LeaseTerm {

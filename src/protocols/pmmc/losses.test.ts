@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { PmmcMessageKind } from './messages';
-import { PmmcTestCluster } from './pmmc.testkit';
+import type { PmmcMessageKind } from './messages.ts';
+import { PmmcTestCluster } from './pmmc.testkit.ts';
 
 // The paper assumes reliable links. Liu, Chand and Stoller (2019) found which single losses its pseudo-code cannot survive.
 

@@ -1,10 +1,10 @@
 import type { IntMap } from '#lib/intMap';
 import { keyedHash } from '#lib/random';
 import type { Address } from '#simulator/address';
-import type { Ballot } from '../shared/ballot';
-import type { Value } from '../shared/value';
-import type { Vote } from '../shared/vote';
-import type { PmmcConfiguration } from './configuration';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Value } from '../shared/value.ts';
+import type { Vote } from '../shared/vote.ts';
+import type { PmmcConfiguration } from './configuration.ts';
 
 /**
  * From edition 3, a command without a client id carries the replica that proposed it. A replica proposes one command per

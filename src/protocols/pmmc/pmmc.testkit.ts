@@ -1,14 +1,14 @@
 import { forEachEntry, type IntMap } from '#lib/intMap';
 import type { Address } from '#simulator/address';
 import { type TestEnvelope, TestNetwork } from '#testing/simulator/testNetwork.testkit';
-import { formatBallot } from '../shared/ballot';
-import { encodeReconfiguration } from '../shared/reconfiguration';
-import type { Value } from '../shared/value';
-import { createPmmcPeerWithBugs, PMMC_BUGS } from './bugs';
-import type { PmmcMessage, PmmcMessageKind } from './messages';
-import type { PmmcCall } from './router';
-import type { PmmcServer } from './server';
-import { type PmmcSettings, RETRY_TIMER } from './settings';
+import { formatBallot } from '../shared/ballot.ts';
+import { encodeReconfiguration } from '../shared/reconfiguration.ts';
+import type { Value } from '../shared/value.ts';
+import { createPmmcPeerWithBugs, PMMC_BUGS } from './bugs/index.ts';
+import type { PmmcMessage, PmmcMessageKind } from './messages.ts';
+import type { PmmcCall } from './router.ts';
+import type { PmmcServer } from './server.ts';
+import { type PmmcSettings, RETRY_TIMER } from './settings.ts';
 
 // Helpers for PMMC tests.
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { createLeaderRole, type LeaderState } from './leader';
-import { LEADER_RULES } from './leaderRules';
-import { PmmcTestCluster, SEPARATE_ROLES } from './pmmc.testkit';
-import { BACKOFF_TIMER, PING_TIMER, type PmmcPreemptionPolicy, RETRY_TIMER } from './settings';
+import { createLeaderRole, type LeaderState } from './leader.ts';
+import { LEADER_RULES } from './leaderRules.ts';
+import { PmmcTestCluster, SEPARATE_ROLES } from './pmmc.testkit.ts';
+import { BACKOFF_TIMER, PING_TIMER, type PmmcPreemptionPolicy, RETRY_TIMER } from './settings.ts';
 
 /**
  * S3 leads and proposes in slot 1, and S4 gets the promises of S6 and S7, so S6 rejects the P2A.

@@ -1,8 +1,8 @@
 import type { Address } from '#simulator/address';
-import { getConfigurationAt } from './configuration';
-import { updateReplicaProgress } from './garbageCollection';
-import type { ProgressMessage } from './messages';
-import { explainRule } from './ruleFacts';
+import { getConfigurationAt } from './configuration.ts';
+import { updateReplicaProgress } from './garbageCollection.ts';
+import type { ProgressMessage } from './messages.ts';
+import { explainRule } from './ruleFacts.ts';
 import {
   notifyCommanders,
   type PmmcRouter,
@@ -10,7 +10,7 @@ import {
   runLeader,
   runReplica,
   runScout,
-} from './runRoles';
+} from './runRoles.ts';
 
 /** Passes a replica's progress report to every role on this server that has a use for it. */
 export function receiveProgress(router: PmmcRouter, from: Address, message: ProgressMessage): void {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PmmcTestCluster } from './pmmc.testkit';
+import { PmmcTestCluster } from './pmmc.testkit.ts';
 
 describe.each([
   { half: [3], next: 4 },

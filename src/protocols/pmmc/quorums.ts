@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import { majoritySize } from '../shared/quorum';
-import type { PmmcConfiguration } from './configuration';
+import { majoritySize } from '../shared/quorum.ts';
+import type { PmmcConfiguration } from './configuration.ts';
 
 /** The paper's test: fewer than half of the acceptors remain in `waitfor`. */
 export function hasMajorityReplied(

@@ -1,7 +1,7 @@
-import type { Ballot } from '../shared/ballot';
-import type { Value } from '../shared/value';
-import type { PmmcConfiguration } from './configuration';
-import type { PmmcMessage, WithOrigin } from './messages';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Value } from '../shared/value.ts';
+import type { PmmcConfiguration } from './configuration.ts';
+import type { PmmcMessage, WithOrigin } from './messages.ts';
 
 /** A network message, or a local command between a leader and its scouts and commanders. */
 export type PmmcRoleMessage = PmmcMessage | LocalCommand;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PmmcTestCluster, SEPARATE_ROLES } from './pmmc.testkit';
+import { PmmcTestCluster, SEPARATE_ROLES } from './pmmc.testkit.ts';
 
 // One process for each role. Replicas are S1 and S2, leaders S3 and S4, acceptors S5 to S7.
 

@@ -2,21 +2,21 @@ import { lastKey } from '#lib/intMap';
 import type { Json } from '#lib/json';
 import type { Actor, ActorStep } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import { isSameBallot } from '../shared/ballot';
-import { deliverLocalMessages, type RoleDelivery } from '../shared/router';
-import type { Value } from '../shared/value';
-import { createAcceptorRole } from './acceptor';
-import { createCommanderRole } from './commander';
-import { createCommanderContext } from './commanderRules';
-import { getConfigurationAt } from './configuration';
-import { createLeaderRole } from './leader';
-import { createLeaseHolderRole } from './lease';
-import { type PmmcMessage, type PmmcMessageOfKind, pickOrigin } from './messages';
-import { receiveProgress } from './progress';
-import { createReplicaRole } from './replica';
-import { isLocalCommand, type LocalCommand, type PmmcRoleMessage } from './roleMessages';
-import { explainRule } from './ruleFacts';
-import { getCorrectPmmcRules, type PmmcRules } from './rules';
+import { isSameBallot } from '../shared/ballot.ts';
+import { deliverLocalMessages, type RoleDelivery } from '../shared/router.ts';
+import type { Value } from '../shared/value.ts';
+import { createAcceptorRole } from './acceptor.ts';
+import { createCommanderRole } from './commander.ts';
+import { createCommanderContext } from './commanderRules.ts';
+import { getConfigurationAt } from './configuration.ts';
+import { createLeaderRole } from './leader.ts';
+import { createLeaseHolderRole } from './lease.ts';
+import { type PmmcMessage, type PmmcMessageOfKind, pickOrigin } from './messages.ts';
+import { receiveProgress } from './progress.ts';
+import { createReplicaRole } from './replica.ts';
+import { isLocalCommand, type LocalCommand, type PmmcRoleMessage } from './roleMessages.ts';
+import { explainRule } from './ruleFacts.ts';
+import { getCorrectPmmcRules, type PmmcRules } from './rules.ts';
 import {
   ensureAcceptor,
   ensureLeader,
@@ -31,12 +31,17 @@ import {
   runLeaseHolder,
   runReplica,
   runScout,
-} from './runRoles';
-import { createScoutRole } from './scout';
-import { createScoutContext } from './scoutRules';
-import { type DurablePmmcServer, type PmmcServer, restorePmmcServer } from './server';
-import { DEFAULT_PMMC_SETTINGS, type PmmcSettings } from './settings';
-import { handleTimer, scheduleProgressReport, startLeaseTimers, updateRetryTimer } from './timers';
+} from './runRoles.ts';
+import { createScoutRole } from './scout.ts';
+import { createScoutContext } from './scoutRules.ts';
+import { type DurablePmmcServer, type PmmcServer, restorePmmcServer } from './server.ts';
+import { DEFAULT_PMMC_SETTINGS, type PmmcSettings } from './settings.ts';
+import {
+  handleTimer,
+  scheduleProgressReport,
+  startLeaseTimers,
+  updateRetryTimer,
+} from './timers.ts';
 
 /** Asks a replica to get a command performed. */
 export interface PmmcCall {

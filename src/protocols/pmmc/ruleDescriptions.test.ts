@@ -3,12 +3,12 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { RuleFacts } from '#simulator/actor';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
-import { renderPhrase } from '../shared/phrase';
-import { getExecutedLines, UNREPORTED } from '../shared/pseudocode';
-import { PMMC_BUGS } from './bugs';
-import { PMMC_BUG_DESCRIPTIONS } from './bugs/descriptions';
-import { PMMC_PSEUDOCODE } from './pseudocode';
-import { PMMC_RULE_DESCRIPTIONS, type PmmcRuleId } from './ruleDescriptions';
+import { renderPhrase } from '../shared/phrase.ts';
+import { getExecutedLines, UNREPORTED } from '../shared/pseudocode.ts';
+import { PMMC_BUG_DESCRIPTIONS } from './bugs/descriptions.ts';
+import { PMMC_BUGS } from './bugs/index.ts';
+import { PMMC_PSEUDOCODE } from './pseudocode.ts';
+import { PMMC_RULE_DESCRIPTIONS, type PmmcRuleId } from './ruleDescriptions.ts';
 
 /** The ids of all rules that the roles and the router can report. */
 function rulesOfTheProtocol(): string[] {

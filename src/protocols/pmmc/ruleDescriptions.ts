@@ -1,7 +1,7 @@
 import type { Address } from '#simulator/address';
-import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot';
-import { type PhraseOrString, phrase } from '../shared/phrase';
-import type { Tally } from '../shared/ruleFacts';
+import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot.ts';
+import { type PhraseOrString, phrase } from '../shared/phrase.ts';
+import type { Tally } from '../shared/ruleFacts.ts';
 import {
   type ContextFacts,
   explainDeed,
@@ -18,8 +18,8 @@ import {
   pluralize,
   type RuleDescriptions,
   type Sentence,
-} from '../shared/ruleText';
-import type { PmmcRuleFacts } from './ruleFacts';
+} from '../shared/ruleText.ts';
+import type { PmmcRuleFacts } from './ruleFacts.ts';
 
 /** All English descriptions of PMMC rules. Roles are named by their server, as in "S1’s scout". */
 

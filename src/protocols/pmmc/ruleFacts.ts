@@ -1,10 +1,10 @@
 import { createExplanation, type Explain } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { Ballot } from '../shared/ballot';
-import type { Received, SlotRange, SlotValue, Tally } from '../shared/ruleFacts';
-import type { Value } from '../shared/value';
-import type { Vote } from '../shared/vote';
-import type { PmmcPreemptionPolicy } from './settings';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Received, SlotRange, SlotValue, Tally } from '../shared/ruleFacts.ts';
+import type { Value } from '../shared/value.ts';
+import type { Vote } from '../shared/vote.ts';
+import type { PmmcPreemptionPolicy } from './settings.ts';
 
 type Servers = readonly Address[];
 /** A configuration is identified by its first slot, `since`. */

@@ -1,18 +1,18 @@
-import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules';
-import { COMMANDER_RULES, type CommanderRules } from './commanderRules';
-import { getEditionOverrides } from './editions';
-import { LEADER_RULES, type LeaderRules } from './leaderRules';
-import { LEASE_RULES, type LeaseRules } from './leaseRules';
-import { REPLICA_RULES, type ReplicaRules } from './replicaRules';
-import { SCOUT_RULES, type ScoutRules } from './scoutRules';
+import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules.ts';
+import { COMMANDER_RULES, type CommanderRules } from './commanderRules.ts';
+import { getEditionOverrides } from './editions/index.ts';
+import { LEADER_RULES, type LeaderRules } from './leaderRules.ts';
+import { LEASE_RULES, type LeaseRules } from './leaseRules.ts';
+import { REPLICA_RULES, type ReplicaRules } from './replicaRules.ts';
+import { SCOUT_RULES, type ScoutRules } from './scoutRules.ts';
 import {
   type DurablePmmcServer,
   type PmmcServer,
   SERVER_RULES,
   type ServerRules,
   toDurablePmmcServer,
-} from './server';
-import type { PmmcSettings } from './settings';
+} from './server.ts';
+import type { PmmcSettings } from './settings.ts';
 
 /**
  * All decisions that a PMMC server's correctness depends on, by role. Its machines are built from

@@ -1,7 +1,7 @@
 /* Apart from the listing, which only the screens that show it download. */
 
-import type { ListRulesRun } from '../shared/pseudocode';
-import type { PmmcServer } from './server';
+import type { ListRulesRun } from '../shared/pseudocode.ts';
+import type { PmmcServer } from './server.ts';
 
 export const listPmmcRulesRun: ListRulesRun<PmmcServer> = ({ reported, getStateBefore }) =>
   reported.flatMap((one) => {

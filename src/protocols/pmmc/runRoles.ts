@@ -1,29 +1,29 @@
 import type { Effect } from '#simulator/actor';
 import type { RoleState, RoleStep } from '#simulator/stepper';
-import { isSameBallot } from '../shared/ballot';
-import { type RouterState, routeEffect } from '../shared/router';
-import type { AcceptorRole } from './acceptor';
-import type { AcceptorEvent } from './acceptorRules';
-import type { CommanderRole, CommanderState } from './commander';
-import { type CommanderEvent, includesSlot } from './commanderRules';
-import type { LeaderRole } from './leader';
-import type { LeaderEvent } from './leaderRules';
-import { createLeaderContext } from './leaderRules';
-import { type LeaseHolderRole, leaseGranterRole } from './lease';
-import type { LeaseGranterEvent, LeaseHolderEvent } from './leaseTypes';
-import type { PmmcMessage } from './messages';
-import type { ReplicaRole } from './replica';
-import type { ReplicaEvent } from './replicaRules';
-import { isLocalCommand, LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
-import type { ScoutRole, ScoutState } from './scout';
-import type { ScoutEvent } from './scoutRules';
+import { isSameBallot } from '../shared/ballot.ts';
+import { type RouterState, routeEffect } from '../shared/router.ts';
+import type { AcceptorRole } from './acceptor.ts';
+import type { AcceptorEvent } from './acceptorRules.ts';
+import type { CommanderRole, CommanderState } from './commander.ts';
+import { type CommanderEvent, includesSlot } from './commanderRules.ts';
+import type { LeaderRole } from './leader.ts';
+import type { LeaderEvent } from './leaderRules.ts';
+import { createLeaderContext } from './leaderRules.ts';
+import { type LeaseHolderRole, leaseGranterRole } from './lease.ts';
+import type { LeaseGranterEvent, LeaseHolderEvent } from './leaseTypes.ts';
+import type { PmmcMessage } from './messages.ts';
+import type { ReplicaRole } from './replica.ts';
+import type { ReplicaEvent } from './replicaRules.ts';
+import { isLocalCommand, LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages.ts';
+import type { ScoutRole, ScoutState } from './scout.ts';
+import type { ScoutEvent } from './scoutRules.ts';
 import {
   createAcceptorForSettings,
   createLeaseGranter,
   type PmmcServer,
   type ServerRules,
-} from './server';
-import type { PmmcSettings } from './settings';
+} from './server.ts';
+import type { PmmcSettings } from './settings.ts';
 
 export interface PmmcRoleSteppers {
   readonly replica: ReplicaRole;

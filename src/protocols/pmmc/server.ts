@@ -2,27 +2,27 @@ import { emptyIntMap } from '#lib/intMap';
 import type { ActorConfig } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import { createInitialState } from '#simulator/stepper';
-import type { Ballot } from '../shared/ballot';
-import type { Edition } from '../shared/edition';
-import { type AcceptorState, createInitialAcceptor } from './acceptor';
-import type { CommanderState } from './commander';
-import type { PmmcConfiguration } from './configuration';
-import { isLeaseStranded } from './editions/lease';
-import { getGcBoundAcrossConfigurations } from './garbageCollection';
-import { type LeaderState, leaderMachine } from './leader';
-import { createLeaderContext } from './leaderRules';
+import type { Ballot } from '../shared/ballot.ts';
+import type { Edition } from '../shared/edition.ts';
+import { type AcceptorState, createInitialAcceptor } from './acceptor.ts';
+import type { CommanderState } from './commander.ts';
+import type { PmmcConfiguration } from './configuration.ts';
+import { isLeaseStranded } from './editions/lease.ts';
+import { getGcBoundAcrossConfigurations } from './garbageCollection.ts';
+import { type LeaderState, leaderMachine } from './leader.ts';
+import { createLeaderContext } from './leaderRules.ts';
 import {
   type LeaseGranterState,
   type LeaseHolderState,
   leaseGranterRole,
   leaseMachine,
-} from './lease';
-import { createLeaseHolderContext } from './leaseRules';
-import type { ProgressMessage } from './messages';
-import { type ReplicaState, replicaRole } from './replica';
-import { createReplicaContext } from './replicaRules';
-import type { ScoutState } from './scout';
-import { getPmmcTimeouts, type PmmcSettings, type PmmcTimeouts } from './settings';
+} from './lease.ts';
+import { createLeaseHolderContext } from './leaseRules.ts';
+import type { ProgressMessage } from './messages.ts';
+import { type ReplicaState, replicaRole } from './replica.ts';
+import { createReplicaContext } from './replicaRules.ts';
+import type { ScoutState } from './scout.ts';
+import { getPmmcTimeouts, type PmmcSettings, type PmmcTimeouts } from './settings.ts';
 
 /**
  * A server and its roles. Each role is a separate machine that cannot read the others' contexts.

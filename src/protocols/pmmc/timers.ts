@@ -1,4 +1,4 @@
-import { isWaitingForDecision } from './replicaRules';
+import { isWaitingForDecision } from './replicaRules.ts';
 import {
   type PmmcRouter,
   runCommander,
@@ -7,7 +7,7 @@ import {
   runLeaseHolder,
   runReplica,
   runScout,
-} from './runRoles';
+} from './runRoles.ts';
 import {
   BACKOFF_TIMER,
   LEASE_EXPIRY_TIMER,
@@ -15,7 +15,7 @@ import {
   PING_TIMER,
   PROGRESS_REPORT_TIMER,
   RETRY_TIMER,
-} from './settings';
+} from './settings.ts';
 
 export function handleTimer(router: PmmcRouter, timer: string): void {
   switch (timer) {

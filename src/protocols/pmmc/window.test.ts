@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { decodeReconfiguration, encodeReconfiguration } from '../shared/reconfiguration';
-import { getConfigurationAt } from './configuration';
-import { PmmcTestCluster } from './pmmc.testkit';
+import { decodeReconfiguration, encodeReconfiguration } from '../shared/reconfiguration.ts';
+import { getConfigurationAt } from './configuration.ts';
+import { PmmcTestCluster } from './pmmc.testkit.ts';
 
 /** One replica and leader, S1; acceptors S2 to S4, and S5 in reserve. */
 const ROLES = { roles: { replicas: [1], leaders: [1], acceptors: [2, 3, 4] }, window: 3 } as const;

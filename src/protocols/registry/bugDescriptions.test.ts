@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BUG_DESCRIPTIONS } from './bugDescriptions';
+import { BUG_DESCRIPTIONS } from './bugDescriptions.ts';
 
 const SUMMARIES = Object.entries(BUG_DESCRIPTIONS).flatMap(([protocol, bugs]) =>
   Object.entries(bugs).map(([id, summary]) => ({ protocol, id, summary })),

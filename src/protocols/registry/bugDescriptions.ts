@@ -1,10 +1,10 @@
-import type { ProtocolName } from '../api/settings';
-import { BASIC_BUG_DESCRIPTIONS } from '../basic/bugs/descriptions';
-import { BASIC_KV_BUG_DESCRIPTIONS } from '../basic/kv/bugDescriptions';
-import { MULTI_BUG_DESCRIPTIONS } from '../multi/bugs/descriptions';
-import { MULTI_KV_BUG_DESCRIPTIONS } from '../multi/kv/bugDescriptions';
-import { PMMC_BUG_DESCRIPTIONS } from '../pmmc/bugs/descriptions';
-import type { BugDescriptions } from '../shared/bug';
+import type { ProtocolName } from '../api/settings.ts';
+import { BASIC_BUG_DESCRIPTIONS } from '../basic/bugs/descriptions.ts';
+import { BASIC_KV_BUG_DESCRIPTIONS } from '../basic/kv/bugDescriptions.ts';
+import { MULTI_BUG_DESCRIPTIONS } from '../multi/bugs/descriptions.ts';
+import { MULTI_KV_BUG_DESCRIPTIONS } from '../multi/kv/bugDescriptions.ts';
+import { PMMC_BUG_DESCRIPTIONS } from '../pmmc/bugs/descriptions.ts';
+import type { BugDescriptions } from '../shared/bug.ts';
 
 /**
  * Covers the bugs of each protocol and of its key/value service. They are kept apart from the

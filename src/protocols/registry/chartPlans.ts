@@ -1,8 +1,8 @@
-import type { ProtocolName } from '../api/settings';
-import { chartPlans as basic } from '../basic/inspector/chartPlans';
-import { chartPlans as multi } from '../multi/inspector/chartPlans';
-import { chartPlans as pmmc } from '../pmmc/inspector/chartPlans';
-import type { ChartPlan, ChartPlans } from '../shared/chartPlan';
+import type { ProtocolName } from '../api/settings.ts';
+import { chartPlans as basic } from '../basic/inspector/chartPlans.ts';
+import { chartPlans as multi } from '../multi/inspector/chartPlans.ts';
+import { chartPlans as pmmc } from '../pmmc/inspector/chartPlans.ts';
+import type { ChartPlan, ChartPlans } from '../shared/chartPlan.ts';
 
 /** These are registered apart from the machines, since only a full chart needs to download them. */
 const CHART_PLANS: Readonly<Record<ProtocolName, ChartPlans>> = { basic, multi, pmmc };

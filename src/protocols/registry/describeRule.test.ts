@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { renderPhrase } from '../shared/phrase';
-import { describeRule } from './describeRule';
-import { PROTOCOLS } from './protocols';
+import { renderPhrase } from '../shared/phrase.ts';
+import { describeRule } from './describeRule.ts';
+import { PROTOCOLS } from './protocols.ts';
 
 test('a rule is described by its own protocol', () => {
   expect(renderPhrase(describeRule('log.clear', { first: 1, last: 2 }, 'S3'))).toBe(

@@ -1,6 +1,6 @@
 import type { RuleFacts } from '#simulator/actor';
-import { type PhraseOrString, phrase } from '../shared/phrase';
-import { PROTOCOLS } from './protocols';
+import { type PhraseOrString, phrase } from '../shared/phrase.ts';
+import { PROTOCOLS } from './protocols.ts';
 
 // Rule ids are unique across protocols, so these functions need no protocol argument.
 

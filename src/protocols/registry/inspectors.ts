@@ -1,10 +1,10 @@
-import type { ProtocolInspector } from '../api/protocolInspector';
-import type { ProtocolName } from '../api/settings';
-import { basicInspector } from '../basic/inspector';
-import { multiInspector } from '../multi/inspector';
-import { pmmcInspector } from '../pmmc/inspector';
-import type { ProtocolTypes } from '../shared/presenter';
-import type { ClusterTypes } from './presenters';
+import type { ProtocolInspector } from '../api/protocolInspector.ts';
+import type { ProtocolName } from '../api/settings.ts';
+import { basicInspector } from '../basic/inspector/index.ts';
+import { multiInspector } from '../multi/inspector/index.ts';
+import { pmmcInspector } from '../pmmc/inspector/index.ts';
+import type { ProtocolTypes } from '../shared/presenter.ts';
+import type { ClusterTypes } from './presenters.ts';
 
 const INSPECTORS: Readonly<Record<ProtocolName, ProtocolInspector<ProtocolTypes>>> = {
   basic: basicInspector,

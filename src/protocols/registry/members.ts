@@ -1,9 +1,9 @@
 import type { Address } from '#simulator/address';
-import type { MembershipConfiguration } from '../api/protocol';
-import type { ClusterMessage, ClusterWorld } from '../api/world';
-import { majoritySize } from '../shared/quorum';
-import { getProtocolOf } from './protocols';
-import { getServerData } from './serverQueries';
+import type { MembershipConfiguration } from '../api/protocol.ts';
+import type { ClusterMessage, ClusterWorld } from '../api/world.ts';
+import { majoritySize } from '../shared/quorum.ts';
+import { getProtocolOf } from './protocols.ts';
+import { getServerData } from './serverQueries.ts';
 
 /** The servers whose votes count for a slot. */
 export function getAcceptorsAt(world: ClusterWorld, slot: number): readonly Address[] {

@@ -1,10 +1,10 @@
 import type { MessageTraits } from '#simulator/network';
-import type { ClusterMessage, PaxosMessage } from '../api/world';
-import type { Ballot } from '../shared/ballot';
-import { getKvMessageIdentity } from '../shared/kv';
-import { formatSlotRange } from '../shared/ruleText';
-import type { MessageCategory } from '../shared/viewModels';
-import { getProtocolOf } from './protocols';
+import type { ClusterMessage, PaxosMessage } from '../api/world.ts';
+import type { Ballot } from '../shared/ballot.ts';
+import { getKvMessageIdentity } from '../shared/kv/index.ts';
+import { formatSlotRange } from '../shared/ruleText.ts';
+import type { MessageCategory } from '../shared/viewModels.ts';
+import { getProtocolOf } from './protocols.ts';
 
 /** False for clerk requests and replies, which belong to no slot. */
 export function isPaxosMessage(message: ClusterMessage): message is PaxosMessage {

@@ -1,4 +1,4 @@
-import type { ClusterSettings, ProtocolName } from '../api/settings';
+import type { ClusterSettings, ProtocolName } from '../api/settings.ts';
 import type {
   ClusterCall,
   ClusterMessage,
@@ -6,16 +6,16 @@ import type {
   PaxosMessage,
   ServerData,
   ServerState,
-} from '../api/world';
-import { basicPresenter } from '../basic/presenter';
-import { multiPresenter } from '../multi/presenter';
-import { pmmcPresenter } from '../pmmc/presenter';
-import { describeKvMessage, getKvMessageFields } from '../shared/kv/presenter';
-import type { Presenter, ProtocolTypes } from '../shared/presenter';
-import type { ProtocolLabels } from '../shared/protocolLabels';
-import type { MessageField, MessageView } from '../shared/viewModels';
-import { isPaxosMessage } from './messages';
-import { getProtocolOf } from './protocols';
+} from '../api/world.ts';
+import { basicPresenter } from '../basic/presenter/index.ts';
+import { multiPresenter } from '../multi/presenter/index.ts';
+import { pmmcPresenter } from '../pmmc/presenter/index.ts';
+import { describeKvMessage, getKvMessageFields } from '../shared/kv/presenter.ts';
+import type { Presenter, ProtocolTypes } from '../shared/presenter.ts';
+import type { ProtocolLabels } from '../shared/protocolLabels.ts';
+import type { MessageField, MessageView } from '../shared/viewModels.ts';
+import { isPaxosMessage } from './messages.ts';
+import { getProtocolOf } from './protocols.ts';
 
 const PRESENTERS: Readonly<Record<ProtocolName, Presenter<ProtocolTypes>>> = {
   basic: basicPresenter,

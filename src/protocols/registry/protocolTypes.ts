@@ -1,6 +1,6 @@
-import type { BasicTypes } from '../basic/adapter/types';
-import type { MultiTypes } from '../multi/adapter/types';
-import type { PmmcTypes } from '../pmmc/adapter/types';
+import type { BasicTypes } from '../basic/adapter/types.ts';
+import type { MultiTypes } from '../multi/adapter/types.ts';
+import type { PmmcTypes } from '../pmmc/adapter/types.ts';
 
 /** The types of each protocol's server state, stored data, messages, calls and options. */
 export interface ProtocolTypes {

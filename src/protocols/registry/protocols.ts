@@ -1,13 +1,13 @@
-import type { Protocol } from '../api/protocol';
-import type { PaxosMessage, ServerData, ServerState } from '../api/world';
-import { basicProtocol } from '../basic/adapter';
-import { BASIC_TIMEOUTS } from '../basic/timeouts';
-import { multiProtocol } from '../multi/adapter';
-import { MULTI_TIMEOUTS } from '../multi/timeouts';
-import { pmmcProtocol } from '../pmmc/adapter';
-import { PMMC_TIMEOUTS } from '../pmmc/timeouts';
-import type { TimeoutRules } from '../shared/timeouts';
-import type { ProtocolName } from './protocolTypes';
+import type { Protocol } from '../api/protocol.ts';
+import type { PaxosMessage, ServerData, ServerState } from '../api/world.ts';
+import { basicProtocol } from '../basic/adapter/index.ts';
+import { BASIC_TIMEOUTS } from '../basic/timeouts.ts';
+import { multiProtocol } from '../multi/adapter/index.ts';
+import { MULTI_TIMEOUTS } from '../multi/timeouts.ts';
+import { pmmcProtocol } from '../pmmc/adapter/index.ts';
+import { PMMC_TIMEOUTS } from '../pmmc/timeouts.ts';
+import type { TimeoutRules } from '../shared/timeouts.ts';
+import type { ProtocolName } from './protocolTypes.ts';
 
 const PROTOCOLS_BY_NAME: Readonly<Record<ProtocolName, Protocol>> = {
   basic: basicProtocol,

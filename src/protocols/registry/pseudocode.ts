@@ -1,10 +1,10 @@
-import type { ProtocolName } from '../api/settings';
-import { BASIC_PSEUDOCODE } from '../basic/pseudocode';
-import { MULTI_PSEUDOCODE } from '../multi/pseudocode';
-import { PMMC_PSEUDOCODE } from '../pmmc/pseudocode';
-import { getClientPseudocode } from '../shared/kv/pseudocode';
-import type { RolePseudocode } from '../shared/pseudocode';
-import { getProtocol } from './protocols';
+import type { ProtocolName } from '../api/settings.ts';
+import { BASIC_PSEUDOCODE } from '../basic/pseudocode.ts';
+import { MULTI_PSEUDOCODE } from '../multi/pseudocode.ts';
+import { PMMC_PSEUDOCODE } from '../pmmc/pseudocode.ts';
+import { getClientPseudocode } from '../shared/kv/pseudocode.ts';
+import type { RolePseudocode } from '../shared/pseudocode.ts';
+import { getProtocol } from './protocols.ts';
 
 /** Apart from the inspectors, so that a lesson does not download those. */
 const PSEUDOCODE: Readonly<Record<ProtocolName, readonly RolePseudocode[]>> = {

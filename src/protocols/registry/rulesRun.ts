@@ -1,8 +1,8 @@
-import type { ProtocolName } from '../api/settings';
-import type { ServerState } from '../api/world';
-import { listMultiRulesRun } from '../multi/rulesRun';
-import { listPmmcRulesRun } from '../pmmc/rulesRun';
-import type { ListRulesRun } from '../shared/pseudocode';
+import type { ProtocolName } from '../api/settings.ts';
+import type { ServerState } from '../api/world.ts';
+import { listMultiRulesRun } from '../multi/rulesRun.ts';
+import { listPmmcRulesRun } from '../pmmc/rulesRun.ts';
+import type { ListRulesRun } from '../shared/pseudocode.ts';
 
 const RULES_RUN: Readonly<Record<ProtocolName, ListRulesRun<never>>> = {
   basic: ({ reported }) => reported,

@@ -1,11 +1,16 @@
 import type { SimNode } from '#simulator/world';
-import type { AppliedKvState, SlotState } from '../api/protocol';
-import { readDiskData } from '../api/serverData';
-import { getServerState, type ObservedStep, type ServerData, type ServerState } from '../api/world';
-import type { DslabsSlotStatus, InstanceStatus } from '../shared/slotStatus';
-import { getProtocolOf } from './protocols';
+import type { AppliedKvState, SlotState } from '../api/protocol.ts';
+import { readDiskData } from '../api/serverData.ts';
+import {
+  getServerState,
+  type ObservedStep,
+  type ServerData,
+  type ServerState,
+} from '../api/world.ts';
+import type { DslabsSlotStatus, InstanceStatus } from '../shared/slotStatus.ts';
+import { getProtocolOf } from './protocols.ts';
 
-export { getServerData, getServerDataAt } from '../api/serverData';
+export { getServerData, getServerDataAt } from '../api/serverData.ts';
 
 /**
  * Protocol-independent queries on servers. Properties, facts and views use these instead of reading

@@ -8,8 +8,8 @@ import {
   isSameBallot,
   maxBallot,
   nextBallot,
-} from './ballot';
-import { majoritySize } from './quorum';
+} from './ballot.ts';
+import { majoritySize } from './quorum.ts';
 
 const someBallot = fc.record({
   round: fc.integer({ min: 1, max: 9 }),

@@ -1,10 +1,10 @@
 import { formatAddress } from '#simulator/address';
-import { formatBallot } from './ballot';
-import type { ProposalView } from './leaderViewModels';
-import { getEntriesAroundSlot, type SlotEntry } from './slotLists';
-import { NO_OP } from './value';
-import { formatShortEntry } from './valueLabels';
-import type { Vote } from './vote';
+import { formatBallot } from './ballot.ts';
+import type { ProposalView } from './leaderViewModels.ts';
+import { getEntriesAroundSlot, type SlotEntry } from './slotLists.ts';
+import { NO_OP } from './value.ts';
+import { formatShortEntry } from './valueLabels.ts';
+import type { Vote } from './vote.ts';
 
 /** Formats slot maps in the notation of the CS 505 lecture slides: {2 → (B, 1.S2)}. */
 

@@ -1,5 +1,5 @@
-import type { PhraseOrString } from './phrase';
-import type { SlotList } from './slotLists';
+import type { PhraseOrString } from './phrase.ts';
+import type { SlotList } from './slotLists.ts';
 
 /** A part of the inspector as plain data. Protocols return these, and generic components draw them. */
 export type DetailBlock =

@@ -1,10 +1,10 @@
 import type { Address } from '#simulator/address';
 import type { Micros } from '#simulator/time';
-import type { Ballot } from './ballot';
-import type { SlotList } from './slotLists';
-import type { DslabsSlotStatus } from './slotStatus';
-import type { Value } from './value';
-import type { Vote } from './vote';
+import type { Ballot } from './ballot.ts';
+import type { SlotList } from './slotLists.ts';
+import type { DslabsSlotStatus } from './slotStatus.ts';
+import type { Value } from './value.ts';
+import type { Vote } from './vote.ts';
 
 /** A server's own view of its role. */
 export type LeaderStatus = 'following' | 'electing' | 'leading' | 'backing off';

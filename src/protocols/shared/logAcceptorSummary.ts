@@ -1,4 +1,4 @@
-import type { RoleSummary } from './roleStatecharts';
+import type { RoleSummary } from './roleStatecharts.ts';
 
 /** The acceptors of Multi-Paxos and PMMC make one promise for the whole log, by the same rules. */
 export const LOG_ACCEPTOR_SUMMARY: RoleSummary = {

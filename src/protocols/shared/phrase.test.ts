@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { joinPhrases, phrase, renderPhrase, toPhrase } from './phrase';
+import { joinPhrases, phrase, renderPhrase, toPhrase } from './phrase.ts';
 
 test('built-in text follows the vocabulary, and user values are unchanged', () => {
   const sentence = phrase`S1 knows that ${'the decision was decided'} is decided in slot ${3}.`;

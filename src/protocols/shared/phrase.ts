@@ -1,6 +1,6 @@
-import { translateVocabulary } from './translateVocabulary';
-import type { Value } from './value';
-import type { VocabularyName } from './vocabulary';
+import { translateVocabulary } from './translateVocabulary.ts';
+import type { Value } from './value.ts';
+import type { VocabularyName } from './vocabulary.ts';
 
 /**
  * An unrendered template: fixed text with values in between. Rendering is deferred because the

@@ -6,7 +6,7 @@ import type {
   MessageView,
   ServerProgress,
   ServerRole,
-} from './viewModels';
+} from './viewModels.ts';
 
 /** A message that carries nothing and is named after its category. Presenters override the rest. */
 export function createMessageView(category: MessageCategory, attempt = 0): MessageView {

@@ -1,4 +1,4 @@
-import { VOCABULARIES, type Vocabulary, type VocabularyName } from './vocabulary';
+import { VOCABULARIES, type Vocabulary, type VocabularyName } from './vocabulary.ts';
 
 /** The terms that differ between protocols. */
 interface SlotTerms {

@@ -1,6 +1,6 @@
 import { memoize } from '#lib/memoize';
 import { type Address, formatAddress, parseAddress } from '#simulator/address';
-import type { Value } from './value';
+import type { Value } from './value.ts';
 
 /** A command that changes the membership. The leaders are unchanged if omitted. */
 export interface Reconfiguration {

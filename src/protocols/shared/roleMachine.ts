@@ -1,7 +1,7 @@
 import { assign, createMachine, type EventObject } from 'xstate';
 import { createRoleStepper, type Outbox, type RoleStepper } from '#simulator/stepper';
-import type { Edition } from './edition';
-import type { PreemptionPolicy } from './preemption';
+import type { Edition } from './edition.ts';
+import type { PreemptionPolicy } from './preemption.ts';
 
 // XState types every named guard and action with all events of its machine, so each would have to cast
 // its event. Here each declares the event it handles, and a transition may name it only for that event.

@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import type { Ballot } from './ballot';
-import type { Value } from './value';
+import type { Ballot } from './ballot.ts';
+import type { Value } from './value.ts';
 
 // Groups of facts that the rules of several protocols report.
 

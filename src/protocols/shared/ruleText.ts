@@ -2,12 +2,12 @@ import type { Json } from '#lib/json';
 import type { RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
 import { type Micros, microsToMs } from '#simulator/time';
-import type { Ballot } from './ballot';
-import { decodeOperation } from './kv/operation';
-import { joinPhrases, type Phrase, type PhraseOrString, phrase } from './phrase';
-import { decodeReconfiguration, formatReconfiguration } from './reconfiguration';
-import type { Tally } from './ruleFacts';
-import { NO_OP, type Value } from './value';
+import type { Ballot } from './ballot.ts';
+import { decodeOperation } from './kv/operation.ts';
+import { joinPhrases, type Phrase, type PhraseOrString, phrase } from './phrase.ts';
+import { decodeReconfiguration, formatReconfiguration } from './reconfiguration.ts';
+import type { Tally } from './ruleFacts.ts';
+import { NO_OP, type Value } from './value.ts';
 
 /** The type of a rule description, and text helpers shared by all protocols. */
 

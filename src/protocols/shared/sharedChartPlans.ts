@@ -1,4 +1,4 @@
-import type { ChartPlan } from './chartPlan';
+import type { ChartPlan } from './chartPlan.ts';
 
 /** The places for two states that lead to each other. */
 export function placeTwoWayPair(first: string, second: string): Pick<ChartPlan, 'across' | 'down'> {

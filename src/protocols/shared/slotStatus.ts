@@ -1,4 +1,4 @@
-import type { Value } from './value';
+import type { Value } from './value.ts';
 
 /** The result of Status(seq) in the MIT lab. */
 export type InstanceStatus =

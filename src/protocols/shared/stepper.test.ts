@@ -11,17 +11,17 @@ import {
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { LIBRARY_LESSON_IDS } from '#testing/engine/scenario/catalogue.testkit';
 import * as arbitraries from '#testing/protocols/arbitraries.testkit';
-import { acceptorRole, INITIAL_ACCEPTOR } from '../basic/acceptor';
-import { INITIAL_LEARNER, learnerRole } from '../basic/learner';
-import { createIdleProposer, proposerRole } from '../basic/proposer';
-import * as multiAcceptor from '../multi/acceptor';
-import { createLeaderContext } from '../multi/electionRules';
-import { createLeaderRole } from '../multi/leader';
-import * as multiLearner from '../multi/learner';
-import { getCorrectMultiRules } from '../multi/rules';
-import { DEFAULT_MULTI_SETTINGS } from '../multi/settings';
-import { LATEST_EDITION } from './edition';
-import type { PreemptionPolicy } from './preemption';
+import { acceptorRole, INITIAL_ACCEPTOR } from '../basic/acceptor.ts';
+import { INITIAL_LEARNER, learnerRole } from '../basic/learner.ts';
+import { createIdleProposer, proposerRole } from '../basic/proposer.ts';
+import * as multiAcceptor from '../multi/acceptor.ts';
+import { createLeaderContext } from '../multi/electionRules.ts';
+import { createLeaderRole } from '../multi/leader.ts';
+import * as multiLearner from '../multi/learner.ts';
+import { getCorrectMultiRules } from '../multi/rules.ts';
+import { DEFAULT_MULTI_SETTINGS } from '../multi/settings.ts';
+import { LATEST_EDITION } from './edition.ts';
+import type { PreemptionPolicy } from './preemption.ts';
 
 // The stepper is a shortcut, so it is checked against XState's public transition() and a live
 // actor.

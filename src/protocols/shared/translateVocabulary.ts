@@ -1,4 +1,4 @@
-import { VOCABULARIES, type VocabularyName } from './vocabulary';
+import { VOCABULARIES, type VocabularyName } from './vocabulary.ts';
 
 const PAPERS = VOCABULARIES.papers;
 const DSLABS = VOCABULARIES.dslabs;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { encodeOperation } from './kv';
-import { shortenEntryLabel } from './valueLabels';
+import { encodeOperation } from './kv/index.ts';
+import { shortenEntryLabel } from './valueLabels.ts';
 
 test.each([
   ['put', 'a', 'x', 'a=x'],

@@ -1,9 +1,9 @@
 import { shortenText } from '#lib/shortenText';
 import { formatAddress } from '#simulator/address';
-import { decodeOperation } from './kv';
-import { decodeReconfiguration, formatReconfiguration } from './reconfiguration';
-import { formatShortValue as shortText } from './ruleText';
-import type { Value } from './value';
+import { decodeOperation } from './kv/index.ts';
+import { decodeReconfiguration, formatReconfiguration } from './reconfiguration.ts';
+import { formatShortValue as shortText } from './ruleText.ts';
+import type { Value } from './value.ts';
 
 /** A compact label for a log cell, distinguishable without colour. */
 export interface LogEntryLabel {

@@ -1,5 +1,5 @@
-import { type Ballot, isSameBallot } from './ballot';
-import type { Value } from './value';
+import { type Ballot, isSameBallot } from './ballot.ts';
+import type { Value } from './value.ts';
 
 /** An acceptor's vote in one slot: the lab's n_a and v_a, or PMMC's pvalue without its slot. */
 export type Vote = {

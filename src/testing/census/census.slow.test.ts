@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { scaleCount } from '../lib/scale.testkit';
-import { collectCaptions } from './runs.testkit';
-import { toShape } from './shapes.testkit';
+import { scaleCount } from '../lib/scale.testkit.ts';
+import { collectCaptions } from './runs.testkit.ts';
+import { toShape } from './shapes.testkit.ts';
 
 // Captions are joined from parts, and a join can mislead although each part is true. So `shapes.txt` lists every whole
 // caption that has been read. `npm run test:unit -- census -u` adds the new ones, and its difference is what to read.

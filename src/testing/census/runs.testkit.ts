@@ -17,12 +17,12 @@ import { isScriptCaption } from '#engine/session/views/caption';
 import { getCaptionBelowHoldUp, getHoldUp } from '#engine/session/views/holdUp';
 import { getNextBallot, listWaitingMessages } from '#engine/snapshot/singleValue';
 import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
-import { SLIDE_CLICKS } from '../../web/services/clicks/clickActions';
-import { openRun } from '../engine/narration/clicks.testkit';
-import { createFaults, createPicker } from '../engine/randomFaults.testkit';
-import { createRandomLogScenario } from '../engine/randomLogs.testkit';
-import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit';
-import { createLessonFixture } from '../engine/session/lessonPlayer.testkit';
+import { SLIDE_CLICKS } from '../../web/services/clicks/clickActions.ts';
+import { openRun } from '../engine/narration/clicks.testkit.ts';
+import { createFaults, createPicker } from '../engine/randomFaults.testkit.ts';
+import { createRandomLogScenario } from '../engine/randomLogs.testkit.ts';
+import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit.ts';
+import { createLessonFixture } from '../engine/session/lessonPlayer.testkit.ts';
 
 const FRUITS = ['pear', 'plum', 'fig', 'lime', 'kiwi'];
 

@@ -4,7 +4,7 @@ import { range } from 'd3-array';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getFirstRetainedSlot, getPromises, isLeading } from '#protocols/registry/serverQueries';
 import { compareBallots } from '#protocols/shared/ballot';
-import { checkClaims } from './verdicts.testkit';
+import { checkClaims } from './verdicts.testkit.ts';
 
 const toAddresses = (names) => names.match(/\d/g).map(Number);
 const listUp = ({ world }) =>

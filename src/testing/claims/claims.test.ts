@@ -4,7 +4,7 @@ import type { Scenario } from '#engine/scenario/format/index';
 import { createRun, type Snapshot } from '#engine/scenario/run';
 import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
-import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit';
+import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit.ts';
 import {
   atCurrentTime,
   done,
@@ -12,8 +12,8 @@ import {
   scenario,
   start,
   type UntimedClusterEvent,
-} from '../engine/scenario/cluster.testkit';
-import { arbitraryClerkPlan, createUniqueCall } from '../random/randomClerks.testkit';
+} from '../engine/scenario/cluster.testkit.ts';
+import { arbitraryClerkPlan, createUniqueCall } from '../random/randomClerks.testkit.ts';
 import {
   COMMON_USER_VERBS,
   fireTimerAction,
@@ -21,17 +21,17 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from '../random/randomRun.testkit';
+} from '../random/randomRun.testkit.ts';
 import {
   LATE_DUPLICATE_SCENARIO,
   MISSED_SLOT_SCENARIO,
   RARE_SCENARIOS,
-} from './rareScenarios.testkit';
+} from './rareScenarios.testkit.ts';
 import {
   collectRuleSentences,
   type RuleSentence,
   SentenceChecker,
-} from './sentenceChecker.testkit';
+} from './sentenceChecker.testkit.ts';
 
 // Checks every rule description against the actual state: in random runs with user actions, in the
 // bundled lessons and in rare cases.

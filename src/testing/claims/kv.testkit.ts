@@ -6,8 +6,8 @@ import {
   type KvOperation,
   type KvRuleId,
 } from '#protocols/shared/kv/index';
-import { isValueShownAs, type ObservedEvent } from './observedEvent.testkit';
-import type { ClaimPhrase, PlaceholderValues, SentenceClaim } from './phrases.testkit';
+import { isValueShownAs, type ObservedEvent } from './observedEvent.testkit.ts';
+import type { ClaimPhrase, PlaceholderValues, SentenceClaim } from './phrases.testkit.ts';
 
 /** The executed entry with its clerk, or any other text unchanged. */
 const ENTRY: readonly ClaimPhrase[] = [

@@ -2,7 +2,7 @@
 // Everything here is computed from a run's calls and deliveries, and never from a server's state.
 
 import { range } from 'd3-array';
-import { listSlots } from './slots.testkit';
+import { listSlots } from './slots.testkit.ts';
 
 /**
  * Follows the steps of a run with correct servers and intact disks. Returns what the lab says that

@@ -6,11 +6,11 @@ import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { encodeOperation } from '#protocols/shared/kv/index';
 import { formatValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { findFalseLastingClauses } from './busy.testkit';
-import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit';
-import { isMajority } from './members.testkit';
-import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
-import { checkClaims } from './verdicts.testkit';
+import { findFalseLastingClauses } from './busy.testkit.ts';
+import { CONTEST_CLAIMS, getStatedOrigin } from './contest.testkit.ts';
+import { isMajority } from './members.testkit.ts';
+import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit.ts';
+import { checkClaims } from './verdicts.testkit.ts';
 
 // What must be true at a stop for each clause of a milestone's caption. `run` is what `observeRun`
 // returns, with `sent`: the messages of the milestone's own events.

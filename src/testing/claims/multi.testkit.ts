@@ -4,20 +4,20 @@ import type { LeaderProposal } from '#protocols/multi/index';
 import type { MultiRuleId } from '#protocols/multi/ruleDescriptions';
 import { compareBallots } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import { ballot as ballotOf } from '../protocols/shared/ballot.testkit';
+import { ballot as ballotOf } from '../protocols/shared/ballot.testkit.ts';
 import {
   isBallotNamed,
   isUnchanged,
   isValueShownAs,
   type ObservedEvent,
-} from './observedEvent.testkit';
-import type { PlaceholderValues, SentenceClaim } from './phrases.testkit';
+} from './observedEvent.testkit.ts';
+import type { PlaceholderValues, SentenceClaim } from './phrases.testkit.ts';
 import {
   isMajority,
   overflowingTallyPhrases,
   senderPhrases,
   tallyPhrases,
-} from './sharedPhrases.testkit';
+} from './sharedPhrases.testkit.ts';
 
 /** The claims made by each description of a Multi-Paxos rule. */
 export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {

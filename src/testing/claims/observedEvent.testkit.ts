@@ -15,7 +15,7 @@ import { NO_OP } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
-import { ballotOrNone } from '../protocols/shared/ballot.testkit';
+import { ballotOrNone } from '../protocols/shared/ballot.testkit.ts';
 
 type Kind = ClusterMessage['kind'];
 type OfKind<K extends Kind> = Extract<ClusterMessage, { kind: K }>;

@@ -10,14 +10,14 @@ import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { encodeOperation } from '#protocols/shared/kv/index';
 import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { formatValue } from '#protocols/shared/ruleText';
-import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit';
-import { COPY_CLAIMS } from './copies.testkit';
-import { LIBRARY_CLAIMS } from './library.testkit';
-import { getMembers, isMajority } from './members.testkit';
-import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit';
-import { SPEED_CLAIMS } from './speed.testkit';
-import { TIMER_CLAIMS } from './timers.testkit';
-import { checkClaims } from './verdicts.testkit';
+import { beats, CONTEST_CLAIMS, wasNotReported } from './contest.testkit.ts';
+import { COPY_CLAIMS } from './copies.testkit.ts';
+import { LIBRARY_CLAIMS } from './library.testkit.ts';
+import { getMembers, isMajority } from './members.testkit.ts';
+import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit.ts';
+import { SPEED_CLAIMS } from './speed.testkit.ts';
+import { TIMER_CLAIMS } from './timers.testkit.ts';
+import { checkClaims } from './verdicts.testkit.ts';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
 // read the whole record of the run, and nothing of the explanation or of the lags. Events that a

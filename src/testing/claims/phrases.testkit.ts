@@ -1,7 +1,7 @@
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
-import type { ObservedEvent } from './observedEvent.testkit';
+import type { ObservedEvent } from './observedEvent.testkit.ts';
 
 /**
  * The claim of a rule's description: a sequence of parts, each one of several phrases with a

@@ -1,6 +1,6 @@
 import type { Scenario } from '#engine/scenario/format/index';
-import { getBundledScenarios } from '../engine/scenario/bundledScenarios.testkit';
-import { scenario } from '../engine/scenario/cluster.testkit';
+import { getBundledScenarios } from '../engine/scenario/bundledScenarios.testkit.ts';
+import { scenario } from '../engine/scenario/cluster.testkit.ts';
 
 // Situations that random runs rarely reach, so that every phrase is covered regardless of the
 // seeds.

@@ -9,16 +9,16 @@ import type { MultiRuleId } from '#protocols/multi/ruleDescriptions';
 import type { PmmcRuleId } from '#protocols/pmmc/ruleDescriptions';
 import type { KvRuleId } from '#protocols/shared/kv/index';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import { BASIC_CLAIMS } from './basic.testkit';
-import { BUG_CLAIMS } from './bugs.testkit';
-import { KV_CLAIMS } from './kv.testkit';
-import { MULTI_CLAIMS } from './multi.testkit';
-import { ObservedEvent } from './observedEvent.testkit';
-import { type ClaimPhrase, matchPhrases, type SentenceClaim } from './phrases.testkit';
-import { ACCEPTOR_CLAIMS } from './pmmc/acceptor.testkit';
-import { LEADER_CLAIMS } from './pmmc/leader.testkit';
-import { PHASE_CLAIMS } from './pmmc/phases.testkit';
-import { REPLICA_CLAIMS } from './pmmc/replica.testkit';
+import { BASIC_CLAIMS } from './basic.testkit.ts';
+import { BUG_CLAIMS } from './bugs.testkit.ts';
+import { KV_CLAIMS } from './kv.testkit.ts';
+import { MULTI_CLAIMS } from './multi.testkit.ts';
+import { ObservedEvent } from './observedEvent.testkit.ts';
+import { type ClaimPhrase, matchPhrases, type SentenceClaim } from './phrases.testkit.ts';
+import { ACCEPTOR_CLAIMS } from './pmmc/acceptor.testkit.ts';
+import { LEADER_CLAIMS } from './pmmc/leader.testkit.ts';
+import { PHASE_CLAIMS } from './pmmc/phases.testkit.ts';
+import { REPLICA_CLAIMS } from './pmmc/replica.testkit.ts';
 
 type AnyRule = BasicRuleId | MultiRuleId | PmmcRuleId | KvRuleId;
 

@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import type { ObservedEvent } from './observedEvent.testkit';
-import type { ClaimPhrase, PlaceholderValues } from './phrases.testkit';
+import type { ObservedEvent } from './observedEvent.testkit.ts';
+import type { ClaimPhrase, PlaceholderValues } from './phrases.testkit.ts';
 
 // Phrases shared by several sentences.
 

@@ -1,8 +1,8 @@
 import { createBranch } from '#engine/history/branch';
 import { createRun } from '#engine/scenario/run';
 import { simulateFirstElection } from '#engine/session/playback/firstElection';
-import { createPicker } from './randomFaults.testkit';
-import { openTestSandbox } from './session/sandbox.testkit';
+import { createPicker } from './randomFaults.testkit.ts';
+import { openTestSandbox } from './session/sandbox.testkit.ts';
 
 export const PROTOCOLS = ['basic', 'multi', 'pmmc'] as const;
 

@@ -1,6 +1,6 @@
 import { equal, ok } from 'node:assert/strict';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
-import { createTestSession } from './session/session.testkit';
+import { createTestSession } from './session/session.testkit.ts';
 
 /** A session's run, with the user's requests and faults at their event indexes. */
 export function describeRun({ session, state }) {

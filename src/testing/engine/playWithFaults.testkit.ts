@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
-import { openRun } from './narration/clicks.testkit';
-import { createFaults, createPicker } from './randomFaults.testkit';
+import { openRun } from './narration/clicks.testkit.ts';
+import { createFaults, createPicker } from './randomFaults.testkit.ts';
 
 /** Sends requests between random faults in the sandbox, and calls `visit` at every stop. */
 export function playWithFaults(

@@ -8,7 +8,7 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { getLogEntryLabel } from '#protocols/shared/valueLabels';
-import { createPicker } from './randomFaults.testkit';
+import { createPicker } from './randomFaults.testkit.ts';
 
 export const LOG_PROTOCOLS = ['basic', 'multi'] as const;
 const SLOTS = 8;

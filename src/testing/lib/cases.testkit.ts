@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { scaleCount } from './scale.testkit';
+import { scaleCount } from './scale.testkit.ts';
 
 /**
  * Declares a test of generated cases in both tiers: the fast tier checks a thirtieth of `count`, and

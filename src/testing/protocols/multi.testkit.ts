@@ -18,8 +18,8 @@ import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Effect } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import { TestNetwork } from '../simulator/testNetwork.testkit';
-import { ballot } from './shared/ballot.testkit';
+import { TestNetwork } from '../simulator/testNetwork.testkit.ts';
+import { ballot } from './shared/ballot.testkit.ts';
 
 // Text notation for Multi-Paxos tests. Logs: "1=a 3=c"; votes: "1=1.S1:a".
 

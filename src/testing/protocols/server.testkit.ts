@@ -7,7 +7,7 @@ import { getInstanceStatus } from '#protocols/basic/peer';
 import { DEFAULT_BASIC_SETTINGS } from '#protocols/basic/settings';
 import type { InstanceStatus } from '#protocols/shared/slotStatus';
 import type { Address } from '#simulator/address';
-import { KvTestCluster } from './shared/kvTestCluster.testkit';
+import { KvTestCluster } from './shared/kvTestCluster.testkit.ts';
 
 /** Basic Paxos peers with replicas. The test controls polling. */
 export class BasicKvTestCluster extends KvTestCluster<BasicKvServer, BasicCall> {

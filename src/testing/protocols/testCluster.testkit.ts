@@ -4,7 +4,7 @@ import { getInstanceStatus, type Peer } from '#protocols/basic/peer';
 import type { BasicCall } from '#protocols/basic/router';
 import { type BasicSettings, DEFAULT_BASIC_SETTINGS } from '#protocols/basic/settings';
 import type { Address } from '#simulator/address';
-import { TestNetwork } from '../simulator/testNetwork.testkit';
+import { TestNetwork } from '../simulator/testNetwork.testkit.ts';
 
 /** Basic Paxos peers without a key/value service. */
 export class BasicTestCluster extends TestNetwork<Peer, BasicMessage, BasicCall> {

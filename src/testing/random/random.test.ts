@@ -1,9 +1,9 @@
 import { describe } from 'vitest';
-import { testKeyValue } from './randomKv.testkit';
-import { testLibrary } from './randomLibrary.testkit';
-import { testMultiPaxos } from './randomMulti.testkit';
-import { testPmmc } from './randomPmmc.testkit';
-import { Effort } from './randomRun.testkit';
+import { testKeyValue } from './randomKv.testkit.ts';
+import { testLibrary } from './randomLibrary.testkit.ts';
+import { testMultiPaxos } from './randomMulti.testkit.ts';
+import { testPmmc } from './randomPmmc.testkit.ts';
+import { Effort } from './randomRun.testkit.ts';
 
 // A few random runs of each kind. `random.slow.test.ts` has many more.
 

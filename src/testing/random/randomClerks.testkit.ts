@@ -8,8 +8,8 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { getKvState } from '#protocols/registry/serverQueries';
 import { type AppendAnswer, decodeOperation } from '#protocols/shared/kv/index';
 import { CLERK_ADDRESS_BASE } from '#simulator/address';
-import type { UntimedClusterEvent } from '../engine/scenario/cluster.testkit';
-import { arbitraryNetwork, arbitraryTurn, pickItem } from './randomRun.testkit';
+import type { UntimedClusterEvent } from '../engine/scenario/cluster.testkit.ts';
+import { arbitraryNetwork, arbitraryTurn, pickItem } from './randomRun.testkit.ts';
 
 // Generates clerk calls for random runs and checks their results.
 

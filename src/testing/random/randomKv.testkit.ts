@@ -4,7 +4,7 @@ import { createRun } from '#engine/scenario/run';
 import { getSlotStatus } from '#protocols/registry/serverQueries';
 import { NO_OP } from '#protocols/shared/kv/index';
 import { CLERK_ADDRESS_BASE } from '#simulator/address';
-import { scenario, start } from '../engine/scenario/cluster.testkit';
+import { scenario, start } from '../engine/scenario/cluster.testkit.ts';
 import {
   arbitraryClerkPlan,
   createUniqueCall,
@@ -12,14 +12,14 @@ import {
   expectLogAppliedEverywhere,
   getChosenValues,
   getOutstandingCalls,
-} from './randomClerks.testkit';
+} from './randomClerks.testkit.ts';
 import {
   CheckedWalk,
   COMMON_USER_VERBS,
   type Effort,
   getUserAction,
   repeatVerb,
-} from './randomRun.testkit';
+} from './randomRun.testkit.ts';
 
 // Random clusters, clerks and user actions. After healing, every call must return and all replicas
 // must be equal.

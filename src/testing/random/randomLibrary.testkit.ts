@@ -13,7 +13,7 @@ import {
   scenario,
   start,
   type UntimedClusterEvent,
-} from '../engine/scenario/cluster.testkit';
+} from '../engine/scenario/cluster.testkit.ts';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -25,7 +25,7 @@ import {
   type RandomTurn,
   repeatVerb,
   type StepResult,
-} from './randomRun.testkit';
+} from './randomRun.testkit.ts';
 
 // Random clusters, network conditions and user actions. After healing, every open instance must be
 // decided.

@@ -7,7 +7,7 @@ import type { ClusterWorld } from '#protocols/api/world';
 import type { MultiServerState } from '#protocols/multi/adapter/types';
 import { isMultiLeader } from '#protocols/multi/index';
 import { majoritySize } from '#protocols/shared/quorum';
-import { scenario, type UntimedClusterEvent } from '../engine/scenario/cluster.testkit';
+import { scenario, type UntimedClusterEvent } from '../engine/scenario/cluster.testkit.ts';
 import {
   arbitraryClerkPlan,
   createUniqueCall,
@@ -15,7 +15,7 @@ import {
   expectLogAppliedEverywhere,
   getChosenValues,
   getOutstandingCalls,
-} from './randomClerks.testkit';
+} from './randomClerks.testkit.ts';
 import {
   arbitraryNetwork,
   type CheckedWalk,
@@ -28,7 +28,7 @@ import {
   RuleCountingWalk,
   RuleCounts,
   repeatVerb,
-} from './randomRun.testkit';
+} from './randomRun.testkit.ts';
 
 // Random Multi-Paxos clusters with clerks, network conditions and user actions, many aimed at the
 // leader. After healing, every call must return, one server must lead, and all logs must be

@@ -4,15 +4,15 @@ import { createRun, type Snapshot } from '#engine/scenario/run';
 import type { PmmcServerState } from '#protocols/pmmc/adapter/types';
 import { isWaitingForDecision } from '#protocols/pmmc/replicaRules';
 import { formatAddress } from '#simulator/address';
-import { scenario } from '../engine/scenario/cluster.testkit';
+import { scenario } from '../engine/scenario/cluster.testkit.ts';
 import {
   createUniqueCall,
   expectLinearizable,
   expectLogAppliedEverywhere,
   getChosenValues,
   getOutstandingCalls,
-} from './randomClerks.testkit';
-import { MANUAL_COMMAND, PmmcWalk, some } from './randomPmmcWalk.testkit';
+} from './randomClerks.testkit.ts';
+import { MANUAL_COMMAND, PmmcWalk, some } from './randomPmmcWalk.testkit.ts';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -22,7 +22,7 @@ import {
   type RandomTurn,
   RuleCounts,
   repeatVerb,
-} from './randomRun.testkit';
+} from './randomRun.testkit.ts';
 
 // Random PMMC clusters with every combination of settings, under random faults and reconfigurations. Every step must be
 // safe. Then the network heals, retired servers stay off, and the cluster must finish its work.

@@ -5,8 +5,8 @@ import type { ReplicaContext } from '#protocols/pmmc/replicaRules';
 import { getServerDataAt } from '#protocols/registry/serverQueries';
 import { decodeReconfiguration, encodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { NO_OP } from '#protocols/shared/value';
-import { propose } from '../engine/scenario/cluster.testkit';
-import { pickItem, RuleCountingWalk } from './randomRun.testkit';
+import { propose } from '../engine/scenario/cluster.testkit.ts';
+import { pickItem, RuleCountingWalk } from './randomRun.testkit.ts';
 
 /** The command that is repeatedly proposed without a client. */
 export const MANUAL_COMMAND = 'inc';

@@ -4,7 +4,7 @@ import type { Run, Snapshot } from '#engine/scenario/run';
 import { REQUIRED_SERVER_STATUS } from '#engine/scenario/stepEvents';
 import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '#protocols/api/world';
 import { CLERK_ADDRESS_BASE } from '#simulator/address';
-import { atCurrentTime, type UntimedClusterEvent } from '../engine/scenario/cluster.testkit';
+import { atCurrentTime, type UntimedClusterEvent } from '../engine/scenario/cluster.testkit.ts';
 
 // Shared by the random-run tests: random clusters, network conditions and user actions, and a walk
 // that checks every step.

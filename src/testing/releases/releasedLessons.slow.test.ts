@@ -9,9 +9,9 @@ import playlistsD9b1070a from '../../../fixtures/releases/d9b1070a/playlists.jso
 import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
 import addedInD78ffbb9 from '../../../fixtures/releases/d78ffbb9/lessons.json';
 import addedInDb9fe73e from '../../../fixtures/releases/db9fe73e/lessons.json';
-import { openEmbed } from '../../web/screens/presentation/embed/openEmbed';
-import { openPlaylistText } from '../../web/services/course/playlists';
-import { openTestPage } from '../web/startup/createPageSession.testkit';
+import { openEmbed } from '../../web/screens/presentation/embed/openEmbed.ts';
+import { openPlaylistText } from '../../web/services/course/playlists.ts';
+import { openTestPage } from '../web/startup/createPageSession.testkit.ts';
 
 const STILL = { prefersReducedMotion: () => true };
 

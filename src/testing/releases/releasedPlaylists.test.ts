@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import released from '../../../fixtures/releases/a7f4129/playlists.json';
-import { openTestPage } from '../web/startup/createPageSession.testkit';
+import { openTestPage } from '../web/startup/createPageSession.testkit.ts';
 
 test.each(released)(
   'the playlist $playlist.title shows the same snapshots as in release a7f4129',

@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import checklistLinks from '../../../fixtures/releases/34461c14/puzzles.json';
 import storedPuzzle from '../../../fixtures/releases/bece63d1/open-puzzle.json';
 import puzzleLinks from '../../../fixtures/releases/bece63d1/puzzles.json';
-import { getOpenPuzzle } from '../../web/services/puzzles/openPuzzle';
-import { findFirstUnsolvedPuzzle } from '../../web/services/puzzles/solvedPuzzles';
-import { openTestPage } from '../web/startup/createPageSession.testkit';
-import { reopenTab } from '../web/startup/tab.testkit';
+import { getOpenPuzzle } from '../../web/services/puzzles/openPuzzle.ts';
+import { findFirstUnsolvedPuzzle } from '../../web/services/puzzles/solvedPuzzles.ts';
+import { openTestPage } from '../web/startup/createPageSession.testkit.ts';
+import { reopenTab } from '../web/startup/tab.testkit.ts';
 import homework from './homeworkWithoutSlides.json';
 import homeworkLink from './homeworkWithoutSlides.txt?raw';
 

@@ -11,7 +11,7 @@ import { runToVerdict } from '#engine/scenario/verdict';
 import {
   loadBundledScenario,
   loadScenarioFromText,
-} from '../../web/services/scenarios/loadScenario';
+} from '../../web/services/scenarios/loadScenario.ts';
 
 const FOLDER = 'fixtures/releases';
 /** Its record has the digest of each scenario's last or 1500th snapshot, and no run hash. */

@@ -11,8 +11,8 @@ import playlist from '../../../fixtures/releases/3766786a/playlist.json';
 import playlistLink from '../../../fixtures/releases/3766786a/playlist-link.json';
 import recent from '../../../fixtures/releases/3766786a/recent-runs.json';
 import recordingPage from '../../../fixtures/releases/3766786a/recording-page.json';
-import { openTab, reopenTab } from '../web/startup/tab.testkit';
-import { perform, readLesson } from '../web/startup/uses.testkit';
+import { openTab, reopenTab } from '../web/startup/tab.testkit.ts';
+import { perform, readLesson } from '../web/startup/uses.testkit.ts';
 
 beforeEach(() => {
   localStorage.clear();

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { digestSnapshot, shortenDigest } from '#engine/scenario/sharing/digests';
 import whyPaxos from '../../../fixtures/releases/dafb3ba7/tour.json';
 import tenMinutes from '../../../fixtures/releases/ed311fb5/tour.json';
-import { openEmbed } from '../../web/screens/presentation/embed/openEmbed';
-import { getFullPageHash, getSlidesOption } from '../../web/services/url/embedOptions';
-import { openTestPage } from '../web/startup/createPageSession.testkit';
+import { openEmbed } from '../../web/screens/presentation/embed/openEmbed.ts';
+import { getFullPageHash, getSlidesOption } from '../../web/services/url/embedOptions.ts';
+import { openTestPage } from '../web/startup/createPageSession.testkit.ts';
 
 const openLink = (hash: string) =>
   openTestPage(hash.slice(1), { prefersReducedMotion: () => true });

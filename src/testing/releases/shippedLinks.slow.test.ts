@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { getSlides } from '#engine/history/slides';
 import { findPuzzle } from '#engine/scenario/course/puzzles';
-import { createPlace } from '../../web/services/url/place';
-import { parseUrlOptions } from '../../web/services/url/urlHash';
-import { openTestPage } from '../web/startup/createPageSession.testkit';
+import { createPlace } from '../../web/services/url/place.ts';
+import { parseUrlOptions } from '../../web/services/url/urlHash.ts';
+import { openTestPage } from '../web/startup/createPageSession.testkit.ts';
 
 const { scenarios } = JSON.parse(readFileSync('public/scenarios/index.json', 'utf8'));
 

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { version } from '../../../package.json';
-import { offlineStore } from '../services/offline/offlineStore';
-import { isSingleFile } from '../services/scenarios/bundledFiles';
-import { BundledFileLink } from './BundledFileLink';
+import { offlineStore } from '../services/offline/offlineStore.ts';
+import { isSingleFile } from '../services/scenarios/bundledFiles.ts';
+import { BundledFileLink } from './BundledFileLink.tsx';
 import './offline.css';
 
 /** The end of Help: the version, offline use and the licence notices. */

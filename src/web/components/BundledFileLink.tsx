@@ -1,6 +1,6 @@
 import type { MouseEvent, ReactNode } from 'react';
-import { downloadFile } from '../design-system/downloadFile';
-import { fetchText } from '../services/scenarios/bundledFiles';
+import { downloadFile } from '../design-system/downloadFile.ts';
+import { fetchText } from '../services/scenarios/bundledFiles.ts';
 
 interface BundledFileLinkProps {
   readonly path: string;

@@ -1,7 +1,7 @@
 import { ChevronLast } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useSession } from '../hooks/useSession';
-import { PositionSlider } from './PositionSlider';
+import { useSession } from '../hooks/useSession.ts';
+import { PositionSlider } from './PositionSlider.tsx';
 import './dock.css';
 
 interface DockProps {

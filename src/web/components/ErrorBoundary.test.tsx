@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
-import { renderWithSession, stepTimes } from '../../testing/web/services/renderPage.testkit';
-import { ErrorBoundary } from './ErrorBoundary';
+import { renderWithSession, stepTimes } from '../../testing/web/services/renderPage.testkit.tsx';
+import { ErrorBoundary } from './ErrorBoundary.tsx';
 
 test('a rendering error keeps the run, which can be rendered again or saved', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => {});

@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react';
-import { SaveRunButton } from './buttons/SaveRunButton';
+import { SaveRunButton } from './buttons/SaveRunButton.tsx';
 
 interface ErrorBoundaryProps {
   /** Names the content in the error message, such as "The timeline". */

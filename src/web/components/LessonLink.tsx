@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import { onPlainClick } from '../design-system/onPlainClick';
-import { useSessionPart } from '../hooks/useSession';
-import { type CoursePlace, getSlideAddress } from '../services/course/coursePlace';
-import { createHash } from '../services/url/urlOptions';
+import { onPlainClick } from '../design-system/onPlainClick.ts';
+import { useSessionPart } from '../hooks/useSession.ts';
+import { type CoursePlace, getSlideAddress } from '../services/course/coursePlace.ts';
+import { createHash } from '../services/url/urlOptions.ts';
 
 interface LessonLinkProps {
   /** The scenario to present. */

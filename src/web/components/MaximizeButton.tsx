@@ -2,10 +2,10 @@ import { Maximize, Minimize } from 'lucide-react';
 import { type MouseEvent, memo } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { restoreFocus } from '../design-system/focusTracking';
-import { useCommand } from '../hooks/useCommand';
-import { useSessionPart } from '../hooks/useSession';
-import type { PanelName } from '../services/layout';
+import { restoreFocus } from '../design-system/focusTracking.ts';
+import { useCommand } from '../hooks/useCommand.ts';
+import { useSessionPart } from '../hooks/useSession.ts';
+import type { PanelName } from '../services/layout.ts';
 import './panel.css';
 
 interface MaximizeButtonProps {

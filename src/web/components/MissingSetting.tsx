@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { type BugCard, lacksSetting } from '#engine/scenario/bugCatalogue';
 import { createNewRun } from '#engine/session/sandbox/newRun';
 import type { Session } from '#engine/session/session';
-import { usePageSession, useSession } from '../hooks/useSession';
+import { usePageSession, useSession } from '../hooks/useSession.ts';
 
 type Setting = NonNullable<BugCard['needs']>;
 

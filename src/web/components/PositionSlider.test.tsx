@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import {
   getByAccessibleName,
   renderWithSession,
-} from '../../testing/web/services/renderPage.testkit';
-import { PositionSlider } from './PositionSlider';
-import { ThrottledRender } from './ThrottledRender';
+} from '../../testing/web/services/renderPage.testkit.tsx';
+import { PositionSlider } from './PositionSlider.tsx';
+import { ThrottledRender } from './ThrottledRender.tsx';
 
 test('the thumb follows a drag even while rendering lags', async () => {
   const script = [{ run: 5 }, { run: 5 }, { run: 5 }];

@@ -2,9 +2,9 @@ import { type CSSProperties, type PointerEvent, useRef, useState } from 'react';
 import { getMainViolationPerStep } from '#engine/safety/mainViolation';
 import { getForecast } from '#engine/session/views/forecast';
 import { clamp } from '#lib/geometry';
-import { useSession, useSessionPart } from '../hooks/useSession';
-import { useBranchViolations } from '../hooks/useViolations';
-import { RunMap } from './RunMap';
+import { useSession, useSessionPart } from '../hooks/useSession.ts';
+import { useBranchViolations } from '../hooks/useViolations.ts';
+import { RunMap } from './RunMap.tsx';
 import './positionSlider.css';
 
 /** In px, as in positionSlider.css. */

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { renderWithSession } from '../../testing/web/services/renderPage.testkit';
-import { parseRichText, RichText } from './RichText';
+import { renderWithSession } from '../../testing/web/services/renderPage.testkit.tsx';
+import { parseRichText, RichText } from './RichText.tsx';
 
 const marked = (text: string) => parseRichText(text).map(({ mark, content }) => [mark, content]);
 

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react';
 import { findBadgeForWord, type ValueBadge } from '#engine/narration/facts/valueBadges';
 import { findValueMentions } from '#engine/session/views/valueMentions';
 import { isolateNames, isRightToLeft } from '#lib/textDirection';
-import { emphasize, Prose } from '../design-system/Prose';
-import { ValueMention } from '../design-system/ValueChip';
-import { useSession } from '../hooks/useSession';
-import { getLeadingPunctuation, type RenderSpan, renderWithChips } from './ValueText';
+import { emphasize, Prose } from '../design-system/Prose.tsx';
+import { ValueMention } from '../design-system/ValueChip.tsx';
+import { useSession } from '../hooks/useSession.ts';
+import { getLeadingPunctuation, type RenderSpan, renderWithChips } from './ValueText.tsx';
 
 interface RichTextProps {
   readonly text: string;

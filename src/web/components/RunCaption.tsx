@@ -4,9 +4,9 @@ import { countRequests } from '#engine/history/traceQueries';
 import { getSlotFacts } from '#engine/safety/recordFacts';
 import { findValueMentions } from '#engine/session/views/valueMentions';
 import type { Value } from '#protocols/shared/value';
-import { TextWithValues } from '../design-system/TextWithValues';
-import { useSession } from '../hooks/useSession';
-import { ValueText } from './ValueText';
+import { TextWithValues } from '../design-system/TextWithValues.tsx';
+import { useSession } from '../hooks/useSession.ts';
+import { ValueText } from './ValueText.tsx';
 
 /** A caption names at most the values of the latest few requests. */
 const RECENT_REQUESTS = 5;

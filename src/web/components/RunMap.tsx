@@ -1,16 +1,16 @@
 import { type CSSProperties, type ReactElement, useMemo } from 'react';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
-import { useElementSize } from '../design-system/useElementSize';
-import { describeSegment, type MapLabel, placeMapLabels } from '../diagrams/map/model/mapLabels';
+import { useElementSize } from '../design-system/useElementSize.ts';
+import { describeSegment, type MapLabel, placeMapLabels } from '../diagrams/map/model/mapLabels.ts';
 import {
   type Extent,
   findCurrentRequest,
   findSegment,
   listOutages,
   listSegments,
-} from '../diagrams/map/model/segments';
-import { usePageSession, useSession } from '../hooks/useSession';
-import { useProtocolTerms } from '../hooks/useVocabulary';
+} from '../diagrams/map/model/segments.ts';
+import { usePageSession, useSession } from '../hooks/useSession.ts';
+import { useProtocolTerms } from '../hooks/useVocabulary.ts';
 import '../design-system/badges.css';
 import '../design-system/clickLabel.css';
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { getScenarioGroups } from '../services/course/librarySections';
-import type { CatalogueEntry } from '../services/scenarios/loadScenario';
+import { getScenarioGroups } from '../services/course/librarySections.ts';
+import type { CatalogueEntry } from '../services/scenarios/loadScenario.ts';
 
 /** Grouped `<option>` elements for a scenario `<select>`. */
 export function ScenarioOptions({ catalogue }: { readonly catalogue: readonly CatalogueEntry[] }) {

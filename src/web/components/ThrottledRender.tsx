@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import type { RenderPace } from '#engine/session/playback/renderScheduler';
-import { ThrottledSessionContext, useSessionPart } from '../hooks/useSession';
+import { ThrottledSessionContext, useSessionPart } from '../hooks/useSession.ts';
 
 /** False inside a part of the page that is scrolled out of view. */
 export const InViewContext = createContext(true);

@@ -3,9 +3,9 @@ import {
   findValueMentions,
   type ValueMention as Mention,
 } from '#engine/session/views/valueMentions';
-import { Prose } from '../design-system/Prose';
-import { ValueMention } from '../design-system/ValueChip';
-import { useSession } from '../hooks/useSession';
+import { Prose } from '../design-system/Prose.tsx';
+import { ValueMention } from '../design-system/ValueChip.tsx';
+import { useSession } from '../hooks/useSession.ts';
 
 /** Renders the words between values, which start at `offset` in the text, as parts of `Prose`. */
 export type RenderSpan = (span: string, offset: number) => readonly ReactNode[];

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
-import { getLastPageFocus, restoreFocus } from './focusTracking';
+import { getLastPageFocus, restoreFocus } from './focusTracking.ts';
 import './dialog.css';
 
 /** A native modal dialog, which provides the focus trap, Escape handling and backdrop. */

@@ -1,5 +1,5 @@
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import { MessageIcon } from './MessageIcon';
+import { MessageIcon } from './MessageIcon.tsx';
 
 export function InlineMessageIcon({ sign }: { sign: MessageCategory }) {
   return (

@@ -1,7 +1,7 @@
 import { Check, Square, SquareCheck } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { type FocusEvent, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
-import { recordPointerPress } from './focusTracking';
+import { recordPointerPress } from './focusTracking.ts';
 import './menu.css';
 
 export type MenuOpener = 'pointer' | 'keyboard';

@@ -3,9 +3,9 @@ import { cross } from 'd3-array';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
-import { emphasize, Prose } from './Prose';
-import { TextWithValues, ValueNamesContext } from './TextWithValues';
-import { ValueMention } from './ValueChip';
+import { emphasize, Prose } from './Prose.tsx';
+import { TextWithValues, ValueNamesContext } from './TextWithValues.tsx';
+import { ValueMention } from './ValueChip.tsx';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 

@@ -11,18 +11,18 @@ import {
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { boxesOverlap, clamp } from '#lib/geometry';
-import { BREAKPOINTS } from './breakpoints';
-import { POPUP } from './popups';
+import { BREAKPOINTS } from './breakpoints.ts';
+import { POPUP } from './popups.ts';
 import {
   NO_SUBJECTS,
   POINTING_DELAY_MS,
   type ReasonSubject,
   reasonSubjects,
   selectSubject,
-} from './reasonSubjects';
-import { TextWithValues } from './TextWithValues';
-import { useHeldCard } from './useHeldCard';
-import { useWindowKeys } from './useWindowKeys';
+} from './reasonSubjects.ts';
+import { TextWithValues } from './TextWithValues.tsx';
+import { useHeldCard } from './useHeldCard.ts';
+import { useWindowKeys } from './useWindowKeys.ts';
 import './clickLabel.css';
 
 /** In px. */

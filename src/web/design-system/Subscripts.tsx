@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { TextWithValues } from './TextWithValues';
+import { TextWithValues } from './TextWithValues.tsx';
 import './subscripts.css';
 
 /** Writes the variables n_p, n_a and v_a with subscripts. */

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useContext } from 'react';
-import { Prose } from './Prose';
+import { Prose } from './Prose.tsx';
 import './badges.css';
 
 /** The values that the sentences of a screen may name, where there is no run to ask. */

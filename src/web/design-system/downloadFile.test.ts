@@ -1,6 +1,6 @@
 import { resolveObjectURL } from 'node:buffer';
 import { afterEach, expect, test, vi } from 'vitest';
-import { downloadFile } from './downloadFile';
+import { downloadFile } from './downloadFile.ts';
 
 afterEach(() => {
   vi.useRealTimers();

@@ -1,4 +1,4 @@
-import { isInside } from './useWindowKeys';
+import { isInside } from './useWindowKeys.ts';
 /** An open menu or popover. */
 export const POPUP = '[data-radix-popper-content-wrapper]';
 const DIAGRAM = '.timeline, .log, .cluster-diagram';

@@ -1,4 +1,4 @@
-import { useMediaQuery } from './useMediaQuery';
+import { useMediaQuery } from './useMediaQuery.ts';
 
 /** The word with which a hint asks for a click on this device. */
 export const useClickWord = (): 'Click' | 'Tap' =>

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { clamp, type Point } from '#lib/geometry';
-import { type ReasonSubject, reasonSubjects } from './reasonSubjects';
+import { type ReasonSubject, reasonSubjects } from './reasonSubjects.ts';
 
 /** A pointer that has not moved for so long has arrived at what it wants. */
 const REST_MS = 300;

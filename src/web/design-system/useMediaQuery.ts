@@ -1,6 +1,6 @@
 import { useCallback, useContext, useMemo, useSyncExternalStore } from 'react';
-import { BREAKPOINTS } from './breakpoints';
-import { SheetContext } from './sheetContext';
+import { BREAKPOINTS } from './breakpoints.ts';
+import { SheetContext } from './sheetContext.ts';
 
 /** The queries that diagrams ask, and that have one answer on a sheet. */
 const ON_A_SHEET: Readonly<Record<string, boolean>> = {

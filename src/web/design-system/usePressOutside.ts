@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react';
-import { isInside } from './useWindowKeys';
+import { isInside } from './useWindowKeys.ts';
 
 /** While `isActive`, calls back when a pointer is pressed anywhere but in an element that matches the selector. */
 export function usePressOutside(selector: string, isActive: boolean, callback: () => void): void {

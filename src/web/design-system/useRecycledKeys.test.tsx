@@ -2,7 +2,7 @@
 import { act, useRef } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { useRecycledKeys } from './useRecycledKeys';
+import { useRecycledKeys } from './useRecycledKeys.ts';
 
 function List({ ids }) {
   const container = useRef(null);

@@ -1,6 +1,6 @@
 import { type RefObject, useMemo } from 'react';
 import type { Size } from '#lib/geometry';
-import { useElementSize } from './useElementSize';
+import { useElementSize } from './useElementSize.ts';
 
 /** Tracks an element's size in em of its own text, which must change only when its size does. */
 export function useSizeInEm<T extends HTMLElement>(): readonly [

@@ -1,7 +1,12 @@
 import { type CSSProperties, type ReactElement, type ReactNode, useMemo } from 'react';
-import { useElementSize } from '../design-system/useElementSize';
-import type { LogMeasures } from './log/sizes';
-import { getMinRowsHeight, layoutSharedRows, type SharedRows, type TimelineRoom } from './rowScale';
+import { useElementSize } from '../design-system/useElementSize.ts';
+import type { LogMeasures } from './log/sizes.ts';
+import {
+  getMinRowsHeight,
+  layoutSharedRows,
+  type SharedRows,
+  type TimelineRoom,
+} from './rowScale.ts';
 import './timelineWithLog.css';
 
 interface TimelineWithLogProps {

@@ -1,9 +1,9 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { encodeOperation } from '#protocols/shared/kv/index';
-import { fitEntryLabel } from './fitEntryLabel';
-import { fitCell } from './log/layout/fitCell';
-import { getTextWidth } from './textWidth';
+import { fitEntryLabel } from './fitEntryLabel.ts';
+import { fitCell } from './log/layout/fitCell.ts';
+import { getTextWidth } from './textWidth.ts';
 
 test('a shortened operation fits its room and keeps its value, also in a cell of the log', () => {
   const keys = range(1, 30).map((length) => 'user:1001:balance:in:euro:cents'.slice(0, length));

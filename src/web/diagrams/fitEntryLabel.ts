@@ -1,6 +1,6 @@
 import type { Value } from '#protocols/shared/value';
 import { shortenEntryLabel } from '#protocols/shared/valueLabels';
-import { getTextWidth } from './textWidth';
+import { getTextWidth } from './textWidth.ts';
 
 /** Holds "k…=v…". */
 const MIN_LENGTH = 6;

@@ -6,8 +6,8 @@ import { PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { formatTimelineKey } from './timeline/layout/timelineKey';
-import { getBandName } from './timeline/types/bands';
+import { formatTimelineKey } from './timeline/layout/timelineKey.ts';
+import { getBandName } from './timeline/types/bands.ts';
 
 const getWorld = (run) => run.state().snapshot.world;
 const listWires = (run, kind) => getWorld(run).wires.filter(({ message }) => message.kind === kind);

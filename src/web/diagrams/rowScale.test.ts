@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { layoutSharedRows, SANDBOX_ROOM } from './rowScale';
+import { layoutSharedRows, SANDBOX_ROOM } from './rowScale.ts';
 
 const SLIDE = { width: 1140, height: 400 };
 const LOG = { minWidth: 22, width: 26, headHeight: 3, footerHeight: 1.5 };

@@ -1,7 +1,7 @@
 import { type RefObject, useCallback, useState } from 'react';
 import type { Size } from '#lib/geometry';
-import { useResizeObserver } from '../design-system/useElementSize';
-import type { SharedRows } from './rowScale';
+import { useResizeObserver } from '../design-system/useElementSize.ts';
+import type { SharedRows } from './rowScale.ts';
 
 interface Measurement extends Size {
   /** The diagram's share of the picture's width when it was measured. */

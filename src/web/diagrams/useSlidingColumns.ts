@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import { useMediaQuery } from '../design-system/useMediaQuery';
+import { useMediaQuery } from '../design-system/useMediaQuery.ts';
 
 export const SLIDE_MS = 400;
 /** A slide that begins during another adds to it, so that the column does not jump. */

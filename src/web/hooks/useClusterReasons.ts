@@ -2,9 +2,9 @@ import { useCallback } from 'react';
 import { explainMessage } from '#engine/narration/sentences/pointingReasons';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { getServerView } from '#engine/snapshot/serverView';
-import { explainServer } from '../diagrams/cluster/model/serverReason';
-import type { ClusterTarget } from '../diagrams/cluster/types';
-import { useSession, useSessionPart } from './useSession';
+import { explainServer } from '../diagrams/cluster/model/serverReason.ts';
+import type { ClusterTarget } from '../diagrams/cluster/types.ts';
+import { useSession, useSessionPart } from './useSession.ts';
 
 /** What pointing at a message or server says in a cluster whose cards show `slot`. */
 export function useClusterReasons(slot: number): (target: ClusterTarget) => string | null {

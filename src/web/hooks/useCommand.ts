@@ -1,14 +1,14 @@
 import { useStore } from 'zustand';
-import type { Command } from '../services/commands/command';
-import { formatCommandTooltip, getActiveKeys } from '../services/commands/keyLabels';
+import type { Command } from '../services/commands/command.ts';
+import { formatCommandTooltip, getActiveKeys } from '../services/commands/keyLabels.ts';
 import {
   getPageCommand,
   type PageCommandContext,
   type PageCommandId,
-} from '../services/commands/pageCommands';
-import { type PanelName, parsePanelName } from '../services/layout';
-import type { PageSession } from '../services/pageSession';
-import { usePageSession, useSession } from './useSession';
+} from '../services/commands/pageCommands.ts';
+import { type PanelName, parsePanelName } from '../services/layout.ts';
+import type { PageSession } from '../services/pageSession.ts';
+import { usePageSession, useSession } from './useSession.ts';
 
 /**
  * The context in which a command runs. Its panel is the one that has focus, or Cluster if none

@@ -4,7 +4,7 @@ import {
   parseProgress,
   readProgressText,
   subscribeToProgress,
-} from '../services/course/courseProgress';
+} from '../services/course/courseProgress.ts';
 
 /** Follows this tab and the others. Outside a browser there is no progress. */
 export const useCourseProgress = (): CourseProgress =>

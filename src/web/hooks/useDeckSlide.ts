@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { isSlidePending } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, startsNewRun, type TextSlide } from '#engine/session/lesson/playlistSlides';
-import { useSession, useSessionPart } from './useSession';
+import { useSession, useSessionPart } from './useSession.ts';
 
 interface DeckSlide {
   /** Null on a slide with diagrams. */

@@ -1,9 +1,9 @@
 import { useEffect, useReducer, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { loadCode, PREFETCH_DELAY_MS } from '../services/loadCode';
-import { useEmbeddedIn } from './useEmbeddedIn';
-import { useDiagramSession } from './useSession';
+import { loadCode, PREFETCH_DELAY_MS } from '../services/loadCode.ts';
+import { useEmbeddedIn } from './useEmbeddedIn.ts';
+import { useDiagramSession } from './useSession.ts';
 
 type Loader<Module = unknown> = () => Promise<Module>;
 

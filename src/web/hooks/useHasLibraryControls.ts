@@ -1,6 +1,6 @@
 import { hasLibraryControls } from '#engine/scenario/runKinds';
-import { usePuzzle } from './usePuzzle';
-import { useSession } from './useSession';
+import { usePuzzle } from './usePuzzle.ts';
+import { useSession } from './useSession.ts';
 
 /** Whether to offer the Paxos library's calls. A puzzle does not, because a call is none of its moves. */
 export function useHasLibraryControls(): boolean {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { getHighlight, type Highlight } from '#engine/narration/facts/highlight';
-import { useSession, useSessionPart } from './useSession';
+import { useSession, useSessionPart } from './useSession.ts';
 
 /** The items that all views highlight for the current hover and selection. */
 export function useHighlights(followsHover = true): {

@@ -1,5 +1,5 @@
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
-import { useSession } from './useSession';
+import { useSession } from './useSession.ts';
 
 export const useIsBeTheNetwork = (): boolean =>
   useSession(({ scenario }) => isBeTheNetwork(scenario));

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { Scenario } from '#engine/scenario/format/index';
 import { digestScenario } from '#engine/scenario/sharing/digests';
-import { linkedDigest } from '../services/course/linkedLesson';
+import { linkedDigest } from '../services/course/linkedLesson.ts';
 
 /** Whether this tab opened the lesson from a link, as a student does. */
 export const useIsLinkedLesson = (scenario: Scenario): boolean =>

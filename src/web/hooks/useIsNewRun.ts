@@ -1,4 +1,4 @@
 import { isNewRun } from '#engine/session/state/isNewRun';
-import { useSession } from './useSession';
+import { useSession } from './useSession.ts';
 
 export const useIsNewRun = (): boolean => useSession(isNewRun);

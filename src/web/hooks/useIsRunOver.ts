@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { findNextStop } from '#engine/narration/stops/stops';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
-import { usePageSession, useSession } from './useSession';
+import { usePageSession, useSession } from './useSession.ts';
 
 /** Whether the run is at its last stop, so that there is no next phase. */
 export function useIsRunOver(): boolean {

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import {
   getByAccessibleName,
   renderWithSession,
-} from '../../testing/web/services/renderPage.testkit';
-import { useKeyboardShortcuts } from './useKeyboardShortcuts';
+} from '../../testing/web/services/renderPage.testkit.tsx';
+import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
 
 function Page() {
   useKeyboardShortcuts();

@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
-import { isFocusedByPointer, trackFocusOrigin } from '../design-system/focusTracking';
-import { isInside, useWindowKeys } from '../design-system/useWindowKeys';
-import { normalizeKeyPress } from '../services/commands/command';
-import { handleClickerKey, handleGlobalKey } from '../services/commands/keyDispatch';
-import { getCommandContext } from './useCommand';
-import { usePageSession } from './useSession';
+import { isFocusedByPointer, trackFocusOrigin } from '../design-system/focusTracking.ts';
+import { isInside, useWindowKeys } from '../design-system/useWindowKeys.ts';
+import { normalizeKeyPress } from '../services/commands/command.ts';
+import { handleClickerKey, handleGlobalKey } from '../services/commands/keyDispatch.ts';
+import { getCommandContext } from './useCommand.ts';
+import { usePageSession } from './useSession.ts';
 
 /** Dialogs and menus handle all keys themselves. */
 const OVERLAY = 'dialog, [role="menu"]';

@@ -1,6 +1,6 @@
-import { BREAKPOINTS } from '../design-system/breakpoints';
-import { useMediaQuery } from '../design-system/useMediaQuery';
-import { useEmbeddedIn } from './useEmbeddedIn';
+import { BREAKPOINTS } from '../design-system/breakpoints.ts';
+import { useMediaQuery } from '../design-system/useMediaQuery.ts';
+import { useEmbeddedIn } from './useEmbeddedIn.ts';
 
 /** Whether the window is so small that the page scrolls as a whole. An embed keeps to its frame. */
 export function usePageScrolls(): boolean {

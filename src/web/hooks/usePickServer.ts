@@ -1,5 +1,5 @@
 import type { Address } from '#simulator/address';
-import { usePageSession } from './useSession';
+import { usePageSession } from './useSession.ts';
 
 /** Picking a server selects it, as the log does, so the other panels show the same one. */
 export function usePickServer(): (server: Address | null) => void {

@@ -1,6 +1,6 @@
 import { PUZZLES, type Puzzle } from '#engine/scenario/course/puzzles';
-import { useSessionPart } from './useSession';
-import { useSolvedPuzzles } from './useSolvedPuzzles';
+import { useSessionPart } from './useSession.ts';
+import { useSolvedPuzzles } from './useSolvedPuzzles.ts';
 
 export interface ListedPuzzle extends Puzzle {
   /** From 1. */

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { findWayToLink, findWayToSlide } from '../services/course/wayBack';
-import { useSession, useSessionPart } from './useSession';
+import { findWayToLink, findWayToSlide } from '../services/course/wayBack.ts';
+import { useSession, useSessionPart } from './useSession.ts';
 
 /** The button that returns to the last slide, or to the slide that links to the open scenario. */
 export function useReturnToLesson(

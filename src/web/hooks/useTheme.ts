@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import type { Preferences } from '#engine/session/state/preferences';
-import { useMediaQuery } from '../design-system/useMediaQuery';
-import { useSession } from './useSession';
+import { useMediaQuery } from '../design-system/useMediaQuery.ts';
+import { useSession } from './useSession.ts';
 
 /** Applies the user's theme preference to the document. */
 export function usePreferredTheme(): void {

@@ -11,8 +11,8 @@ import {
 } from '#engine/session/lesson/slideTransition';
 import { getApparentSpeed } from '#engine/session/playback/pacing/pace';
 import { msToMicros } from '#simulator/time';
-import type { TimelineMotion } from '../diagrams/timeline/layout/geometry/motion';
-import { useRenderClock, useSession, useSessionPart } from './useSession';
+import type { TimelineMotion } from '../diagrams/timeline/layout/geometry/motion.ts';
+import { useRenderClock, useSession, useSessionPart } from './useSession.ts';
 
 /** What the cluster and the log draw at this point of a transition. */
 export interface TransitionFrame {

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { getMainViolation, getMainViolationPerStep } from '#engine/safety/mainViolation';
 import type { Violation } from '#engine/session/views/safety';
 import type { PropertyKind } from '#protocols/api/properties/property';
-import { useSession, useSessionPart } from './useSession';
+import { useSession, useSessionPart } from './useSession.ts';
 
 /** All violations on the current branch, before and after the cursor, in time order. */
 export function useBranchViolations(): readonly Violation[] {

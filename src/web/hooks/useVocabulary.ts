@@ -4,7 +4,7 @@ import type { ProtocolTraits } from '#protocols/api/protocol';
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
-import { useSession, useSessionPart } from './useSession';
+import { useSession, useSessionPart } from './useSession.ts';
 
 /** The current protocol's terms in the selected vocabulary. */
 export function useProtocolTerms(): ProtocolLabels {

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest';
 import { DEFAULT_PREFERENCES } from '#engine/session/state/preferences';
-import { browserPreferenceStorage } from './browser';
-import { fetchText } from './scenarios/bundledFiles';
+import { browserPreferenceStorage } from './browser.ts';
+import { fetchText } from './scenarios/bundledFiles.ts';
 
 function kept(preferences: unknown) {
   localStorage.setItem('paxoscope.preferences', JSON.stringify(preferences));

@@ -5,9 +5,9 @@ import {
   type PreferenceStorage,
   RETIRED_PREFERENCES,
 } from '#engine/session/state/preferences';
-import { type LayoutStorage, PAGE_VIEWS, parseSavedLayout } from './layout';
-import { deviceStorage, tabStorage } from './storage';
-import type { StartTimer } from './workerExplorer';
+import { type LayoutStorage, PAGE_VIEWS, parseSavedLayout } from './layout.ts';
+import { deviceStorage, tabStorage } from './storage.ts';
+import type { StartTimer } from './workerExplorer.ts';
 
 /** Adapters for browser APIs, which the state modules do not use directly. */
 

@@ -9,7 +9,7 @@ import {
   reload,
 } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
-import { markSolved } from './puzzles/solvedPuzzles';
+import { markSolved } from './puzzles/solvedPuzzles.ts';
 
 beforeEach(() => localStorage.clear());
 

@@ -4,7 +4,7 @@
  * before the erasure: it writes nothing more, discards what it holds and goes to Home.
  */
 
-import { createSafeStorage, type SafeStorage } from './safeStorage';
+import { createSafeStorage, type SafeStorage } from './safeStorage.ts';
 
 /** The token begins with the time of the erasure. There is none until the first erasure. */
 const TOKEN_KEY = 'erased';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { DownloadError } from './loadCode';
+import { DownloadError } from './loadCode.ts';
 
 test('an unexpected error pauses playback and keeps the run', async () => {
   const { session, state } = await openTestPage('scenario=opening');

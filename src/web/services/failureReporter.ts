@@ -1,5 +1,5 @@
 import type { Session } from '#engine/session/session';
-import { DownloadError } from './loadCode';
+import { DownloadError } from './loadCode.ts';
 
 /** Reports an unexpected error, telling the user how to continue without losing the run. */
 export function reportFailure({ playback, notices }: Session, error: Error): void {

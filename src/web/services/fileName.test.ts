@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createExportFileName } from './saving/sessionExport';
+import { createExportFileName } from './saving/sessionExport.ts';
 
 test.each([
   ['Two proposers: a race!', 'two-proposers-a-race'],

@@ -1,5 +1,5 @@
-import { isPageReachable } from './scenarios/bundledFiles';
-import { importWithStylesheets } from './stylesheets';
+import { isPageReachable } from './scenarios/bundledFiles.ts';
+import { importWithStylesheets } from './stylesheets.ts';
 
 /** By then the screen's own files have arrived, and the user has seldom opened anything yet. */
 export const PREFETCH_DELAY_MS = 5000;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openNewRun } from '#engine/session/sandbox/newRun';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { offerExperiments } from './commands/offeredExperiments';
+import { offerExperiments } from './commands/offeredExperiments.ts';
 
 test('Undo and Redo name their action', async () => {
   const { session, state } = await openTestPage('view=sandbox');

@@ -7,23 +7,27 @@ import type { SessionOptions } from '#engine/session/playback/core/sessionCore';
 import type { Session } from '#engine/session/session';
 import type { ProtocolName } from '#protocols/api/settings';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';
-import type { CoursePlace } from './course/coursePlace';
-import type { Drafts } from './drafts/drafts';
-import type { LayoutStorage, LayoutStore, PageView } from './layout';
-import type { PuzzleGame } from './puzzles/puzzleGame';
-import type { SafetyPanelStore } from './safetyPanelStore';
-import type { RunDeletion } from './saving/deleteRuns';
-import type { SavingState } from './saving/runSaver';
-import type { Lifetime } from './saving/runStorage';
-import type { RunSummary } from './saving/savedRun';
-import type { SavingEnvironment } from './saving/savingEnvironment';
-import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
-import type { ScreenActions } from './screenActions';
-import type { TaskProgress } from './taskProgress';
-import type { ImportedContent } from './trace/traceState';
-import type { TraceChecker } from './trace/workerChecker';
-import type { BrowserHistory } from './url/navigation';
-import type { UrlOptions } from './url/urlHash';
+import type { CoursePlace } from './course/coursePlace.ts';
+import type { Drafts } from './drafts/drafts.ts';
+import type { LayoutStorage, LayoutStore, PageView } from './layout.ts';
+import type { PuzzleGame } from './puzzles/puzzleGame.ts';
+import type { SafetyPanelStore } from './safetyPanelStore.ts';
+import type { RunDeletion } from './saving/deleteRuns.ts';
+import type { SavingState } from './saving/runSaver.ts';
+import type { Lifetime } from './saving/runStorage.ts';
+import type { RunSummary } from './saving/savedRun.ts';
+import type { SavingEnvironment } from './saving/savingEnvironment.ts';
+import type {
+  CatalogueEntry,
+  CatalogueSize,
+  ScenarioLoadResult,
+} from './scenarios/loadScenario.ts';
+import type { ScreenActions } from './screenActions.ts';
+import type { TaskProgress } from './taskProgress.ts';
+import type { ImportedContent } from './trace/traceState.ts';
+import type { TraceChecker } from './trace/workerChecker.ts';
+import type { BrowserHistory } from './url/navigation.ts';
+import type { UrlOptions } from './url/urlHash.ts';
 
 export interface PageOptions extends SessionOptions {
   /** An embed goes on to choose its slides, so its address must have been opened to the end. */

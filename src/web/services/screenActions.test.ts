@@ -3,10 +3,10 @@ import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { fakeHistory, fakeSaving } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { decodeBranches } from './saving/storedBranches';
-import { FIRST_LESSON_ID } from './url/initialView';
-import { selectionTargetSchema } from './url/sessionLink';
-import { parseUrlOptions } from './url/urlHash';
+import { decodeBranches } from './saving/storedBranches.ts';
+import { FIRST_LESSON_ID } from './url/initialView.ts';
+import { selectionTargetSchema } from './url/sessionLink.ts';
+import { parseUrlOptions } from './url/urlHash.ts';
 
 function createStorage() {
   const saved = { session: null, writes: 0 };

@@ -4,14 +4,14 @@ import { digestRun } from '#engine/scenario/sharing/digests';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import { isJsonEqual } from '#lib/json';
-import type { WayBack } from './course/wayBack';
-import { type HomePart, isSandboxView, openEditor, type PageView } from './layout';
-import type { RunStorage } from './saving/runStorage';
-import type { RunSwitch } from './saving/switchRun';
-import { createSavedRunPlace, type PageStores, type Place } from './url/place';
-import type { PracticeLink } from './url/practiceLink';
-import type { ReferencePosition } from './url/referenceLink';
-import { selectionTargetSchema } from './url/sessionLink';
+import type { WayBack } from './course/wayBack.ts';
+import { type HomePart, isSandboxView, openEditor, type PageView } from './layout.ts';
+import type { RunStorage } from './saving/runStorage.ts';
+import type { RunSwitch } from './saving/switchRun.ts';
+import { createSavedRunPlace, type PageStores, type Place } from './url/place.ts';
+import type { PracticeLink } from './url/practiceLink.ts';
+import type { ReferencePosition } from './url/referenceLink.ts';
+import { selectionTargetSchema } from './url/sessionLink.ts';
 
 /** Moving between the screens. None of these loses the user's run. */
 export interface ScreenActions {

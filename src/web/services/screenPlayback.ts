@@ -3,7 +3,7 @@ import { isLesson, isOwnRun } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 import { DEFAULT_POLICY, type PlaybackPolicy } from '#engine/session/state/playerMachine';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';
-import { isSandboxView, type LayoutStore, type PageView } from './layout';
+import { isSandboxView, type LayoutStore, type PageView } from './layout.ts';
 
 const POLICIES: Readonly<Partial<Record<PageView, PlaybackPolicy>>> = {
   sandbox: { afterAction: 'plays', playDrives: 'clock', pacesStops: true },

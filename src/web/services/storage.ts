@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 
-import { isPageErased, noteDeviceWrite } from './erasure';
-import { createSafeStorage, parseStored, type SafeStorage } from './safeStorage';
+import { isPageErased, noteDeviceWrite } from './erasure.ts';
+import { createSafeStorage, parseStored, type SafeStorage } from './safeStorage.ts';
 
 export const RUN_PREFIX = 'run.';
 

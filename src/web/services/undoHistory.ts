@@ -1,10 +1,10 @@
 import { addsClient, type CopiedAction, type Direction } from '#engine/history/undoHistory';
 import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import type { UserActions } from '#engine/session/playback/userActions';
-import type { PageView } from './layout';
-import { type ClientsSession, replayWithClients } from './saving/changeClients';
-import type { RunSwitch } from './saving/switchRun';
-import type { PageStores } from './url/place';
+import type { PageView } from './layout.ts';
+import { type ClientsSession, replayWithClients } from './saving/changeClients.ts';
+import type { RunSwitch } from './saving/switchRun.ts';
+import type { PageStores } from './url/place.ts';
 
 /** The page's Undo and Redo. They follow the open run's history, and then bring back the run that it replaced. */
 export function createPageUndo(

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { WORKER_READY, type WorkerCommand } from '#engine/safety/explorer/worker/messages';
 import type { ExploreRequest } from '#engine/scenario/explore/types';
-import { createWorkerExplorer, type WorkerLike } from './workerExplorer';
+import { createWorkerExplorer, type WorkerLike } from './workerExplorer.ts';
 
 interface FakeWorker extends WorkerLike {
   readonly orders: WorkerCommand<ExploreRequest>[];

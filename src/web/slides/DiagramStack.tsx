@@ -1,8 +1,8 @@
 import { sum } from 'd3-array';
 import type { CSSProperties, ReactNode } from 'react';
 import type { SlideDiagram } from '#engine/session/lesson/slideOptions';
-import { useElementSize } from '../design-system/useElementSize';
-import { useDiagramSwitch } from './useDiagramSwitch';
+import { useElementSize } from '../design-system/useElementSize.ts';
+import { useDiagramSwitch } from './useDiagramSwitch.tsx';
 
 /** In px, like the heights below. */
 const DIAGRAM_GAP = 7;

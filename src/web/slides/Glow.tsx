@@ -1,7 +1,7 @@
 import { easeQuadIn } from 'd3-ease';
 import type { ReactElement } from 'react';
 import { getPhaseProgress, type SlideTransition } from '#engine/session/lesson/slideTransition';
-import { useTransitionStyle } from '../hooks/useTransition';
+import { useTransitionStyle } from '../hooks/useTransition.ts';
 
 function fadeOut(element: HTMLElement, now: SlideTransition | null): void {
   element.style.opacity = now ? (1 - easeQuadIn(getPhaseProgress(now))).toFixed(2) : '';

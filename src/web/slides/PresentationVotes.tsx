@@ -2,11 +2,11 @@ import { type ReactNode, useMemo } from 'react';
 import { getSlotVotes } from '#engine/narration/facts/ballots/slotVotes';
 import { showsChosen } from '#engine/session/lesson/slideOptions';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
-import { buildSlotVotesModel } from '../diagrams/votes/model/slotVotesModel';
-import { VotesDiagram } from '../diagrams/votes/view/VotesDiagram';
-import { useSession } from '../hooks/useSession';
-import { useTransitionFrame } from '../hooks/useTransition';
-import type { SlideDisplay } from './useSlideDisplay';
+import { buildSlotVotesModel } from '../diagrams/votes/model/slotVotesModel.ts';
+import { VotesDiagram } from '../diagrams/votes/view/VotesDiagram.tsx';
+import { useSession } from '../hooks/useSession.ts';
+import { useTransitionFrame } from '../hooks/useTransition.ts';
+import type { SlideDisplay } from './useSlideDisplay.ts';
 
 /** There is room for them from the start, so that no cell moves when a ballot begins. */
 const ROWS = 5;

@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode, Ref } from 'react';
-import { SheetContext } from '../design-system/sheetContext';
+import { SheetContext } from '../design-system/sheetContext.ts';
 import './presentation.css';
 import './sheet.css';
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { SessionState } from '#engine/session/state/state';
 import { type Address, parseAddress } from '#simulator/address';
-import { useSession } from '../hooks/useSession';
-import { MachineStrip } from '../panels/state-machines/MachineStrip';
-import type { SlideDisplay } from './useSlideDisplay';
+import { useSession } from '../hooks/useSession.ts';
+import { MachineStrip } from '../panels/state-machines/MachineStrip.tsx';
+import type { SlideDisplay } from './useSlideDisplay.ts';
 
 /**
  * The machines of the server that the slide names, with what they did since the slide before. The

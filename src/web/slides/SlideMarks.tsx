@@ -4,8 +4,8 @@ import { findBug } from '#engine/scenario/bugCatalogue';
 import { getBugQuestion } from '#engine/scenario/course/bugQuestions';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useSession } from '../hooks/useSession';
-import { usePhraseFormatter } from '../hooks/useVocabulary';
+import { useSession } from '../hooks/useSession.ts';
+import { usePhraseFormatter } from '../hooks/useVocabulary.ts';
 import './slideMarks.css';
 
 /** Says that a slide starts another run. */

@@ -3,15 +3,15 @@ import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '#engine/session/state/preferences';
 import { getPresentationMessageName } from '#engine/session/views/presentationViews';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
-import { getPendingMessages } from '../diagrams/cluster/model/messageModels';
-import { toPlainText } from '../diagrams/cluster/types';
-import { getText } from '../diagrams/timeline/types/marks';
+import { buildClusterModel } from '../diagrams/cluster/model/clusterModel.ts';
+import { getPendingMessages } from '../diagrams/cluster/model/messageModels.ts';
+import { toPlainText } from '../diagrams/cluster/types.ts';
+import { getText } from '../diagrams/timeline/types/marks.ts';
 import {
   createThumbnailSession,
   getSlideState,
-} from '../screens/presentation/deck/thumbnailSessions';
-import { buildSlideTimeline } from './timeline/slideTimeline';
+} from '../screens/presentation/deck/thumbnailSessions.ts';
+import { buildSlideTimeline } from './timeline/slideTimeline.ts';
 
 /** How the cluster draws S3's late rejection and S4's vote. */
 function drawReplies(id: string, slide: number, density: 'presentation' | 'compact') {

@@ -5,7 +5,7 @@ import { getHighestSlot, getLogCell, getServerData } from '#engine/snapshot/logC
 import { isClerk } from '#protocols/api/clerkCalls';
 import { isLeading } from '#protocols/registry/serverQueries';
 import { formatAddress } from '#simulator/address';
-import { RUNS } from './timeline/courseTimelines.testkit';
+import { RUNS } from './timeline/courseTimelines.testkit.ts';
 
 /** What a slide draws of one server: whether it leads and, beside a log, its cells. */
 function describeServer(snapshot, server, slots) {

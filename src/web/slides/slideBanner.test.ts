@@ -4,7 +4,7 @@ import type { Scenario } from '#engine/scenario/format/index';
 import { createRun, type Snapshot } from '#engine/scenario/run';
 import { DEFAULT_PREFERENCES } from '#engine/session/state/preferences';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { canViolate, getSlideBanner, type SlideBanner } from './slideBanner';
+import { canViolate, getSlideBanner, type SlideBanner } from './slideBanner.ts';
 
 const load = (id: string): Scenario => getBundledScenarios('.').load(`${id}.json`);
 

@@ -14,16 +14,16 @@ import { getServerView } from '#engine/snapshot/serverView';
 import { LESSON_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { findClusterFaults, layOutCluster } from '#testing/web/diagrams/clusterFaults.testkit';
-import { findFreeCorner } from '../diagrams/cluster/layout/findFreeCorner';
-import { pathCrossesBox } from '../diagrams/cluster/layout/geometry';
-import { layoutNodes } from '../diagrams/cluster/layout/layoutNodes';
-import { layoutScene } from '../diagrams/cluster/layout/layoutScene';
-import { createCardShape, fitCardContent } from '../diagrams/cluster/layout/textLayout';
-import { buildClusterModel } from '../diagrams/cluster/model/clusterModel';
-import { explainServer } from '../diagrams/cluster/model/serverReason';
-import { toPlainText } from '../diagrams/cluster/types';
-import { createThumbnailSession } from '../screens/presentation/deck/thumbnailSessions';
-import { getTimedOutNodes, selectMovingMessages, selectSlideMessages } from './slideMessages';
+import { findFreeCorner } from '../diagrams/cluster/layout/findFreeCorner.ts';
+import { pathCrossesBox } from '../diagrams/cluster/layout/geometry.ts';
+import { layoutNodes } from '../diagrams/cluster/layout/layoutNodes.ts';
+import { layoutScene } from '../diagrams/cluster/layout/layoutScene.ts';
+import { createCardShape, fitCardContent } from '../diagrams/cluster/layout/textLayout.ts';
+import { buildClusterModel } from '../diagrams/cluster/model/clusterModel.ts';
+import { explainServer } from '../diagrams/cluster/model/serverReason.ts';
+import { toPlainText } from '../diagrams/cluster/types.ts';
+import { createThumbnailSession } from '../screens/presentation/deck/thumbnailSessions.ts';
+import { getTimedOutNodes, selectMovingMessages, selectSlideMessages } from './slideMessages.ts';
 
 /** `number` starts at 1. */
 function showSlide(

@@ -11,7 +11,7 @@ import {
   type DrawnMessage,
   getPendingMessages,
   toEndedMessage,
-} from '../diagrams/cluster/model/messageModels';
+} from '../diagrams/cluster/model/messageModels.ts';
 
 /** With more messages in flight than this, a slide shows only those that it is about. */
 const MAX_MESSAGES = 3;

@@ -2,12 +2,12 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { buildLessonLog } from '../diagrams/log/model/buildLessonLog';
-import { withSlideFocus } from '../diagrams/log/model/slideFocus';
-import { layoutTimeline } from '../diagrams/timeline/layout/layout';
-import { getText } from '../diagrams/timeline/types/marks';
-import { getRunFrames } from './timeline/runFrames';
-import { buildSlideTimeline } from './timeline/slideTimeline';
+import { buildLessonLog } from '../diagrams/log/model/buildLessonLog.ts';
+import { withSlideFocus } from '../diagrams/log/model/slideFocus.ts';
+import { layoutTimeline } from '../diagrams/timeline/layout/layout.ts';
+import { getText } from '../diagrams/timeline/types/marks.ts';
+import { getRunFrames } from './timeline/runFrames.ts';
+import { buildSlideTimeline } from './timeline/slideTimeline.ts';
 
 const findFrame = (id, number) =>
   getRunFrames(loadBundled(id), 'papers').find(({ slide }) => slide === number - 1);

@@ -4,8 +4,8 @@ import {
   type SlideHighlight,
 } from '#engine/narration/facts/focus/slideHighlight';
 import { resolveSlideOptions, type SlideOptions } from '#engine/session/lesson/slideOptions';
-import { useSession, useSessionPart } from '../hooks/useSession';
-import { getWhatIfHighlight } from './timeline/whatIfMessages';
+import { useSession, useSessionPart } from '../hooks/useSession.ts';
+import { getWhatIfHighlight } from './timeline/whatIfMessages.ts';
 
 /** The settings for drawing the current slide's diagrams. */
 export interface SlideDisplay {

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import type { Snapshot } from '#engine/scenario/run';
-import { BREAKPOINTS } from '../design-system/breakpoints';
-import { useMediaQuery } from '../design-system/useMediaQuery';
-import { buildLessonLog, type LessonLog } from '../diagrams/log/model/buildLessonLog';
-import { withSlideFocus } from '../diagrams/log/model/slideFocus';
-import type { LogGridModel } from '../diagrams/log/types';
-import { useSession, useSessionPart } from '../hooks/useSession';
-import { useTransitionFrame } from '../hooks/useTransition';
-import { useProtocolTerms } from '../hooks/useVocabulary';
-import { withAnsweredCells } from './timeline/answerWords';
-import type { SlideDisplay } from './useSlideDisplay';
+import { BREAKPOINTS } from '../design-system/breakpoints.ts';
+import { useMediaQuery } from '../design-system/useMediaQuery.ts';
+import { buildLessonLog, type LessonLog } from '../diagrams/log/model/buildLessonLog.ts';
+import { withSlideFocus } from '../diagrams/log/model/slideFocus.ts';
+import type { LogGridModel } from '../diagrams/log/types.ts';
+import { useSession, useSessionPart } from '../hooks/useSession.ts';
+import { useTransitionFrame } from '../hooks/useTransition.ts';
+import { useProtocolTerms } from '../hooks/useVocabulary.ts';
+import { withAnsweredCells } from './timeline/answerWords.ts';
+import type { SlideDisplay } from './useSlideDisplay.ts';
 
 export interface SlideLog extends LessonLog {
   /** During a transition, what differs from this model has just changed. */

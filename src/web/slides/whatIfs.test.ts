@@ -10,8 +10,8 @@ import { formatValue } from '#protocols/shared/ruleText';
 import { COURSE_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { SLIDE_CLICKS } from '../services/clicks/clickActions';
-import { tryEveryDrop } from './whatIfs.testkit';
+import { SLIDE_CLICKS } from '../services/clicks/clickActions.ts';
+import { tryEveryDrop } from './whatIfs.testkit.ts';
 
 function describeRow(snapshot, server, lastSlot) {
   const cells = range(lastSlot + 1).map((slot) => getLogCell(snapshot, server, slot));

@@ -3,11 +3,11 @@ import { resolveSlideHighlight } from '#engine/narration/facts/focus/slideHighli
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
-import { layoutTimeline } from '../diagrams/timeline/layout/layout';
-import { SLIDE_CLICKS } from '../services/clicks/clickActions';
-import { selectSlideMessages } from './slideMessages';
-import { buildSlideTimeline, findFocusStep } from './timeline/slideTimeline';
-import { getWhatIfHighlight } from './timeline/whatIfMessages';
+import { layoutTimeline } from '../diagrams/timeline/layout/layout.ts';
+import { SLIDE_CLICKS } from '../services/clicks/clickActions.ts';
+import { selectSlideMessages } from './slideMessages.ts';
+import { buildSlideTimeline, findFocusStep } from './timeline/slideTimeline.ts';
+import { getWhatIfHighlight } from './timeline/whatIfMessages.ts';
 
 /** A timeline beside a log, in em. */
 const ROOM = { width: 38, height: 20, spacing: 'even', zoom: 1, maxStretch: 4 };

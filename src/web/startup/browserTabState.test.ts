@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { fillStorage } from '#testing/web/startup/tab.testkit';
-import { browserHistory, browserTabState } from './browserTabState';
+import { browserHistory, browserTabState } from './browserTabState.ts';
 
 const visitBy = (type: string) =>
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);

@@ -1,11 +1,11 @@
 import { parseSavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import { isJsonEqual } from '#lib/json';
-import { randomId } from '../services/browser';
-import type { PlaylistStorage, TabStateStorage } from '../services/pageSession';
-import type { SafeStorage } from '../services/safeStorage';
-import { deviceStorage, tabStorage } from '../services/storage';
-import type { BrowserHistory, HistoryEntry } from '../services/url/navigation';
-import { getOwnUrl } from '../services/url/pageUrl';
+import { randomId } from '../services/browser.ts';
+import type { PlaylistStorage, TabStateStorage } from '../services/pageSession.ts';
+import type { SafeStorage } from '../services/safeStorage.ts';
+import { deviceStorage, tabStorage } from '../services/storage.ts';
+import type { BrowserHistory, HistoryEntry } from '../services/url/navigation.ts';
+import { getOwnUrl } from '../services/url/pageUrl.ts';
 
 /** Local storage holds the latest state of any tab, and session storage this tab's. */
 const SESSION = 'session';

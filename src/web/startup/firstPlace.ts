@@ -1,10 +1,10 @@
-import type { PageView } from '../services/layout';
-import type { PageOptions } from '../services/pageSession';
-import { findRunOfTabState } from '../services/saving/tabState';
-import { getInitialView, isBareUrl } from '../services/url/initialView';
-import { getEntryPlace } from '../services/url/navigation';
-import { createSavedRunPlace, type LinkPlace, type StoredPlace } from '../services/url/place';
-import { asksForRun } from '../services/url/urlOptions';
+import type { PageView } from '../services/layout.ts';
+import type { PageOptions } from '../services/pageSession.ts';
+import { findRunOfTabState } from '../services/saving/tabState.ts';
+import { getInitialView, isBareUrl } from '../services/url/initialView.ts';
+import { getEntryPlace } from '../services/url/navigation.ts';
+import { createSavedRunPlace, type LinkPlace, type StoredPlace } from '../services/url/place.ts';
+import { asksForRun } from '../services/url/urlOptions.ts';
 
 export interface FirstPlace {
   readonly place: LinkPlace | StoredPlace;

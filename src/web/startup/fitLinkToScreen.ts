@@ -1,5 +1,5 @@
-import { BREAKPOINTS } from '../design-system/breakpoints';
-import type { UrlOptions } from '../services/url/urlHash';
+import { BREAKPOINTS } from '../design-system/breakpoints.ts';
+import type { UrlOptions } from '../services/url/urlHash.ts';
 
 /** A run that was shared with Details open shows a phone its picture, for which Details would leave no room. */
 export function fitLinkToScreen(link: UrlOptions): UrlOptions {

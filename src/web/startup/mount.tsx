@@ -1,19 +1,19 @@
 import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
-import { ErrorBoundary } from '../components/ErrorBoundary';
-import { SessionProvider } from '../hooks/useSession';
-import { connectToHost } from '../screens/presentation/embed/connectToHost';
-import { EmbedProblem } from '../screens/presentation/embed/EmbedProblem';
-import { openEmbed } from '../screens/presentation/embed/openEmbed';
-import { reportBlockedForms } from '../services/frameSandbox';
-import type { PageSession } from '../services/pageSession';
-import { getSlidesOption } from '../services/url/embedOptions';
-import { App } from './App';
-import { takeOver } from './first-picture/takeOver';
-import { StartupError } from './StartupError';
+import { ErrorBoundary } from '../components/ErrorBoundary.tsx';
+import { SessionProvider } from '../hooks/useSession.ts';
+import { connectToHost } from '../screens/presentation/embed/connectToHost.ts';
+import { EmbedProblem } from '../screens/presentation/embed/EmbedProblem.tsx';
+import { openEmbed } from '../screens/presentation/embed/openEmbed.ts';
+import { reportBlockedForms } from '../services/frameSandbox.ts';
+import type { PageSession } from '../services/pageSession.ts';
+import { getSlidesOption } from '../services/url/embedOptions.ts';
+import { App } from './App.tsx';
+import { takeOver } from './first-picture/takeOver.ts';
+import { StartupError } from './StartupError.tsx';
 
-export { preloadView, whenViewPreloaded } from './Screen';
+export { preloadView, whenViewPreloaded } from './Screen.tsx';
 
 export function mountApp(element: HTMLElement, session: PageSession): Root {
   const root = createRoot(element);

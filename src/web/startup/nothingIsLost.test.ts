@@ -18,9 +18,9 @@ import {
   reopenTab,
 } from '#testing/web/startup/tab.testkit';
 import released from '../../../fixtures/releases/0aefccf7/links.json';
-import { submitClerkCall } from '../panels/key-value/clerkCalls';
-import { SANDBOX_CLICKS } from '../services/clicks/clickActions';
-import { getPageCommand } from '../services/commands/pageCommands';
+import { submitClerkCall } from '../panels/key-value/clerkCalls.ts';
+import { SANDBOX_CLICKS } from '../services/clicks/clickActions.ts';
+import { getPageCommand } from '../services/commands/pageCommands.ts';
 
 beforeEach(() => localStorage.clear());
 

@@ -5,7 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { openOtherTab, openTab, reload } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
-import { getPuzzleClicks } from '../services/clicks/puzzleClicks';
+import { getPuzzleClicks } from '../services/clicks/puzzleClicks.ts';
 
 beforeEach(() => localStorage.clear());
 

@@ -4,9 +4,9 @@ import { beforeEach, expect, test } from 'vitest';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { openTab, reload } from '#testing/web/startup/tab.testkit';
 import ownPuzzle from '../../engine/scenario/puzzle/ownPuzzle.json';
-import { getEmbedChoices } from '../dialogs/share/embedSnippet';
-import { getOpenPuzzle } from '../services/puzzles/openPuzzle';
-import { encodePlaceLink } from '../services/url/placeLink';
+import { getEmbedChoices } from '../dialogs/share/embedSnippet.ts';
+import { getOpenPuzzle } from '../services/puzzles/openPuzzle.ts';
+import { encodePlaceLink } from '../services/url/placeLink.ts';
 
 beforeEach(() => localStorage.clear());
 

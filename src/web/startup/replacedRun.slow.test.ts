@@ -5,7 +5,7 @@ import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { TOUR_ID } from '#engine/scenario/course/tour';
 import { openNewRun } from '#engine/session/sandbox/newRun';
 import { openTab, reload } from '#testing/web/startup/tab.testkit';
-import { submitClerkCall } from '../panels/key-value/clerkCalls';
+import { submitClerkCall } from '../panels/key-value/clerkCalls.ts';
 
 // A test's tab is idle only when the test says so, which here is after the user's run has been replaced.
 

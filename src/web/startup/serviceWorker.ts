@@ -2,7 +2,7 @@
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
 import { OFFLINE_MARKER } from '../../../bin/offlineMarker.mjs';
-import { isLocalUrl } from '../services/url/pageUrl';
+import { isLocalUrl } from '../services/url/pageUrl.ts';
 
 /** Defined by scripts/build/serviceWorker.mjs. */
 declare const BUILD: {

@@ -41,10 +41,10 @@ import {
   readLesson,
   type UseName,
 } from '#testing/web/startup/uses.testkit';
-import { getEmbedChoices } from '../dialogs/share/embedSnippet';
-import { getDeck } from '../screens/presentation/deck/deck';
-import { recordFile } from '../services/saving/saveRecording';
-import { selectionTargetSchema } from '../services/url/sessionLink';
+import { getEmbedChoices } from '../dialogs/share/embedSnippet.ts';
+import { getDeck } from '../screens/presentation/deck/deck.ts';
+import { recordFile } from '../services/saving/saveRecording.ts';
+import { selectionTargetSchema } from '../services/url/sessionLink.ts';
 
 type Step = readonly [name: UseName | 'reload', n: number];
 type Page = Pick<Tab, 'session' | 'state'>;

@@ -1,5 +1,5 @@
-import type { WatchedFileSource } from '../screens/trace-viewer/files/followFiles';
-import { yieldToBrowser } from '../services/browser';
+import type { WatchedFileSource } from '../screens/trace-viewer/files/followFiles.ts';
+import { yieldToBrowser } from '../services/browser.ts';
 
 /** Reads the files of `paxoscope watch` from the server of this page. */
 export const watchServerFileSource: WatchedFileSource = {

@@ -1,9 +1,9 @@
 // The single-file build inlines these imports.
 
-import CheckerWorker from '../../coursework/lab-checker/worker/worker?worker';
-import ExplorerWorker from '../../engine/scenario/explore/worker?worker';
-import { DownloadError } from '../services/loadCode';
-import type { WorkerLike } from '../services/workerExplorer';
+import CheckerWorker from '../../coursework/lab-checker/worker/worker.ts?worker';
+import ExplorerWorker from '../../engine/scenario/explore/worker.ts?worker';
+import { DownloadError } from '../services/loadCode.ts';
+import type { WorkerLike } from '../services/workerExplorer.ts';
 
 export const createExplorerWorker = () => reportFailedDownload(new ExplorerWorker()) as WorkerLike;
 

@@ -1,8 +1,8 @@
 import type { LinearizabilityResult } from '#engine/safety/linearizability/check';
 import { formatCall, quoteValue, toSingleLine } from '#engine/safety/linearizability/format';
 import type { HistoryOperation } from '#protocols/api/callHistory';
-import { describeFailedWrite } from './failedWrite';
-import { type History, locateCall } from './parseHistory';
+import { describeFailedWrite } from './failedWrite.ts';
+import { type History, locateCall } from './parseHistory.ts';
 
 /**
  * Says why a history is not linearizable, for the page and the command line. The last sentence has no full stop.

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { writeJepsenEdn, writeJepsenJson } from '#engine/export/jepsen/write';
 import { checkLinearizability } from '#engine/safety/linearizability/check';
 import { createKvRun, HOSTILE_TEXTS } from '#testing/engine/export/runs.testkit';
-import { parseEdn } from './edn';
-import { parseHistory } from './parseHistory';
+import { parseEdn } from './edn.ts';
+import { parseHistory } from './parseHistory.ts';
 
 const parseValues = (text) => parseEdn(text).map(({ value }) => value);
 

@@ -1,5 +1,5 @@
 import { ParseError } from '#engine/scenario/format/parseError';
-import { countNewlines } from '../lines/logEntries';
+import { countNewlines } from '../lines/logEntries.ts';
 
 /** The text ends inside a form, as happens when a process is killed. */
 class TruncatedError extends ParseError {}

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_FILE_BYTES } from '#engine/scenario/format/limits';
-import { parseHistory } from './parseHistory';
+import { parseHistory } from './parseHistory.ts';
 
 const PUT = { client: 'C1', op: 'put', key: 'x', value: 'a', call: 0, return: 1 };
 const GET = { client: 'C1', op: 'get', key: 'x', result: 'a', call: 2, return: 3 };

@@ -1,6 +1,6 @@
 import { describeJsonValue } from '#engine/scenario/format/parseError';
 import type { HistoryOperation } from '#protocols/api/callHistory';
-import type { LogEntry } from '../lines/logEntries';
+import type { LogEntry } from '../lines/logEntries.ts';
 
 type Fields = LogEntry['fields'];
 

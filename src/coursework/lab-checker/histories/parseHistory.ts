@@ -2,9 +2,9 @@ import { parseJepsenEvents } from '#engine/export/jepsen/read';
 import { formatParseError, ParseError } from '#engine/scenario/format/parseError';
 import { exceedsSizeLimit } from '#engine/scenario/format/safeJson';
 import type { HistoryOperation } from '#protocols/api/callHistory';
-import { type LogEntry, parseLogEntries, readJsonItems } from '../lines/logEntries';
-import { parseEdn } from './edn';
-import { parseCalls } from './parseCalls';
+import { type LogEntry, parseLogEntries, readJsonItems } from '../lines/logEntries.ts';
+import { parseEdn } from './edn.ts';
+import { parseCalls } from './parseCalls.ts';
 
 export interface History {
   readonly operations: readonly HistoryOperation[];

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { detectFileKind } from './fileKind';
+import { detectFileKind } from './fileKind.ts';
 
 test.each([
   ['trace', '{"peer":0,"kind":"decide","value":{"script":["x"]}}'],

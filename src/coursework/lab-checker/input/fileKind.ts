@@ -1,5 +1,5 @@
-import { looksLikeEdn, looksLikeJepsenTable } from '../histories/parseHistory';
-import { parseLogEntries } from '../lines/logEntries';
+import { looksLikeEdn, looksLikeJepsenTable } from '../histories/parseHistory.ts';
+import { parseLogEntries } from '../lines/logEntries.ts';
 
 export type FileKind =
   | 'scenario'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { checkFiles } from '../checkFiles';
-import { readLogs } from './readLog';
+import { checkFiles } from '../checkFiles.ts';
+import { readLogs } from './readLog.ts';
 
 const ASCII = String.fromCharCode(...Array.from({ length: 95 }, (_, i) => 32 + i));
 

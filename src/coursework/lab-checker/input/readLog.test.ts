@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readLogs } from './readLog';
-import { shortenLongValues } from './shortenValues';
+import { readLogs } from './readLog.ts';
+import { shortenLongValues } from './shortenValues.ts';
 
 function sourceOf(content, { chunkSize = 65_536, ...more } = {}) {
   const bytes = Buffer.from(content);

@@ -1,9 +1,9 @@
 import { sum } from 'd3-array';
 import { createDecoder, isUnmarkedUtf16, stripColours, UNMARKED_UTF16 } from '#lib/decodeText';
-import type { TextFile } from '../lines/logEntries';
-import { parseLogEntries } from '../lines/logEntries';
-import { describesPaxosEvent, hasEventKey, hasMessageShape } from '../lines/messageShapes';
-import { detectFileKind, FILE_HEAD_LENGTH, type FileKind } from './fileKind';
+import type { TextFile } from '../lines/logEntries.ts';
+import { parseLogEntries } from '../lines/logEntries.ts';
+import { describesPaxosEvent, hasEventKey, hasMessageShape } from '../lines/messageShapes.ts';
+import { detectFileKind, FILE_HEAD_LENGTH, type FileKind } from './fileKind.ts';
 import {
   MAX_KEPT_LENGTH,
   MAX_LINE_LENGTH,
@@ -11,8 +11,8 @@ import {
   MAX_TRACE_LINES,
   TOO_MANY_BYTES,
   TRY_FEWER_TESTS,
-} from './limits';
-import { shortenLongValues } from './shortenValues';
+} from './limits.ts';
+import { shortenLongValues } from './shortenValues.ts';
 
 /** A file, pipe or download. */
 export interface LogSource {

@@ -1,7 +1,7 @@
 import { canonicalJson } from '#lib/json';
 import { JsonSyntaxError, parseJsonAt } from '#lib/parseJson';
-import { MAX_VALUE_LENGTH, shortenValue } from '../lines/shortenValue';
-import { shortenUnbalancedValues } from './unbalancedValues';
+import { MAX_VALUE_LENGTH, shortenValue } from '../lines/shortenValue.ts';
+import { shortenUnbalancedValues } from './unbalancedValues.ts';
 
 /**
  * Replaces each long value on a log line with its prefix and a 64-bit hash. The result depends only

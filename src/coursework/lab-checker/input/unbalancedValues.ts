@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
-import { isValueField } from '../lines/fieldNames';
-import { isWellBracketed } from '../lines/printedStruct';
-import { MAX_VALUE_LENGTH, shortenValue } from '../lines/shortenValue';
+import { isValueField } from '../lines/fieldNames.ts';
+import { isWellBracketed } from '../lines/printedStruct.ts';
+import { MAX_VALUE_LENGTH, shortenValue } from '../lines/shortenValue.ts';
 
 // A struct prints its strings without quotes, so a value can hold brackets that belong to nothing.
 // Its end is then found by what follows it: the rest of a struct, which random text does not imitate.

@@ -3,10 +3,10 @@ import { type ItfTrace, parseItf } from '#engine/export/itf/read';
 import { writeItf } from '#engine/export/itf/write';
 import { expectSingleTrace } from '#testing/coursework/lab-checker/logLines.testkit';
 import { createStartRun } from '#testing/engine/export/runs.testkit';
-import { type Mutant, randomWalk, toItf, violatesAgreement } from '../abstractPaxos.testkit';
-import { checkImportedTrace } from '../properties/checkTrace';
-import type { ImportedTrace } from '../trace';
-import { importAbstractPaxosItf } from './fromItf';
+import { type Mutant, randomWalk, toItf, violatesAgreement } from '../abstractPaxos.testkit.ts';
+import { checkImportedTrace } from '../properties/checkTrace.ts';
+import type { ImportedTrace } from '../trace.ts';
+import { importAbstractPaxosItf } from './fromItf.ts';
 
 function traceIn(text: string): ItfTrace {
   const read = parseItf(text);

@@ -3,14 +3,14 @@ import { type ItfRecord, type ItfValue, toCanonicalItfString } from '#engine/exp
 import { MAX_PEERS } from '#engine/scenario/format/limits';
 import { appendPointer, describeJsonValue, ParseError } from '#engine/scenario/format/parseError';
 import { isObject } from '#engine/scenario/format/primitiveSchemas';
-import { shortenValue } from '../lines/shortenValue';
-import type { ImportResult } from '../runs/parseLog';
+import { shortenValue } from '../lines/shortenValue.ts';
+import type { ImportResult } from '../runs/parseLog.ts';
 import {
   ANONYMOUS_PROPOSER,
   createNumericBallot,
   type ImportedStep,
   type ImportedTrace,
-} from '../trace';
+} from '../trace.ts';
 
 /**
  * Converts a model checker's trace of Lamport's abstract Paxos (variables maxBal, maxVBal, maxVal,

@@ -5,15 +5,15 @@ import type { ProtocolName } from '#protocols/api/settings';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { compareBallots } from '#protocols/shared/ballot';
 import { type Address, formatAddress, parseAddress } from '#simulator/address';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import type { ImportResult } from '../runs/parseLog';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import type { ImportResult } from '../runs/parseLog.ts';
 import type {
   ImportedAction,
   ImportedBallot,
   ImportedStep,
   ImportedTrace,
   ReportedVote,
-} from '../trace';
+} from '../trace.ts';
 
 /**
  * Imports a run that Paxoscope exported as ITF. Recovers the promises, votes and decisions between

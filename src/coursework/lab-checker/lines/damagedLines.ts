@@ -1,4 +1,4 @@
-import { isWellBracketed } from './printedStruct';
+import { isWellBracketed } from './printedStruct.ts';
 
 // DSLabs logs to standard error, and a print to standard output can land inside one of its lines.
 

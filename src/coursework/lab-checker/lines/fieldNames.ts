@@ -1,7 +1,7 @@
 import { memoize } from '#lib/memoize';
-import { normalizeTypeName } from './messageNames';
-import type { PrintedStruct } from './printedStruct';
-import { isStatusField } from './replyStatus';
+import { normalizeTypeName } from './messageNames.ts';
+import type { PrintedStruct } from './printedStruct.ts';
+import { isStatusField } from './replyStatus.ts';
 
 /** Recognizes the names that students give their fields. They are matched without underscores. */
 

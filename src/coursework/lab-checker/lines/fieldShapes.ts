@@ -1,5 +1,5 @@
-import type { FieldPart } from './fieldNames';
-import { isPrintedNull, type PrintedEntry, parseEntries } from './printedEntries';
+import type { FieldPart } from './fieldNames.ts';
+import { isPrintedNull, type PrintedEntry, parseEntries } from './printedEntries.ts';
 
 // DSLabs fixes how nodes and commands print, so a field's text says much about what it holds.
 

@@ -9,19 +9,19 @@ import {
 } from '#testing/engine/scenario/interactiveRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
 import { arbitraryNetwork } from '#testing/random/randomRun.testkit';
-import { checkImportedTrace } from '../properties/checkTrace';
-import { type ImportResult, parseLogFiles } from '../runs/parseLog';
+import { checkImportedTrace } from '../properties/checkTrace.ts';
+import { type ImportResult, parseLogFiles } from '../runs/parseLog.ts';
 import {
   FILE_PER_SERVER_FORMAT,
   isNetworkMessage,
   JSON_LINES_FORMAT,
   LOG_FORMATTERS,
   toLogFiles,
-} from '../studentLogs.testkit';
-import { LINE_RULE_PRESETS } from './lineRulePresets';
-import { parseLineRules } from './lineRules';
-import { guessKindFromName } from './messageNames';
-import { findUnknownMessageNames, parseEntriesWithRules } from './readLines';
+} from '../studentLogs.testkit.ts';
+import { LINE_RULE_PRESETS } from './lineRulePresets.ts';
+import { parseLineRules } from './lineRules.ts';
+import { guessKindFromName } from './messageNames.ts';
+import { findUnknownMessageNames, parseEntriesWithRules } from './readLines.ts';
 
 const entriesOf = (text, rules) =>
   [...parseEntriesWithRules(text, rules)].flatMap(({ line, entries = [] }) =>

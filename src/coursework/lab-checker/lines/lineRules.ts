@@ -1,6 +1,6 @@
-import { type FieldMapping, type FieldPart, isFieldPart } from './fieldNames';
-import { LINE_RULE_PRESETS, MESSAGE_PATTERNS, STRUCT_PATTERNS } from './lineRulePresets';
-import { guessKindFromName, normalizeTypeName } from './messageNames';
+import { type FieldMapping, type FieldPart, isFieldPart } from './fieldNames.ts';
+import { LINE_RULE_PRESETS, MESSAGE_PATTERNS, STRUCT_PATTERNS } from './lineRulePresets.ts';
+import { guessKindFromName, normalizeTypeName } from './messageNames.ts';
 
 /**
  * A user-supplied pattern for custom log lines. Its named groups supply the fields of the entry.

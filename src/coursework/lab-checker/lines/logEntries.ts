@@ -1,10 +1,10 @@
 import { isObject } from '#engine/scenario/format/primitiveSchemas';
 import { JsonSyntaxError, parseJsonAt, parseJsonLineAt } from '#lib/parseJson';
 
-import type { ClientEvent } from '../properties/clientHistory';
-import type { UnknownField } from './fieldNames';
-import { describesPaxosEvent, hasEventKey, hasMessageShape } from './messageShapes';
-import { parseTestOutput, type TestOutput } from './testOutput';
+import type { ClientEvent } from '../properties/clientHistory.ts';
+import type { UnknownField } from './fieldNames.ts';
+import { describesPaxosEvent, hasEventKey, hasMessageShape } from './messageShapes.ts';
+import { parseTestOutput, type TestOutput } from './testOutput.ts';
 
 export interface TextFile {
   readonly name: string;

@@ -1,4 +1,4 @@
-import { findLineKind } from '../lineKinds';
+import { findLineKind } from '../lineKinds.ts';
 import {
   BALLOT,
   type Field,
@@ -17,17 +17,17 @@ import {
   VOTED_BALLOT,
   VOTED_VALUE,
   VOTES,
-} from './fieldNames';
+} from './fieldNames.ts';
 import {
   type PrintedEntry,
   parseEntries,
   parseEntryValue,
   UNREAD_ENTRY,
   withEntryFields,
-} from './printedEntries';
-import type { PrintedStruct } from './printedStruct';
-import { holdsVotes, lacksValue, readVote, readVotes } from './printedVotes';
-import { findOkInFields, parseOkWord } from './replyStatus';
+} from './printedEntries.ts';
+import type { PrintedStruct } from './printedStruct.ts';
+import { holdsVotes, lacksValue, readVote, readVotes } from './printedVotes.ts';
+import { findOkInFields, parseOkWord } from './replyStatus.ts';
 
 /** What a printed message says. */
 export interface MessageContent {

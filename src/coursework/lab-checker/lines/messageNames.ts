@@ -1,4 +1,4 @@
-import { findLineKind } from '../lineKinds';
+import { findLineKind } from '../lineKinds.ts';
 
 /** Recognizes the names that students give their messages. */
 

@@ -1,4 +1,4 @@
-import { findLineKind } from '../lineKinds';
+import { findLineKind } from '../lineKinds.ts';
 import {
   BALLOT,
   describePart,
@@ -6,10 +6,10 @@ import {
   type FieldPart,
   listUnknownFields,
   VALUE,
-} from './fieldNames';
-import { isNodeName, rateFit } from './fieldShapes';
-import type { MessageContent } from './messageFields';
-import { isPrintedNull } from './printedEntries';
+} from './fieldNames.ts';
+import { isNodeName, rateFit } from './fieldShapes.ts';
+import type { MessageContent } from './messageFields.ts';
+import { isPrintedNull } from './printedEntries.ts';
 
 /** How a printed message was read, so that its run can tell whether to rely on that. */
 export interface MessageReading {

@@ -1,4 +1,4 @@
-import { findLineKind } from '../lineKinds';
+import { findLineKind } from '../lineKinds.ts';
 
 // Tells debug output from Paxos messages, among the lines that were not understood.
 

@@ -1,5 +1,5 @@
-import { splitLines, type TextFile } from './logEntries';
-import { parseTestOutput } from './testOutput';
+import { splitLines, type TextFile } from './logEntries.ts';
+import { parseTestOutput } from './testOutput.ts';
 
 /** What the labs' own code prints, apart from the test runners' lines. */
 const LAB_OUTPUT: readonly RegExp[] = [

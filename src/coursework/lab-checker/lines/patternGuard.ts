@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
-import { LINE_RULE_PRESETS } from './lineRulePresets';
-import { matchLine, parseLineRules } from './lineRules';
-import { splitLines, type TextFile } from './logEntries';
+import { LINE_RULE_PRESETS } from './lineRulePresets.ts';
+import { matchLine, parseLineRules } from './lineRules.ts';
+import { splitLines, type TextFile } from './logEntries.ts';
 
 /**
  * Runs `match`, and stops it if it takes too long. A regular expression cannot be interrupted from

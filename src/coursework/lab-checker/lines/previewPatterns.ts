@@ -1,9 +1,9 @@
-import { parseFilesWithPatterns } from '../checkFiles';
-import { LINE_RULE_PRESETS } from './lineRulePresets';
-import { type LineRules, matchLine, parseLineRules } from './lineRules';
-import type { UnparsedLine } from './logEntries';
-import type { PatternGuard } from './patternGuard';
-import { findUnknownMessageNames } from './readLines';
+import { parseFilesWithPatterns } from '../checkFiles.ts';
+import { LINE_RULE_PRESETS } from './lineRulePresets.ts';
+import { type LineRules, matchLine, parseLineRules } from './lineRules.ts';
+import type { UnparsedLine } from './logEntries.ts';
+import type { PatternGuard } from './patternGuard.ts';
+import { findUnknownMessageNames } from './readLines.ts';
 
 /** Part of a line, and the named group that matched it; null for unmatched text. */
 export interface LineSegment {

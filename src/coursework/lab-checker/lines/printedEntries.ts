@@ -15,15 +15,15 @@ import {
   VOTED_BALLOT,
   VOTED_VALUE,
   VOTES,
-} from './fieldNames';
+} from './fieldNames.ts';
 import {
   findUnprintedClass,
   isWellBracketed,
   type PrintedStruct,
   parseStruct,
   splitCollection,
-} from './printedStruct';
-import { shortenValue } from './shortenValue';
+} from './printedStruct.ts';
+import { shortenValue } from './shortenValue.ts';
 
 /** An entry of a log that a message carries. A part is undefined if it cannot be read. */
 export interface PrintedEntry {

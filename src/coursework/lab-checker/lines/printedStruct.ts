@@ -1,4 +1,4 @@
-import { putRoundFirst } from '../runs/ballots';
+import { putRoundFirst } from '../runs/ballots.ts';
 
 /** A value as Java and Go print it: `Ballot(num=2, address=server1)`, `PrepareArgs {Seq:0 N:3}`, `&{0 3 x}`. */
 export interface PrintedStruct {

@@ -1,11 +1,11 @@
-import { type Field, VOTES } from './fieldNames';
+import { type Field, VOTES } from './fieldNames.ts';
 import {
   isPrintedNull,
   type PrintedEntry,
   parseEntryValue,
   parseLoggedValue,
-} from './printedEntries';
-import { findUnprintedClass, formatPrintedBallot, parsePrintedBallot } from './printedStruct';
+} from './printedEntries.ts';
+import { findUnprintedClass, formatPrintedBallot, parsePrintedBallot } from './printedStruct.ts';
 
 /** A vote as the JSON format has it. */
 interface JsonVote {

@@ -1,20 +1,26 @@
 import { memoize } from '#lib/memoize';
-import { findLineKind } from '../lineKinds';
-import { isClientName, parseClientEvent } from '../properties/clientHistory';
-import { compareSendsWithReceipts, isTornLine } from './damagedLines';
-import { isValueField, type UnknownField } from './fieldNames';
-import { FORWARD_KIND, IGNORED_KIND, isDslabsRule, type LineRules, matchLine } from './lineRules';
-import type { ClassifiedLine } from './logEntries';
-import { hasPaxosFields, type MessageContent, readMessage } from './messageFields';
-import { guessKindFromName, isIrrelevantMessage, normalizeTypeName } from './messageNames';
-import { describeReading, type MessageReading } from './messageReading';
+import { findLineKind } from '../lineKinds.ts';
+import { isClientName, parseClientEvent } from '../properties/clientHistory.ts';
+import { compareSendsWithReceipts, isTornLine } from './damagedLines.ts';
+import { isValueField, type UnknownField } from './fieldNames.ts';
+import {
+  FORWARD_KIND,
+  IGNORED_KIND,
+  isDslabsRule,
+  type LineRules,
+  matchLine,
+} from './lineRules.ts';
+import type { ClassifiedLine } from './logEntries.ts';
+import { hasPaxosFields, type MessageContent, readMessage } from './messageFields.ts';
+import { guessKindFromName, isIrrelevantMessage, normalizeTypeName } from './messageNames.ts';
+import { describeReading, type MessageReading } from './messageReading.ts';
 import {
   describesPaxosEvent,
   hasEventKind,
   hasMessageShape,
   mentionsDslabsMessage,
-} from './messageShapes';
-import { isPrintedNull, parseLoggedValue } from './printedEntries';
+} from './messageShapes.ts';
+import { isPrintedNull, parseLoggedValue } from './printedEntries.ts';
 import {
   findUnprintedClass,
   isWellBracketed,
@@ -22,11 +28,11 @@ import {
   parsePositionalStruct,
   parsePrintedBallot,
   parseStruct,
-} from './printedStruct';
-import { findOkInWords, parseOkWord } from './replyStatus';
-import { MAX_VALUE_LENGTH } from './shortenValue';
-import { getSkippedGap, onlyForwardsCommand } from './skippedMessages';
-import { isDslabsLog, parseDslabsOutput, parseTestOutput } from './testOutput';
+} from './printedStruct.ts';
+import { findOkInWords, parseOkWord } from './replyStatus.ts';
+import { MAX_VALUE_LENGTH } from './shortenValue.ts';
+import { getSkippedGap, onlyForwardsCommand } from './skippedMessages.ts';
+import { isDslabsLog, parseDslabsOutput, parseTestOutput } from './testOutput.ts';
 
 const DAMAGED = {
   type: 'invalid',

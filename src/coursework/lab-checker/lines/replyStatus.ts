@@ -1,4 +1,4 @@
-import type { Field } from './fieldNames';
+import type { Field } from './fieldNames.ts';
 
 /**
  * Detects whether a reply accepts or rejects. Labs often use one reply type for both, and

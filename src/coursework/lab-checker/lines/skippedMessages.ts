@@ -1,9 +1,9 @@
-import { listUnknownFields, SHAPES } from './fieldNames';
-import { isNodeName, isPrintedCommand } from './fieldShapes';
-import { FORWARD_KIND, IGNORED_KIND } from './lineRules';
-import type { MessageGap } from './logEntries';
-import type { MessageContent } from './messageFields';
-import { holdsVotes } from './printedVotes';
+import { listUnknownFields, SHAPES } from './fieldNames.ts';
+import { isNodeName, isPrintedCommand } from './fieldShapes.ts';
+import { FORWARD_KIND, IGNORED_KIND } from './lineRules.ts';
+import type { MessageGap } from './logEntries.ts';
+import type { MessageContent } from './messageFields.ts';
+import { holdsVotes } from './printedVotes.ts';
 
 /**
  * A leader's promises can be counted only if no skipped message holds one. Many solutions pass a

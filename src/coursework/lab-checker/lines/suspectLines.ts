@@ -1,6 +1,6 @@
-import { isClientName } from '../properties/clientHistory';
-import { splitLines } from './logEntries';
-import { isWellBracketed } from './printedStruct';
+import { isClientName } from '../properties/clientHistory.ts';
+import { splitLines } from './logEntries.ts';
+import { isWellBracketed } from './printedStruct.ts';
 
 /** A bracket, comma or arrow, and the text up to the next. */
 const PIECE = /[()[\]{},>][^()[\]{},>]*/g;

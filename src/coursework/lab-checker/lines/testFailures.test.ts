@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
-import { checkFiles } from '../checkFiles';
+import { checkFiles } from '../checkFiles.ts';
 
 function check(output, title = 'TestA') {
   const trace = toJsonLines([

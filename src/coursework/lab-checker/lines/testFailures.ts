@@ -1,7 +1,7 @@
 import { shortenText } from '#lib/shortenText';
-import { splitLines } from './logEntries';
-import { hasEventKey } from './messageShapes';
-import { parseTestOutput } from './testOutput';
+import { splitLines } from './logEntries.ts';
+import { hasEventKey } from './messageShapes.ts';
+import { parseTestOutput } from './testOutput.ts';
 
 /** What a test runner printed about a failure. */
 export interface TestFailure {

@@ -1,7 +1,7 @@
 import { min, sum } from 'd3-array';
-import type { ImportedAction } from '../trace';
-import type { Field } from './fieldNames';
-import type { UnparsedLine } from './logEntries';
+import type { ImportedAction } from '../trace.ts';
+import type { Field } from './fieldNames.ts';
+import type { UnparsedLine } from './logEntries.ts';
 
 /** A line that was not understood. */
 export interface UnreadLine extends UnparsedLine {

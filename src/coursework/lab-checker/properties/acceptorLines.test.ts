@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
-import { checkFiles } from '../checkFiles';
+import { checkFiles } from '../checkFiles.ts';
 
 // Logs with only the acceptors' lines, as the guide for the MIT lab asks for.
 

@@ -10,9 +10,9 @@ import {
   isLoggedBySender,
   isPhase2Step,
   type ReportedVote,
-} from '../trace';
-import type { SeenVote } from './ledger';
-import { checkMissingVotes, noteProposalOverMissingVote } from './missingVotes';
+} from '../trace.ts';
+import type { SeenVote } from './ledger.ts';
+import { checkMissingVotes, noteProposalOverMissingVote } from './missingVotes.ts';
 import {
   definiteFailure,
   failureIfComplete,
@@ -21,7 +21,7 @@ import {
   type LineCheckResult,
   type PropertyFailure,
   type PropertyNote,
-} from './property';
+} from './property.ts';
 import {
   citeLines,
   describePromiseBound,
@@ -30,7 +30,7 @@ import {
   mentionSlot,
   mentionValue,
   mentionVote,
-} from './sentenceParts';
+} from './sentenceParts.ts';
 
 /**
  * Acceptors are checked only against their own log lines, because other peers may see their

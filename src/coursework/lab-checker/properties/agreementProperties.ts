@@ -13,9 +13,9 @@ import {
   type ImportedTrace,
   isLoggedBySender,
   isPhase2Step,
-} from '../trace';
-import { getVotedValue } from './acceptorProperties';
-import type { BallotRecord, ImportedChoice, SeenProposal, SlotRecord } from './ledger';
+} from '../trace.ts';
+import { getVotedValue } from './acceptorProperties.ts';
+import type { BallotRecord, ImportedChoice, SeenProposal, SlotRecord } from './ledger.ts';
 import {
   definiteFailure,
   failureIfComplete,
@@ -23,7 +23,7 @@ import {
   type LineCheckContext,
   type PropertyFailure,
   type PropertyNote,
-} from './property';
+} from './property.ts';
 import {
   citeLines,
   formatImportedValue,
@@ -32,7 +32,7 @@ import {
   mentionBallot,
   mentionSlot,
   mentionValue,
-} from './sentenceParts';
+} from './sentenceParts.ts';
 
 /** Properties of chosen values, derived from the history of votes. */
 

@@ -5,7 +5,7 @@ import {
   parseLogText,
   toJsonLines,
 } from '#testing/coursework/lab-checker/logLines.testkit';
-import { checkImportedTrace } from './checkTrace';
+import { checkImportedTrace } from './checkTrace.ts';
 
 // Each comparison of ballots or counts is tried below its limit, at it and above it.
 

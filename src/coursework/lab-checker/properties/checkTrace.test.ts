@@ -16,8 +16,8 @@ import {
 } from '#testing/engine/scenario/interactiveRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
 import { arbitraryNetwork } from '#testing/random/randomRun.testkit';
-import { checkImportedTrace, type TraceCheckResult } from './checkTrace';
-import { IMPORTED_PROPERTIES } from './properties';
+import { checkImportedTrace, type TraceCheckResult } from './checkTrace.ts';
+import { IMPORTED_PROPERTIES } from './properties.ts';
 
 function checkText(text: string): TraceCheckResult {
   const result = checkImportedTrace(expectSingleTrace(parseLogText(text)));

@@ -1,18 +1,18 @@
-import { usesOneBallotForAllSlots } from '../lineKinds';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
 import {
   findUndeclaredVote,
   type ImportedStep,
   type ImportedTrace,
   isUndeclaredVote,
-} from '../trace';
-import { REPLACED_VOTE_TOPIC } from './acceptorProperties';
-import { agreementProperty } from './agreementProperties';
-import { checkClientCalls } from './clientHistory';
-import { noteExtraPeers } from './extraPeers';
-import { findUnpreparedBallot } from './leaders';
-import { createTraceLedger, type ImportedChoice, type TraceLedger } from './ledger';
-import { inferLogCoverage } from './logCoverage';
-import { IMPORTED_PROPERTIES } from './properties';
+} from '../trace.ts';
+import { REPLACED_VOTE_TOPIC } from './acceptorProperties.ts';
+import { agreementProperty } from './agreementProperties.ts';
+import { checkClientCalls } from './clientHistory.ts';
+import { noteExtraPeers } from './extraPeers.ts';
+import { findUnpreparedBallot } from './leaders.ts';
+import { createTraceLedger, type ImportedChoice, type TraceLedger } from './ledger.ts';
+import { inferLogCoverage } from './logCoverage.ts';
+import { IMPORTED_PROPERTIES } from './properties.ts';
 import type {
   ImportedProperty,
   ImportedPropertyVerdict,
@@ -20,7 +20,7 @@ import type {
   LineCheckContext,
   PossibleViolation,
   PropertyFailure,
-} from './property';
+} from './property.ts';
 
 export interface TraceCheckResult {
   /** One per property, in the order of the property list. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
-import { checkFiles } from '../checkFiles';
+import { checkFiles } from '../checkFiles.ts';
 
 function check(lines) {
   const text = toJsonLines([{ kind: 'cluster', peers: 3, acceptors: 3 }, ...lines]);

@@ -1,9 +1,9 @@
 import { checkLinearizability } from '#engine/safety/linearizability/check';
 import { linearizableProperty } from '#engine/safety/properties/linearizable';
 import type { HistoryOperation } from '#protocols/api/callHistory';
-import type { ClientHistory, ImportedTrace } from '../trace';
-import type { ImportedPropertyVerdict } from './property';
-import { citeLines, formatImportedValue } from './sentenceParts';
+import type { ClientHistory, ImportedTrace } from '../trace.ts';
+import type { ImportedPropertyVerdict } from './property.ts';
+import { citeLines, formatImportedValue } from './sentenceParts.ts';
 
 // The requests and replies of DSLabs clients, checked for linearizability.
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkFiles } from '../checkFiles';
+import { checkFiles } from '../checkFiles.ts';
 
 /** One round among three peers, in which the vote of the second has another name. */
 function checkRound(peers, voter) {

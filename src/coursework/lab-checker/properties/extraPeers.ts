@@ -1,7 +1,7 @@
 import { least, range, sum } from 'd3-array';
 import type { Address } from '#simulator/address';
-import { getPeerName, type ImportedStep, type ImportedTrace } from '../trace';
-import { citeLines } from './sentenceParts';
+import { getPeerName, type ImportedStep, type ImportedTrace } from '../trace.ts';
+import { citeLines } from './sentenceParts.ts';
 
 /**
  * A note if the log has more peers than its cluster line declares. It points at a number beyond the

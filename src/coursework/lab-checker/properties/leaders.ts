@@ -1,6 +1,6 @@
 import { type Ballot, compareBallots } from '#protocols/shared/ballot';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import { type ImportedTrace, isPhase2Step } from '../trace';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import { type ImportedTrace, isPhase2Step } from '../trace.ts';
 
 /** Whether a proposer keeps its ballot from slot to slot. */
 export const hasLeader = ({ protocol, hasSlotsInP1b = false }: ImportedTrace): boolean =>

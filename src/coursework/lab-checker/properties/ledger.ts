@@ -2,7 +2,7 @@ import { type Ballot, compareBallots, maxBallot } from '#protocols/shared/ballot
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
-import { usesOneBallotForAllSlots } from '../lineKinds';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
 import {
   type CarriedEntry,
   findUndeclaredVote,
@@ -11,7 +11,7 @@ import {
   type ImportedTrace,
   isLoggedBySender,
   type ReportedVote,
-} from '../trace';
+} from '../trace.ts';
 
 /** A ballot and the line on which it appears. */
 export interface SeenBallot {

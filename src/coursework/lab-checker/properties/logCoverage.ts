@@ -1,12 +1,12 @@
 import { compareBallots } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import { usesOneBallotForAllSlots } from '../lineKinds';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
 import {
   formatImportedBallot,
   type ImportedAction,
   type ImportedStep,
   type ImportedTrace,
-} from '../trace';
+} from '../trace.ts';
 
 /** Tells which events would appear in the trace if they had happened. */
 export interface LogCoverage {

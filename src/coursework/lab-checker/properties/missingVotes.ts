@@ -1,15 +1,15 @@
 import { type Ballot, compareBallots } from '#protocols/shared/ballot';
 import { phrase } from '#protocols/shared/phrase';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import { formatImportedBallot, getPeerName } from '../trace';
-import type { SeenVote } from './ledger';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import { formatImportedBallot, getPeerName } from '../trace.ts';
+import type { SeenVote } from './ledger.ts';
 import {
   definiteFailure,
   type LineCheckContext,
   type PropertyFailure,
   type PropertyNote,
-} from './property';
-import { findFirstVote, isSettled, listLowerBallots } from './proposals';
+} from './property.ts';
+import { findFirstVote, isSettled, listLowerBallots } from './proposals.ts';
 import {
   citeLines,
   formatSlotSuffix,
@@ -17,7 +17,7 @@ import {
   mentionSlot,
   mentionValue,
   mentionVote,
-} from './sentenceParts';
+} from './sentenceParts.ts';
 
 // A promise for all slots may leave out a vote that was garbage-collected, but only a decided slot can be.
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { assumeOwnPromise } from './ownPromise';
+import { assumeOwnPromise } from './ownPromise.ts';
 
 const toVote = (round, value) => ({ ballot: { round, server: 1 }, value });
 

@@ -1,8 +1,8 @@
 import { type Ballot, compareBallots } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import { formatImportedBallot } from '../trace';
-import type { SeenPromise, SeenVote } from './ledger';
-import type { LineCheckContext } from './property';
+import { formatImportedBallot } from '../trace.ts';
+import type { SeenPromise, SeenVote } from './ledger.ts';
+import type { LineCheckContext } from './property.ts';
 
 /**
  * The unlogged promise of a leader to itself, with the report that suits its proposal best: the

@@ -2,19 +2,19 @@ import {
   acceptGuardProperty,
   keepsPromisesProperty,
   reportsLatestVoteProperty,
-} from './acceptorProperties';
+} from './acceptorProperties.ts';
 import {
   agreementProperty,
   chosenIsAdoptedProperty,
   decidedIsChosenProperty,
-} from './agreementProperties';
-import type { ImportedProperty } from './property';
+} from './agreementProperties.ts';
+import type { ImportedProperty } from './property.ts';
 import {
   adoptsHighestVoteProperty,
   oneValuePerBallotProperty,
   promiseQuorumProperty,
   uniqueBallotsProperty,
-} from './proposerProperties';
+} from './proposerProperties.ts';
 
 /**
  * Causes come before effects. This is the reporting order when one line violates several

@@ -1,8 +1,8 @@
 import type { Ballot } from '#protocols/shared/ballot';
 import type { PhraseOrString } from '#protocols/shared/phrase';
-import type { ImportedStep, ImportedTrace } from '../trace';
-import type { ImportedChoice, TraceLedger } from './ledger';
-import type { LogCoverage } from './logCoverage';
+import type { ImportedStep, ImportedTrace } from '../trace.ts';
+import type { ImportedChoice, TraceLedger } from './ledger.ts';
+import type { LogCoverage } from './logCoverage.ts';
 
 /** A one-sentence explanation and the earlier lines it cites. */
 export interface PropertyFailure {

@@ -1,7 +1,7 @@
 import { compareBallots } from '#protocols/shared/ballot';
-import { formatImportedBallot, getPeerName } from '../trace';
-import { hasLeader } from './leaders';
-import type { LineCheckContext, PropertyNote } from './property';
+import { formatImportedBallot, getPeerName } from '../trace.ts';
+import { hasLeader } from './leaders.ts';
+import type { LineCheckContext, PropertyNote } from './property.ts';
 import {
   type ConflictingVote,
   findReportedSupport,
@@ -11,8 +11,8 @@ import {
   type Proposal,
   skipsPhase1OnPurpose,
   withEarlierPromises,
-} from './proposals';
-import { citeLines, formatSlotSuffix } from './sentenceParts';
+} from './proposals.ts';
+import { citeLines, formatSlotSuffix } from './sentenceParts.ts';
 
 // Proposals that depart from the textbook but were safe in this run.
 

@@ -5,10 +5,10 @@ import {
   type ImportedTrace,
   isPhase2Step,
   isRoundZeroBallot,
-} from '../trace';
-import type { BallotRecord, SeenPromise, SeenVote, TraceLedger } from './ledger';
-import { assumeOwnPromise } from './ownPromise';
-import type { LineCheckContext } from './property';
+} from '../trace.ts';
+import type { BallotRecord, SeenPromise, SeenVote, TraceLedger } from './ledger.ts';
+import { assumeOwnPromise } from './ownPromise.ts';
+import type { LineCheckContext } from './property.ts';
 
 // Lamport's condition for proposing v at ballot b (ShowsSafeAt): a majority has reached b, and none
 // of them has voted between b and the highest lower ballot that proposed v.

@@ -9,14 +9,14 @@ import {
   type ImportedTrace,
   isNumericBallot,
   isPhase2Step,
-} from '../trace';
+} from '../trace.ts';
 import {
   definiteFailure,
   failureIfComplete,
   type ImportedProperty,
   type LineCheckContext,
   type PropertyFailure,
-} from './property';
+} from './property.ts';
 import {
   describeShortfall,
   findHighest,
@@ -24,7 +24,7 @@ import {
   noteLatePromises,
   noteShortfall,
   noteSkippedPhase,
-} from './proposalNotes';
+} from './proposalNotes.ts';
 import {
   assumesOwnPromise,
   findOverriddenVote,
@@ -36,7 +36,7 @@ import {
   type Support,
   skipsPhase1OnPurpose,
   withEarlierPromises,
-} from './proposals';
+} from './proposals.ts';
 import {
   citeLines,
   formatPeerNames,
@@ -44,7 +44,7 @@ import {
   mentionSlot,
   mentionValue,
   mentionVote,
-} from './sentenceParts';
+} from './sentenceParts.ts';
 
 export const uniqueBallotsProperty: ImportedProperty = {
   id: 'SD-number-unique',

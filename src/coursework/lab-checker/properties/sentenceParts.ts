@@ -1,15 +1,15 @@
 import { type Phrase, phrase } from '#protocols/shared/phrase';
 import { formatList, formatShortValue } from '#protocols/shared/ruleText';
 import type { Address } from '#simulator/address';
-import { usesOneBallotForAllSlots } from '../lineKinds';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
 import {
   formatImportedBallot,
   formatLineReference,
   getPeerName,
   type ImportedBallot,
   type ImportedTrace,
-} from '../trace';
-import type { PromiseBound, SeenVote } from './ledger';
+} from '../trace.ts';
+import type { PromiseBound, SeenVote } from './ledger.ts';
 
 /** " in slot 3", or empty for a promise that covers all slots. */
 export function formatSlotSuffix({ protocol }: ImportedTrace, slot: number | null): string {

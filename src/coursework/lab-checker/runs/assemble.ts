@@ -1,28 +1,28 @@
 import { type Address, parseAddress } from '#simulator/address';
 import type { Micros } from '#simulator/time';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import { isPrintedNull, type PrintedEntry, parseEntryValue } from '../lines/printedEntries';
-import { formatPrintedBallot } from '../lines/printedStruct';
-import { isSearchTest } from '../lines/testOutput';
-import { toClientHistory } from '../properties/clientHistory';
-import { hasMissingLines } from '../properties/logCoverage';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import { isPrintedNull, type PrintedEntry, parseEntryValue } from '../lines/printedEntries.ts';
+import { formatPrintedBallot } from '../lines/printedStruct.ts';
+import { isSearchTest } from '../lines/testOutput.ts';
+import { toClientHistory } from '../properties/clientHistory.ts';
+import { hasMissingLines } from '../properties/logCoverage.ts';
 import type {
   CarriedEntry,
   ImportedBallot,
   ImportedStep,
   ImportedTrace,
   TraceCompleteness,
-} from '../trace';
-import { normalizeBallots, type RawBallot } from './ballots';
+} from '../trace.ts';
+import { normalizeBallots, type RawBallot } from './ballots.ts';
 import {
   type DeclaredAcceptors,
   type DeclaredCluster,
   UNDECLARED_CLUSTER,
-} from './declaredCluster';
-import type { RunPart } from './groupRuns';
-import { findHighestVotes } from './highestVotes';
-import { inferAcceptors } from './inferAcceptors';
-import { assignPeerAddresses, countPeers, type PeerDirectory, type RawPeer } from './peers';
+} from './declaredCluster.ts';
+import type { RunPart } from './groupRuns.ts';
+import { findHighestVotes } from './highestVotes.ts';
+import { inferAcceptors } from './inferAcceptors.ts';
+import { assignPeerAddresses, countPeers, type PeerDirectory, type RawPeer } from './peers.ts';
 import {
   getStatementBallots,
   isRejection,
@@ -30,8 +30,8 @@ import {
   type LogStatement,
   NO_VOTES,
   NULL_VALUE,
-} from './statement';
-import { guessTimeUnit, type TimeUnit, toMicros } from './timestamps';
+} from './statement.ts';
+import { guessTimeUnit, type TimeUnit, toMicros } from './timestamps.ts';
 
 export interface AssemblyOptions extends Pick<ImportedTrace, 'files' | 'isMerged'> {
   readonly completeness: TraceCompleteness;

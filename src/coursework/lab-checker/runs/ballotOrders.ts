@@ -7,8 +7,8 @@ import {
   isRoundField,
   parseRawBallot,
   type RawBallot,
-} from './ballots';
-import { getStatementBallots, type LogStatement } from './statement';
+} from './ballots.ts';
+import { getStatementBallots, type LogStatement } from './statement.ts';
 
 // Paxos is safe under any order of ballots that all peers share, and a log does not say which it is.
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareNames } from './ballots';
+import { compareNames } from './ballots.ts';
 
 test('names compare as text, and their numbers by value', () => {
   const ascending = [

@@ -1,7 +1,7 @@
 import { describeJsonValue, ParseError } from '#engine/scenario/format/parseError';
 import { isObject } from '#engine/scenario/format/primitiveSchemas';
 import { type Address, parseAddress } from '#simulator/address';
-import { createNumericBallot, type ImportedBallot } from '../trace';
+import { createNumericBallot, type ImportedBallot } from '../trace.ts';
 
 /** A number, or the name or address of the ballot's owner, which can only be its last part. */
 export type BallotPart = number | bigint | string;

@@ -1,5 +1,5 @@
-import type { UnparsedLine } from '../lines/logEntries';
-import type { RawPeer } from './peers';
+import type { UnparsedLine } from '../lines/logEntries.ts';
+import type { RawPeer } from './peers.ts';
 import {
   getPhase,
   getPhaseKey,
@@ -7,8 +7,8 @@ import {
   isRequest,
   type LogStatement,
   NEGATIVE_BALLOT,
-} from './statement';
-import { findUnknownField, screenUnknownFields, toUnparsedLine } from './unknownFields';
+} from './statement.ts';
+import { findUnknownField, screenUnknownFields, toUnparsedLine } from './unknownFields.ts';
 
 // An RPC needs neither a sender in its request nor a ballot in its reply, so logs often lack them.
 

@@ -1,6 +1,6 @@
-import { hasKnownCause, summarizeUnreadLines } from '../lines/unreadLines';
-import type { RunPart } from './groupRuns';
-import type { ParsedFile } from './parseFile';
+import { hasKnownCause, summarizeUnreadLines } from '../lines/unreadLines.ts';
+import type { RunPart } from './groupRuns.ts';
+import type { ParsedFile } from './parseFile.ts';
 
 /**
  * Decides what a file without events is. Beside a trace that is declared complete, it is the test

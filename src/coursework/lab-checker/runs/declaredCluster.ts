@@ -1,7 +1,7 @@
 import { describeJsonValue, ParseError } from '#engine/scenario/format/parseError';
-import type { LogEntry } from '../lines/logEntries';
-import { MAX_IMPORTED_PEERS, type RawPeer } from './peers';
-import { isTimeUnit, type TimeUnit } from './timestamps';
+import type { LogEntry } from '../lines/logEntries.ts';
+import { MAX_IMPORTED_PEERS, type RawPeer } from './peers.ts';
+import { isTimeUnit, type TimeUnit } from './timestamps.ts';
 
 /** A list of peers, or a number n meaning the first n peers. */
 export type DeclaredAcceptors = readonly RawPeer[] | number;

@@ -1,7 +1,7 @@
-import { findAnnouncedNumber, findMethodNumber } from '../lines/testOutput';
-import type { UnreadSummary } from '../lines/unreadLines';
-import type { RawPeer } from './peers';
-import type { RawRun } from './splitRuns';
+import { findAnnouncedNumber, findMethodNumber } from '../lines/testOutput.ts';
+import type { UnreadSummary } from '../lines/unreadLines.ts';
+import type { RawPeer } from './peers.ts';
+import type { RawRun } from './splitRuns.ts';
 
 /** The part of a run that is in one file. */
 export interface RunPart extends Omit<RawRun, 'unread'> {

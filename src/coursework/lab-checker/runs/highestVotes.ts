@@ -1,5 +1,5 @@
 import { type Ballot, compareBallots, maxBallot } from '#protocols/shared/ballot';
-import type { ReportedVote } from '../trace';
+import type { ReportedVote } from '../trace.ts';
 
 /** An acceptor may list every vote that it has cast, as in PMMC. It then reports each slot's highest. */
 export function findHighestVotes(votes: readonly ReportedVote[]): {

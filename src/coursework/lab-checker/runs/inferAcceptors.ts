@@ -1,7 +1,7 @@
 import type { Address } from '#simulator/address';
-import type { ImportedAction, ImportedStep, TraceAcceptors } from '../trace';
-import type { DeclaredAcceptors } from './declaredCluster';
-import type { PeerDirectory } from './peers';
+import type { ImportedAction, ImportedStep, TraceAcceptors } from '../trace.ts';
+import type { DeclaredAcceptors } from './declaredCluster.ts';
+import type { PeerDirectory } from './peers.ts';
 
 const REPLIES: ReadonlySet<ImportedAction> = new Set(['promise', 'accepted', 'reject']);
 const REQUESTS: ReadonlySet<ImportedAction> = new Set(['prepare', 'accept']);

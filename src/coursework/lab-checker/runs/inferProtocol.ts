@@ -1,5 +1,5 @@
-import { findLineKind, type LineKind } from '../lineKinds';
-import { getPhase, type LogStatement } from './statement';
+import { findLineKind, type LineKind } from '../lineKinds.ts';
+import { getPhase, type LogStatement } from './statement.ts';
 
 /**
  * Equivalent messages in basic Paxos, which promises per instance, and Multi-Paxos, which promises

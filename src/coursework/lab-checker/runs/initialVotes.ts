@@ -1,7 +1,7 @@
-import type { TraceCompleteness } from '../trace';
-import { compareRawBallots, type RawBallot } from './ballots';
-import { isEmptyValue } from './emptyValues';
-import { getPhase, isRejection, type LogStatement, NULL_VALUE, type RawVote } from './statement';
+import type { TraceCompleteness } from '../trace.ts';
+import { compareRawBallots, type RawBallot } from './ballots.ts';
+import { isEmptyValue } from './emptyValues.ts';
+import { getPhase, isRejection, type LogStatement, NULL_VALUE, type RawVote } from './statement.ts';
 
 /**
  * An acceptor that has not voted reports its initial state: any value, in round 0 or below every

@@ -1,5 +1,5 @@
-import { compareRawBallots, type RawBallot } from './ballots';
-import { getPhase, getPhaseKey, isReply, isRequest, type LogStatement } from './statement';
+import { compareRawBallots, type RawBallot } from './ballots.ts';
+import { getPhase, getPhaseKey, isReply, isRequest, type LogStatement } from './statement.ts';
 
 /**
  * Goroutines of a killed cluster may still log after the next test has begun. Returns the lines

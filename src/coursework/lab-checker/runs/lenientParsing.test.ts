@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { expectSingleTrace, parseLogText } from '#testing/coursework/lab-checker/logLines.testkit';
-import { checkImportedTrace } from '../properties/checkTrace';
-import { type ImportResult, parseLogFiles } from './parseLog';
+import { checkImportedTrace } from '../properties/checkTrace.ts';
+import { type ImportResult, parseLogFiles } from './parseLog.ts';
 
 // Variations in how logs are written must yield the same steps and the same verdict.
 

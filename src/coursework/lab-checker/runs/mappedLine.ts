@@ -1,4 +1,4 @@
-import type { LogStatement } from './statement';
+import type { LogStatement } from './statement.ts';
 
 /** Picks the line that shows the most of what the user has mapped. Returns null if none is mapped. */
 export function findMappedLine(statements: readonly LogStatement[]): number | null {

@@ -1,5 +1,5 @@
 import { group } from 'd3-array';
-import type { LogStatement } from './statement';
+import type { LogStatement } from './statement.ts';
 
 /**
  * Merges lines from several clocks into one order. Each peer's lines keep their order, receives

@@ -1,6 +1,6 @@
-import type { MessageGap } from '../lines/logEntries';
-import type { RunPart } from './groupRuns';
-import type { LogStatement } from './statement';
+import type { MessageGap } from '../lines/logEntries.ts';
+import type { RunPart } from './groupRuns.ts';
+import type { LogStatement } from './statement.ts';
 
 export type MessageGapReason =
   | { readonly gap: MessageGap; readonly line: number }

@@ -1,22 +1,22 @@
 import { group } from 'd3-array';
 import { ParseError } from '#engine/scenario/format/parseError';
 import type { ProtocolName } from '#protocols/api/settings';
-import { CLUSTER_LINE_KIND, findLineKind } from '../lineKinds';
+import { CLUSTER_LINE_KIND, findLineKind } from '../lineKinds.ts';
 import {
   type ClassifiedLine,
   countNewlines,
   type LogEntry,
   type TextFile,
   type UnparsedLine,
-} from '../lines/logEntries';
-import { isMeantAsEvent } from '../lines/messageShapes';
-import { findTestFailures } from '../lines/testFailures';
-import { isDslabsLog } from '../lines/testOutput';
-import { summarizeUnreadLines, type UnreadLine } from '../lines/unreadLines';
-import { parseDeclaredCluster } from './declaredCluster';
-import type { RunPart } from './groupRuns';
-import { hasSlotsInP1b, normalizeProtocol } from './inferProtocol';
-import { type ClusterMarker, type RawRun, type RunMarker, splitIntoRuns } from './splitRuns';
+} from '../lines/logEntries.ts';
+import { isMeantAsEvent } from '../lines/messageShapes.ts';
+import { findTestFailures } from '../lines/testFailures.ts';
+import { isDslabsLog } from '../lines/testOutput.ts';
+import { summarizeUnreadLines, type UnreadLine } from '../lines/unreadLines.ts';
+import { parseDeclaredCluster } from './declaredCluster.ts';
+import type { RunPart } from './groupRuns.ts';
+import { hasSlotsInP1b, normalizeProtocol } from './inferProtocol.ts';
+import { type ClusterMarker, type RawRun, type RunMarker, splitIntoRuns } from './splitRuns.ts';
 import {
   forgetsNothing,
   getMessageReading,
@@ -26,8 +26,8 @@ import {
   parseClusterId,
   parseLogStatement,
   parsePeer,
-} from './statement';
-import { findUnknownField, toUnparsedLine } from './unknownFields';
+} from './statement.ts';
+import { findUnknownField, toUnparsedLine } from './unknownFields.ts';
 
 /** Line numbers include the offset of the file. */
 export interface ParsedFile {

@@ -6,9 +6,9 @@ import { expectSingleTrace, parseLogText } from '#testing/coursework/lab-checker
 import { HOSTILE_TEXTS } from '#testing/engine/export/runs.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
 import { scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
-import { LINE_KINDS } from '../lineKinds';
-import { checkImportedTrace } from '../properties/checkTrace';
-import type { ImportedRun, ImportResult } from './parseLog';
+import { LINE_KINDS } from '../lineKinds.ts';
+import { checkImportedTrace } from '../properties/checkTrace.ts';
+import type { ImportedRun, ImportResult } from './parseLog.ts';
 
 const base = { time: 0, peer: 'S1', from: 'S1', to: 'S2', seq: 0, ballot: '1.S1' };
 const textOf = (...lines: unknown[]) => lines.map((line) => JSON.stringify(line)).join('\n');

@@ -5,39 +5,39 @@ import {
   readJsonItems,
   type TextFile,
   type UnparsedLine,
-} from '../lines/logEntries';
-import type { TestResult } from '../lines/testOutput';
+} from '../lines/logEntries.ts';
+import type { TestResult } from '../lines/testOutput.ts';
 import {
   hasKnownCause,
   mergeUnreadSummaries,
   summarizeUnreadLines,
   type UnreadLine,
   type UnreadSummary,
-} from '../lines/unreadLines';
-import type { ImportedFile, ImportedTrace, TraceCompleteness } from '../trace';
-import { assembleTrace } from './assemble';
+} from '../lines/unreadLines.ts';
+import type { ImportedFile, ImportedTrace, TraceCompleteness } from '../trace.ts';
+import { assembleTrace } from './assemble.ts';
 import {
   applyBallotOrder,
   type BallotOrder,
   describeBallotOrder,
   findBallotOrders,
-} from './ballotOrders';
-import { completeMessages } from './completeMessages';
-import { classifyPrints } from './debugPrints';
-import type { DeclaredAcceptors } from './declaredCluster';
-import { groupRuns, type RunGroup, type RunPart } from './groupRuns';
-import { dropEmptyReports, dropInitialVotes } from './initialVotes';
-import { findLateLines } from './lateLines';
-import { findMappedLine } from './mappedLine';
-import { isChronological, mergeStatements } from './mergeStatements';
-import { findMessageGap, type MessageGapReason } from './messageGaps';
-import { type ParsedFile, parseFile } from './parseFile';
-import { countPeers, isNumbered, MAX_IMPORTED_PEERS, type RawPeer } from './peers';
-import { markSelfReceipts } from './selfReplies';
-import { type LogStatement, NEGATIVE_BALLOT } from './statement';
-import { screenUnreadContent } from './unreadContent';
-import { screenMappings } from './unsoundMappings';
-import { separateValueTypes, type TypeDifference } from './valueTypes';
+} from './ballotOrders.ts';
+import { completeMessages } from './completeMessages.ts';
+import { classifyPrints } from './debugPrints.ts';
+import type { DeclaredAcceptors } from './declaredCluster.ts';
+import { groupRuns, type RunGroup, type RunPart } from './groupRuns.ts';
+import { dropEmptyReports, dropInitialVotes } from './initialVotes.ts';
+import { findLateLines } from './lateLines.ts';
+import { findMappedLine } from './mappedLine.ts';
+import { isChronological, mergeStatements } from './mergeStatements.ts';
+import { findMessageGap, type MessageGapReason } from './messageGaps.ts';
+import { type ParsedFile, parseFile } from './parseFile.ts';
+import { countPeers, isNumbered, MAX_IMPORTED_PEERS, type RawPeer } from './peers.ts';
+import { markSelfReceipts } from './selfReplies.ts';
+import { type LogStatement, NEGATIVE_BALLOT } from './statement.ts';
+import { screenUnreadContent } from './unreadContent.ts';
+import { screenMappings } from './unsoundMappings.ts';
+import { separateValueTypes, type TypeDifference } from './valueTypes.ts';
 
 /** One run, from a single file or merged from several. */
 export interface ImportedRun {

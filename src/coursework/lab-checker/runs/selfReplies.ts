@@ -1,5 +1,5 @@
-import type { RawPeer } from './peers';
-import { isReply, type LogStatement } from './statement';
+import type { RawPeer } from './peers.ts';
+import { isReply, type LogStatement } from './statement.ts';
 
 /**
  * Decides which line of a reply to oneself shows the acceptor's state. If the reply has a logged

@@ -1,10 +1,10 @@
-import type { MessageGap } from '../lines/logEntries';
-import type { TestOutput, TestResult } from '../lines/testOutput';
-import type { UnreadLine } from '../lines/unreadLines';
-import type { ClientEvent } from '../properties/clientHistory';
-import { type DeclaredCluster, mergeDeclarations } from './declaredCluster';
-import type { RawPeer } from './peers';
-import type { LogStatement } from './statement';
+import type { MessageGap } from '../lines/logEntries.ts';
+import type { TestOutput, TestResult } from '../lines/testOutput.ts';
+import type { UnreadLine } from '../lines/unreadLines.ts';
+import type { ClientEvent } from '../properties/clientHistory.ts';
+import { type DeclaredCluster, mergeDeclarations } from './declaredCluster.ts';
+import type { RawPeer } from './peers.ts';
+import type { LogStatement } from './statement.ts';
 
 /** The lines of one cluster's lifetime in one file. */
 export interface RawRun {

@@ -3,14 +3,14 @@ import { appendPointer, describeJsonValue, ParseError } from '#engine/scenario/f
 import { isObject } from '#engine/scenario/format/primitiveSchemas';
 import { canonicalJson } from '#lib/json';
 import { memoize } from '#lib/memoize';
-import { findLineKind, LINE_KINDS, type LineKind, usesOneBallotForAllSlots } from '../lineKinds';
-import { isValueField, type UnknownField } from '../lines/fieldNames';
-import { getLowercaseFields, type LogEntry } from '../lines/logEntries';
-import type { MessageReading } from '../lines/messageReading';
-import type { PrintedEntry } from '../lines/printedEntries';
-import { compareRawBallots, isInSameRound, parseRawBallot, type RawBallot } from './ballots';
-import type { RawPeer } from './peers';
-import { parseTimestamp } from './timestamps';
+import { findLineKind, LINE_KINDS, type LineKind, usesOneBallotForAllSlots } from '../lineKinds.ts';
+import { isValueField, type UnknownField } from '../lines/fieldNames.ts';
+import { getLowercaseFields, type LogEntry } from '../lines/logEntries.ts';
+import type { MessageReading } from '../lines/messageReading.ts';
+import type { PrintedEntry } from '../lines/printedEntries.ts';
+import { compareRawBallots, isInSameRound, parseRawBallot, type RawBallot } from './ballots.ts';
+import type { RawPeer } from './peers.ts';
+import { parseTimestamp } from './timestamps.ts';
 
 export interface RawVote {
   readonly position: number | null;

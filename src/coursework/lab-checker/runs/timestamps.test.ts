@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { guessTimeUnit, toMicros } from './timestamps';
+import { guessTimeUnit, toMicros } from './timestamps.ts';
 
 const PER_SECOND = [
   ['s', 1],

@@ -1,6 +1,6 @@
-import { describeUnknownField, type FieldPart, type UnknownField } from '../lines/fieldNames';
-import type { UnparsedLine } from '../lines/logEntries';
-import { getPhase, isReply, type LogStatement } from './statement';
+import { describeUnknownField, type FieldPart, type UnknownField } from '../lines/fieldNames.ts';
+import type { UnparsedLine } from '../lines/logEntries.ts';
+import { getPhase, isReply, type LogStatement } from './statement.ts';
 
 // A field with an unknown name matters only if its message needs a part that it may hold.
 

@@ -1,6 +1,6 @@
-import type { UnparsedLine } from '../lines/logEntries';
-import type { RawBallot } from './ballots';
-import { getPhase, isRejection, type LogStatement, type RawVote } from './statement';
+import type { UnparsedLine } from '../lines/logEntries.ts';
+import type { RawBallot } from './ballots.ts';
+import { getPhase, isRejection, type LogStatement, type RawVote } from './statement.ts';
 
 /**
  * Reports the messages whose votes or command cannot be read, so that they are not taken to have

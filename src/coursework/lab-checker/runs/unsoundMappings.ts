@@ -1,7 +1,7 @@
-import type { FieldPart } from '../lines/fieldNames';
-import type { UnparsedLine } from '../lines/logEntries';
-import type { ImportedAction } from '../trace';
-import { isRejection, type LogStatement } from './statement';
+import type { FieldPart } from '../lines/fieldNames.ts';
+import type { UnparsedLine } from '../lines/logEntries.ts';
+import type { ImportedAction } from '../trace.ts';
+import { isRejection, type LogStatement } from './statement.ts';
 
 // A wrong mapping makes a correct run look broken, or a broken run correct.
 

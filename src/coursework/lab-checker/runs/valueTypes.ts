@@ -1,5 +1,5 @@
-import type { ImportedAction } from '../trace';
-import { isRejection, type LogStatement, type RawVote } from './statement';
+import type { ImportedAction } from '../trace.ts';
+import { isRejection, type LogStatement, type RawVote } from './statement.ts';
 
 /** Two JSON values with the same text, of which one is a string, such as 7 and "7". */
 export interface TypeDifference {

@@ -1,16 +1,16 @@
 import { linearizableProperty } from '#engine/safety/properties/linearizable';
 import type { NumberedLesson } from '#engine/scenario/course/course';
-import type { ImportedViolation } from '../properties/property';
-import { formatImportedBallot, type ImportedTrace } from '../trace';
-import type { Finding } from './finding';
-import { describeIgnoredPromise } from './ignoredPromise';
-import { findLikelyCause, type LikelyCause } from './likelyCause';
-import { findForgettingLesson, findRuleLesson } from './ruleLessons';
-import { findSuspectHandler } from './suspectHandlers';
-import { hintAtTextOrder } from './textOrder';
-import { adviseOnTimeout } from './timeoutAdvice';
-import type { RunVerdict } from './verdict';
-import type { CheckedRun } from './verdictText';
+import type { ImportedViolation } from '../properties/property.ts';
+import { formatImportedBallot, type ImportedTrace } from '../trace.ts';
+import type { Finding } from './finding.ts';
+import { describeIgnoredPromise } from './ignoredPromise.ts';
+import { findLikelyCause, type LikelyCause } from './likelyCause.ts';
+import { findForgettingLesson, findRuleLesson } from './ruleLessons.ts';
+import { findSuspectHandler } from './suspectHandlers.ts';
+import { hintAtTextOrder } from './textOrder.ts';
+import { adviseOnTimeout } from './timeoutAdvice.ts';
+import type { RunVerdict } from './verdict.ts';
+import type { CheckedRun } from './verdictText.ts';
 
 /** For a log that points to no particular mistake. */
 export const USUAL_CAUSES: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@ import {
   expectSingleTrace,
   importTraceText,
 } from '#testing/coursework/lab-checker/logLines.testkit';
-import { findDirectCauses, getCausalHistory } from './causes';
+import { findDirectCauses, getCausalHistory } from './causes.ts';
 
 const wrong = new URL('../../../../public/foreign/wrong.jsonl', import.meta.url);
 const trace = expectSingleTrace(importTraceText(readFileSync(wrong, 'utf8')));

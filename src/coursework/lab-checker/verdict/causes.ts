@@ -1,6 +1,6 @@
 import { isSameBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import type { ImportedAction, ImportedStep, ImportedTrace } from '../trace';
+import type { ImportedAction, ImportedStep, ImportedTrace } from '../trace.ts';
 
 const REQUESTS_FOR_REPLY: Partial<Record<ImportedAction, readonly ImportedAction[]>> = {
   promise: ['prepare'],

@@ -1,12 +1,12 @@
 import { sum } from 'd3-array';
 import { compareBallots } from '#protocols/shared/ballot';
-import { keepsPromisesProperty } from '../properties/acceptorProperties';
-import { chosenIsAdoptedProperty } from '../properties/agreementProperties';
-import { checkImportedTrace } from '../properties/checkTrace';
-import type { ImportedLog, ImportedRun } from '../runs/parseLog';
-import { type ImportedStep, isNumericBallot } from '../trace';
-import { findExcuse } from './finding';
-import type { CheckedRun } from './verdictText';
+import { keepsPromisesProperty } from '../properties/acceptorProperties.ts';
+import { chosenIsAdoptedProperty } from '../properties/agreementProperties.ts';
+import { checkImportedTrace } from '../properties/checkTrace.ts';
+import type { ImportedLog, ImportedRun } from '../runs/parseLog.ts';
+import { type ImportedStep, isNumericBallot } from '../trace.ts';
+import { findExcuse } from './finding.ts';
+import type { CheckedRun } from './verdictText.ts';
 
 /** How badly a log fits an order. */
 interface Misfit {

@@ -1,9 +1,9 @@
 import { linearizableProperty } from '#engine/safety/properties/linearizable';
 import type { PhraseOrString } from '#protocols/shared/phrase';
-import type { TraceCheckResult } from '../properties/checkTrace';
-import type { ImportedViolation, PossibleViolation } from '../properties/property';
-import type { Mention } from '../properties/sentenceParts';
-import { getViolationKind } from './violationKinds';
+import type { TraceCheckResult } from '../properties/checkTrace.ts';
+import type { ImportedViolation, PossibleViolation } from '../properties/property.ts';
+import type { Mention } from '../properties/sentenceParts.ts';
+import { getViolationKind } from './violationKinds.ts';
 
 /** What the card says and the diagram shows: a broken rule, the harm in the same slot, or both. */
 export interface Finding {

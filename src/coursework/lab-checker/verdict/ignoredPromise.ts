@@ -1,7 +1,7 @@
 import { compareBallots, isSameBallot, maxBallot } from '#protocols/shared/ballot';
-import type { ImportedViolation } from '../properties/property';
-import { citeLines } from '../properties/sentenceParts';
-import { getPeerName, type ImportedStep, type ImportedTrace, isPhase2Step } from '../trace';
+import type { ImportedViolation } from '../properties/property.ts';
+import { citeLines } from '../properties/sentenceParts.ts';
+import { getPeerName, type ImportedStep, type ImportedTrace, isPhase2Step } from '../trace.ts';
 
 /** The promise with the highest vote that was reported to a ballot which then proposed another value. */
 function findIgnoredPromise(

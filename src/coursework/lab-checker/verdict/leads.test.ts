@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { checkFiles } from '../checkFiles';
-import { check as checkDslabs, fixture } from '../dslabsLogs.testkit';
-import { findLeadLesson, getAdviceForOk } from './advice';
+import { checkFiles } from '../checkFiles.ts';
+import { check as checkDslabs, fixture } from '../dslabsLogs.testkit.ts';
+import { findLeadLesson, getAdviceForOk } from './advice.ts';
 
 const FAILED = ['--- FAIL: TestLab (1.00s)', 'FAIL'];
 const PASSED = ['--- PASS: TestLab (1.00s)', 'PASS'];

@@ -2,17 +2,17 @@
 
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Address } from '#simulator/address';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import { citeLines, formatPeerNames } from '../properties/sentenceParts';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import { citeLines, formatPeerNames } from '../properties/sentenceParts.ts';
 import {
   formatImportedBallot,
   getPeerName,
   type ImportedStep,
   type ImportedTrace,
   isLoggedBySender,
-} from '../trace';
-import { DELETE_LATE } from './likelyCause';
-import type { CheckedRun } from './verdictText';
+} from '../trace.ts';
+import { DELETE_LATE } from './likelyCause.ts';
+import type { CheckedRun } from './verdictText.ts';
 
 /** A note on where to look in a log that has no violation. It never changes a verdict. */
 export interface Lead {

@@ -1,13 +1,13 @@
 import { validityProperty } from '#engine/safety/properties/singleDecree';
 import { compareBallots, isSameBallot, maxBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import { hasLeader } from '../properties/leaders';
-import type { ImportedViolation } from '../properties/property';
-import { citeLines, formatPeerNames, formatSlotSuffix } from '../properties/sentenceParts';
-import { differInLowercaseFields } from '../runs/emptyValues';
-import { NULL_VALUE } from '../runs/statement';
-import type { TypeDifference } from '../runs/valueTypes';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import { hasLeader } from '../properties/leaders.ts';
+import type { ImportedViolation } from '../properties/property.ts';
+import { citeLines, formatPeerNames, formatSlotSuffix } from '../properties/sentenceParts.ts';
+import { differInLowercaseFields } from '../runs/emptyValues.ts';
+import { NULL_VALUE } from '../runs/statement.ts';
+import type { TypeDifference } from '../runs/valueTypes.ts';
 import {
   formatImportedBallot,
   getPeerName,
@@ -15,11 +15,11 @@ import {
   type ImportedTrace,
   isLoggedBySender,
   isRoundZeroBallot,
-} from '../trace';
-import { getViolationSlot, listMentionedValues } from './finding';
-import { findSuspectHandler } from './suspectHandlers';
-import { describeTypeDifference } from './typeDifference';
-import type { CheckedRun } from './verdictText';
+} from '../trace.ts';
+import { getViolationSlot, listMentionedValues } from './finding.ts';
+import { findSuspectHandler } from './suspectHandlers.ts';
+import { describeTypeDifference } from './typeDifference.ts';
+import type { CheckedRun } from './verdictText.ts';
 
 /** A mistake that the lines around a violation point to. */
 export interface LikelyCause {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { expectSingleTrace, parseLogText } from '#testing/coursework/lab-checker/logLines.testkit';
-import type { ImportedTrace } from '../trace';
-import { getImportedCellKey, getImportedLogCells } from './logCells';
+import type { ImportedTrace } from '../trace.ts';
+import { getImportedCellKey, getImportedLogCells } from './logCells.ts';
 
 function sample(name: string): ImportedTrace {
   return expectSingleTrace(parseLogText(readFileSync(`public/foreign/${name}.jsonl`, 'utf8')));

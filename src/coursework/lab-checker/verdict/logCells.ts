@@ -1,5 +1,5 @@
 import { compareBallots } from '#protocols/shared/ballot';
-import type { ImportedStep, ImportedTrace } from '../trace';
+import type { ImportedStep, ImportedTrace } from '../trace.ts';
 
 /** One peer's logged state for one instance or slot. */
 export interface ImportedLogCell {

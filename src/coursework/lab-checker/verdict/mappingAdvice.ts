@@ -1,6 +1,6 @@
-import { describePart, type Field, type UnknownField } from '../lines/fieldNames';
-import { rateFit } from '../lines/fieldShapes';
-import type { Obstacle } from '../lines/logEntries';
+import { describePart, type Field, type UnknownField } from '../lines/fieldNames.ts';
+import { rateFit } from '../lines/fieldShapes.ts';
+import type { Obstacle } from '../lines/logEntries.ts';
 
 // Students copy a suggested line as it stands, so a field is suggested only if the log singles it out.
 

@@ -9,9 +9,9 @@ import {
 import { recordRun } from '#testing/engine/export/runs.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { checkImportedTrace } from '../properties/checkTrace';
-import { IMPORTED_PROPERTIES } from '../properties/properties';
-import { findRelatedBugs } from './relatedBugs';
+import { checkImportedTrace } from '../properties/checkTrace.ts';
+import { IMPORTED_PROPERTIES } from '../properties/properties.ts';
+import { findRelatedBugs } from './relatedBugs.ts';
 
 const load = (lesson: string) => getBundledScenarios('.').load(`${lesson}.json`);
 

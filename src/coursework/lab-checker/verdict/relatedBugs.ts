@@ -1,8 +1,8 @@
 import { findBug } from '#engine/scenario/bugCatalogue';
 import { getBugLessonId } from '#engine/scenario/bugLesson';
 import { getProtocol } from '#protocols/registry/protocols';
-import type { ImportedTrace } from '../trace';
-import type { Advice } from './advice';
+import type { ImportedTrace } from '../trace.ts';
+import type { Advice } from './advice.ts';
 
 type Protocol = ImportedTrace['protocol'];
 

@@ -1,7 +1,7 @@
 import { linearizableProperty } from '#engine/safety/properties/linearizable';
 import { findLesson, type NumberedLesson } from '#engine/scenario/course/course';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import type { ImportedTrace } from '../trace';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import type { ImportedTrace } from '../trace.ts';
 
 const CONSENSUS = 'course/01-why-consensus';
 const TWO_PHASES = 'course/02-two-phases';

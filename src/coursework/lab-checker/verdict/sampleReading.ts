@@ -1,7 +1,7 @@
 import { renderPhrase } from '#protocols/shared/phrase';
-import { formatImportedValue, formatSlotSuffix, mentionVote } from '../properties/sentenceParts';
-import type { ImportedRun } from '../runs/parseLog';
-import { formatImportedBallot, formatLineReference, getPeerName } from '../trace';
+import { formatImportedValue, formatSlotSuffix, mentionVote } from '../properties/sentenceParts.ts';
+import type { ImportedRun } from '../runs/parseLog.ts';
+import { formatImportedBallot, formatLineReference, getPeerName } from '../trace.ts';
 
 /** A log does not expose every wrong mapping, so the user gets one line to compare with it. */
 export function describeSampleReading({ trace, reading }: ImportedRun): string | null {

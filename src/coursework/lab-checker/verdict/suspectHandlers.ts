@@ -1,15 +1,15 @@
 import { compareBallots, isSameBallot, maxBallot } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import type { ImportedViolation } from '../properties/property';
-import { citeLines } from '../properties/sentenceParts';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import type { ImportedViolation } from '../properties/property.ts';
+import { citeLines } from '../properties/sentenceParts.ts';
 import {
   getPeerName,
   type ImportedStep,
   type ImportedTrace,
   isLoggedBySender,
   isPhase2Step,
-} from '../trace';
+} from '../trace.ts';
 
 // The line that breaks a rule is not always written by the handler that has the bug.
 

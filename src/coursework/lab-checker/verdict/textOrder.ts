@@ -1,7 +1,7 @@
 import { compareBallots } from '#protocols/shared/ballot';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import type { ImportedViolation } from '../properties/property';
-import { formatImportedBallot, type ImportedTrace, isLoggedBySender } from '../trace';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import type { ImportedViolation } from '../properties/property.ts';
+import { formatImportedBallot, type ImportedTrace, isLoggedBySender } from '../trace.ts';
 
 /** Code that puts "9-0" above "10-2" throughout is safe, but breaks rules in the checker's order. */
 export function hintAtTextOrder(trace: ImportedTrace, violation: ImportedViolation): string | null {

@@ -1,6 +1,6 @@
-import { citeLines, formatImportedValue } from '../properties/sentenceParts';
-import type { TypeDifference } from '../runs/valueTypes';
-import type { ImportedTrace } from '../trace';
+import { citeLines, formatImportedValue } from '../properties/sentenceParts.ts';
+import type { TypeDifference } from '../runs/valueTypes.ts';
+import type { ImportedTrace } from '../trace.ts';
 
 export const describeTypeDifference = (
   trace: ImportedTrace,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkFiles } from '../checkFiles';
+import { checkFiles } from '../checkFiles.ts';
 
 const PEERS = [0, 1, 2];
 const declare = (complete = true) => ({ kind: 'cluster', peers: 3, acceptors: 3, complete });

@@ -2,18 +2,18 @@ import { group, least, min } from 'd3-array';
 import { validityProperty } from '#engine/safety/properties/singleDecree';
 import { phrase } from '#protocols/shared/phrase';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import type { ImportedViolation } from '../properties/property';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import type { ImportedViolation } from '../properties/property.ts';
 import {
   citeLines,
   formatImportedValue,
   formatSlotSuffix,
   mentionSlot,
   mentionValue,
-} from '../properties/sentenceParts';
-import { isEmptyValue } from '../runs/emptyValues';
-import type { ImportedRun } from '../runs/parseLog';
-import { NULL_VALUE } from '../runs/statement';
+} from '../properties/sentenceParts.ts';
+import { isEmptyValue } from '../runs/emptyValues.ts';
+import type { ImportedRun } from '../runs/parseLog.ts';
+import { NULL_VALUE } from '../runs/statement.ts';
 import {
   formatLineReference,
   type ImportedFile,
@@ -21,8 +21,8 @@ import {
   type ImportedTrace,
   type LineLocation,
   locateLine,
-} from '../trace';
-import type { CheckedRun } from './verdictText';
+} from '../trace.ts';
+import type { CheckedRun } from './verdictText.ts';
 
 /**
  * What a run shows about validity: whether each decided value has a `start` line. Most values

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { importTraceFiles } from '../importTrace';
-import { checkLog } from './verdict';
+import { importTraceFiles } from '../importTrace.ts';
+import { checkLog } from './verdict.ts';
 
 function checkSample(name, gaps = []) {
   const log = importTraceFiles([{ name, text: readFileSync(`public/foreign/${name}`, 'utf8') }]);

@@ -1,15 +1,15 @@
 import { renderPhrase } from '#protocols/shared/phrase';
-import type { TestResult } from '../lines/testOutput';
-import { agreementProperty } from '../properties/agreementProperties';
-import type { ImportedViolation } from '../properties/property';
-import type { ImportedLog, UnknownMessage } from '../runs/parseLog';
-import { type ImportedFile, type LineLocation, locateLine } from '../trace';
-import { checkInBestOrder } from './chooseBallotOrder';
-import { findExcuse, getFinding } from './finding';
-import { findLeads, type Lead } from './leads';
-import { findLikelyCause, type LikelyCause } from './likelyCause';
-import { describeSampleReading } from './sampleReading';
-import { type Validity, withValidity } from './validity';
+import type { TestResult } from '../lines/testOutput.ts';
+import { agreementProperty } from '../properties/agreementProperties.ts';
+import type { ImportedViolation } from '../properties/property.ts';
+import type { ImportedLog, UnknownMessage } from '../runs/parseLog.ts';
+import { type ImportedFile, type LineLocation, locateLine } from '../trace.ts';
+import { checkInBestOrder } from './chooseBallotOrder.ts';
+import { findExcuse, getFinding } from './finding.ts';
+import { findLeads, type Lead } from './leads.ts';
+import { findLikelyCause, type LikelyCause } from './likelyCause.ts';
+import { describeSampleReading } from './sampleReading.ts';
+import { type Validity, withValidity } from './validity.ts';
 import {
   type CheckedRun,
   type InconclusiveReason,
@@ -20,7 +20,7 @@ import {
   summarizeChecks,
   summarizeReading,
   summarizeRun,
-} from './verdictText';
+} from './verdictText.ts';
 
 // Everything here is plain data, so that it can be posted from a worker or printed as JSON.
 

@@ -1,34 +1,37 @@
 import { linearizableProperty } from '#engine/safety/properties/linearizable';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { usesOneBallotForAllSlots } from '../lineKinds';
-import { MAPPABLE_KINDS } from '../lines/lineRules';
-import { guessKindFromName } from '../lines/messageNames';
-import { hasKnownCause, type UnreadSummary } from '../lines/unreadLines';
-import type { TraceCheckResult } from '../properties/checkTrace';
-import type { ImportedViolation, PossibleViolation } from '../properties/property';
-import { adoptsHighestVoteProperty, promiseQuorumProperty } from '../properties/proposerProperties';
-import { formatPeerNames } from '../properties/sentenceParts';
-import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog';
-import { NEGATIVE_BALLOT } from '../runs/statement';
+import { usesOneBallotForAllSlots } from '../lineKinds.ts';
+import { MAPPABLE_KINDS } from '../lines/lineRules.ts';
+import { guessKindFromName } from '../lines/messageNames.ts';
+import { hasKnownCause, type UnreadSummary } from '../lines/unreadLines.ts';
+import type { TraceCheckResult } from '../properties/checkTrace.ts';
+import type { ImportedViolation, PossibleViolation } from '../properties/property.ts';
+import {
+  adoptsHighestVoteProperty,
+  promiseQuorumProperty,
+} from '../properties/proposerProperties.ts';
+import { formatPeerNames } from '../properties/sentenceParts.ts';
+import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog.ts';
+import { NEGATIVE_BALLOT } from '../runs/statement.ts';
 import {
   findUndeclaredVote,
   formatLineReference,
   getPeerName,
   type ImportedTrace,
   isPhase2Step,
-} from '../trace';
-import { getLeadingDoubt } from './finding';
-import type { LikelyCause } from './likelyCause';
+} from '../trace.ts';
+import { getLeadingDoubt } from './finding.ts';
+import type { LikelyCause } from './likelyCause.ts';
 import {
   adviseOnField,
   OBSTACLE_ADVICE,
   PRINT_FIELDS_ADVICE,
   SHARED_CLASS_ADVICE,
-} from './mappingAdvice';
-import { adviseOnTimeout } from './timeoutAdvice';
-import { describeTypeDifference } from './typeDifference';
-import type { Validity } from './validity';
+} from './mappingAdvice.ts';
+import { adviseOnTimeout } from './timeoutAdvice.ts';
+import { describeTypeDifference } from './typeDifference.ts';
+import type { Validity } from './validity.ts';
 
 // The sentences of a verdict, shared by the page and the command line.
 

@@ -1,10 +1,10 @@
 import { sum } from 'd3-array';
-import { type CheckOptions, type CheckOutcome, checkFiles } from '../checkFiles';
-import type { FileKind } from '../input/fileKind';
-import { InvalidInputError, type LogSource, readLogs } from '../input/readLog';
-import type { TextFile } from '../lines/logEntries';
-import type { PatternGuard } from '../lines/patternGuard';
-import { type PatternPreview, previewPatterns } from '../lines/previewPatterns';
+import { type CheckOptions, type CheckOutcome, checkFiles } from '../checkFiles.ts';
+import type { FileKind } from '../input/fileKind.ts';
+import { InvalidInputError, type LogSource, readLogs } from '../input/readLog.ts';
+import type { TextFile } from '../lines/logEntries.ts';
+import type { PatternGuard } from '../lines/patternGuard.ts';
+import { type PatternPreview, previewPatterns } from '../lines/previewPatterns.ts';
 
 /** A dropped, pasted or downloaded file. */
 export interface LogBlob {

@@ -1,6 +1,6 @@
-import type { CheckOutcome } from '../checkFiles';
-import type { ImportedStep } from '../trace';
-import type { ByteRange, JobName, Jobs, LogBlob } from './jobs';
+import type { CheckOutcome } from '../checkFiles.ts';
+import type { ImportedStep } from '../trace.ts';
+import type { ByteRange, JobName, Jobs, LogBlob } from './jobs.ts';
 
 export interface JobRequest {
   readonly name: JobName;

@@ -1,11 +1,11 @@
-import { type ByteRange, runJob } from './jobs';
+import { type ByteRange, runJob } from './jobs.ts';
 import {
   isChecked,
   type JobReport,
   type JobRequest,
   type RangeReply,
   replaceSteps,
-} from './messages';
+} from './messages.ts';
 
 interface WorkerScope {
   onmessage: ((event: { readonly data: JobRequest | RangeReply }) => void) | null;

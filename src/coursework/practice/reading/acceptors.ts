@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import { formatList } from '#protocols/shared/ruleText';
-import { formatAcceptor, formatAcceptors } from '../narration';
-import { TABLE_SIZES } from '../table';
-import type { Entry } from './entry';
+import { formatAcceptor, formatAcceptors } from '../narration.ts';
+import { TABLE_SIZES } from '../table.ts';
+import type { Entry } from './entry.ts';
 
 /** Which acceptor each entry is about. */
 export interface Placement {

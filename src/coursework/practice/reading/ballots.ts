@@ -1,5 +1,5 @@
 import { formatList } from '#protocols/shared/ruleText';
-import type { BallotFormat } from '../table';
+import type { BallotFormat } from '../table.ts';
 
 /** `3`, or with a server `3.1`, `3.S1` or `3.A`. */
 export interface WrittenBallot {

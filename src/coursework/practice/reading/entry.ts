@@ -1,5 +1,5 @@
-import { simplify } from './text';
-import { EXPECTED_VOTE, findField, isNoVote, readVote, type VoteReading } from './vote';
+import { simplify } from './text.ts';
+import { EXPECTED_VOTE, findField, isNoVote, readVote, type VoteReading } from './vote.ts';
 
 /** What the text says about one acceptor. */
 export interface Entry extends VoteReading {

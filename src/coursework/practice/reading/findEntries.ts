@@ -1,8 +1,8 @@
-import { type Entries, isObviousName, readEntry } from './entry';
-import { readGrid } from './grid';
-import { readList } from './list';
-import { cleanText, split, stripBars, unwrap } from './text';
-import { findField } from './vote';
+import { type Entries, isObviousName, readEntry } from './entry.ts';
+import { readGrid } from './grid.ts';
+import { readList } from './list.ts';
+import { cleanText, split, stripBars, unwrap } from './text.ts';
+import { findField } from './vote.ts';
 
 /** `+---+---+` or `├───┼───┤`. */
 const BORDER = /^ *(?:\+[-=+]+\+|[\u2500-\u257f]{5,}) *$/;

@@ -1,6 +1,6 @@
-import { NOT_AN_ACCEPTOR } from './acceptors';
-import { type Entry, readEntry } from './entry';
-import { simplify, split, stripBars, unwrap } from './text';
+import { NOT_AN_ACCEPTOR } from './acceptors.ts';
+import { type Entry, readEntry } from './entry.ts';
+import { simplify, split, stripBars, unwrap } from './text.ts';
 import {
   type Field,
   findField,
@@ -10,7 +10,7 @@ import {
   readVote,
   refuse,
   type VoteReading,
-} from './vote';
+} from './vote.ts';
 
 // Tables with headings. The acceptors may go down or across.
 

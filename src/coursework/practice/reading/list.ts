@@ -1,6 +1,6 @@
-import { type Entries, type Entry, readEntry } from './entry';
-import { split } from './text';
-import { refuse } from './vote';
+import { type Entries, type Entry, readEntry } from './entry.ts';
+import { split } from './text.ts';
+import { refuse } from './vote.ts';
 
 // Tables without headings: a row of entries, or one on each line.
 

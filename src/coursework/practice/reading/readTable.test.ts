@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { answerTable } from '../answer';
-import { describeReason } from '../reasonText';
-import { formatTable } from '../table';
-import { type ReadTable, readTable } from './readTable';
+import { answerTable } from '../answer.ts';
+import { describeReason } from '../reasonText.ts';
+import { formatTable } from '../table.ts';
+import { type ReadTable, readTable } from './readTable.ts';
 
 /** The table in its short form, or the error. */
 function read(text: string): string {

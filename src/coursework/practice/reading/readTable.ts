@@ -1,11 +1,11 @@
 import { range } from 'd3-array';
 import { formatList } from '#protocols/shared/ruleText';
-import { formatAcceptor, formatAcceptors } from '../narration';
-import { type BallotFormat, getValues, TABLE_SIZES, type VoteTable } from '../table';
-import { type EntryProblem, placeEntries } from './acceptors';
-import { formatWrittenBallot, isSameNotation, numberBallots } from './ballots';
-import type { Entry } from './entry';
-import { findEntries } from './findEntries';
+import { formatAcceptor, formatAcceptors } from '../narration.ts';
+import { type BallotFormat, getValues, TABLE_SIZES, type VoteTable } from '../table.ts';
+import { type EntryProblem, placeEntries } from './acceptors.ts';
+import { formatWrittenBallot, isSameNotation, numberBallots } from './ballots.ts';
+import type { Entry } from './entry.ts';
+import { findEntries } from './findEntries.ts';
 
 /** One entry as it was written and as it was read. */
 export interface ReadEntry {

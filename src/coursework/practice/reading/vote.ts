@@ -1,5 +1,5 @@
-import { BALLOT_RULE, readBallot, type WrittenBallot } from './ballots';
-import { split, unwrap } from './text';
+import { BALLOT_RULE, readBallot, type WrittenBallot } from './ballots.ts';
+import { split, unwrap } from './text.ts';
 
 // One acceptor's vote, from text that `simplify` has been through.
 

@@ -1,6 +1,6 @@
 import { digestToHex, EMPTY_DIGEST, updateDigest } from '#lib/digest';
-import type { ItfState } from './projection';
-import { toCanonicalItfString } from './values';
+import type { ItfState } from './projection.ts';
+import { toCanonicalItfString } from './values.ts';
 
 /** Used to compare traces: equal lists of states give equal digests. */
 export function digestItfStates(states: Iterable<ItfState>): string {

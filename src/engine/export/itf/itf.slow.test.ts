@@ -10,10 +10,10 @@ import {
   roundTripUtf8,
 } from '#testing/engine/export/runs.testkit';
 import { scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
-import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
-import { digestItfStates } from './digest.testkit';
-import { ITF_VARIABLES, snapshotToItfState } from './projection';
-import { type ItfTrace, isPaxoscopeItf, parseItf } from './read';
+import { getFinalSnapshot, type RecordedRun } from '../recordedRun.ts';
+import { digestItfStates } from './digest.testkit.ts';
+import { ITF_VARIABLES, snapshotToItfState } from './projection.ts';
+import { type ItfTrace, isPaxoscopeItf, parseItf } from './read.ts';
 import {
   decodeItf,
   encodeItf,
@@ -26,8 +26,8 @@ import {
   itfSet,
   itfTuple,
   toCanonicalItfString,
-} from './values';
-import { writeItf } from './write';
+} from './values.ts';
+import { writeItf } from './write.ts';
 
 function traceIn(text: string): ItfTrace {
   const read = parseItf(roundTripUtf8(text));

@@ -13,9 +13,17 @@ import type { Ballot } from '#protocols/shared/ballot';
 import { readBallot as ballotIn } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Envelope } from '#simulator/world';
-import type { Snapshot } from '../../scenario/run';
-import { truncateWithDigest } from '../truncate';
-import { type ItfMap, type ItfValue, itfList, itfMap, itfRecord, itfSet, itfTuple } from './values';
+import type { Snapshot } from '../../scenario/run.ts';
+import { truncateWithDigest } from '../truncate.ts';
+import {
+  type ItfMap,
+  type ItfValue,
+  itfList,
+  itfMap,
+  itfRecord,
+  itfSet,
+  itfTuple,
+} from './values.ts';
 
 /**
  * The variables exported for each snapshot; `docs/exports.md` describes them. A crashed server is

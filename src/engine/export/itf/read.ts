@@ -1,9 +1,9 @@
-import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError';
-import { isObject } from '../../scenario/format/primitiveSchemas';
-import { parseUntrustedJson } from '../../scenario/format/safeJson';
-import type { ItfState } from './projection';
-import { decodeItf } from './values';
-import { ITF_SOURCE } from './write';
+import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError.ts';
+import { isObject } from '../../scenario/format/primitiveSchemas.ts';
+import { parseUntrustedJson } from '../../scenario/format/safeJson.ts';
+import type { ItfState } from './projection.ts';
+import { decodeItf } from './values.ts';
+import { ITF_SOURCE } from './write.ts';
 
 /** A trace of states from Paxoscope or any other tool. */
 export interface ItfTrace {

@@ -1,6 +1,6 @@
 import type { Json } from '#lib/json';
-import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError';
-import { isObject } from '../../scenario/format/primitiveSchemas';
+import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError.ts';
+import { isObject } from '../../scenario/format/primitiveSchemas.ts';
 
 /** A value of the Informal Trace Format (Apalache ADR-015), which Apalache, Quint and their viewers write and read. */
 export type ItfValue = boolean | string | bigint | ItfCollection | ItfMap | ItfRecord;

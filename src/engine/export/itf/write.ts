@@ -1,9 +1,9 @@
-import { getPlayedPrelude } from '../../scenario/prelude';
-import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from '../boundedBuffer';
-import { iterateSteps, type RecordedRun } from '../recordedRun';
-import { toSingleLine } from '../truncate';
-import { ITF_VARIABLES, type ItfState, snapshotToItfState } from './projection';
-import { encodeItf } from './values';
+import { getPlayedPrelude } from '../../scenario/prelude.ts';
+import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from '../boundedBuffer.ts';
+import { iterateSteps, type RecordedRun } from '../recordedRun.ts';
+import { toSingleLine } from '../truncate.ts';
+import { ITF_VARIABLES, type ItfState, snapshotToItfState } from './projection.ts';
+import { encodeItf } from './values.ts';
 
 export const ITF_SOURCE = 'Paxoscope';
 

@@ -1,7 +1,7 @@
 import type { HistoryOperation } from '#protocols/api/callHistory';
-import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError';
-import { isObject } from '../../scenario/format/primitiveSchemas';
-import type { JepsenFunction } from './events';
+import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError.ts';
+import { isObject } from '../../scenario/format/primitiveSchemas.ts';
+import type { JepsenFunction } from './events.ts';
 
 interface JepsenHistory {
   readonly operations: readonly HistoryOperation[];

@@ -1,7 +1,7 @@
 import { listAllCalls } from '#protocols/api/historyVariables';
-import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from '../boundedBuffer';
-import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
-import { type JepsenEvent, toJepsenEvents } from './events';
+import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from '../boundedBuffer.ts';
+import { getFinalSnapshot, type RecordedRun } from '../recordedRun.ts';
+import { type JepsenEvent, toJepsenEvents } from './events.ts';
 
 /**
  * Exports the client history as a list of maps. Values are written in full, because checkers

@@ -5,13 +5,13 @@ import { getAcceptorsAt } from '#protocols/registry/members';
 import { getPromises, getServerDataAt } from '#protocols/registry/serverQueries';
 import { type Ballot, compareBallots } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import type { DecisionEvent } from '../../history/slotTrace';
-import { countSlotEvents } from '../../history/traceQueries';
-import type { Snapshot } from '../../scenario/run';
-import { listConnected } from '../../snapshot/connectedServers';
-import { getHighestSlot } from '../../snapshot/logCells';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import type { RunSource } from './recentEvents';
+import type { DecisionEvent } from '../../history/slotTrace.ts';
+import { countSlotEvents } from '../../history/traceQueries.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { listConnected } from '../../snapshot/connectedServers.ts';
+import { getHighestSlot } from '../../snapshot/logCells.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import type { RunSource } from './recentEvents.ts';
 
 /**
  * The leader that can reach a majority. Of two, it is the one with the higher ballot, since a

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { getLogCell } from '../../snapshot/logCells';
+import { getLogCell } from '../../snapshot/logCells.ts';
 
 test('a leader that was cut off steps down and catches up when it hears of the new one', () => {
   const { session, state } = createTestSession(loadBundled('multi/kill-the-leader'));

@@ -1,10 +1,10 @@
 /* A duel of proposers from the moment when the user switches on backoff. */
 
-import type { DecisionEvent } from '../../history/slotTrace';
-import { listBetween } from '../../history/traceQueries';
-import type { Snapshot } from '../../scenario/run';
-import { type Duel, findInterruptedDuel } from '../../snapshot/duel';
-import type { RunSource } from './recentEvents';
+import type { DecisionEvent } from '../../history/slotTrace.ts';
+import { listBetween } from '../../history/traceQueries.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { type Duel, findInterruptedDuel } from '../../snapshot/duel.ts';
+import type { RunSource } from './recentEvents.ts';
 
 export interface DuelEnd extends Duel {
   /** The event that changed the timeouts, and the state before it. */

@@ -14,11 +14,11 @@ import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit
 import { IS_FULL_DEPTH, sampleCases, scaleCount } from '#testing/lib/scale.testkit';
 import { checkPhases } from '#testing/web/diagrams/roundPhases.testkit';
 import { checkRoundLabels } from '#testing/web/diagrams/singleRound.testkit';
-import { placeStars } from '../../../web/diagrams/timeline/layout/phases/placeStars';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { findNextChange } from '../../history/visibleChanges';
-import { getSlotFacts } from '../../safety/recordFacts';
-import { describeMilestone } from '../sentences/describeMilestone';
+import { placeStars } from '../../../web/diagrams/timeline/layout/phases/placeStars.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { findNextChange } from '../../history/visibleChanges.ts';
+import { getSlotFacts } from '../../safety/recordFacts.ts';
+import { describeMilestone } from '../sentences/describeMilestone.ts';
 
 /** The pictures are laid out after at most so many presses of Next phase. */
 const MAX_DRAWN_PRESSES = 14;

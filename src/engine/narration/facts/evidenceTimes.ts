@@ -8,7 +8,7 @@ import {
 } from '#protocols/api/properties/proof';
 import type { Violation } from '#protocols/api/properties/property';
 import { type Ballot, compareBallots } from '#protocols/shared/ballot';
-import type { Snapshot } from '../../scenario/run';
+import type { Snapshot } from '../../scenario/run.ts';
 
 /** Looks up a state of the current branch. */
 export type SnapshotLookup = (eventIndex: number) => Snapshot | undefined;

@@ -4,10 +4,10 @@ import { isMessageAboutSlot } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { encodeOperation } from '#protocols/shared/kv/index';
 import type { Value } from '#protocols/shared/value';
-import type { NotableEvent, TracedMessage } from '../../history/runTrace';
-import { getStanding } from '../../history/traceQueries';
-import { getSlotFacts } from '../../safety/recordFacts';
-import { getCause, type RecentEvents } from './recentEvents';
+import type { NotableEvent, TracedMessage } from '../../history/runTrace.ts';
+import { getStanding } from '../../history/traceQueries.ts';
+import { getSlotFacts } from '../../safety/recordFacts.ts';
+import { getCause, type RecentEvents } from './recentEvents.ts';
 import {
   getLatestBroadcast,
   groupRounds,
@@ -19,8 +19,8 @@ import {
   type RecentMessage,
   type Round,
   selectRounds,
-} from './rounds';
-import { type Choice, findChoice } from './valueRoute';
+} from './rounds.ts';
+import { type Choice, findChoice } from './valueRoute.ts';
 
 /** A client's request, or a value that was proposed directly at a server. */
 export interface Request {

@@ -3,12 +3,12 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { says, wholeCaption } from '#testing/captions.testkit';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { blendLayouts } from '../../../web/diagrams/timeline/view/useSlidingLayout';
-import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import { findHoldUp, findWipedServers } from '../sentences/holdUp';
-import { summarizeViolation } from '../sentences/violationSummaries';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { blendLayouts } from '../../../web/diagrams/timeline/view/useSlidingLayout.ts';
+import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import { findHoldUp, findWipedServers } from '../sentences/holdUp.ts';
+import { summarizeViolation } from '../sentences/violationSummaries.ts';
 
 const getLabels = (run) => run.layout().labels.map(({ request }) => getText(request.rows));
 const getWires = (run, kind) =>

@@ -4,18 +4,18 @@ import {
   getMessageSlots,
   isMessageAboutSlot,
 } from '#protocols/registry/messages';
-import type { Action } from '../../history/externalEvents';
-import { findLatestLag } from '../../history/lagTrace';
-import type { NotableEvent, TracedMessage } from '../../history/runTrace';
-import type { Snapshot } from '../../scenario/run';
-import { explainRequest, findLatestRequests, type RequestRoute } from './explainRequest';
+import type { Action } from '../../history/externalEvents.ts';
+import { findLatestLag } from '../../history/lagTrace.ts';
+import type { NotableEvent, TracedMessage } from '../../history/runTrace.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { explainRequest, findLatestRequests, type RequestRoute } from './explainRequest.ts';
 import {
   getCause,
   getRecentEvents,
   isRepair,
   type RecentEvents,
   type RunSource,
-} from './recentEvents';
+} from './recentEvents.ts';
 import {
   findHighest,
   getLatestBroadcast,
@@ -23,8 +23,8 @@ import {
   type Messages,
   selectProgress,
   selectRounds,
-} from './rounds';
-import { type Adoption, type Choice, findAdoptions } from './valueRoute';
+} from './rounds.ts';
+import { type Adoption, type Choice, findAdoptions } from './valueRoute.ts';
 
 /**
  * The requests, faults and messages that matter at a run's current event. The caption and all

@@ -5,11 +5,11 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { isSameBallot } from '#protocols/shared/ballot';
 import { decodeOperation, isSameOperation } from '#protocols/shared/kv/index';
 import type { Address } from '#simulator/address';
-import { createAppendOnlyIndex, getItemsAt } from '../../history/appendOnlyIndex';
-import type { RunTrace, TracedMessage } from '../../history/runTrace';
-import { getMessageSlot } from '../../snapshot/messageTitles';
-import type { SelectionTarget } from '../../snapshot/selectionTarget';
-import { getProofMessages } from './proofMessages';
+import { createAppendOnlyIndex, getItemsAt } from '../../history/appendOnlyIndex.ts';
+import type { RunTrace, TracedMessage } from '../../history/runTrace.ts';
+import { getMessageSlot } from '../../snapshot/messageTitles.ts';
+import type { SelectionTarget } from '../../snapshot/selectionTarget.ts';
+import { getProofMessages } from './proofMessages.ts';
 
 /**
  * Everything to highlight for a selected or hovered target. `causes` are the messages that it

@@ -1,4 +1,4 @@
-import type { SlotEvent } from '../../history/slotTrace';
+import type { SlotEvent } from '../../history/slotTrace.ts';
 import {
   countRequests,
   countSlotEvents,
@@ -6,9 +6,9 @@ import {
   MAX_SLOT_EVENTS,
   type Position,
   sliceBetween,
-} from '../../history/traceQueries';
-import { hasBusyClient } from '../../history/visibleChanges';
-import type { RunSource } from './recentEvents';
+} from '../../history/traceQueries.ts';
+import { hasBusyClient } from '../../history/visibleChanges.ts';
+import type { RunSource } from './recentEvents.ts';
 
 const isAboutOtherSlot = (event: SlotEvent, slot: number | null): boolean =>
   'slot' in event && event.slot !== slot;

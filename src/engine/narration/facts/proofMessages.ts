@@ -1,8 +1,8 @@
 import type { MessagePattern, ViolationProof } from '#protocols/api/properties/proof';
 import { getMessageBallot, isPaxosMessage } from '#protocols/registry/messages';
 import { isSameBallot } from '#protocols/shared/ballot';
-import type { RunTrace, TracedMessage } from '../../history/runTrace';
-import { getMessageSlot } from '../../snapshot/messageTitles';
+import type { RunTrace, TracedMessage } from '../../history/runTrace.ts';
+import { getMessageSlot } from '../../snapshot/messageTitles.ts';
 
 /** The messages on the branch that a proof refers to, including duplicates. */
 export function getProofMessages(

@@ -1,7 +1,7 @@
 import { greatest, groups, least } from 'd3-array';
 import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
 import type { MessageCategory, MessageView } from '#protocols/shared/viewModels';
-import type { TracedMessage } from '../../history/runTrace';
+import type { TracedMessage } from '../../history/runTrace.ts';
 
 /** A message as it stands at the cursor. One on its way to a crashed server already counts as lost. */
 export interface RecentMessage extends Omit<TracedMessage, 'endEventIndex'> {

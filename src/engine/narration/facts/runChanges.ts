@@ -1,10 +1,10 @@
 import type { Violation } from '#protocols/api/properties/property';
-import type { RunTrace } from '../../history/runTrace';
-import type { SlotEvent, StatusEvent } from '../../history/slotTrace';
-import { assumesClocks } from '../../safety/properties/lookup';
-import { type BugCard, findBug } from '../../scenario/bugCatalogue';
-import type { Lapse } from '../../scenario/lapse';
-import type { Snapshot } from '../../scenario/run';
+import type { RunTrace } from '../../history/runTrace.ts';
+import type { SlotEvent, StatusEvent } from '../../history/slotTrace.ts';
+import { assumesClocks } from '../../safety/properties/lookup.ts';
+import { type BugCard, findBug } from '../../scenario/bugCatalogue.ts';
+import type { Lapse } from '../../scenario/lapse.ts';
+import type { Snapshot } from '../../scenario/run.ts';
 
 /** How a run has departed from what Paxos assumes. */
 export interface RunChanges {

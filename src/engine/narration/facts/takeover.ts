@@ -8,11 +8,11 @@ import {
   listFaultsBetween,
   listSentBetween,
   type Position,
-} from '../../history/traceQueries';
-import { isRunning } from '../../history/visibleChanges';
-import { isHeartbeat } from '../../snapshot/messageTitles';
-import { getCutOffServers } from '../../snapshot/obstacles';
-import { getLeaders } from '../../snapshot/requestOutlook';
+} from '../../history/traceQueries.ts';
+import { isRunning } from '../../history/visibleChanges.ts';
+import { isHeartbeat } from '../../snapshot/messageTitles.ts';
+import { getCutOffServers } from '../../snapshot/obstacles.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
 
 /** A follower's wait for a sign of its leader. */
 interface LeaderWait {

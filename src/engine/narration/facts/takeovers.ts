@@ -4,8 +4,8 @@ import { type Ballot, compareBallots } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Address } from '#simulator/address';
 import type { Micros } from '#simulator/time';
-import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace';
-import { countSent } from '../../history/traceQueries';
+import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace.ts';
+import { countSent } from '../../history/traceQueries.ts';
 
 /** A server, possibly the same one, became leader at `eventIndex` after a leader was lost. */
 export interface LeaderTakeover {

@@ -2,10 +2,10 @@ import { binarySearchFirst } from '#lib/binarySearch';
 import { isMessageAboutSlot } from '#protocols/registry/messages';
 import { describeMessage, isRoutineMessage } from '#protocols/registry/presenters';
 import { isRoutineKind } from '#protocols/shared/presenter';
-import { createAppendOnlyIndex, getItemsAt } from '../../history/appendOnlyIndex';
-import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace';
-import { countSent } from '../../history/traceQueries';
-import type { EventLookup } from './highlight';
+import { createAppendOnlyIndex, getItemsAt } from '../../history/appendOnlyIndex.ts';
+import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace.ts';
+import { countSent } from '../../history/traceQueries.ts';
+import type { EventLookup } from './highlight.ts';
 
 export interface TimelineFilter {
   /** Shows only what concerns this slot. */

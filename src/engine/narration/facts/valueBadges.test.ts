@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NO_OP } from '#protocols/shared/kv/index';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { findBadgeForWord, getValueBadge } from './valueBadges';
+import { findBadgeForWord, getValueBadge } from './valueBadges.ts';
 
 test('a client’s value has the same badge in the log and in a caption', () => {
   const lesson = getBundledScenarios('multi').load('stable-leader.json');

@@ -7,10 +7,10 @@ import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { RuleFacts } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import { type ChosenValue, getSlotFacts } from '../../safety/recordFacts';
-import { getLogCell } from '../../snapshot/logCells';
-import type { RecentEvents } from './recentEvents';
-import { type Messages, ofCategory, type RecentMessage } from './rounds';
+import { type ChosenValue, getSlotFacts } from '../../safety/recordFacts.ts';
+import { getLogCell } from '../../snapshot/logCells.ts';
+import type { RecentEvents } from './recentEvents.ts';
+import { type Messages, ofCategory, type RecentMessage } from './rounds.ts';
 
 /** Where a slot's value was first chosen. */
 export interface Choice extends ChosenValue {

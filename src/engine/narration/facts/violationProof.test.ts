@@ -6,11 +6,11 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
 import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
-import { getLapse } from '../../history/traceQueries';
-import { getFirstViolation, getMainHarm } from '../../safety/mainViolation';
-import { getAvailableBugs } from '../../scenario/bugCatalogue';
-import { findRunChanges } from './runChanges';
-import { getProofView } from './violationProof';
+import { getLapse } from '../../history/traceQueries.ts';
+import { getFirstViolation, getMainHarm } from '../../safety/mainViolation.ts';
+import { getAvailableBugs } from '../../scenario/bugCatalogue.ts';
+import { findRunChanges } from './runChanges.ts';
+import { getProofView } from './violationProof.ts';
 
 function playBug(id: string, change = (file) => file) {
   const file = JSON.parse(readFileSync(`public/scenarios/bugs/${id}.json`, 'utf8'));

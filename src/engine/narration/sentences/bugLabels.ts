@@ -1,6 +1,6 @@
 import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '#protocols/shared/phrase';
-import { findBug } from '../../scenario/bugCatalogue';
-import type { ClusterSettings } from '../../scenario/format';
+import { findBug } from '../../scenario/bugCatalogue.ts';
+import type { ClusterSettings } from '../../scenario/format/index.ts';
 
 type Protocol = ClusterSettings['protocol'];
 

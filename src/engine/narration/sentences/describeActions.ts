@@ -1,8 +1,8 @@
 import { formatList, pluralize } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import type { Action } from '../../history/externalEvents';
-import type { LeftBehind } from '../../history/whatIf';
-import { nameMessage } from './faultWords';
+import type { Action } from '../../history/externalEvents.ts';
+import type { LeftBehind } from '../../history/whatIf.ts';
+import { nameMessage } from './faultWords.ts';
 
 /** The sentences that say which of the user's later actions were lost when they changed the past. */
 export function describeLeftBehind({ impossible, later }: LeftBehind): readonly string[] {

@@ -3,9 +3,9 @@ import { formatAnswer } from '#protocols/shared/kv/ruleDescriptions';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { countRequests } from '../../history/traceQueries';
-import { countQueuedCalls, getQueueLength } from '../../snapshot/queuedCalls';
-import type { RunSource } from '../facts/recentEvents';
+import { countRequests } from '../../history/traceQueries.ts';
+import { countQueuedCalls, getQueueLength } from '../../snapshot/queuedCalls.ts';
+import type { RunSource } from '../facts/recentEvents.ts';
 
 /**
  * The caption for a request while clients have further requests queued. Null if none is queued. For

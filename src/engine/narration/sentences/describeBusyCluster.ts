@@ -2,30 +2,30 @@ import { phrase } from '#protocols/shared/phrase';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatServers } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { getStanding } from '../../history/traceQueries';
-import type { Snapshot } from '../../scenario/run';
-import { listConnected, listServers } from '../../snapshot/connectedServers';
+import { getStanding } from '../../history/traceQueries.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { listConnected, listServers } from '../../snapshot/connectedServers.ts';
 import {
   describeDownServers,
   describeNetworkFault,
   findClusterObstacle,
   getCutOffServers,
   isOrAre,
-} from '../../snapshot/obstacles';
-import { getLeaders } from '../../snapshot/requestOutlook';
+} from '../../snapshot/obstacles.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
 import {
   findConnectedLeader,
   findLastAction,
   hasAbsentServer,
   listNonVoters,
   losesMessages,
-} from '../facts/busyRunQueries';
-import { cite, type Statement } from '../facts/evidence';
-import { getRequestedAt } from '../facts/openRound';
-import type { RunSource } from '../facts/recentEvents';
-import { isInProgress, listCatchUps } from '../facts/slots/catchUps';
-import { describeLostSlot } from './describeLostSlot';
-import { describeFact } from './factWords';
+} from '../facts/busyRunQueries.ts';
+import { cite, type Statement } from '../facts/evidence.ts';
+import { getRequestedAt } from '../facts/openRound.ts';
+import type { RunSource } from '../facts/recentEvents.ts';
+import { isInProgress, listCatchUps } from '../facts/slots/catchUps.ts';
+import { describeLostSlot } from './describeLostSlot.ts';
+import { describeFact } from './factWords.ts';
 
 /**
  * The caption for an ordinary request while the *Keep sending* switch is on: which faults are

@@ -1,11 +1,11 @@
 import { getMessageCategory } from '#protocols/registry/messages';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
-import { type Position, sliceBetween } from '../../history/traceQueries';
-import { findDuel } from '../../snapshot/duel';
-import { getCutOffServers, isUp } from '../../snapshot/obstacles';
-import { cite, citeCopies, type Statement } from '../facts/evidence';
-import { listMessagesSentAt } from '../facts/traceSelections';
+import { type Position, sliceBetween } from '../../history/traceQueries.ts';
+import { findDuel } from '../../snapshot/duel.ts';
+import { getCutOffServers, isUp } from '../../snapshot/obstacles.ts';
+import { cite, citeCopies, type Statement } from '../facts/evidence.ts';
+import { listMessagesSentAt } from '../facts/traceSelections.ts';
 
 /** Bounds the search for the rivals' latest ballots. */
 const MAX_ATTEMPTS = 30;

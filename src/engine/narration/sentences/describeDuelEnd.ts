@@ -3,16 +3,16 @@ import { formatBallot } from '#protocols/shared/ballot';
 import { phrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { getSlotFacts } from '../../safety/recordFacts';
-import type { Run, Snapshot } from '../../scenario/run';
-import type { Duel } from '../../snapshot/duel';
-import { lookAhead } from '../../snapshot/requestOutlook';
-import { backsOff, getTimeouts } from '../../snapshot/timeouts';
-import { findDuelEnd } from '../facts/duelEnd';
-import { cite, citeMessage, type Statement } from '../facts/evidence';
-import { getCause, type RunSource } from '../facts/recentEvents';
-import { listTimers } from '../facts/timers';
-import { formatSpan } from './timeoutWords';
+import { getSlotFacts } from '../../safety/recordFacts.ts';
+import type { Run, Snapshot } from '../../scenario/run.ts';
+import type { Duel } from '../../snapshot/duel.ts';
+import { lookAhead } from '../../snapshot/requestOutlook.ts';
+import { backsOff, getTimeouts } from '../../snapshot/timeouts.ts';
+import { findDuelEnd } from '../facts/duelEnd.ts';
+import { cite, citeMessage, type Statement } from '../facts/evidence.ts';
+import { getCause, type RunSource } from '../facts/recentEvents.ts';
+import { listTimers } from '../facts/timers.ts';
+import { formatSpan } from './timeoutWords.ts';
 
 /**
  * Names the wait during which a duel was decided, if a simulation shows that it would have gone on

@@ -3,11 +3,11 @@ import {
   LATE_REJECTION_SCRIPT,
   TAKEOVER_SCRIPT,
 } from '#testing/engine/narration/takeoverScripts.testkit';
-import { createBranch } from '../../history/branch';
-import { decodeScenario } from '../../scenario/format';
-import { createRun } from '../../scenario/run';
-import { getEventSummary } from './eventSummary';
-import { narrateSummary } from './narrator';
+import { createBranch } from '../../history/branch.ts';
+import { decodeScenario } from '../../scenario/format/index.ts';
+import { createRun } from '../../scenario/run.ts';
+import { getEventSummary } from './eventSummary.ts';
+import { narrateSummary } from './narrator.ts';
 
 /** Returns each event's headline and all narration text, in order. */
 function describeScript(script: readonly unknown[], peers = 3) {

@@ -1,14 +1,14 @@
 import { formatServers } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { cite, type Statement } from '../facts/evidence';
-import type { RunSource } from '../facts/recentEvents';
-import { type CatchUp, listCatchUps } from '../facts/slots/catchUps';
-import type { MissedSlots } from '../stops/followLags';
-import type { MilestonePart } from '../stops/milestoneParts';
-import type { Milestone } from '../stops/milestones';
-import { describeLostSlot } from './describeLostSlot';
-import { getPartEvidence } from './milestoneEvidence';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
+import { cite, type Statement } from '../facts/evidence.ts';
+import type { RunSource } from '../facts/recentEvents.ts';
+import { type CatchUp, listCatchUps } from '../facts/slots/catchUps.ts';
+import type { MissedSlots } from '../stops/followLags.ts';
+import type { MilestonePart } from '../stops/milestoneParts.ts';
+import type { Milestone } from '../stops/milestones.ts';
+import { describeLostSlot } from './describeLostSlot.ts';
+import { getPartEvidence } from './milestoneEvidence.ts';
 
 /**
  * The caption for a milestone at which servers catch up on several slots, worded to stay true until

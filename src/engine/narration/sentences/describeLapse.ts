@@ -3,14 +3,14 @@ import type { Violation } from '#protocols/api/properties/property';
 import type { ProtocolName } from '#protocols/api/settings';
 import { joinPhrases, type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
-import type { BranchRecords } from '../../history/branchRecords';
-import { getMainViolation } from '../../safety/mainViolation';
-import type { Lapse } from '../../scenario/lapse';
-import type { EventStep } from '../../scenario/run';
-import { formatQuotedBugTitles } from './bugLabels';
-import { type EventSummary, summarizeEvent } from './eventSummary';
-import { describeHeadline, describeSummaryItem } from './narrator';
-import { getNamedServer } from './violationSummaries';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import { getMainViolation } from '../../safety/mainViolation.ts';
+import type { Lapse } from '../../scenario/lapse.ts';
+import type { EventStep } from '../../scenario/run.ts';
+import { formatQuotedBugTitles } from './bugLabels.ts';
+import { type EventSummary, summarizeEvent } from './eventSummary.ts';
+import { describeHeadline, describeSummaryItem } from './narrator.ts';
+import { getNamedServer } from './violationSummaries.ts';
 
 /** Names a harm's cause: "the bug “One promise makes a leader” at S3", or "a lost disk at S2". */
 export function nameLapse({ server, bugs }: Lapse, protocol: ProtocolName): PhraseOrString {

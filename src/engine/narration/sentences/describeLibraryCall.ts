@@ -10,12 +10,12 @@ import {
   formatCall,
   type LibraryCall,
   type StartCall,
-} from '../../history/libraryCalls';
-import type { Snapshot } from '../../scenario/run';
-import { getLogProgress } from '../../snapshot/logMarkers';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { cite, type Statement } from '../facts/evidence';
-import { formatSlotRange } from './factWords';
+} from '../../history/libraryCalls.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getLogProgress } from '../../snapshot/logMarkers.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
+import { cite, type Statement } from '../facts/evidence.ts';
+import { formatSlotRange } from './factWords.ts';
 
 /** Says which call a server has made and what came of it, given the states just before and after the call. */
 export const describeLibraryCall = (

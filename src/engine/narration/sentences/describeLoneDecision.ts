@@ -2,7 +2,7 @@ import { type ClusterOutcome, getServerState } from '#protocols/api/world';
 import { getSlotState } from '#protocols/registry/serverQueries';
 import { formatShortEntry } from '#protocols/shared/valueLabels';
 import { formatAddress } from '#simulator/address';
-import type { Snapshot } from '../../scenario/run';
+import type { Snapshot } from '../../scenario/run.ts';
 
 /**
  * The sentence for an event in a scenario whose servers decide without voting, so it mentions no

@@ -1,7 +1,7 @@
 import { getProtocol } from '#protocols/registry/protocols';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Snapshot } from '../../scenario/run';
-import { findLostSlot } from '../../snapshot/missingSlots';
+import type { Snapshot } from '../../scenario/run.ts';
+import { findLostSlot } from '../../snapshot/missingSlots.ts';
 
 /** Says that a server cannot catch up, because the others have garbage-collected a slot that it lacks. Null if it can. */
 export function describeLostSlot(snapshot: Snapshot, server: Address): string | null {

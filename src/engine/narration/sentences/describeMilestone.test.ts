@@ -3,7 +3,7 @@ import { phrase, renderPhrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { start } from '#testing/engine/scenario/cluster.testkit';
-import { toSentence } from './toSentence';
+import { toSentence } from './toSentence.ts';
 
 test('a Put is told in short sentences', () => {
   const run = openRun({});

@@ -8,25 +8,25 @@ import {
 import { formatServers } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import { findHighestVote, isAdopted } from '../facts/ballots/adoptionFacts';
-import { joinEvidence, type Statement } from '../facts/evidence';
-import type { RunSource } from '../facts/recentEvents';
-import { findNotableMove } from '../facts/slots/minFacts';
-import { isUndecided } from '../facts/slots/slotFacts';
-import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts';
-import type { Milestone } from '../stops/milestones';
-import { summarizeEvent } from './eventSummary';
-import { describeFact } from './factWords';
-import { citeCopiedReply, getPartEvidence } from './milestoneEvidence';
+import { findHighestVote, isAdopted } from '../facts/ballots/adoptionFacts.ts';
+import { joinEvidence, type Statement } from '../facts/evidence.ts';
+import type { RunSource } from '../facts/recentEvents.ts';
+import { findNotableMove } from '../facts/slots/minFacts.ts';
+import { isUndecided } from '../facts/slots/slotFacts.ts';
+import type { MilestoneKind, MilestonePart } from '../stops/milestoneParts.ts';
+import type { Milestone } from '../stops/milestones.ts';
+import { summarizeEvent } from './eventSummary.ts';
+import { describeFact } from './factWords.ts';
+import { citeCopiedReply, getPartEvidence } from './milestoneEvidence.ts';
 import {
   describeCopiedReply,
   getWording,
   isAttempt,
   isVainAttempt,
   type Wording,
-} from './milestoneWords';
-import { describeSummaryItem } from './narrator';
-import { countWords, toSentence } from './toSentence';
+} from './milestoneWords.ts';
+import { describeSummaryItem } from './narrator.ts';
+import { countWords, toSentence } from './toSentence.ts';
 
 /** The most words in a caption that tells two events. "A no-op" counts as one word. */
 const MAX_WORDS = 14;

@@ -2,12 +2,12 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { formatServers, nameNewValue } from '#protocols/shared/ruleText';
-import type { ServerStanding } from '../../history/slotTrace';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import type { OpenedRound } from '../facts/focus/pictures';
-import type { RunSource } from '../facts/recentEvents';
-import { findSlotDecision } from '../facts/slots/firstDecisions';
-import { toSentence } from './toSentence';
+import type { ServerStanding } from '../../history/slotTrace.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
+import type { OpenedRound } from '../facts/focus/pictures.ts';
+import type { RunSource } from '../facts/recentEvents.ts';
+import { findSlotDecision } from '../facts/slots/firstDecisions.ts';
+import { toSentence } from './toSentence.ts';
 
 /**
  * The caption after the user clicks a slot in the timeline: whether the clicked round finished, and

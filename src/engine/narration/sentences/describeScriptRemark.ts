@@ -1,5 +1,5 @@
-import type { Scenario, ScriptVerb } from '../../scenario/format';
-import type { ScriptFailure } from '../../scenario/scriptRunner';
+import type { Scenario, ScriptVerb } from '../../scenario/format/index.ts';
+import type { ScriptFailure } from '../../scenario/scriptRunner.ts';
 
 /** The reasons shown when a script's check fails, in place of the messages for script authors. */
 const REASONS: Partial<Record<ScriptVerb, string>> = {

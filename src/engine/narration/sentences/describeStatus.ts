@@ -4,9 +4,9 @@ import { getSlotStatus } from '#protocols/registry/serverQueries';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { nameValue, nameValues } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Snapshot } from '../../scenario/run';
-import { getLogProgress } from '../../snapshot/logMarkers';
-import { cite, type Statement } from '../facts/evidence';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getLogProgress } from '../../snapshot/logMarkers.ts';
+import { cite, type Statement } from '../facts/evidence.ts';
 
 /** A call of the Paxos library's Status(seq) at one server. */
 export interface StatusCall {

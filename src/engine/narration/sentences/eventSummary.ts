@@ -11,21 +11,21 @@ import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import type { Explanation, RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
 import { findEnvelope } from '#simulator/world';
-import type { BranchRecords } from '../../history/branchRecords';
-import { hasLostDisk } from '../../history/slotTrace';
-import { getMainViolation } from '../../safety/mainViolation';
-import { type ChosenValue, getSlotFacts } from '../../safety/recordFacts';
-import type { EventStep, Snapshot } from '../../scenario/run';
-import { getMessageSlot } from '../../snapshot/messageTitles';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import { hasLostDisk } from '../../history/slotTrace.ts';
+import { getMainViolation } from '../../safety/mainViolation.ts';
+import { type ChosenValue, getSlotFacts } from '../../safety/recordFacts.ts';
+import type { EventStep, Snapshot } from '../../scenario/run.ts';
+import { getMessageSlot } from '../../snapshot/messageTitles.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 import {
   describeEnvironmentEvent,
   describeMessageLoss,
   describeStillInFlight,
-} from './describeEnvironment';
-import { describeLostDecision } from './lostDecision';
-import { toSentence } from './toSentence';
-import { describeViolation } from './violationSummaries';
+} from './describeEnvironment.ts';
+import { describeLostDecision } from './lostDecision.ts';
+import { toSentence } from './toSentence.ts';
+import { describeViolation } from './violationSummaries.ts';
 
 /** The rules fired and facts of one event. The narrator turns it into text on demand. */
 export interface EventSummary {

@@ -3,10 +3,10 @@ import { keyedHash, randomIntBetween } from '#lib/random';
 import { parseAddress } from '#simulator/address';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { applyRemedy } from '../../session/playback/userActions';
-import { createNewRun, createSandboxScenario } from '../../session/sandbox/newRun';
-import { getCaption } from '../../session/views/caption';
-import { findHoldUp } from './holdUp';
+import { applyRemedy } from '../../session/playback/userActions.ts';
+import { createNewRun, createSandboxScenario } from '../../session/sandbox/newRun.ts';
+import { getCaption } from '../../session/views/caption.ts';
+import { findHoldUp } from './holdUp.ts';
 
 const PROTOCOLS = ['basic', 'multi', 'pmmc'];
 const C1 = 101;

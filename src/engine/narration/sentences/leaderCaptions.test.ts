@@ -5,8 +5,8 @@ import { observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import { describeMilestone } from './describeMilestone';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import { describeMilestone } from './describeMilestone.ts';
 
 function openWithCutOffLeader(options, pick = createPicker(0)) {
   const run = openRun(options);

@@ -5,11 +5,11 @@ import {
   loadBundled,
 } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { getSlides } from '../../history/slides';
-import { FORMER_TOUR } from '../../scenario/course/tour';
-import type { ScriptHighlightTarget } from '../../scenario/format';
-import { runToVerdict } from '../../scenario/verdict';
-import { resolveSlideHighlight } from '../facts/focus/slideHighlight';
+import { getSlides } from '../../history/slides.ts';
+import { FORMER_TOUR } from '../../scenario/course/tour.ts';
+import type { ScriptHighlightTarget } from '../../scenario/format/index.ts';
+import { runToVerdict } from '../../scenario/verdict.ts';
+import { resolveSlideHighlight } from '../facts/focus/slideHighlight.ts';
 
 /** The length that fits in two lines that are readable from the back row. */
 const MAX_CHARACTERS = 130;

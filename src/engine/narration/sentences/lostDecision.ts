@@ -8,7 +8,7 @@ import {
 } from '#protocols/registry/serverQueries';
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Envelope } from '#simulator/world';
-import { getMessageSlot } from '../../snapshot/messageTitles';
+import { getMessageSlot } from '../../snapshot/messageTitles.ts';
 
 type Lost = Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>;
 

@@ -5,23 +5,23 @@ import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import { isSameBallot } from '#protocols/shared/ballot';
-import { getMessageFateAt } from '../../history/runTrace';
-import { listSentBetween } from '../../history/traceQueries';
-import { getNotableKind, isRunning } from '../../history/visibleChanges';
-import { getMessageSlot } from '../../snapshot/messageTitles';
+import { getMessageFateAt } from '../../history/runTrace.ts';
+import { listSentBetween } from '../../history/traceQueries.ts';
+import { getNotableKind, isRunning } from '../../history/visibleChanges.ts';
+import { getMessageSlot } from '../../snapshot/messageTitles.ts';
 import {
   type Citation,
   citeCopies,
   citeMessage,
   type Evidence,
   MAX_CITATIONS,
-} from '../facts/evidence';
-import type { RunSource } from '../facts/recentEvents';
-import { prefer } from '../facts/rounds';
-import { findForgetting } from '../facts/slots/minFacts';
-import { getAdoptedBallot } from '../facts/valueRoute';
-import { isSameReply } from '../stops/copiedReplies';
-import type { MilestonePart } from '../stops/milestoneParts';
+} from '../facts/evidence.ts';
+import type { RunSource } from '../facts/recentEvents.ts';
+import { prefer } from '../facts/rounds.ts';
+import { findForgetting } from '../facts/slots/minFacts.ts';
+import { getAdoptedBallot } from '../facts/valueRoute.ts';
+import { isSameReply } from '../stops/copiedReplies.ts';
+import type { MilestonePart } from '../stops/milestoneParts.ts';
 
 /** The most messages that are searched for the promise that reported a vote. */
 const MAX_PHASE_MESSAGES = 200;

@@ -3,10 +3,10 @@ import type { ClusterEvent } from '#protocols/api/world';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { KV_RULE_DESCRIPTIONS } from '#protocols/shared/kv/ruleDescriptions';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { decodeScenario, type Scenario } from '../../scenario/format';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { getMessageAccessibleName } from '../../snapshot/messageTitles';
-import { type EventNarration, narrateEvent } from './narrator';
+import { decodeScenario, type Scenario } from '../../scenario/format/index.ts';
+import { createRun, type Snapshot } from '../../scenario/run.ts';
+import { getMessageAccessibleName } from '../../snapshot/messageTitles.ts';
+import { type EventNarration, narrateEvent } from './narrator.ts';
 
 type Json = Record<string, unknown>;
 

@@ -4,8 +4,8 @@ import { describeKvRule } from '#protocols/shared/kv/index';
 import { type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { formatAddress } from '#simulator/address';
-import type { Snapshot } from '../../scenario/run';
-import { type EventSummary, type EventSummaryItem, summarizeEvent } from './eventSummary';
+import type { Snapshot } from '../../scenario/run.ts';
+import { type EventSummary, type EventSummaryItem, summarizeEvent } from './eventSummary.ts';
 
 export interface EventNarration {
   /** A one-sentence summary. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
-import { getHoldUp } from '../../session/views/holdUp';
-import { getLeaders } from '../../snapshot/requestOutlook';
+import { getHoldUp } from '../../session/views/holdUp.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
 
 /** Cuts the links from all other servers to one server, which is the leader if there is one. */
 function cutIncomingLinks(protocol, peers, clerks = 1) {

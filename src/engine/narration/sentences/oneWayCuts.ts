@@ -3,11 +3,11 @@
 import { type Address, formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
 import { getNode } from '#simulator/world';
-import type { Snapshot } from '../../scenario/run';
-import { isCutOff } from '../../snapshot/cutOff';
-import { getCutOffServers, isUp } from '../../snapshot/obstacles';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import { getTimeouts } from '../../snapshot/timeouts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { isCutOff } from '../../snapshot/cutOff.ts';
+import { getCutOffServers, isUp } from '../../snapshot/obstacles.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import { getTimeouts } from '../../snapshot/timeouts.ts';
 
 const canSend = ({ world }: Snapshot, from: Address, to: Address): boolean =>
   from === to || (isUp(world, to) && !getNode(world, to).deaf && !isLinkCut(world.cuts, from, to));

@@ -7,9 +7,9 @@ import { says } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { getCaptionSubject } from '../../session/views/subject';
-import { getLeaders } from '../../snapshot/requestOutlook';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { getCaptionSubject } from '../../session/views/subject.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
 
 const getWorld = (run) => run.state().snapshot.world;
 const start = (run, node, value, seq = 0) =>

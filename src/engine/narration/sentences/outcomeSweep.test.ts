@@ -5,8 +5,8 @@ import { OUTAGES, PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { hasBusyClient } from '../../history/visibleChanges';
-import { listMissingSlots } from '../../snapshot/missingSlots';
+import { hasBusyClient } from '../../history/visibleChanges.ts';
+import { listMissingSlots } from '../../snapshot/missingSlots.ts';
 
 /** The first of the others proposes or leads. */
 const FOLLOWERS = { basic: [3, [1, 2]], multi: [3, [2, 1]], pmmc: [1, [3, 2]] };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { explainMessage } from './pointingReasons';
+import { explainMessage } from './pointingReasons.ts';
 
 function explainAll(run, cursor = run.state().eventIndex) {
   const { trace, records } = run.source();

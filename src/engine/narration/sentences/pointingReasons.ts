@@ -1,11 +1,11 @@
 import { getMessageCategory } from '#protocols/registry/messages';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import type { BranchRecords } from '../../history/branchRecords';
-import { getMessageFateAt, type TracedMessage } from '../../history/runTrace';
-import { getMessageTitleWithRoute } from '../../snapshot/messageTitles';
-import { summarizeEvent, toHeadline } from './eventSummary';
-import { narrateSummary } from './narrator';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import { getMessageFateAt, type TracedMessage } from '../../history/runTrace.ts';
+import { getMessageTitleWithRoute } from '../../snapshot/messageTitles.ts';
+import { summarizeEvent, toHeadline } from './eventSummary.ts';
+import { narrateSummary } from './narrator.ts';
 
 // What pointing at a part of the timeline says. The sentences are those of the rules that fired.
 

@@ -3,10 +3,10 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import type { Violation } from '#protocols/api/properties/property';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { getMainViolationPerStep } from '../../safety/mainViolation';
-import { SAFETY_PROPERTIES } from '../../safety/properties/all';
-import { runToVerdict } from '../../scenario/verdict';
-import { describeViolation, summarizeViolation } from './violationSummaries';
+import { getMainViolationPerStep } from '../../safety/mainViolation.ts';
+import { SAFETY_PROPERTIES } from '../../safety/properties/all.ts';
+import { runToVerdict } from '../../scenario/verdict.ts';
+import { describeViolation, summarizeViolation } from './violationSummaries.ts';
 
 const { files, load, play } = getBundledScenarios('bugs');
 const VIOLATIONS = new Map(files.map((file) => [file, play(file).violations]));

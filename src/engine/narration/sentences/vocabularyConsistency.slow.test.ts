@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { LESSON_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { createRun } from '../../scenario/run';
-import { summarizeEvent } from './eventSummary';
-import { type EventNarration, narrateSummary } from './narrator';
+import { createRun } from '../../scenario/run.ts';
+import { summarizeEvent } from './eventSummary.ts';
+import { type EventNarration, narrateSummary } from './narrator.ts';
 
 const textOf = ({ headline, details, chosen }: EventNarration): string =>
   [headline, ...details.map(({ text }) => text), chosen ?? ''].join('\n');

@@ -3,14 +3,14 @@
 import { getServerState } from '#protocols/api/world';
 import { describeMessage } from '#protocols/registry/presenters';
 import { isHole, isProposingInSlot } from '#protocols/registry/serverQueries';
-import { listServers } from '../../snapshot/connectedServers';
-import { findClusterObstacle, getCutOffServers } from '../../snapshot/obstacles';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import { isAdopted } from '../facts/ballots/adoptionFacts';
-import { hasAbsentServer, losesMessages } from '../facts/busyRunQueries';
-import type { CatchUp } from '../facts/slots/catchUps';
-import { isUndecided } from '../facts/slots/slotFacts';
-import type { MilestonePart } from './milestoneParts';
+import { listServers } from '../../snapshot/connectedServers.ts';
+import { findClusterObstacle, getCutOffServers } from '../../snapshot/obstacles.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import { isAdopted } from '../facts/ballots/adoptionFacts.ts';
+import { hasAbsentServer, losesMessages } from '../facts/busyRunQueries.ts';
+import type { CatchUp } from '../facts/slots/catchUps.ts';
+import { isUndecided } from '../facts/slots/slotFacts.ts';
+import type { MilestonePart } from './milestoneParts.ts';
 
 /**
  * A kind of event that gets its own caption while the *Keep sending* switch is on, once after each

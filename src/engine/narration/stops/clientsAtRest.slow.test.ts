@@ -4,9 +4,9 @@ import { PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { startWorkload } from '../../../web/panels/key-value/workload';
-import { findNextChange, hasBusyClient, hasMessageInFlight } from '../../history/visibleChanges';
-import { findStopToPlay } from './rest';
+import { startWorkload } from '../../../web/panels/key-value/workload.ts';
+import { findNextChange, hasBusyClient, hasMessageInFlight } from '../../history/visibleChanges.ts';
+import { findStopToPlay } from './rest.ts';
 
 const getCursor = ({ session, state }) => ({ ...session.record, ...state() });
 const countAnswers = ({ state }) =>

@@ -8,7 +8,7 @@ import { describeFalseClaim } from '#testing/claims/verdicts.testkit';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { findUnlabelled, layOutCaptioned } from '#testing/web/diagrams/citations.testkit';
-import { resolveCaption } from '../../session/views/caption';
+import { resolveCaption } from '../../session/views/caption.ts';
 
 function openNetwork(options, duplicate) {
   const run = openRun(options);

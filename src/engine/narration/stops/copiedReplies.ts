@@ -7,9 +7,9 @@ import type { ClusterMessage } from '#protocols/api/world';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { isSameBallot } from '#protocols/shared/ballot';
 import type { Envelope } from '#simulator/world';
-import type { BranchStep } from '../../history/branch';
-import { getMessageSlot } from '../../snapshot/messageTitles';
-import type { MilestoneKind, MilestonePart } from './milestoneParts';
+import type { BranchStep } from '../../history/branch.ts';
+import { getMessageSlot } from '../../snapshot/messageTitles.ts';
+import type { MilestoneKind, MilestonePart } from './milestoneParts.ts';
 
 type Reply = Envelope<ClusterMessage>;
 

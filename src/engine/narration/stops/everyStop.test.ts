@@ -7,9 +7,9 @@ import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { createRandomLogScenario, LOG_PROTOCOLS } from '#testing/engine/randomLogs.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { getShownPicture } from '../../session/state/lookBack';
-import { findOutcome } from '../../session/views/findOutcome';
-import { describeMilestone } from '../sentences/describeMilestone';
+import { getShownPicture } from '../../session/state/lookBack.ts';
+import { findOutcome } from '../../session/views/findOutcome.ts';
+import { describeMilestone } from '../sentences/describeMilestone.ts';
 
 const countWords = (text) => text.split(' ').length;
 

@@ -3,13 +3,13 @@
 import { sum } from 'd3-array';
 import type { Address } from '#simulator/address';
 import { type Micros, msToMicros } from '#simulator/time';
-import type { BranchStep } from '../../history/branch';
-import { getNotableKind } from '../../history/visibleChanges';
-import { isMissing } from '../../snapshot/missingSlots';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import { isLongCatchUp } from '../facts/slots/catchUps';
-import type { MissedSlots } from './followLags';
-import type { MilestoneKind, MilestonePart } from './milestoneParts';
+import type { BranchStep } from '../../history/branch.ts';
+import { getNotableKind } from '../../history/visibleChanges.ts';
+import { isMissing } from '../../snapshot/missingSlots.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import { isLongCatchUp } from '../facts/slots/catchUps.ts';
+import type { MissedSlots } from './followLags.ts';
+import type { MilestoneKind, MilestonePart } from './milestoneParts.ts';
 
 type Parts = readonly MilestonePart[];
 

@@ -2,20 +2,20 @@
 
 import { sort } from 'd3-array';
 import type { Address } from '#simulator/address';
-import type { BranchStep } from '../../history/branch';
+import type { BranchStep } from '../../history/branch.ts';
 import {
   createLagTracer,
   findLatestLag,
   type LagTracer,
   listLagsBetween,
   type TimedHappening,
-} from '../../history/lagTrace';
-import type { RunTrace } from '../../history/runTrace';
-import { findDecisions, findProposals } from '../../history/slotTrace';
-import { countSlotEvents } from '../../history/traceQueries';
-import { getNotableKind } from '../../history/visibleChanges';
-import { listConnected } from '../../snapshot/connectedServers';
-import { findLostSlot } from '../../snapshot/missingSlots';
+} from '../../history/lagTrace.ts';
+import type { RunTrace } from '../../history/runTrace.ts';
+import { findDecisions, findProposals } from '../../history/slotTrace.ts';
+import { countSlotEvents } from '../../history/traceQueries.ts';
+import { getNotableKind } from '../../history/visibleChanges.ts';
+import { listConnected } from '../../snapshot/connectedServers.ts';
+import { findLostSlot } from '../../snapshot/missingSlots.ts';
 
 /** The slots that a server has missed and has yet to learn, in ascending order. */
 export interface MissedSlots {

@@ -8,21 +8,21 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { getTouchedSlots, isHole } from '#protocols/registry/serverQueries';
 import type { Address } from '#simulator/address';
 import type { Envelope } from '#simulator/world';
-import type { BranchStep } from '../../history/branch';
-import { isAction } from '../../history/externalEvents';
+import type { BranchStep } from '../../history/branch.ts';
+import { isAction } from '../../history/externalEvents.ts';
 import {
   causesViolation,
   getNotableKind,
   hasMessageInFlight,
   isVisibleChange,
   showsNewCaption,
-} from '../../history/visibleChanges';
-import type { Snapshot } from '../../scenario/run';
-import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers';
-import { isHeartbeat } from '../../snapshot/messageTitles';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import type { CopiedReply } from './copiedReplies';
-import type { MissedSlots, StepLags } from './followLags';
+} from '../../history/visibleChanges.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers.ts';
+import { isHeartbeat } from '../../snapshot/messageTitles.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import type { CopiedReply } from './copiedReplies.ts';
+import type { MissedSlots, StepLags } from './followLags.ts';
 
 /** The kinds of event that get a caption, most important first. A long caption omits the later ones. */
 export const MILESTONE_KINDS = [

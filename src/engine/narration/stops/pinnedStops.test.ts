@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '#lib/random';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { getStopsUntilRest } from './rest';
+import { getStopsUntilRest } from './rest.ts';
 
 // Lecturers rehearse with these stops, so a change to them has to be deliberate. Each line of the
 // files in `pinned` is one generated run: its actions, and the event and the kind of each stop.

@@ -1,10 +1,10 @@
 /* The stops of Keep sending are found forwards, so Previous reads the run again from an earlier event. */
 
-import type { Branch } from '../../history/branch';
-import type { Snapshot } from '../../scenario/run';
-import { findLastAction } from '../facts/busyRunQueries';
-import { getRequestedAt } from '../facts/openRound';
-import { type BusyState, findBusyStop, isPhaseStop, passStop, ROUTINE_STATE } from './busyStops';
+import type { Branch } from '../../history/branch.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { findLastAction } from '../facts/busyRunQueries.ts';
+import { getRequestedAt } from '../facts/openRound.ts';
+import { type BusyState, findBusyStop, isPhaseStop, passStop, ROUTINE_STATE } from './busyStops.ts';
 
 /** The most events that one press of Previous reads again. That covers a recovery from a fault, and the requests after it. */
 const MAX_EARLIER_EVENTS = 500;

@@ -8,10 +8,10 @@ import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit'
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { findOutcome } from '../../session/views/findOutcome';
-import { findClusterObstacle } from '../../snapshot/obstacles';
-import { getSlotVotes } from '../facts/ballots/slotVotes';
-import { describeMilestone } from '../sentences/describeMilestone';
+import { findOutcome } from '../../session/views/findOutcome.ts';
+import { findClusterObstacle } from '../../snapshot/obstacles.ts';
+import { getSlotVotes } from '../facts/ballots/slotVotes.ts';
+import { describeMilestone } from '../sentences/describeMilestone.ts';
 
 /** A reconfiguration in slot 1 takes effect in this slot. */
 const FIRST_NEW_SLOT = 6;

@@ -3,9 +3,9 @@
  * slide's what-if and the outcome sentence all take that from this file.
  */
 
-import { cursorAt, type RunCursor } from '../../history/visibleChanges';
-import type { Stop } from './stops';
-import { getStops, isCollectionStop } from './stops';
+import { cursorAt, type RunCursor } from '../../history/visibleChanges.ts';
+import type { Stop } from './stops.ts';
+import { getStops, isCollectionStop } from './stops.ts';
 
 /**
  * Whether *Play* continues from the event `eventIndex` to this stop: the stop must be later, and

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { getReplicaViews } from '#engine/snapshot/keyValue';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { getLogProgress } from '../../snapshot/logMarkers';
-import { listIdleKeepers } from '../facts/slots/minFacts';
+import { getLogProgress } from '../../snapshot/logMarkers.ts';
+import { listIdleKeepers } from '../facts/slots/minFacts.ts';
 
 const listKeepers = ({ snapshot, scenario }) => listIdleKeepers(snapshot, scenario.cluster);
 

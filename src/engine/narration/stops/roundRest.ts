@@ -1,8 +1,8 @@
-import type { Branch } from '../../history/branch';
-import { cursorAt } from '../../history/visibleChanges';
-import { findRoundEnd } from '../facts/openRound';
-import { hasPart } from './milestones';
-import { getStops } from './stops';
+import type { Branch } from '../../history/branch.ts';
+import { cursorAt } from '../../history/visibleChanges.ts';
+import { findRoundEnd } from '../facts/openRound.ts';
+import { hasPart } from './milestones.ts';
+import { getStops } from './stops.ts';
 
 /**
  * The event at which to show a slot's round as finished: where its client has the answer, or

@@ -7,12 +7,12 @@
 
 import { group } from 'd3-array';
 import { getProtocol } from '#protocols/registry/protocols';
-import type { BranchStep } from '../../history/branch';
-import { isFaultOrRepair, type RunTrace } from '../../history/runTrace';
-import { listServers } from '../../snapshot/connectedServers';
-import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers';
-import type { LagFollower } from './followLags';
-import type { MilestonePart } from './milestoneParts';
+import type { BranchStep } from '../../history/branch.ts';
+import { isFaultOrRepair, type RunTrace } from '../../history/runTrace.ts';
+import { listServers } from '../../snapshot/connectedServers.ts';
+import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers.ts';
+import type { LagFollower } from './followLags.ts';
+import type { MilestonePart } from './milestoneParts.ts';
 
 /** Removes routine garbage collection from the parts of a group of simultaneous steps. */
 type CollectionFilter = (

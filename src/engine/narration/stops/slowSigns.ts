@@ -2,7 +2,7 @@ import { getTimeoutRules } from '#protocols/registry/protocols';
 import type { Address } from '#simulator/address';
 import type { Micros } from '#simulator/time';
 import { findEnvelope } from '#simulator/world';
-import type { BranchStep } from '../../history/branch';
+import type { BranchStep } from '../../history/branch.ts';
 
 /** Two late heartbeats show that the gap between them has not grown. */
 const SHOWN_SIGNS = 2;

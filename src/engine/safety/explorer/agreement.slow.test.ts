@@ -13,17 +13,17 @@ import {
   runModelSearch,
   runSystemSearch,
 } from '#testing/engine/safety/searches.testkit';
-import type { ActorSystem, SystemAction } from './actorSystem';
-import { createActorSystemSearch } from './explore';
-import type { SearchLimits } from './limits';
-import { abdRegister } from './models/abdRegister.testkit';
-import { abstractPaxos } from './models/abstractPaxos.testkit';
-import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
-import { randomSystem } from './models/randomSystem.testkit';
-import { singleCopyRegister } from './models/singleCopyRegister.testkit';
-import { twoPhaseCommit } from './models/twoPhaseCommit.testkit';
-import { votingModel } from './models/voting.testkit';
-import type { RowModel } from './rowModel';
+import type { ActorSystem, SystemAction } from './actorSystem.ts';
+import { createActorSystemSearch } from './explore.ts';
+import type { SearchLimits } from './limits.ts';
+import { abdRegister } from './models/abdRegister.testkit.ts';
+import { abstractPaxos } from './models/abstractPaxos.testkit.ts';
+import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit.ts';
+import { randomSystem } from './models/randomSystem.testkit.ts';
+import { singleCopyRegister } from './models/singleCopyRegister.testkit.ts';
+import { twoPhaseCommit } from './models/twoPhaseCommit.testkit.ts';
+import { votingModel } from './models/voting.testkit.ts';
+import type { RowModel } from './rowModel.ts';
 
 const [BREADTH, DEPTH] = [{ order: 'breadth' }, { order: 'depth' }] as const;
 

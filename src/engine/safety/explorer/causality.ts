@@ -1,5 +1,5 @@
 import { canonicalJson } from '#lib/json';
-import type { ActorSystem, NodeReaction, SystemAction, SystemEnvelope } from './actorSystem';
+import type { ActorSystem, NodeReaction, SystemAction, SystemEnvelope } from './actorSystem.ts';
 
 /**
  * For each step, the steps that must precede it: the previous step at the same node, and the step

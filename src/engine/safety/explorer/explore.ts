@@ -1,10 +1,10 @@
-import type { ActorSystem, SystemAction, SystemState } from './actorSystem';
-import { createActorSpace } from './actors/actorSpace';
-import { getReadingOrder, getStepCauses } from './causality';
-import { replayLeniently, replayPath } from './replay';
-import type { SearchResult } from './result';
-import { createSearch, type Search, type SearchOptions } from './search';
-import { createStateRow, type StateSpace } from './stateSpace';
+import type { ActorSystem, SystemAction, SystemState } from './actorSystem.ts';
+import { createActorSpace } from './actors/actorSpace.ts';
+import { getReadingOrder, getStepCauses } from './causality.ts';
+import { replayLeniently, replayPath } from './replay.ts';
+import type { SearchResult } from './result.ts';
+import { createSearch, type Search, type SearchOptions } from './search.ts';
+import { createStateRow, type StateSpace } from './stateSpace.ts';
 
 export interface ActorSystemSearch<N, M, G> extends Search<SystemAction<M>> {
   /**

@@ -1,6 +1,6 @@
 import { type Digest, EMPTY_DIGEST, updateDigest } from '#lib/digest';
 import { keyedHash } from '#lib/random';
-import type { Fingerprint } from './stateSpace';
+import type { Fingerprint } from './stateSpace.ts';
 
 /**
  * A state's fingerprint is the lane-wise sum of its parts' fingerprints, so it is independent of

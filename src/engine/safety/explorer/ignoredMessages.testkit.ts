@@ -1,5 +1,5 @@
 import { canonicalJson, isJsonEqual } from '#lib/json';
-import type { ActorSystem, NodeReaction, SystemEnvelope } from './actorSystem';
+import type { ActorSystem, NodeReaction, SystemEnvelope } from './actorSystem.ts';
 
 /**
  * Removes the system's `ignores` and checks its contract instead: an ignored message has no effect

@@ -1,4 +1,4 @@
-import type { BudgetKind } from './stateSpace';
+import type { BudgetKind } from './stateSpace.ts';
 
 /**
  * Fault limits are part of the model: each fault is counted in the state, so fewer faults mean

@@ -1,7 +1,7 @@
 import { keyedHash } from '#lib/random';
-import { ensureNonZero } from './fingerprint';
-import type { RowIds, RowModel } from './rowModel';
-import type { Fingerprint } from './stateSpace';
+import { ensureNonZero } from './fingerprint.ts';
+import type { RowIds, RowModel } from './rowModel.ts';
+import type { Fingerprint } from './stateSpace.ts';
 import {
   EMPTY_VERDICT,
   encodeStep,
@@ -10,8 +10,8 @@ import {
   type StateSpace,
   type StateVerdict,
   setRowLength,
-} from './stateSpace';
-import { addStep, createStepList } from './stepList';
+} from './stateSpace.ts';
+import { addStep, createStepList } from './stepList.ts';
 
 /** Adapts a row model to a state space. An action is the zero-based index of a successor. */
 export function createModelSpace(model: RowModel): StateSpace<number> {

@@ -4,18 +4,18 @@ import {
   runModelSearch,
   runSystemSearch,
 } from '#testing/engine/safety/searches.testkit';
-import { abdRegister } from './models/abdRegister.testkit';
+import { abdRegister } from './models/abdRegister.testkit.ts';
 import {
   type AbstractPaxosConfig,
   abstractPaxos,
   type Mutant,
-} from './models/abstractPaxos.testkit';
-import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
-import { isLinearizable } from './models/registerHistory.testkit';
-import { singleCopyRegister } from './models/singleCopyRegister.testkit';
-import { twoPhaseCommit } from './models/twoPhaseCommit.testkit';
-import { votingModel } from './models/voting.testkit';
-import type { SearchResult } from './result';
+} from './models/abstractPaxos.testkit.ts';
+import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit.ts';
+import { isLinearizable } from './models/registerHistory.testkit.ts';
+import { singleCopyRegister } from './models/singleCopyRegister.testkit.ts';
+import { twoPhaseCommit } from './models/twoPhaseCommit.testkit.ts';
+import { votingModel } from './models/voting.testkit.ts';
+import type { SearchResult } from './result.ts';
 
 // Tests the explorer against state counts published by the TLA⁺ examples and Stateright, or agreed
 // on by independent programs.

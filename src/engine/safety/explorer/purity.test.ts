@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { withPurityChecked } from '#testing/engine/safety/purity.testkit';
 import { getSearchCounts, runSystemSearch } from '#testing/engine/safety/searches.testkit';
-import type { ActorSystem } from './actorSystem';
-import { withIgnoresChecked } from './ignoredMessages.testkit';
-import { abdRegister } from './models/abdRegister.testkit';
-import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
+import type { ActorSystem } from './actorSystem.ts';
+import { withIgnoresChecked } from './ignoredMessages.testkit.ts';
+import { abdRegister } from './models/abdRegister.testkit.ts';
+import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit.ts';
 
 interface Count {
   count: number;

@@ -1,7 +1,7 @@
 import { keyedHash, randomIntBetween } from '#lib/random';
-import type { SearchLimits } from './limits';
-import { createStateRow, type StateSpace, type StepList } from './stateSpace';
-import type { SearchHit } from './sweep';
+import type { SearchLimits } from './limits.ts';
+import { createStateRow, type StateSpace, type StepList } from './stateSpace.ts';
+import type { SearchHit } from './sweep.ts';
 
 export interface WalkOptions {
   readonly seed: number;

@@ -1,5 +1,5 @@
-import { createStateRow, type StateRow, type StateSpace, type StepList } from './stateSpace';
-import type { EncodedPath } from './tables/parentTable';
+import { createStateRow, type StateRow, type StateSpace, type StepList } from './stateSpace.ts';
+import type { EncodedPath } from './tables/parentTable.ts';
 
 /**
  * Replays a path, skipping steps that are not enabled. Returns the steps taken until `property` is

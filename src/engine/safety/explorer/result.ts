@@ -1,5 +1,5 @@
-import type { SearchLimits } from './limits';
-import type { ModelBound, SpaceCoverage, StepKind } from './stateSpace';
+import type { SearchLimits } from './limits.ts';
+import type { ModelBound, SpaceCoverage, StepKind } from './stateSpace.ts';
 
 /** A limit that cut off part of the search. */
 export type SearchBound = ModelBound | 'depth' | 'states' | 'seconds' | 'memory' | 'stopped';

@@ -5,21 +5,21 @@ import {
   runSearch,
   runSystemSearch,
 } from '#testing/engine/safety/searches.testkit';
-import type { ActorSystem, SystemAction } from './actorSystem';
-import { createActorSpace } from './actors/actorSpace';
-import { getReadingOrder } from './causality';
-import { createActorSystemSearch } from './explore';
-import { createModelSpace } from './modelSpace.testkit';
-import { abstractPaxos } from './models/abstractPaxos.testkit';
-import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
-import { randomSystem } from './models/randomSystem.testkit';
-import { singleCopyRegister } from './models/singleCopyRegister.testkit';
-import { createRandomWalks } from './randomWalks';
-import { replayLeniently } from './replay';
-import { createSearch, type SearchOptions } from './search';
-import { createShrinker } from './shrink';
-import { createStateRow, type StateSpace } from './stateSpace';
-import type { SearchHit } from './sweep';
+import type { ActorSystem, SystemAction } from './actorSystem.ts';
+import { createActorSpace } from './actors/actorSpace.ts';
+import { getReadingOrder } from './causality.ts';
+import { createActorSystemSearch } from './explore.ts';
+import { createModelSpace } from './modelSpace.testkit.ts';
+import { abstractPaxos } from './models/abstractPaxos.testkit.ts';
+import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit.ts';
+import { randomSystem } from './models/randomSystem.testkit.ts';
+import { singleCopyRegister } from './models/singleCopyRegister.testkit.ts';
+import { createRandomWalks } from './randomWalks.ts';
+import { replayLeniently } from './replay.ts';
+import { createSearch, type SearchOptions } from './search.ts';
+import { createShrinker } from './shrink.ts';
+import { createStateRow, type StateSpace } from './stateSpace.ts';
+import type { SearchHit } from './sweep.ts';
 
 const now = () => 0;
 const e1 = () => paxosRegister(3, 2);

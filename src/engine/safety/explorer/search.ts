@@ -1,15 +1,15 @@
-import type { SearchLimits } from './limits';
-import { createRandomWalks, type WalkOptions } from './randomWalks';
+import type { SearchLimits } from './limits.ts';
+import { createRandomWalks, type WalkOptions } from './randomWalks.ts';
 import type {
   SearchBound,
   SearchCoverage,
   SearchProgress,
   SearchResult,
   SearchVerdict,
-} from './result';
-import { createShrinker, type Shrinker } from './shrink';
-import { STEP_KINDS, type StateSpace } from './stateSpace';
-import { createSweep, type SearchHit, type SearchOrder } from './sweep';
+} from './result.ts';
+import { createShrinker, type Shrinker } from './shrink.ts';
+import { STEP_KINDS, type StateSpace } from './stateSpace.ts';
+import { createSweep, type SearchHit, type SearchOrder } from './sweep.ts';
 
 export interface SearchOptions {
   readonly limits?: SearchLimits;

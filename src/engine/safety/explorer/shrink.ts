@@ -1,6 +1,6 @@
-import { replayLeniently } from './replay';
-import type { StateSpace } from './stateSpace';
-import type { SearchHit } from './sweep';
+import { replayLeniently } from './replay.ts';
+import type { StateSpace } from './stateSpace.ts';
+import type { SearchHit } from './sweep.ts';
 
 /**
  * Shortens a path by removing chunks while it still reaches the same violation or goal. Chunks get

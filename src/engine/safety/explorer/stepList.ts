@@ -1,4 +1,4 @@
-import type { StepList } from './stateSpace';
+import type { StepList } from './stateSpace.ts';
 
 export function createStepList(): StepList {
   return { count: 0, ...columns(64) };

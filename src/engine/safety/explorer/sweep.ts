@@ -1,9 +1,9 @@
-import { DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, type SearchLimits } from './limits';
-import type { SearchBound } from './result';
-import { createStateRow, STEP_KIND_MASK, type StateSpace } from './stateSpace';
-import { createQueueFrontier, createStackFrontier } from './tables/frontier';
-import { createParentTable, type EncodedPath } from './tables/parentTable';
-import { createVisitedSet } from './tables/visitedSet';
+import { DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, type SearchLimits } from './limits.ts';
+import type { SearchBound } from './result.ts';
+import { createStateRow, STEP_KIND_MASK, type StateSpace } from './stateSpace.ts';
+import { createQueueFrontier, createStackFrontier } from './tables/frontier.ts';
+import { createParentTable, type EncodedPath } from './tables/parentTable.ts';
+import { createVisitedSet } from './tables/visitedSet.ts';
 
 /** A path that ends in a violation, or in a goal if `property` is null. */
 export interface SearchHit extends EncodedPath {

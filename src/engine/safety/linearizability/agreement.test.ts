@@ -16,8 +16,8 @@ import {
   findPartialOrderError,
   getRealTimeOrder,
   isLinearizableByBruteForce,
-} from './bruteForce.testkit';
-import { checkLinearizability, type LinearizabilityResult } from './check';
+} from './bruteForce.testkit.ts';
+import { checkLinearizability, type LinearizabilityResult } from './check.ts';
 
 const HISTORIES = scaleCount(20_000);
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createBitSet } from './bitSet';
+import { createBitSet } from './bitSet.ts';
 
 const SIZE = 70;
 

@@ -1,6 +1,6 @@
-import { NO_OPERATION } from './clientOrder';
-import { createLinkedRing } from './linkedRing';
-import type { SearchProblem } from './problem';
+import { NO_OPERATION } from './clientOrder.ts';
+import { createLinkedRing } from './linkedRing.ts';
+import type { SearchProblem } from './problem.ts';
 
 /**
  * The calls and returns not yet placed, in time order. An operation may be placed next if it was

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation } from '#protocols/api/callHistory';
 import { append, cas, get, put } from '#testing/engine/safety/histories.testkit';
-import { findOrderError } from './bruteForce.testkit';
-import { checkLinearizability } from './check';
+import { findOrderError } from './bruteForce.testkit.ts';
+import { checkLinearizability } from './check.ts';
 
 function verdict(...history: HistoryOperation[]): string {
   const answer = checkLinearizability(history);

@@ -1,10 +1,10 @@
 import type { HistoryOperation, LinearizationPoint } from '#protocols/api/callHistory';
-import { getClientOrder, NO_OPERATION } from './clientOrder';
-import { explainViolation, type ViolationExplanation } from './explain';
-import { mergeOrders, type OrderConstraint } from './mergeOrders';
-import { dropUnneededPending, getLinearizationPoints } from './order';
-import { createSearchProblem, type IndexedOperation } from './problem';
-import { type ExhaustedResource, findLinearization, type LinearizationLimits } from './search';
+import { getClientOrder, NO_OPERATION } from './clientOrder.ts';
+import { explainViolation, type ViolationExplanation } from './explain.ts';
+import { mergeOrders, type OrderConstraint } from './mergeOrders.ts';
+import { dropUnneededPending, getLinearizationPoints } from './order.ts';
+import { createSearchProblem, type IndexedOperation } from './problem.ts';
+import { type ExhaustedResource, findLinearization, type LinearizationLimits } from './search.ts';
 
 /**
  * A history is linearizable if some total order of its calls explains every result and respects

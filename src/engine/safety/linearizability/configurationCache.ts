@@ -1,6 +1,6 @@
-import { createBitSet, writeUint32 } from './bitSet';
-import type { RegisterState } from './model';
-import type { SearchProblem } from './problem';
+import { createBitSet, writeUint32 } from './bitSet.ts';
+import type { RegisterState } from './model.ts';
+import type { SearchProblem } from './problem.ts';
 
 /**
  * Lowe's cache of configurations already explored. A configuration is the set of placed operations,

@@ -1,7 +1,7 @@
 import { isFailedCas, type LinearizationPoint } from '#protocols/api/callHistory';
-import { dropUnneededPending, getFinalValue, getLinearizationPoints } from './order';
-import { compareCallOrder, createSearchProblem, type IndexedOperation } from './problem';
-import { findLinearization, type LinearizationLimits } from './search';
+import { dropUnneededPending, getFinalValue, getLinearizationPoints } from './order.ts';
+import { compareCallOrder, createSearchProblem, type IndexedOperation } from './problem.ts';
+import { findLinearization, type LinearizationLimits } from './search.ts';
 
 /** Why a key's history is not linearizable. */
 export interface ViolationExplanation {

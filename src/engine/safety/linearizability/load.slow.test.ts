@@ -9,8 +9,8 @@ import {
   type HistoryShape,
   put,
 } from '#testing/engine/safety/histories.testkit';
-import { findPartialOrderError } from './bruteForce.testkit';
-import { checkLinearizability } from './check';
+import { findPartialOrderError } from './bruteForce.testkit.ts';
+import { checkLinearizability } from './check.ts';
 
 /** Checks with a small step budget, so a search that backtracks much gives "unknown". */
 function checkWithStepLimit(history: readonly HistoryOperation[]) {

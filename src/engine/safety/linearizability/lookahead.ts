@@ -1,13 +1,13 @@
-import { createLinkedRing } from './linkedRing';
+import { createLinkedRing } from './linkedRing.ts';
 import {
   getReplacementValue,
   getRequiredState,
   INVALID_STATE,
   type RegisterState,
   UNWRITTEN_STATE,
-} from './model';
-import type { SearchProblem } from './problem';
-import { createWriteSupply, PREFIX_PART, SUFFIX_PART } from './writeSupply';
+} from './model.ts';
+import type { SearchProblem } from './problem.ts';
+import { createWriteSupply, PREFIX_PART, SUFFIX_PART } from './writeSupply.ts';
 
 /**
  * Prunes dead ends early. It takes the earliest-returning operation that still has to observe a

@@ -1,5 +1,5 @@
 import type { LinearizationPoint } from '#protocols/api/callHistory';
-import { NO_OPERATION } from './clientOrder';
+import { NO_OPERATION } from './clientOrder.ts';
 
 /** One operation takes effect before another on the same key. */
 export interface OrderConstraint {

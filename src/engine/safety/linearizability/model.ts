@@ -1,4 +1,4 @@
-import { EMPTY_TEXT_ID, type TextId, type TextTable } from './textTable';
+import { EMPTY_TEXT_ID, type TextId, type TextTable } from './textTable.ts';
 
 /** The value of one key. */
 export type RegisterState = TextId | typeof UNWRITTEN_STATE;

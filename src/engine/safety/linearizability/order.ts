@@ -5,8 +5,8 @@ import {
   type RegisterState,
   stepRegister,
   UNWRITTEN_STATE,
-} from './model';
-import type { SearchProblem } from './problem';
+} from './model.ts';
+import type { SearchProblem } from './problem.ts';
 
 export function dropUnneededPending(
   problem: SearchProblem,

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import { getAppendResult, type HistoryOperation, isFailedCas } from '#protocols/api/callHistory';
-import type { IndexedOperation } from './problem';
+import type { IndexedOperation } from './problem.ts';
 
 /** Above this cost, skip the filtering and keep all pending writes. */
 const MAX_COMPARED_CHARS = 20_000_000;

@@ -3,15 +3,15 @@ import {
   getAppendResult,
   type HistoryOperation,
 } from '#protocols/api/callHistory';
-import { compareByCall } from './clientOrder';
+import { compareByCall } from './clientOrder.ts';
 import {
   INVALID_STATE,
   type RegisterOperation,
   type RegisterState,
   UNWRITTEN_STATE,
-} from './model';
-import { getObservablePending } from './pending';
-import { createTextTable, type TextTable } from './textTable';
+} from './model.ts';
+import { getObservablePending } from './pending.ts';
+import { createTextTable, type TextTable } from './textTable.ts';
 
 export interface IndexedOperation {
   readonly operation: HistoryOperation;

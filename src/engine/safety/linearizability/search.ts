@@ -1,7 +1,7 @@
-import { type CandidateList, createCandidateList } from './candidateList';
-import { NO_OPERATION } from './clientOrder';
-import { type ConfigurationCache, createConfigurationCache } from './configurationCache';
-import { createLookahead, type Lookahead } from './lookahead';
+import { type CandidateList, createCandidateList } from './candidateList.ts';
+import { NO_OPERATION } from './clientOrder.ts';
+import { type ConfigurationCache, createConfigurationCache } from './configurationCache.ts';
+import { createLookahead, type Lookahead } from './lookahead.ts';
 import {
   INVALID_STATE,
   isReadOnly,
@@ -10,8 +10,8 @@ import {
   type RegisterState,
   stepRegister,
   UNWRITTEN_STATE,
-} from './model';
-import type { SearchProblem } from './problem';
+} from './model.ts';
+import type { SearchProblem } from './problem.ts';
 
 export interface LinearizationLimits {
   /** Maximum operations tried. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createTextTable, EMPTY_TEXT_ID } from './textTable';
+import { createTextTable, EMPTY_TEXT_ID } from './textTable.ts';
 
 const word = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 4 });
 

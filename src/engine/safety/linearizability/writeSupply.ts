@@ -4,9 +4,9 @@ import {
   getWrittenSuffix,
   type RegisterOperation,
   type RegisterState,
-} from './model';
-import type { SearchProblem } from './problem';
-import type { TextId, TextTable } from './textTable';
+} from './model.ts';
+import type { SearchProblem } from './problem.ts';
+import type { TextId, TextTable } from './textTable.ts';
 
 /**
  * Counts the unplaced writes that can produce each value still to be observed. Once the last such

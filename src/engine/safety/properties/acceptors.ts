@@ -15,8 +15,8 @@ import { isSameVote } from '#protocols/shared/vote';
 import type { RuleFacts } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import { findServer } from '#simulator/world';
-import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts';
-import { type SlotStep, slotProperty } from './slotStep';
+import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts.ts';
+import { type SlotStep, slotProperty } from './slotStep.ts';
 
 const promiseMonotonePerSlot = slotProperty(
   {

@@ -1,9 +1,9 @@
 import type { PropertyInfo, SafetyProperty } from '#protocols/api/properties/property';
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { KEY_VALUE_PROPERTIES } from './keyValue';
-import { PROPERTY_ORDER } from './order';
-import { SINGLE_DECREE_PROPERTIES } from './singleDecree';
+import { KEY_VALUE_PROPERTIES } from './keyValue.ts';
+import { PROPERTY_ORDER } from './order.ts';
+import { SINGLE_DECREE_PROPERTIES } from './singleDecree.ts';
 
 /** A property's description and the protocols that are checked for it. */
 export interface ListedProperty extends PropertyInfo {

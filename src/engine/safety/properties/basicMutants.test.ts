@@ -11,8 +11,8 @@ import {
 import { chosen, getViolationIds, parseVote, voted } from '#testing/engine/safety/mutants.testkit';
 import { checkStep } from '#testing/engine/safety/safetyChecker.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
-import { createInitialFacts, type PromiseFact, recordFacts } from '../recordFacts';
-import { SAFETY_PROPERTIES } from './all';
+import { createInitialFacts, type PromiseFact, recordFacts } from '../recordFacts.ts';
+import { SAFETY_PROPERTIES } from './all.ts';
 
 // No basic Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

@@ -12,7 +12,7 @@ import {
   getViolationIds,
 } from '#testing/engine/safety/mutants.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
-import { MULTI_MESSAGE_TRAITS } from './multiMutants.testkit';
+import { MULTI_MESSAGE_TRAITS } from './multiMutants.testkit.ts';
 
 // Multi-Paxos servers with one bug each, and a correct one, on unreliable networks with changing
 // leaders.

@@ -20,8 +20,8 @@ import type { Actor } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import { createKernel } from '#simulator/kernel';
 import { checkStep } from '#testing/engine/safety/safetyChecker.testkit';
-import { createInitialFacts, type HistoryVariables, recordFacts } from '../recordFacts';
-import { getClusterProperties } from './all';
+import { createInitialFacts, type HistoryVariables, recordFacts } from '../recordFacts.ts';
+import { getClusterProperties } from './all.ts';
 
 // Takes a correct run, falsifies one step, and expects the matching property to report it.
 

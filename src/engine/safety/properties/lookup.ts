@@ -1,5 +1,5 @@
 import type { PropertyInfo } from '#protocols/api/properties/property';
-import { SAFETY_PROPERTIES } from './all';
+import { SAFETY_PROPERTIES } from './all.ts';
 
 export const findPropertyById = (id: string): PropertyInfo | undefined =>
   SAFETY_PROPERTIES.find((known) => known.id === id);

@@ -10,7 +10,7 @@ import {
   PROMISED,
   p1b,
   testMutants,
-} from './multiMutants.testkit';
+} from './multiMutants.testkit.ts';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

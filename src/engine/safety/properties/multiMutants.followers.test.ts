@@ -1,7 +1,7 @@
 import { describe } from 'vitest';
 import { FOLLOWER_PROPERTIES } from '#protocols/multi/invariants/index';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
-import { issued, type MultiMutant, testMutants } from './multiMutants.testkit';
+import { issued, type MultiMutant, testMutants } from './multiMutants.testkit.ts';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

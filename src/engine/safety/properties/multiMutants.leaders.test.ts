@@ -12,7 +12,7 @@ import {
   PROMISED,
   p2a,
   testMutants,
-} from './multiMutants.testkit';
+} from './multiMutants.testkit.ts';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

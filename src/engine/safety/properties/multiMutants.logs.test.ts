@@ -5,7 +5,7 @@ import { LOG_PROPERTIES } from '#protocols/multi/invariants/logs';
 import { NO_OP } from '#protocols/shared/value';
 import { chosen } from '#testing/engine/safety/mutants.testkit';
 import { checkStep } from '#testing/engine/safety/safetyChecker.testkit';
-import { recordFacts } from '../recordFacts';
+import { recordFacts } from '../recordFacts.ts';
 import {
   CHOSEN_X,
   createFactsBefore,
@@ -18,7 +18,7 @@ import {
   type MultiMutant,
   PROMISED,
   testMutants,
-} from './multiMutants.testkit';
+} from './multiMutants.testkit.ts';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

@@ -1,7 +1,13 @@
 import { describe } from 'vitest';
 import { chosen, voted } from '#testing/engine/safety/mutants.testkit';
-import { CHOSEN_X, DECIDED_X, issued, type MultiMutant, testMutants } from './multiMutants.testkit';
-import { SINGLE_DECREE_PROPERTIES } from './singleDecree';
+import {
+  CHOSEN_X,
+  DECIDED_X,
+  issued,
+  type MultiMutant,
+  testMutants,
+} from './multiMutants.testkit.ts';
+import { SINGLE_DECREE_PROPERTIES } from './singleDecree.ts';
 
 // No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
 // nothing else.

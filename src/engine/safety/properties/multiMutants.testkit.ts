@@ -27,8 +27,8 @@ import {
   type HistoryVariables,
   recordFacts,
   type SlotFacts,
-} from '../recordFacts';
-import { getClusterProperties } from './all';
+} from '../recordFacts.ts';
+import { getClusterProperties } from './all.ts';
 
 // Synthetic steps of a Multi-Paxos server, S1 of three.
 

@@ -5,7 +5,7 @@ import { getServerState, type ObservedStep, type ServerState } from '#protocols/
 import { getKvState } from '#protocols/registry/serverQueries';
 import { compareBallots } from '#protocols/shared/ballot';
 import type { Value } from '#protocols/shared/value';
-import { getSlotFacts, type HistoryVariables } from '../recordFacts';
+import { getSlotFacts, type HistoryVariables } from '../recordFacts.ts';
 
 /** One step at a server that runs the key/value service. */
 export interface ReplicaStep {

@@ -13,9 +13,9 @@ import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { RuleFacts } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts';
-import { ACCEPTOR_PROPERTIES } from './acceptors';
-import { slotProperty } from './slotStep';
+import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts.ts';
+import { ACCEPTOR_PROPERTIES } from './acceptors.ts';
+import { slotProperty } from './slotStep.ts';
 
 /** The first chosen or learned value that matches. */
 function findOutcome(known: SlotFacts, matches: (held: { value: Value }) => boolean) {

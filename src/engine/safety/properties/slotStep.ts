@@ -12,7 +12,7 @@ import { isSameBallot } from '#protocols/shared/ballot';
 import type { Vote } from '#protocols/shared/vote';
 import { isSameVote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
-import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts';
+import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts.ts';
 
 /** One step's effect on one slot at one server, with the slot's facts. */
 export interface SlotStep {

@@ -1,4 +1,4 @@
-import type { CoursePart, SlideText } from './types';
+import type { CoursePart, SlideText } from './types.ts';
 
 const TWO_PHASE_COMMIT: readonly SlideText[] = [
   {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { COURSE_LESSONS, listTexts } from './course';
-import { listTerms } from './findTerms';
-import { GLOSSARY } from './glossary';
-import { NEAR_DUPLICATES, UNLISTED_IDS } from './unlisted';
+import { COURSE_LESSONS, listTexts } from './course.ts';
+import { listTerms } from './findTerms.ts';
+import { GLOSSARY } from './glossary.ts';
+import { NEAR_DUPLICATES, UNLISTED_IDS } from './unlisted.ts';
 
 const load = (id: string) => getBundledScenarios('.').load(`${id}.json`);
 

@@ -1,9 +1,9 @@
-import { BEYOND_PAXOS } from './beyondPaxos';
-import { ONE_VALUE } from './oneValue';
-import { REPLICATED_STORE } from './replicatedStore';
-import { STABLE_LEADER } from './stableLeader';
-import { isTourScenario, TOUR_VERSIONS } from './tour';
-import type { CourseLesson, CoursePart, LessonContent, SlideText } from './types';
+import { BEYOND_PAXOS } from './beyondPaxos.ts';
+import { ONE_VALUE } from './oneValue.ts';
+import { REPLICATED_STORE } from './replicatedStore.ts';
+import { STABLE_LEADER } from './stableLeader.ts';
+import { isTourScenario, TOUR_VERSIONS } from './tour.ts';
+import type { CourseLesson, CoursePart, LessonContent, SlideText } from './types.ts';
 
 export const COURSE_PARTS: readonly CoursePart[] = [
   ONE_VALUE,

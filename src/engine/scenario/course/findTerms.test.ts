@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { DEFINITIONS } from './definitions';
-import { findTerms, listTerms } from './findTerms';
-import { GLOSSARY } from './glossary';
+import { DEFINITIONS } from './definitions.ts';
+import { findTerms, listTerms } from './findTerms.ts';
+import { GLOSSARY } from './glossary.ts';
 
 test('each term has a definition, and each definition a term', () => {
   expect(Object.keys(DEFINITIONS).sort()).toEqual(GLOSSARY.map(({ term }) => term).sort());

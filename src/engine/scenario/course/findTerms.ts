@@ -1,4 +1,4 @@
-import { GLOSSARY, type GlossaryEntry } from './glossary';
+import { GLOSSARY, type GlossaryEntry } from './glossary.ts';
 
 export interface TermMatch {
   readonly entry: GlossaryEntry;

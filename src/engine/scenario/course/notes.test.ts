@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { COURSE_LESSONS, listTexts } from './course';
-import { TOUR_VERSIONS } from './tour';
+import { COURSE_LESSONS, listTexts } from './course.ts';
+import { TOUR_VERSIONS } from './tour.ts';
 
 /** Two lines of the strip below a slide. */
 const MAX_LENGTH = 220;

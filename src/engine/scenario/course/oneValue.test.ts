@@ -4,10 +4,10 @@ import { getProposal, getSlotState } from '#protocols/registry/serverQueries';
 import { formatBallot } from '#protocols/shared/ballot';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { getSlotFacts } from '../../safety/recordFacts';
-import { runToVerdict } from '../verdict';
-import { ONE_VALUE } from './oneValue';
-import { ALGORITHM } from './paxosRules';
+import { getSlotFacts } from '../../safety/recordFacts.ts';
+import { runToVerdict } from '../verdict.ts';
+import { ONE_VALUE } from './oneValue.ts';
+import { ALGORITHM } from './paxosRules.ts';
 
 const { load, play } = getBundledScenarios('.');
 

@@ -1,7 +1,7 @@
-import { ALGORITHM, ASSUMPTIONS, SAFETY_ARGUMENT } from './paxosRules';
-import { PROOF, THREE_CASES } from './proofSlides';
-import { GOAL, IN_USE } from './purpose';
-import type { CoursePart } from './types';
+import { ALGORITHM, ASSUMPTIONS, SAFETY_ARGUMENT } from './paxosRules.ts';
+import { PROOF, THREE_CASES } from './proofSlides.ts';
+import { GOAL, IN_USE } from './purpose.ts';
+import type { CoursePart } from './types.ts';
 
 export const ONE_VALUE: CoursePart = {
   title: 'One value',

@@ -1,4 +1,4 @@
-import type { SlideText } from './types';
+import type { SlideText } from './types.ts';
 
 export const ASSUMPTIONS: SlideText = {
   heading: 'The problem: consensus',

@@ -1,6 +1,6 @@
 /* The series *Try to break it*. Each puzzle's run, goal and texts are in its scenario. */
 
-import type { ProcessName } from '../format';
+import type { ProcessName } from '../format/index.ts';
 
 export const PUZZLES_TITLE = 'Try to break it';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeScenario } from '../format';
-import { runToVerdict } from '../verdict';
-import { REPLICATED_STORE } from './replicatedStore';
+import { decodeScenario } from '../format/index.ts';
+import { runToVerdict } from '../verdict.ts';
+import { REPLICATED_STORE } from './replicatedStore.ts';
 
 const append = (value, id) => `append("k","${value}") ${id}`;
 const accept = (peer, seq, value) => ({ asked: { peer, seq, value } });

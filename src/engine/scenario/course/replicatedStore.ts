@@ -1,4 +1,4 @@
-import type { CoursePart } from './types';
+import type { CoursePart } from './types.ts';
 
 export const REPLICATED_STORE: CoursePart = {
   title: 'A replicated store',

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeScenario } from '../format';
-import { runToVerdict } from '../verdict';
-import { STABLE_LEADER } from './stableLeader';
+import { decodeScenario } from '../format/index.ts';
+import { runToVerdict } from '../verdict.ts';
+import { STABLE_LEADER } from './stableLeader.ts';
 
 const slot = (peer, slot, is, value?) => ({ slot: { peer, slot, is, value } });
 const asked = (peer, seq, value) => ({ asked: { peer, seq, value } });

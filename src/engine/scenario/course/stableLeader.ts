@@ -1,4 +1,4 @@
-import type { CoursePart, SlideText } from './types';
+import type { CoursePart, SlideText } from './types.ts';
 
 const ALGORITHM: SlideText = {
   heading: 'Multi-Paxos, in this design',

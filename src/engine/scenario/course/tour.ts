@@ -1,5 +1,5 @@
-import { THE_PROBLEM } from './tourProblem';
-import type { FigureName, LessonContent, SlideText } from './types';
+import { THE_PROBLEM } from './tourProblem.ts';
+import type { FigureName, LessonContent, SlideText } from './types.ts';
 
 /** The tour is named after its first scenario, as a lesson is. */
 export const TOUR_ID = 'why-paxos';

@@ -1,4 +1,4 @@
-import type { SlideText } from './types';
+import type { SlideText } from './types.ts';
 
 const WRITES = ['a=x', 'a=y'];
 

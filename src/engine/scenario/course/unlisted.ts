@@ -1,5 +1,5 @@
-import { COURSE_LESSONS } from './course';
-import { FORMER_TOUR } from './tour';
+import { COURSE_LESSONS } from './course.ts';
+import { FORMER_TOUR } from './tour.ts';
 
 const RETIRED_FROM_LESSONS = COURSE_LESSONS.flatMap(({ versions, scenarios }) =>
   versions.flatMap((version) => version.scenarios).filter((id) => !scenarios.includes(id)),

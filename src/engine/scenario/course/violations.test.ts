@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { describeViolationBriefly } from '../../narration/sentences/violationSummaries';
-import { getMainViolation } from '../../safety/mainViolation';
-import type { Snapshot } from '../run';
-import { runToVerdict } from '../verdict';
-import { COURSE_LESSONS } from './course';
+import { describeViolationBriefly } from '../../narration/sentences/violationSummaries.ts';
+import { getMainViolation } from '../../safety/mainViolation.ts';
+import type { Snapshot } from '../run.ts';
+import { runToVerdict } from '../verdict.ts';
+import { COURSE_LESSONS } from './course.ts';
 
 /** The banner of each slide of a scenario, in order; null where there is none. */
 function getBanners(id: string): readonly (string | null)[] {

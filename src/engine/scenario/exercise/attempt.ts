@@ -2,9 +2,9 @@ import type { ClusterEvent } from '#protocols/api/world';
 import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { getManualEventTime } from '#simulator/manualEventTime';
 import { msToMicros } from '#simulator/time';
-import type { ActionVerb, Challenge } from '../format';
-import type { Run, Snapshot } from '../run';
-import type { Exercise } from './exercise';
+import type { ActionVerb, Challenge } from '../format/index.ts';
+import type { Run, Snapshot } from '../run.ts';
+import type { Exercise } from './exercise.ts';
 
 /** The state of an attempt after some events. */
 export interface AttemptProgress {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { getBundledExercises } from '#testing/engine/scenario/bundledExercises.testkit';
-import { startExploration } from '../explore/exploration';
-import { createRun, findScenarioError } from '../run';
-import { createExercise } from './exercise';
-import { createExploreRequest } from './exploreRequest';
-import { findExerciseFlaw } from './findExerciseFlaw';
+import { startExploration } from '../explore/exploration.ts';
+import { createRun, findScenarioError } from '../run.ts';
+import { createExercise } from './exercise.ts';
+import { createExploreRequest } from './exploreRequest.ts';
+import { findExerciseFlaw } from './findExerciseFlaw.ts';
 
 const exercises = getBundledExercises();
 

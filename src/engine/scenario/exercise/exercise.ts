@@ -1,8 +1,8 @@
 import type { ClusterEvent } from '#protocols/api/world';
-import type { Challenge, Step } from '../format';
-import { createRun, type Run, type Snapshot } from '../run';
-import { isPuzzle } from '../runKinds';
-import type { ScriptFailure } from '../scriptRunner';
+import type { Challenge, Step } from '../format/index.ts';
+import { createRun, type Run, type Snapshot } from '../run.ts';
+import { isPuzzle } from '../runKinds.ts';
+import type { ScriptFailure } from '../scriptRunner.ts';
 
 /** A scenario's challenge and the point at which it starts. */
 export interface Exercise {

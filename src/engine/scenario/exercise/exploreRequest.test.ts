@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { MANUAL_EXERCISE, toScenario } from '#testing/engine/scenario/exercises.testkit';
-import { startExploration } from '../explore/exploration';
-import { createRun } from '../run';
-import { judgeAttempt } from './attempt';
-import { createExercise } from './exercise';
-import { createExploreRequest } from './exploreRequest';
+import { startExploration } from '../explore/exploration.ts';
+import { createRun } from '../run.ts';
+import { judgeAttempt } from './attempt.ts';
+import { createExercise } from './exercise.ts';
+import { createExploreRequest } from './exploreRequest.ts';
 
 function explore(goal, broken) {
   const scenario = toScenario({

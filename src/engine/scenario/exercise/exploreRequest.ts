@@ -1,6 +1,6 @@
-import type { ExploreRequest, SearchTarget } from '../explore/types';
-import type { ActionVerb, Condition } from '../format';
-import type { Exercise } from './exercise';
+import type { ExploreRequest, SearchTarget } from '../explore/types.ts';
+import type { ActionVerb, Condition } from '../format/index.ts';
+import type { Exercise } from './exercise.ts';
 
 /** Every order of deliveries from the start, with each allowed kind of fault at most once. */
 export function createExploreRequest({ run, start, challenge }: Exercise): ExploreRequest {

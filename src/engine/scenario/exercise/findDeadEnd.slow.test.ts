@@ -4,12 +4,12 @@ import { getManualEventTime } from '#simulator/manualEventTime';
 import { getBundledExercises } from '#testing/engine/scenario/bundledExercises.testkit';
 import { toScenario, withChallenge } from '#testing/engine/scenario/exercises.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { startExploration } from '../explore/exploration';
-import { createRun } from '../run';
-import { createExercise, playSteps } from './exercise';
-import { createExploreRequest } from './exploreRequest';
-import { findDeadEnd } from './findDeadEnd';
-import { getOfferedTimers } from './offeredTimers';
+import { startExploration } from '../explore/exploration.ts';
+import { createRun } from '../run.ts';
+import { createExercise, playSteps } from './exercise.ts';
+import { createExploreRequest } from './exploreRequest.ts';
+import { findDeadEnd } from './findDeadEnd.ts';
+import { getOfferedTimers } from './offeredTimers.ts';
 
 const judge = (exercise, snapshots) =>
   findDeadEnd(exercise, snapshots.length - 1, (count) => snapshots[count], 'slot');

@@ -5,11 +5,11 @@ import {
   toScenario,
   withChallenge,
 } from '#testing/engine/scenario/exercises.testkit';
-import { encodeScenario } from '../format/encode';
-import { formatParseError } from '../format/parseError';
-import { findScenarioError } from '../run';
-import { digestScenario } from '../sharing/digests';
-import { findExerciseFlaw } from './findExerciseFlaw';
+import { encodeScenario } from '../format/encode.ts';
+import { formatParseError } from '../format/parseError.ts';
+import { findScenarioError } from '../run.ts';
+import { digestScenario } from '../sharing/digests.ts';
+import { findExerciseFlaw } from './findExerciseFlaw.ts';
 
 const manual = (changes: object) => toScenario(withChallenge(MANUAL_EXERCISE, changes));
 const auto = (changes: object) => toScenario(withChallenge(AUTO_EXERCISE, changes));

@@ -1,7 +1,7 @@
-import type { Scenario, Step } from '../format';
-import { createRun, type ScenarioError } from '../run';
-import { type AttemptProgress, judgeAttempt } from './attempt';
-import { createExercise, type Exercise, findScriptFailure, playSteps } from './exercise';
+import type { Scenario, Step } from '../format/index.ts';
+import { createRun, type ScenarioError } from '../run.ts';
+import { type AttemptProgress, judgeAttempt } from './attempt.ts';
+import { createExercise, type Exercise, findScriptFailure, playSteps } from './exercise.ts';
 
 /** Checks an exercise for its author. Returns null if it is sound, or if there is none. */
 export function findExerciseFlaw(scenario: Scenario): ScenarioError | null {

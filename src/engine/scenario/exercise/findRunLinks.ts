@@ -1,4 +1,4 @@
-import { parseLinkText } from '../sharing/link/linkText';
+import { parseLinkText } from '../sharing/link/linkText.ts';
 
 /** Values of `run=`. */
 export interface FoundLinks {

@@ -7,13 +7,13 @@ import {
   withChallenge,
 } from '#testing/engine/scenario/exercises.testkit';
 import { collectDeviations } from '#testing/engine/scenario/interactiveRuns.testkit';
-import { createRun } from '../run';
-import { decodeRunLink } from '../sharing/link/codec';
-import { encodeSharedRun } from '../sharing/link/sharedRun';
-import { replayRunPath } from '../sharing/replay';
-import { createExercise, playSteps } from './exercise';
-import { gradeSubmission } from './grade';
-import { encodeHomeworkLink, recordAttempt, truncatePath } from './homework';
+import { createRun } from '../run.ts';
+import { decodeRunLink } from '../sharing/link/codec.ts';
+import { encodeSharedRun } from '../sharing/link/sharedRun.ts';
+import { replayRunPath } from '../sharing/replay.ts';
+import { createExercise, playSteps } from './exercise.ts';
+import { gradeSubmission } from './grade.ts';
+import { encodeHomeworkLink, recordAttempt, truncatePath } from './homework.ts';
 
 const exerciseOf = (file) => createExercise(createRun(toScenario(file)));
 const manual = exerciseOf(MANUAL_EXERCISE);

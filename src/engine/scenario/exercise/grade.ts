@@ -1,9 +1,9 @@
 import { isJsonEqual } from '#lib/json';
-import type { Exercise } from './exercise';
-import { findRecordings } from './findRecordings';
-import { findRunLinks } from './findRunLinks';
-import { type Grade, type GradedRun, gradeRun } from './gradeRun';
-import { invalid, readLink, readRecording } from './readSubmission';
+import type { Exercise } from './exercise.ts';
+import { findRecordings } from './findRecordings.ts';
+import { findRunLinks } from './findRunLinks.ts';
+import { type Grade, type GradedRun, gradeRun } from './gradeRun.ts';
+import { invalid, readLink, readRecording } from './readSubmission.ts';
 
 /** One text of a submission, or the reason why a file gave none. */
 export type SubmissionPart = { readonly file: string } & (

@@ -1,8 +1,8 @@
 import { isJsonEqual } from '#lib/json';
-import type { ClusterSettings } from '../format';
-import { formatActionCount, judgeAttempt } from './attempt';
-import type { Exercise } from './exercise';
-import type { RefusedSubmission, SubmittedRun } from './readSubmission';
+import type { ClusterSettings } from '../format/index.ts';
+import { formatActionCount, judgeAttempt } from './attempt.ts';
+import type { Exercise } from './exercise.ts';
+import type { RefusedSubmission, SubmittedRun } from './readSubmission.ts';
 
 export type Grade =
   | { readonly verdict: 'solved'; readonly actions: number; readonly par?: number }

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { Scenario, Step } from '../format';
-import type { Challenge } from '../format/types';
-import { createRun } from '../run';
-import type { EncodedLink } from '../sharing/link/codec';
-import { encodeSharedRun } from '../sharing/link/sharedRun';
-import { type Recording, recordAsScenario } from '../sharing/record/recordAsScenario';
-import { type RunPath, replayRunPath, runGeneratorToEnd } from '../sharing/replay';
+import type { Scenario, Step } from '../format/index.ts';
+import type { Challenge } from '../format/types.ts';
+import { createRun } from '../run.ts';
+import type { EncodedLink } from '../sharing/link/codec.ts';
+import { encodeSharedRun } from '../sharing/link/sharedRun.ts';
+import { type Recording, recordAsScenario } from '../sharing/record/recordAsScenario.ts';
+import { type RunPath, replayRunPath, runGeneratorToEnd } from '../sharing/replay.ts';
 
 /** The exercise without anything that gives the answer away. */
 export const toHomework = (scenario: Scenario): Scenario =>

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { getBundledExercises } from '#testing/engine/scenario/bundledExercises.testkit';
 import { toScenario, withChallenge } from '#testing/engine/scenario/exercises.testkit';
-import { decodeScenario } from '../format/decode';
-import { encodeScenario } from '../format/encode';
-import { createRun } from '../run';
-import { judgeAttempt } from './attempt';
-import { createExercise, playSteps } from './exercise';
-import { toHomework } from './homework';
-import { getOfferedTimers } from './offeredTimers';
+import { decodeScenario } from '../format/decode.ts';
+import { encodeScenario } from '../format/encode.ts';
+import { createRun } from '../run.ts';
+import { judgeAttempt } from './attempt.ts';
+import { createExercise, playSteps } from './exercise.ts';
+import { toHomework } from './homework.ts';
+import { getOfferedTimers } from './offeredTimers.ts';
 
 const FILE = JSON.parse(
   readFileSync('public/scenarios/course/05-replicated-log-exercise.json', 'utf8'),

@@ -1,8 +1,8 @@
 import { formatAddress } from '#simulator/address';
 import { getNode, type PendingTimer } from '#simulator/world';
-import { conditionHolds } from '../evaluateCondition';
-import type { Challenge } from '../format';
-import type { Snapshot } from '../run';
+import { conditionHolds } from '../evaluateCondition.ts';
+import type { Challenge } from '../format/index.ts';
+import type { Snapshot } from '../run.ts';
 
 export interface OfferedTimer extends PendingTimer {
   /** The author's words for firing it. */

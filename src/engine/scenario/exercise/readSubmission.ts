@@ -1,13 +1,13 @@
 import * as v from 'valibot';
 import type { ClusterEvent } from '#protocols/api/world';
-import { type ClusterSettings, decodeScenario, type Scenario } from '../format';
-import { formatParseError } from '../format/parseError';
-import { createRun, findScenarioError } from '../run';
-import { digestScenario, shortenDigest } from '../sharing/digests';
-import { decodeRunLink } from '../sharing/link/codec';
-import { matchesSharedSnapshot, resolveLinkScenario } from '../sharing/link/sharedRun';
-import { replayRunPath } from '../sharing/replay';
-import { MAX_EXERCISE_EVENTS, playScript } from './exercise';
+import { type ClusterSettings, decodeScenario, type Scenario } from '../format/index.ts';
+import { formatParseError } from '../format/parseError.ts';
+import { createRun, findScenarioError } from '../run.ts';
+import { digestScenario, shortenDigest } from '../sharing/digests.ts';
+import { decodeRunLink } from '../sharing/link/codec.ts';
+import { matchesSharedSnapshot, resolveLinkScenario } from '../sharing/link/sharedRun.ts';
+import { replayRunPath } from '../sharing/replay.ts';
+import { MAX_EXERCISE_EVENTS, playScript } from './exercise.ts';
 
 /** What happened in a submitted run, from its beginning. Nothing else in it is judged. */
 export interface SubmittedRun {

@@ -2,12 +2,12 @@ import { forEachEntry } from '#lib/intMap';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getManualEventTime } from '#simulator/manualEventTime';
 import { getNode } from '#simulator/world';
-import { flattenCondition } from '../evaluateCondition';
-import type { ActionVerb, Challenge, Condition } from '../format';
-import type { Snapshot } from '../run';
-import type { UntimedClusterEvent } from '../sharing/deviations';
-import type { Exercise } from './exercise';
-import { getOfferedTimers } from './offeredTimers';
+import { flattenCondition } from '../evaluateCondition.ts';
+import type { ActionVerb, Challenge, Condition } from '../format/index.ts';
+import type { Snapshot } from '../run.ts';
+import type { UntimedClusterEvent } from '../sharing/deviations.ts';
+import type { Exercise } from './exercise.ts';
+import { getOfferedTimers } from './offeredTimers.ts';
 
 /** The search runs after each click, on the page's own thread. */
 const MAX_STEPS = 3000;

@@ -3,9 +3,9 @@ import { isClerk } from '#protocols/api/clerkCalls';
 import type { Address } from '#simulator/address';
 import { getManualEventTime } from '#simulator/manualEventTime';
 import { findEnvelope, getNode } from '#simulator/world';
-import type { Snapshot } from '../run';
-import type { Exercise } from './exercise';
-import { getOfferedTimers } from './offeredTimers';
+import type { Snapshot } from '../run.ts';
+import type { Exercise } from './exercise.ts';
+import { getOfferedTimers } from './offeredTimers.ts';
 
 /** A leader or follower lets a timeout or two pass before it sends anything again. */
 const MAX_FIRINGS = 3;

@@ -8,7 +8,7 @@ import {
   START_SCRIPTS,
 } from '#testing/engine/scenario/requests.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { type ClusterSystem, createClusterSystem } from './clusterSystem';
+import { type ClusterSystem, createClusterSystem } from './clusterSystem.ts';
 
 // Three independent searches must agree on the state counts of this project's own machines.
 

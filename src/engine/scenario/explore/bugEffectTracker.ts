@@ -1,7 +1,7 @@
 import { isJsonEqual } from '#lib/json';
 import type { ClusterWorld } from '#protocols/api/world';
 import type { ClusterKernel } from '#protocols/registry/kernels';
-import { type ClusterReaction, createNodeSimulator, type NodeSimulator } from './nodeSimulator';
+import { type ClusterReaction, createNodeSimulator, type NodeSimulator } from './nodeSimulator.ts';
 
 /**
  * A node simulator that notices whether the enabled bugs ever behave differently from the correct

@@ -12,15 +12,15 @@ import {
   START_SCRIPTS,
 } from '#testing/engine/scenario/requests.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { getBugLessonId } from '../bugLesson';
-import type { Scenario } from '../format';
+import { getBugLessonId } from '../bugLesson.ts';
+import type { Scenario } from '../format/index.ts';
 import {
   createLateDecisionScript,
   DEFAULT_LATE_DECISION_ROLES,
   NINE_SERVER_CLUSTER,
-} from '../lateDecision.testkit';
-import { createRun, type Snapshot } from '../run';
-import type { ExploreRequest, SearchBounds } from './types';
+} from '../lateDecision.testkit.ts';
+import { createRun, type Snapshot } from '../run.ts';
+import type { ExploreRequest, SearchBounds } from './types.ts';
 
 // The explorer finds every bug that violates safety with few servers, from a start that gives no
 // hint of how. The correct protocol survives the same searches.

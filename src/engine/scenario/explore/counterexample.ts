@@ -1,8 +1,8 @@
 import type { ClusterEvent } from '#protocols/api/world';
-import type { Scenario, Step } from '../format';
-import { MAX_TITLE_LENGTH } from '../format/limits';
-import type { Run, Snapshot } from '../run';
-import { eventToStep } from '../sharing/record/eventToStep';
+import type { Scenario, Step } from '../format/index.ts';
+import { MAX_TITLE_LENGTH } from '../format/limits.ts';
+import type { Run, Snapshot } from '../run.ts';
+import { eventToStep } from '../sharing/record/eventToStep.ts';
 
 /**
  * Builds a scenario from the script as played, the events found and a final expectation. `never`

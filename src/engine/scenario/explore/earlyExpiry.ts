@@ -1,8 +1,8 @@
 import type { ClusterEvent } from '#protocols/api/world';
 import { type Address, formatAddress } from '#simulator/address';
 import { ImpossibleEvent } from '#simulator/events';
-import { createRun, type Snapshot } from '../run';
-import type { ExploreRequest, SearchResult } from './types';
+import { createRun, type Snapshot } from '../run.ts';
+import type { ExploreRequest, SearchResult } from './types.ts';
 
 /**
  * Finds the clock fault behind a counterexample, if there is one. The search fires timers in any

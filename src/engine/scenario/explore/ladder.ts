@@ -4,11 +4,11 @@ import type { SmallSearch } from '#protocols/api/smallSearch';
 import { getProtocol } from '#protocols/registry/protocols';
 import { getLastKnownSlot } from '#protocols/registry/serverQueries';
 import { SMALL_SEARCHES } from '#protocols/registry/smallSearches';
-import type { ClusterSettings } from '../format';
-import { parseScenario } from '../format/decode';
-import { scenarioToJson } from '../format/encode';
-import { playUntilHarm, type RunPoint } from './runPoint';
-import type { SearchBounds } from './types';
+import { parseScenario } from '../format/decode.ts';
+import { scenarioToJson } from '../format/encode.ts';
+import type { ClusterSettings } from '../format/index.ts';
+import { playUntilHarm, type RunPoint } from './runPoint.ts';
+import type { SearchBounds } from './types.ts';
 
 /** One search of the ladder. Its budgets count work, not time, so every machine gives the same answer. */
 export interface LadderSearch extends Pick<SmallSearch, 'title' | 'start' | 'walks'> {

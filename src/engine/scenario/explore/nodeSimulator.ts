@@ -8,7 +8,7 @@ import type {
 import type { ClusterKernel } from '#protocols/registry/kernels';
 import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
 import { getNode, type SimNode } from '#simulator/world';
-import type { NodeReaction, SystemEnvelope } from '../../safety/explorer/actorSystem';
+import type { NodeReaction, SystemEnvelope } from '../../safety/explorer/actorSystem.ts';
 
 /** The complete state of a server or clerk, including its pending timers. */
 export interface ExplorerNodeState extends SimNode<unknown> {

@@ -2,10 +2,10 @@ import { isJsonEqual } from '#lib/json';
 import type { ClusterCall, ClusterEvent, ClusterMessage, ClusterWorld } from '#protocols/api/world';
 import type { UntimedEvent } from '#simulator/events';
 import { getManualEventTime } from '#simulator/manualEventTime';
-import type { SystemAction } from '../../safety/explorer/actorSystem';
-import type { Run, Snapshot } from '../run';
-import { toNodeAction } from './clusterSystem';
-import type { NodeSimulator } from './nodeSimulator';
+import type { SystemAction } from '../../safety/explorer/actorSystem.ts';
+import type { Run, Snapshot } from '../run.ts';
+import { toNodeAction } from './clusterSystem.ts';
+import type { NodeSimulator } from './nodeSimulator.ts';
 
 export interface ReplayedPath {
   readonly events: readonly ClusterEvent[];

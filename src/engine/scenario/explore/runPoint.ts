@@ -1,8 +1,8 @@
 import type { ClusterEvent } from '#protocols/api/world';
-import type { Scenario } from '../format';
-import { createRun, type Run, type Snapshot } from '../run';
-import { findDeviation } from '../sharing/deviations';
-import type { RunPath } from '../sharing/replay';
+import type { Scenario } from '../format/index.ts';
+import { createRun, type Run, type Snapshot } from '../run.ts';
+import { findDeviation } from '../sharing/deviations.ts';
+import type { RunPath } from '../sharing/replay.ts';
 
 /** A moment of a run, with the way there: where a search starts, or what it has found. */
 export interface RunPoint {

@@ -5,15 +5,15 @@ import { runExploration } from '#testing/engine/scenario/requests.testkit';
 import { askIsItSafe, getSandboxCluster } from '#testing/engine/scenario/safetyQuestion.testkit';
 import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
 import { createSearchResult } from '#testing/web/panels/fakeExplorer.testkit';
-import { describeDeed } from '../../narration/sentences/describeLapse';
-import { createCounterexampleRun } from '../../session/experiments/counterexampleRun';
-import { getAvailableBugs } from '../bugCatalogue';
-import { parseScenario } from '../format/decode';
-import { scenarioToJson } from '../format/encode';
-import { runToVerdict } from '../verdict';
-import { getHighestRound } from './clusterSystem';
-import { createLadder } from './ladder';
-import { playUntilHarm } from './runPoint';
+import { describeDeed } from '../../narration/sentences/describeLapse.ts';
+import { createCounterexampleRun } from '../../session/experiments/counterexampleRun.ts';
+import { getAvailableBugs } from '../bugCatalogue.ts';
+import { parseScenario } from '../format/decode.ts';
+import { scenarioToJson } from '../format/encode.ts';
+import { runToVerdict } from '../verdict.ts';
+import { getHighestRound } from './clusterSystem.ts';
+import { createLadder } from './ladder.ts';
+import { playUntilHarm } from './runPoint.ts';
 
 const BUGS = PROTOCOL_NAMES.flatMap((protocol) =>
   getAvailableBugs({ protocol, clerks: 1 }).map(({ id, harm, needs }) => {

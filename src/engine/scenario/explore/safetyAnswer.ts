@@ -1,14 +1,14 @@
 import type { BugHarm } from '#protocols/shared/bug';
-import { getMainHarm } from '../../safety/mainViolation';
-import { assumesClocks } from '../../safety/properties/lookup';
-import { type BugCard, findBug, lacksSetting } from '../bugCatalogue';
-import { getBugLessonId } from '../bugLesson';
-import type { ClusterSettings, Scenario } from '../format';
-import { findLapse, type Lapse } from '../lapse';
-import { type ReplayedEvent, replayRunPath } from '../sharing/replay';
-import { createLadder, type LadderSearch } from './ladder';
-import { advance, hasHarm, playUntilHarm, type RunPoint } from './runPoint';
-import type { ExploreRequest, SearchResult, SearchTarget } from './types';
+import { getMainHarm } from '../../safety/mainViolation.ts';
+import { assumesClocks } from '../../safety/properties/lookup.ts';
+import { type BugCard, findBug, lacksSetting } from '../bugCatalogue.ts';
+import { getBugLessonId } from '../bugLesson.ts';
+import type { ClusterSettings, Scenario } from '../format/index.ts';
+import { findLapse, type Lapse } from '../lapse.ts';
+import { type ReplayedEvent, replayRunPath } from '../sharing/replay.ts';
+import { createLadder, type LadderSearch } from './ladder.ts';
+import { advance, hasHarm, playUntilHarm, type RunPoint } from './runPoint.ts';
+import type { ExploreRequest, SearchResult, SearchTarget } from './types.ts';
 
 /** A run that breaks a rule or does harm. */
 export interface Counterexample extends RunPoint {

@@ -5,7 +5,7 @@ import {
   runExploration,
   START_SCRIPTS,
 } from '#testing/engine/scenario/requests.testkit';
-import { findOtherStartingPoints, isInformativeResult } from './startingPoints';
+import { findOtherStartingPoints, isInformativeResult } from './startingPoints.ts';
 
 const call: ClusterEvent = { type: 'heal', at: 0 };
 const fall: ClusterEvent = { type: 'drop', wire: 1, at: 0 };

@@ -2,10 +2,10 @@ import {
   WORKER_READY,
   type WorkerCommand,
   type WorkerReport,
-} from '../../safety/explorer/worker/messages';
-import { serveSearches } from '../../safety/explorer/worker/serveSearches';
-import { startExploration } from './exploration';
-import type { ExploreRequest, SearchProgress, SearchResult } from './types';
+} from '../../safety/explorer/worker/messages.ts';
+import { serveSearches } from '../../safety/explorer/worker/serveSearches.ts';
+import { startExploration } from './exploration.ts';
+import type { ExploreRequest, SearchProgress, SearchResult } from './types.ts';
 
 interface WorkerScope {
   onmessage: ((event: { readonly data: WorkerCommand<ExploreRequest> }) => void) | null;

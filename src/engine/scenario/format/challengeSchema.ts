@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { condition } from './conditionSchema';
-import { MAX_DECOYS, MAX_HINTS, MAX_OFFERED_TIMERS, MAX_SOLUTION_STEPS } from './limits';
+import { condition } from './conditionSchema.ts';
+import { MAX_DECOYS, MAX_HINTS, MAX_OFFERED_TIMERS, MAX_SOLUTION_STEPS } from './limits.ts';
 import {
   name,
   object,
@@ -9,9 +9,9 @@ import {
   proseSchema,
   title,
   wholeNumber,
-} from './primitiveSchemas';
-import { described, SCRIPT_VERBS } from './stepSchemas';
-import { type ActionVerb, PASSIVE_VERBS } from './types';
+} from './primitiveSchemas.ts';
+import { described, SCRIPT_VERBS } from './stepSchemas.ts';
+import { type ActionVerb, PASSIVE_VERBS } from './types.ts';
 
 const ACTION_VERBS = SCRIPT_VERBS.filter(
   (verb): verb is ActionVerb => !PASSIVE_VERBS.some((passive) => passive === verb),

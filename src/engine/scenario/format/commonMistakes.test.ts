@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeScenario } from './decode';
+import { decodeScenario } from './decode.ts';
 
 const scenario = (script: string) =>
   `{ "format": "paxoscope/1", "title": "t", "cluster": { "protocol": "basic", "peers": 3 },\n "script": ${script} }`;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { MAX_PEERS } from './limits';
-import { MESSAGE_KINDS } from './messageKinds';
-import * as a from './primitiveSchemas';
+import { MAX_PEERS } from './limits.ts';
+import { MESSAGE_KINDS } from './messageKinds.ts';
+import * as a from './primitiveSchemas.ts';
 
 const { object, optional, peer, instanceNumber, slot, value } = a;
 

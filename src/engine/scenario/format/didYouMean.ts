@@ -1,5 +1,5 @@
 import editDistance from 'leven';
-import { describeJsonValue } from './parseError';
+import { describeJsonValue } from './parseError.ts';
 
 const VERB_SYNONYMS: Readonly<Record<string, string>> = {
   crash: 'kill',

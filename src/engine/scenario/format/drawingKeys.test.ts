@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { decodeScenario } from './decode';
-import { encodeScenario, scenarioToJson } from './encode';
+import { decodeScenario } from './decode.ts';
+import { encodeScenario, scenarioToJson } from './encode.ts';
 
 const QUESTION = { question: 'Q?', options: ['a', 'b'], answer: 0, because: 'So.' };
 

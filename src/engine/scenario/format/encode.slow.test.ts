@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { decodeScenario } from './decode';
-import { encodeScenario } from './encode';
-import { createFillText, parseFillText } from './fillText';
-import type { Scenario } from './types';
+import { decodeScenario } from './decode.ts';
+import { encodeScenario } from './encode.ts';
+import { createFillText, parseFillText } from './fillText.ts';
+import type { Scenario } from './types.ts';
 
 const folder = 'public/scenarios';
 const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -1,5 +1,5 @@
-import { MAX_EXPRESSION_LENGTH } from './limits';
-import { ParseError } from './parseError';
+import { MAX_EXPRESSION_LENGTH } from './limits.ts';
+import { ParseError } from './parseError.ts';
 
 /** The counters of the enclosing repeats, innermost first. */
 export interface RepeatScope {

@@ -1,4 +1,4 @@
-import { MAX_SCRIPT_STEPS } from './limits';
+import { MAX_SCRIPT_STEPS } from './limits.ts';
 
 /** The filler text that {"fill": length} stands for at this step of a script. */
 export function createFillText(length: number, step: number): string {

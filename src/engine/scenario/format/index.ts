@@ -1,3 +1,3 @@
-export type { BugImpact, CatalogueEntry } from './catalogue';
-export { type DecodeScenarioResult, decodeScenario } from './decode';
-export type * from './types';
+export type { BugImpact, CatalogueEntry } from './catalogue.ts';
+export { type DecodeScenarioResult, decodeScenario } from './decode.ts';
+export type * from './types.ts';

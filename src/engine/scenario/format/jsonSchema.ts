@@ -1,11 +1,11 @@
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
-import { network } from './clusterSchema';
-import { condition, kind, match } from './conditionSchema';
-import { createScenarioFileSchema } from './fileSchema';
-import { inlineScenarioSchema, playlistFileSchema } from './playlist';
-import * as atoms from './primitiveSchemas';
-import { createRepeatSchema, firstSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
+import { network } from './clusterSchema.ts';
+import { condition, kind, match } from './conditionSchema.ts';
+import { createScenarioFileSchema } from './fileSchema.ts';
+import { inlineScenarioSchema, playlistFileSchema } from './playlist.ts';
+import * as atoms from './primitiveSchemas.ts';
+import { createRepeatSchema, firstSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas.ts';
 
 /** Lets editors autocomplete and validate scenario files. */
 export function buildScenarioJsonSchema(): JsonSchema {

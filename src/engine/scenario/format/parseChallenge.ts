@@ -1,14 +1,14 @@
-import { type RawChallenge, TOO_MANY_STEPS } from './challengeSchema';
-import { PATH_DEPENDENT_KEYS, type RawCondition } from './conditionSchema';
-import { MAX_SOLUTION_STEPS } from './limits';
-import { validateNodeNames } from './nodeNames';
-import { ParseError } from './parseError';
-import { parseSteps } from './parseSteps';
-import { isObject } from './primitiveSchemas';
-import { convertCondition } from './stepFromJson';
-import type { Challenge, ClusterSettings, Step } from './types';
-import { unrollScript } from './unroll';
-import type { ValueResolver } from './valueResolver';
+import { type RawChallenge, TOO_MANY_STEPS } from './challengeSchema.ts';
+import { PATH_DEPENDENT_KEYS, type RawCondition } from './conditionSchema.ts';
+import { MAX_SOLUTION_STEPS } from './limits.ts';
+import { validateNodeNames } from './nodeNames.ts';
+import { ParseError } from './parseError.ts';
+import { parseSteps } from './parseSteps.ts';
+import { isObject } from './primitiveSchemas.ts';
+import { convertCondition } from './stepFromJson.ts';
+import type { Challenge, ClusterSettings, Step } from './types.ts';
+import { unrollScript } from './unroll.ts';
+import type { ValueResolver } from './valueResolver.ts';
 
 /** Refuses any move that a puzzle cannot allow. It runs before the schema, whose advice lists all actions of an exercise. */
 export function checkPuzzleMoves(raw: unknown): void {

@@ -1,10 +1,10 @@
 import { decodeOperation, FORMER_CLERKS, isFormerClerk } from '#protocols/shared/kv/operation';
-import { MAX_PRELUDE_STEPS } from './limits';
-import { ParseError } from './parseError';
-import { parseSteps } from './parseSteps';
-import type { ClusterSettings, ScriptVerb, Step } from './types';
-import { unrollScript } from './unroll';
-import { createValueResolver } from './valueResolver';
+import { MAX_PRELUDE_STEPS } from './limits.ts';
+import { ParseError } from './parseError.ts';
+import { parseSteps } from './parseSteps.ts';
+import type { ClusterSettings, ScriptVerb, Step } from './types.ts';
+import { unrollScript } from './unroll.ts';
+import { createValueResolver } from './valueResolver.ts';
 
 const VERBS: readonly ScriptVerb[] = ['start', 'propose', 'deliver', 'fire', 'kill', 'restart'];
 

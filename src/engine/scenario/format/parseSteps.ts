@@ -1,16 +1,16 @@
-import { resolveBugIds } from '../bugCatalogue';
-import { describeUnknownWord } from './didYouMean';
-import { withRepeatContext } from './expression';
-import { validateNodeNames } from './nodeNames';
-import { appendPointer, describeJsonValue, ParseError, parseWithSchema } from './parseError';
-import { fineMs, isObject } from './primitiveSchemas';
-import { validateStepConsistency } from './stepConsistency';
-import { stepFromJson } from './stepFromJson';
-import { firstSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
-import { createTimeOrderCheck } from './timeOrderCheck';
-import type { ClusterSettings, ScriptVerb, Step } from './types';
-import type { UnrolledStep } from './unroll';
-import type { ValueResolver } from './valueResolver';
+import { resolveBugIds } from '../bugCatalogue.ts';
+import { describeUnknownWord } from './didYouMean.ts';
+import { withRepeatContext } from './expression.ts';
+import { validateNodeNames } from './nodeNames.ts';
+import { appendPointer, describeJsonValue, ParseError, parseWithSchema } from './parseError.ts';
+import { fineMs, isObject } from './primitiveSchemas.ts';
+import { validateStepConsistency } from './stepConsistency.ts';
+import { stepFromJson } from './stepFromJson.ts';
+import { firstSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas.ts';
+import { createTimeOrderCheck } from './timeOrderCheck.ts';
+import type { ClusterSettings, ScriptVerb, Step } from './types.ts';
+import type { UnrolledStep } from './unroll.ts';
+import type { ValueResolver } from './valueResolver.ts';
 
 /** Validates the expanded script and converts each step to its tagged form. */
 export function parseSteps(

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { FIGURE_NAMES } from '../course/types';
-import { parseScenario } from './decode';
-import { scenarioToJson } from './encode';
-import { MAX_SCRIPT_STEPS } from './limits';
-import { describeJsonValue, ParseError, parseWithSchema } from './parseError';
+import { FIGURE_NAMES } from '../course/types.ts';
+import { parseScenario } from './decode.ts';
+import { scenarioToJson } from './encode.ts';
+import { MAX_SCRIPT_STEPS } from './limits.ts';
+import { describeJsonValue, ParseError, parseWithSchema } from './parseError.ts';
 import {
   isObject,
   object,
@@ -12,9 +12,9 @@ import {
   text,
   title,
   wholeNumber,
-} from './primitiveSchemas';
-import { parseUntrustedJson } from './safeJson';
-import type { Scenario } from './types';
+} from './primitiveSchemas.ts';
+import { parseUntrustedJson } from './safeJson.ts';
+import type { Scenario } from './types.ts';
 
 export const PLAYLIST_FORMAT = 'paxoscope-order/1';
 export const MAX_PLAYLIST_SLIDES = 500;

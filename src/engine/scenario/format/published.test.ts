@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { estimateEventCount } from '../estimateLength';
-import { buildCatalogue, type CatalogueEntry, withoutSearchTexts } from './catalogue';
-import { decodeScenario } from './decode';
-import { buildPlaylistJsonSchema, buildScenarioJsonSchema } from './jsonSchema';
+import { estimateEventCount } from '../estimateLength.ts';
+import { buildCatalogue, type CatalogueEntry, withoutSearchTexts } from './catalogue.ts';
+import { decodeScenario } from './decode.ts';
+import { buildPlaylistJsonSchema, buildScenarioJsonSchema } from './jsonSchema.ts';
 
 const folder = 'public/scenarios';
 const ids = readdirSync(folder, { recursive: true, encoding: 'utf8' })

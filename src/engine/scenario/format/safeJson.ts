@@ -1,7 +1,7 @@
 import { JsonSyntaxError, parseJson } from '#lib/parseJson';
-import { MAX_FILE_BYTES } from './limits';
-import { appendPointer, describeJsonValue, ParseError } from './parseError';
-import { isObject } from './primitiveSchemas';
+import { MAX_FILE_BYTES } from './limits.ts';
+import { appendPointer, describeJsonValue, ParseError } from './parseError.ts';
+import { isObject } from './primitiveSchemas.ts';
 
 /** Limits the size and rejects keys that could pollute a prototype. */
 export function parseUntrustedJson(input: string): unknown {

@@ -1,5 +1,5 @@
-import { describeJsonValue, ParseError } from './parseError';
-import type { Step, WorkloadCall } from './types';
+import { describeJsonValue, ParseError } from './parseError.ts';
+import type { Step, WorkloadCall } from './types.ts';
 
 /**
  * Checks constraints between a step's fields that the schema cannot express. `pointer` locates the

@@ -1,7 +1,7 @@
-import { evaluateExpression, getCounterValue, type RepeatScope } from './expression';
-import { MAX_INTERPOLATED_CHARS, MAX_UNROLLED_PARTS } from './limits';
-import { appendPointer, ParseError } from './parseError';
-import { isObject } from './primitiveSchemas';
+import { evaluateExpression, getCounterValue, type RepeatScope } from './expression.ts';
+import { MAX_INTERPOLATED_CHARS, MAX_UNROLLED_PARTS } from './limits.ts';
+import { appendPointer, ParseError } from './parseError.ts';
+import { isObject } from './primitiveSchemas.ts';
 
 /** The amount generated so far by expanding repeats. */
 export interface UnrollBudget {

@@ -1,6 +1,6 @@
 import { microsToMs, msToMicros } from '#simulator/time';
-import { ParseError } from './parseError';
-import type { Step } from './types';
+import { ParseError } from './parseError.ts';
+import type { Step } from './types.ts';
 
 /** Checks that time never runs backwards, as far as that is known without running the script. */
 export function createTimeOrderCheck(): (step: Step, pointer: string) => void {

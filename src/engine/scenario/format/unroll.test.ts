@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { decodeScenario } from './decode';
-import type { Step } from './types';
+import { decodeScenario } from './decode.ts';
+import type { Step } from './types.ts';
 
 function decode(script: unknown[]) {
   const cluster = { protocol: 'basic', peers: 5 };

@@ -1,9 +1,9 @@
-import { type RepeatScope, withRepeatContext } from './expression';
-import { MAX_SCRIPT_STEPS } from './limits';
-import { appendPointer, describeJsonValue, ParseError, parseWithSchema } from './parseError';
-import { isObject } from './primitiveSchemas';
-import { repeatSchema } from './stepSchemas';
-import { spendUnrollBudget, substituteCounters, type UnrollBudget } from './substitute';
+import { type RepeatScope, withRepeatContext } from './expression.ts';
+import { MAX_SCRIPT_STEPS } from './limits.ts';
+import { appendPointer, describeJsonValue, ParseError, parseWithSchema } from './parseError.ts';
+import { isObject } from './primitiveSchemas.ts';
+import { repeatSchema } from './stepSchemas.ts';
+import { spendUnrollBudget, substituteCounters, type UnrollBudget } from './substitute.ts';
 
 /** An expanded step that has not been validated yet. */
 export interface UnrolledStep {

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '#testing/lib/cases.testkit';
-import { decodeScenario } from './decode';
-import { MAX_SCRIPT_STEPS } from './limits';
-import { SCRIPT_VERBS } from './stepSchemas';
+import { decodeScenario } from './decode.ts';
+import { MAX_SCRIPT_STEPS } from './limits.ts';
+import { SCRIPT_VERBS } from './stepSchemas.ts';
 
 const example = {
   format: 'paxoscope/1',

@@ -1,8 +1,8 @@
-import { createFillText } from './fillText';
-import { MAX_TOTAL_FILL_LENGTH } from './limits';
-import { ParseError } from './parseError';
-import type { RawValue } from './primitiveSchemas';
-import type { AllowedValues } from './types';
+import { createFillText } from './fillText.ts';
+import { MAX_TOTAL_FILL_LENGTH } from './limits.ts';
+import { ParseError } from './parseError.ts';
+import type { RawValue } from './primitiveSchemas.ts';
+import type { AllowedValues } from './types.ts';
 
 /** Converts the values of one script to strings, step by step. */
 export interface ValueResolver {

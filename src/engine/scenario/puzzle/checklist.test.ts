@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { decodeScenario } from '../format';
-import { scenarioToJson } from '../format/encode';
-import { createRun } from '../run';
-import { checkItems } from './checklist';
-import { describeFinding } from './describeFinding';
+import { scenarioToJson } from '../format/encode.ts';
+import { decodeScenario } from '../format/index.ts';
+import { createRun } from '../run.ts';
+import { checkItems } from './checklist.ts';
+import { describeFinding } from './describeFinding.ts';
 import file from './ownPuzzle.json';
-import { getTimeBounds, searchPuzzle } from './searchPuzzle';
+import { getTimeBounds, searchPuzzle } from './searchPuzzle.ts';
 
 const decode = (challenge, rest = {}) =>
   decodeScenario(

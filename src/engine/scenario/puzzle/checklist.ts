@@ -1,6 +1,6 @@
-import { type ConditionContext, conditionHolds } from '../evaluateCondition';
-import type { Condition, ProtocolName } from '../format';
-import type { Run, Snapshot } from '../run';
+import { type ConditionContext, conditionHolds } from '../evaluateCondition.ts';
+import type { Condition, ProtocolName } from '../format/index.ts';
+import type { Run, Snapshot } from '../run.ts';
 
 export interface CheckedItem {
   /** The author's words. */

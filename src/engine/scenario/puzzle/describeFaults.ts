@@ -4,9 +4,9 @@ import { formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import { microsToMs } from '#simulator/time';
 import type { Envelope } from '#simulator/world';
-import type { Run } from '../run';
-import type { Deviation } from '../sharing/deviations';
-import { type ReplayedEvent, replayRunPath } from '../sharing/replay';
+import type { Run } from '../run.ts';
+import type { Deviation } from '../sharing/deviations.ts';
+import { type ReplayedEvent, replayRunPath } from '../sharing/replay.ts';
 
 /** Names each fault for a puzzle's author, as in "drop accept 1.S1 of instance 0 from S1 to S2, due at 30 ms". */
 export function describeFaults(run: Run, faults: readonly Deviation[]): readonly string[] {

@@ -1,7 +1,7 @@
-import type { Scenario } from '../format';
-import { createRun, type ScenarioError } from '../run';
-import { isPuzzle } from '../runKinds';
-import { getTimeBounds, searchPuzzle } from './searchPuzzle';
+import type { Scenario } from '../format/index.ts';
+import { createRun, type ScenarioError } from '../run.ts';
+import { isPuzzle } from '../runKinds.ts';
+import { getTimeBounds, searchPuzzle } from './searchPuzzle.ts';
 
 export const SOLVED_WITHOUT_FAULT: ScenarioError = {
   pointer: '/challenge/checklist',

@@ -7,9 +7,9 @@ import type { ClusterEvent } from '#protocols/api/world';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { Address } from '#simulator/address';
 import { microsToMs, msToMicros } from '#simulator/time';
-import { playScript } from '../exercise/exercise';
-import type { Run, Snapshot } from '../run';
-import type { Deviation, UntimedClusterEvent } from '../sharing/deviations';
+import { playScript } from '../exercise/exercise.ts';
+import type { Run, Snapshot } from '../run.ts';
+import type { Deviation, UntimedClusterEvent } from '../sharing/deviations.ts';
 
 /** In milliseconds of virtual time. */
 export interface TimeBounds {

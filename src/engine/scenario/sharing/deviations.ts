@@ -1,7 +1,7 @@
 import type { ClusterCall, ClusterEvent } from '#protocols/api/world';
 import type { UntimedEvent } from '#simulator/events';
 import type { Micros } from '#simulator/time';
-import type { Run, Snapshot } from '../run';
+import type { Run, Snapshot } from '../run.ts';
 
 export type UntimedClusterEvent = UntimedEvent<ClusterCall>;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { createRun } from '../run';
-import { digestRun, digestSnapshot } from './digests';
+import { createRun } from '../run.ts';
+import { digestRun, digestSnapshot } from './digests.ts';
 
 test('a snapshot with queued calls has the digest that existing links contain', () => {
   const calls = Array.from({ length: 40 }, (_, i) => ({ op: 'put', key: 'k', value: `v${i}` }));

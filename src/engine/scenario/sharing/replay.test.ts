@@ -16,16 +16,16 @@ import {
 } from '#testing/engine/scenario/interactiveRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
 import { scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
-import { createRun, type Run, type Snapshot } from '../run';
-import { type Deviation, findDeviation } from './deviations';
-import { digestSnapshot } from './digests';
+import { createRun, type Run, type Snapshot } from '../run.ts';
+import { type Deviation, findDeviation } from './deviations.ts';
+import { digestSnapshot } from './digests.ts';
 import {
   MAX_RUN_EVENTS,
   type RunPath,
   replayRunPath,
   runGeneratorSteps,
   runGeneratorToEnd,
-} from './replay';
+} from './replay.ts';
 
 type UserAction = Deviation['happening'];
 

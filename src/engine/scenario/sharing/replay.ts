@@ -1,10 +1,10 @@
 import type { ClusterEvent } from '#protocols/api/world';
 import { ImpossibleEvent } from '#simulator/events';
 import { msToMicros } from '#simulator/time';
-import { MAX_TIME_MS } from '../format/limits';
-import type { Run, Snapshot } from '../run';
-import { type Deviation, deviationToEvent } from './deviations';
-import { findClusterEventError } from './validateEvent';
+import { MAX_TIME_MS } from '../format/limits.ts';
+import type { Run, Snapshot } from '../run.ts';
+import { type Deviation, deviationToEvent } from './deviations.ts';
+import { findClusterEventError } from './validateEvent.ts';
 
 /**
  * A compact description of a run: its length and the user's actions. All other events follow from

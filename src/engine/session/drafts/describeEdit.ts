@@ -1,4 +1,4 @@
-import type { CaptionedBranch } from '../../history/captionedBranch';
+import type { CaptionedBranch } from '../../history/captionedBranch.ts';
 import {
   type DraftStop,
   getDraftForBranch,
@@ -6,7 +6,7 @@ import {
   getDraftSlides,
   isDraftQuestion,
   type LessonDraft,
-} from '../../history/lessonDraft';
+} from '../../history/lessonDraft.ts';
 
 export interface EditDescription {
   /** A sentence for the notice of Undo. */

@@ -1,8 +1,8 @@
 import { isJsonEqual } from '#lib/json';
-import { comparePositions, type DraftStop, isDraftQuestion } from '../../history/lessonDraft';
-import type { DrawingKeys, Scenario, Step } from '../../scenario/format';
-import type { RunOutline } from '../lesson/runOutline';
-import { resolveSlideOptions, type SlideOptions } from '../lesson/slideOptions';
+import { comparePositions, type DraftStop, isDraftQuestion } from '../../history/lessonDraft.ts';
+import type { DrawingKeys, Scenario, Step } from '../../scenario/format/index.ts';
+import type { RunOutline } from '../lesson/runOutline.ts';
+import { resolveSlideOptions, type SlideOptions } from '../lesson/slideOptions.ts';
 
 /** A lesson as it is in the editor. */
 export interface EditedLesson {

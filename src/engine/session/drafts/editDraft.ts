@@ -3,15 +3,15 @@ import type {
   DraftPosition,
   DraftQuestion,
   DraftSlide,
-} from '../../history/captionedBranch';
+} from '../../history/captionedBranch.ts';
 import {
   comparePositions,
   getDraftQuestions,
   getDraftSlides,
   isSameSlidePosition,
   type LessonDraft,
-} from '../../history/lessonDraft';
-import { setDraftQuestion, setDraftSlide } from './setDraftStop';
+} from '../../history/lessonDraft.ts';
+import { setDraftQuestion, setDraftSlide } from './setDraftStop.ts';
 
 export const removeDraftQuestion = (
   draft: LessonDraft | null,

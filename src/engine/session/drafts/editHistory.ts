@@ -1,9 +1,9 @@
-import { toCaptionedBranch } from '../../history/captionedBranch';
-import { adoptLesson, copyLesson } from '../../history/copyLesson';
-import type { LessonDraft } from '../../history/lessonDraft';
-import type { EditStep, UndoneEdit, UndoStep } from '../../history/undoHistory';
-import type { SessionCore } from '../playback/core/sessionCore';
-import { describeEdit } from './describeEdit';
+import { toCaptionedBranch } from '../../history/captionedBranch.ts';
+import { adoptLesson, copyLesson } from '../../history/copyLesson.ts';
+import type { LessonDraft } from '../../history/lessonDraft.ts';
+import type { EditStep, UndoneEdit, UndoStep } from '../../history/undoHistory.ts';
+import type { SessionCore } from '../playback/core/sessionCore.ts';
+import { describeEdit } from './describeEdit.ts';
 
 /** Makes each change of the draft's store a step of the open run's history. */
 export interface EditHistory {

@@ -1,16 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import type { DraftSlide } from '../../history/captionedBranch';
+import type { DraftSlide } from '../../history/captionedBranch.ts';
 import {
   getDraftNarration,
   getDraftQuestions,
   getDraftSlides,
   hasDraftEdits,
   type LessonDraft,
-} from '../../history/lessonDraft';
-import { createEmptySlide, deleteDraftSlide, moveDraftSlide, removeDraftSlide } from './editDraft';
-import { setDraftQuestion, setDraftSlide } from './setDraftStop';
+} from '../../history/lessonDraft.ts';
+import {
+  createEmptySlide,
+  deleteDraftSlide,
+  moveDraftSlide,
+  removeDraftSlide,
+} from './editDraft.ts';
+import { setDraftQuestion, setDraftSlide } from './setDraftStop.ts';
 
 const ask = { question: 'Q', options: ['a', 'b'], answer: 0, because: 'So.' };
 

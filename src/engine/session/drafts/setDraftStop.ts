@@ -5,7 +5,7 @@ import type {
   DraftPosition,
   DraftQuestion,
   DraftSlide,
-} from '../../history/captionedBranch';
+} from '../../history/captionedBranch.ts';
 import {
   type DraftStop,
   type Edit,
@@ -13,7 +13,7 @@ import {
   isDraftQuestion,
   isSameSlidePosition,
   type LessonDraft,
-} from '../../history/lessonDraft';
+} from '../../history/lessonDraft.ts';
 
 function withEdit<T extends DraftPosition>(
   edits: readonly Edit<T>[],

@@ -1,8 +1,8 @@
 /* A lesson's file cannot hold a slide without a caption or an unfinished question, so earlier releases stored them beside it. */
 
-import type { CaptionedBranch } from '../../history/captionedBranch';
-import { type DraftStop, getDraftNarration, type LessonDraft } from '../../history/lessonDraft';
-import { setDraftStop } from './setDraftStop';
+import type { CaptionedBranch } from '../../history/captionedBranch.ts';
+import { type DraftStop, getDraftNarration, type LessonDraft } from '../../history/lessonDraft.ts';
+import { setDraftStop } from './setDraftStop.ts';
 
 /** Less than the distance between a slide and a question that is added to it. */
 const ORDER_STEP = 2 ** -20;

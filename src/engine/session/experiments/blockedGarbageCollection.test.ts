@@ -4,15 +4,15 @@ import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { parseAddress } from '#simulator/address';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { buildLogModel } from '../../../web/diagrams/log/model/buildLogModel';
-import { listSumServers } from '../../../web/diagrams/log/model/minSum';
-import { RUNNING_LOG_OPTIONS } from '../../../web/diagrams/log/model/runningLog';
-import { getSlides } from '../../history/slides';
-import { getLogProgress } from '../../snapshot/logMarkers';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { getReadingMs } from '../playback/pacing/readingTime';
-import { resolveCaption } from '../views/caption';
-import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
+import { buildLogModel } from '../../../web/diagrams/log/model/buildLogModel.ts';
+import { listSumServers } from '../../../web/diagrams/log/model/minSum.ts';
+import { RUNNING_LOG_OPTIONS } from '../../../web/diagrams/log/model/runningLog.ts';
+import { getSlides } from '../../history/slides.ts';
+import { getLogProgress } from '../../snapshot/logMarkers.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
+import { getReadingMs } from '../playback/pacing/readingTime.ts';
+import { resolveCaption } from '../views/caption.ts';
+import { createExperimentScenario, getExperiments, playExperiment } from './experiments.ts';
 
 const FRAME_MS = 50;
 

@@ -2,9 +2,9 @@
 
 import { getProtocol } from '#protocols/registry/protocols';
 import { CLERK_RETRY_TIMER } from '#protocols/shared/kv/clerkRules';
-import type { ClerkName, ClusterSettings, PeerName } from '../../scenario/format';
-import { haveApplied } from './conditions';
-import { deliverBroadcast, deliverReplies, type ScriptBuilder } from './scriptBuilder';
+import type { ClerkName, ClusterSettings, PeerName } from '../../scenario/format/index.ts';
+import { haveApplied } from './conditions.ts';
+import { deliverBroadcast, deliverReplies, type ScriptBuilder } from './scriptBuilder.ts';
 
 /** The cluster with a retry timer that outlasts a script. */
 export const withPatientClients = (cluster: ClusterSettings): ClusterSettings => ({

@@ -10,17 +10,17 @@ import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPi
 import {
   buildFocusedTimeline,
   ROUND_OPTIONS,
-} from '../../../web/diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { getSlides } from '../../history/slides';
-import { isForgottenByAll } from '../../narration/facts/slots/slotFacts';
-import { getBugLessonId } from '../../scenario/bugLesson';
-import { createRun } from '../../scenario/run';
-import { resolveCaption } from '../views/caption';
-import { getSubject } from '../views/subject';
-import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
-import { getFeaturedBugs } from './featuredBugs';
-import { createRunWithoutBug } from './withoutBug';
+} from '../../../web/diagrams/timeline/model/focusedTimeline.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { getSlides } from '../../history/slides.ts';
+import { isForgottenByAll } from '../../narration/facts/slots/slotFacts.ts';
+import { getBugLessonId } from '../../scenario/bugLesson.ts';
+import { createRun } from '../../scenario/run.ts';
+import { resolveCaption } from '../views/caption.ts';
+import { getSubject } from '../views/subject.ts';
+import { createExperimentScenario, getExperiments, playExperiment } from './experiments.ts';
+import { getFeaturedBugs } from './featuredBugs.ts';
+import { createRunWithoutBug } from './withoutBug.ts';
 
 const BOX = PICTURE_BOXES['1280×720'];
 /** The messages that tell how far their sender has come. */

@@ -1,5 +1,5 @@
 import type { ProtocolName } from '#protocols/api/settings';
-import { type BugCard, findBug } from '../../scenario/bugCatalogue';
+import { type BugCard, findBug } from '../../scenario/bugCatalogue.ts';
 
 /** Common mistakes whose lessons are short and end in harm. Each protocol has some of them. */
 const FEATURED_BUG_IDS = [

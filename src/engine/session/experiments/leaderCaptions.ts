@@ -1,8 +1,8 @@
 /* The stops that several experiments with a leader have in common. */
 
-import type { PeerName } from '../../scenario/format';
-import { sent } from './points';
-import { hasPings, type ScriptBuilder, timeOutFirst } from './scriptBuilder';
+import type { PeerName } from '../../scenario/format/index.ts';
+import { sent } from './points.ts';
+import { hasPings, type ScriptBuilder, timeOutFirst } from './scriptBuilder.ts';
 
 /** The end of a conclusion in Multi-Paxos, whose old leader drops the request that has lost slot 1. */
 export const RETRIES_IN_SLOT_2 = 'A client has to retry **a=x**, which goes to slot 2.';

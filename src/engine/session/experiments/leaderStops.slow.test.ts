@@ -7,9 +7,9 @@ import {
   layOutSandboxTimeline,
   PICTURE_BOXES,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { getSlides } from '../../history/slides';
-import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { getSlides } from '../../history/slides.ts';
+import { createExperimentScenario, getExperiments, playExperiment } from './experiments.ts';
 
 const BOX = PICTURE_BOXES['1440×900'];
 

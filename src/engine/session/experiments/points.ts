@@ -1,9 +1,13 @@
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
-import { getSlotFacts } from '../../safety/recordFacts';
-import type { MessagePattern, PeerName, ScriptHighlightTarget } from '../../scenario/format';
-import type { ScriptBuilder } from './scriptBuilder';
+import { getSlotFacts } from '../../safety/recordFacts.ts';
+import type {
+  MessagePattern,
+  PeerName,
+  ScriptHighlightTarget,
+} from '../../scenario/format/index.ts';
+import type { ScriptBuilder } from './scriptBuilder.ts';
 
 export const sent = (pattern: MessagePattern): ScriptHighlightTarget => ({
   sent: { ...pattern, nth: 1 },

@@ -1,7 +1,7 @@
-import type { PeerName } from '../../scenario/format';
-import { isChosen, PUT_A, PUT_B } from './conditions';
-import { sent } from './points';
-import { beginningWith, type ScriptBuilder } from './scriptBuilder';
+import type { PeerName } from '../../scenario/format/index.ts';
+import { isChosen, PUT_A, PUT_B } from './conditions.ts';
+import { sent } from './points.ts';
+import { beginningWith, type ScriptBuilder } from './scriptBuilder.ts';
 
 /** A value is chosen, its proposer crashes before anyone knows, and the next proposer has to adopt it. */
 export function writeProposerCrash(script: ScriptBuilder): void {

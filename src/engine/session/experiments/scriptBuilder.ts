@@ -14,11 +14,11 @@ import type {
   Scenario,
   ScriptHighlightTarget,
   Step,
-} from '../../scenario/format';
-import type { MessageKindName } from '../../scenario/format/messageKinds';
-import type { ScriptVerb, StepArgs } from '../../scenario/format/types';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { CHECK_TIMER } from '../../snapshot/timeouts';
+} from '../../scenario/format/index.ts';
+import type { MessageKindName } from '../../scenario/format/messageKinds.ts';
+import type { ScriptVerb, StepArgs } from '../../scenario/format/types.ts';
+import { createRun, type Snapshot } from '../../scenario/run.ts';
+import { CHECK_TIMER } from '../../snapshot/timeouts.ts';
 
 /** How long a script waits for a condition, in virtual milliseconds. */
 const WAIT_LIMIT_MS = 2000;

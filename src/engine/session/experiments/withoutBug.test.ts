@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { getBugLessonId } from '../../scenario/bugLesson';
-import { runToVerdict } from '../../scenario/verdict';
-import { getFeaturedBugs } from './featuredBugs';
-import { createRunWithoutBug } from './withoutBug';
+import { getBugLessonId } from '../../scenario/bugLesson.ts';
+import { runToVerdict } from '../../scenario/verdict.ts';
+import { getFeaturedBugs } from './featuredBugs.ts';
+import { createRunWithoutBug } from './withoutBug.ts';
 
 const LESSONS = PROTOCOL_NAMES.flatMap((protocol) =>
   getFeaturedBugs(protocol).map(({ id }) => getBugLessonId(protocol, id)),

@@ -4,12 +4,12 @@
  */
 
 import { getProtocol } from '#protocols/registry/protocols';
-import { getBugLessonId } from '../../scenario/bugLesson';
-import type { PeerName, Scenario } from '../../scenario/format';
-import type { MessageKindName } from '../../scenario/format/messageKinds';
-import { isChosen } from './conditions';
-import { sent } from './points';
-import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder';
+import { getBugLessonId } from '../../scenario/bugLesson.ts';
+import type { PeerName, Scenario } from '../../scenario/format/index.ts';
+import type { MessageKindName } from '../../scenario/format/messageKinds.ts';
+import { isChosen } from './conditions.ts';
+import { sent } from './points.ts';
+import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder.ts';
 
 interface Companion {
   /** The lesson's steps are kept up to this caption, counted from 1, which is the first to tell of the bug. */

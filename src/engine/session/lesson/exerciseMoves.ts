@@ -7,11 +7,11 @@ import {
   getSlotState,
 } from '#protocols/registry/serverQueries';
 import { findEnvelope } from '#simulator/world';
-import type { Branch, BranchStep } from '../../history/branch';
-import { getStep, isCrashed } from '../../history/visibleChanges';
-import type { Snapshot } from '../../scenario/run';
-import { isRoutineHeartbeat } from '../../snapshot/heartbeats';
-import { isHeartbeat } from '../../snapshot/messageTitles';
+import type { Branch, BranchStep } from '../../history/branch.ts';
+import { getStep, isCrashed } from '../../history/visibleChanges.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { isRoutineHeartbeat } from '../../snapshot/heartbeats.ts';
+import { isHeartbeat } from '../../snapshot/messageTitles.ts';
 
 /** Whether an exercise stops at this event. Retries that reach nobody go on forever, so it stops only at the first of a series. */
 export function isExerciseMove(branch: Branch, eventIndex: number): boolean {

@@ -3,10 +3,10 @@
  * viewer's own by comparing them with the script, so that a link needs to store nothing more.
  */
 
-import type { Action } from '../../history/externalEvents';
-import { getMessageKey, listFaults } from '../../history/whatIf';
-import type { Scenario } from '../../scenario/format';
-import { getScriptedRun } from './scriptedRun';
+import type { Action } from '../../history/externalEvents.ts';
+import { getMessageKey, listFaults } from '../../history/whatIf.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { getScriptedRun } from './scriptedRun.ts';
 
 const getFaultKey = ({ event, message }: Action): string =>
   message ? `${event.type} ${getMessageKey(message)}` : JSON.stringify({ ...event, at: 0 });

@@ -1,6 +1,6 @@
-import type { QuizQuestion } from '../../history/questions';
-import type { LessonPosition } from '../../history/slides';
-import type { ExerciseUiState } from './exercisePlayer';
+import type { QuizQuestion } from '../../history/questions.ts';
+import type { LessonPosition } from '../../history/slides.ts';
+import type { ExerciseUiState } from './exercisePlayer.ts';
 
 /** Everything that decides what Next, Back and Escape do. */
 export interface LessonSituation {

@@ -1,9 +1,9 @@
-import type { QuizQuestion } from '../../history/questions';
-import { findPreviousSlide, type RequestedStop } from '../../history/slides';
-import type { Snapshot } from '../../scenario/run';
-import type { SteppingMode } from '../../scenario/runKinds';
-import { playToEnd, playUntilReached } from '../playback/core/moves';
-import type { SessionCore } from '../playback/core/sessionCore';
+import type { QuizQuestion } from '../../history/questions.ts';
+import { findPreviousSlide, type RequestedStop } from '../../history/slides.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import type { SteppingMode } from '../../scenario/runKinds.ts';
+import { playToEnd, playUntilReached } from '../playback/core/moves.ts';
+import type { SessionCore } from '../playback/core/sessionCore.ts';
 
 /** Moves the cursor between slides. */
 export interface LessonNavigation {

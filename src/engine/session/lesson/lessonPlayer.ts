@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../history/questions';
-import type { Scenario } from '../../scenario/format';
-import { isOwnRun } from '../../scenario/runKinds';
-import { playToEnd } from '../playback/core/moves';
-import type { SessionCore } from '../playback/core/sessionCore';
-import type { PlaybackControls } from '../playback/playback';
-import type { ExercisePlayer } from './exercisePlayer';
+import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../history/questions.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { isOwnRun } from '../../scenario/runKinds.ts';
+import { playToEnd } from '../playback/core/moves.ts';
+import type { SessionCore } from '../playback/core/sessionCore.ts';
+import type { PlaybackControls } from '../playback/playback.ts';
+import type { ExercisePlayer } from './exercisePlayer.ts';
 import {
   getLessonMove,
   getSlideAfterNext,
@@ -13,19 +13,19 @@ import {
   type LessonCommand,
   type LessonMove,
   type LessonSituation,
-} from './lessonMoves';
-import type { LessonNavigation } from './lessonNavigation';
-import { findQuestionAhead, findQuestionBehind, getExerciseSituation } from './lessonSituation';
+} from './lessonMoves.ts';
+import type { LessonNavigation } from './lessonNavigation.ts';
+import { findQuestionAhead, findQuestionBehind, getExerciseSituation } from './lessonSituation.ts';
 import {
   type ActivePlaylist,
   createPlaylistCursor,
   getPlaylistSituation,
   type PlaylistCursor,
-} from './playlistPlayer';
-import { countFigureSteps } from './playlistSlides';
-import { createSlideshow } from './slideshow';
-import { createTransitionPlayer, type TransitionPlayer } from './slideTransition';
-import { createWhatIfController, type WhatIfController } from './whatIf';
+} from './playlistPlayer.ts';
+import { countFigureSteps } from './playlistSlides.ts';
+import { createSlideshow } from './slideshow.ts';
+import { createTransitionPlayer, type TransitionPlayer } from './slideTransition.ts';
+import { createWhatIfController, type WhatIfController } from './whatIf.ts';
 
 /** Presents a lesson or playlist by carrying out the moves that `getLessonMove` decides. */
 export interface LessonPlayer

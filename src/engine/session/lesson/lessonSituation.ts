@@ -1,17 +1,17 @@
-import type { Branch } from '../../history/branch';
+import type { Branch } from '../../history/branch.ts';
 import {
   getQuestionsBetween,
   getQuestionsToAsk,
   type QuizAnswers,
   type QuizQuestion,
-} from '../../history/questions';
-import { getSlides } from '../../history/slides';
-import { isExercise } from '../../scenario/runKinds';
-import type { SessionState } from '../state/state';
-import type { ExercisePlayer } from './exercisePlayer';
-import type { LessonSituation } from './lessonMoves';
-import type { ActivePlaylist } from './playlistPlayer';
-import { isRunSlide } from './playlistSlides';
+} from '../../history/questions.ts';
+import { getSlides } from '../../history/slides.ts';
+import { isExercise } from '../../scenario/runKinds.ts';
+import type { SessionState } from '../state/state.ts';
+import type { ExercisePlayer } from './exercisePlayer.ts';
+import type { LessonSituation } from './lessonMoves.ts';
+import type { ActivePlaylist } from './playlistPlayer.ts';
+import { isRunSlide } from './playlistSlides.ts';
 
 function getQuestionsAfter(
   { scenario, preferences }: SessionState,

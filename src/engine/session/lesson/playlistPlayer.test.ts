@@ -5,12 +5,12 @@ import {
   getCurrentPlaylist,
   openPlaylistText,
   serializePlaylist,
-} from '../../../web/services/course/playlists';
-import type { PageOptions } from '../../../web/services/pageSession';
-import { parseUrlOptions } from '../../../web/services/url/urlHash';
-import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
-import { isSlidePending } from './playlistPlayer';
-import { startsNewRun } from './playlistSlides';
+} from '../../../web/services/course/playlists.ts';
+import type { PageOptions } from '../../../web/services/pageSession.ts';
+import { parseUrlOptions } from '../../../web/services/url/urlHash.ts';
+import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink.ts';
+import { isSlidePending } from './playlistPlayer.ts';
+import { startsNewRun } from './playlistSlides.ts';
 
 const order = (slides: readonly object[], more: object = {}) =>
   JSON.stringify({ format: 'paxoscope-order/1', title: 'Lecture 5', beats: slides, ...more });

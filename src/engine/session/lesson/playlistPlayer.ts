@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Scenario } from '../../scenario/format';
-import type { SessionState } from '../state/state';
-import type { PlaylistSituation } from './lessonMoves';
-import { countFigureSteps, getRunSlideAt, isRunSlide, type LoadedSlide } from './playlistSlides';
-import type { SavedPlaylist } from './savedPlaylist';
+import type { Scenario } from '../../scenario/format/index.ts';
+import type { SessionState } from '../state/state.ts';
+import type { PlaylistSituation } from './lessonMoves.ts';
+import { countFigureSteps, getRunSlideAt, isRunSlide, type LoadedSlide } from './playlistSlides.ts';
+import type { SavedPlaylist } from './savedPlaylist.ts';
 
 /** The slides of a lecture: one whole lesson, or a selection from several. */
 export interface LoadedPlaylist {

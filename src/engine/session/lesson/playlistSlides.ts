@@ -1,7 +1,7 @@
-import { getSlides } from '../../history/slides';
-import type { NumberedLesson } from '../../scenario/course/course';
-import type { FigureName } from '../../scenario/course/types';
-import type { Scenario } from '../../scenario/format';
+import { getSlides } from '../../history/slides.ts';
+import type { NumberedLesson } from '../../scenario/course/course.ts';
+import type { FigureName } from '../../scenario/course/types.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
 
 /** A slide of a scenario that has been loaded. */
 export interface RunSlide {

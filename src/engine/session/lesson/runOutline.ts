@@ -3,12 +3,12 @@ import { getNodeKvState } from '#protocols/registry/serverQueries';
 import type { KvState } from '#protocols/shared/kv/store';
 import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 import type { Address } from '#simulator/address';
-import type { Scenario, Step } from '../../scenario/format';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { getConfigurationChanges, hasSlotWithTwoSets } from '../../snapshot/configurations';
-import { getHighestSlot, getLogCell } from '../../snapshot/logCells';
-import { getLogProgress, getProposalWindow } from '../../snapshot/logMarkers';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
+import type { Scenario, Step } from '../../scenario/format/index.ts';
+import { createRun, type Snapshot } from '../../scenario/run.ts';
+import { getConfigurationChanges, hasSlotWithTwoSets } from '../../snapshot/configurations.ts';
+import { getHighestSlot, getLogCell } from '../../snapshot/logCells.ts';
+import { getLogProgress, getProposalWindow } from '../../snapshot/logMarkers.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 
 /** What happens in a run up to its last slide or question, so that its diagrams can keep one shape. */
 export interface RunOutline {

@@ -1,6 +1,6 @@
-import { type Branch, createBranch } from '../../history/branch';
-import type { Scenario } from '../../scenario/format';
-import { createRun } from '../../scenario/run';
+import { type Branch, createBranch } from '../../history/branch.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { createRun } from '../../scenario/run.ts';
 
 /** Looking further ahead would delay the first slide. */
 const MAX_EVENTS = 1000;

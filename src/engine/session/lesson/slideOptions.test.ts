@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { getQuestions } from '../../history/questions';
-import type { Scenario } from '../../scenario/format';
-import { resolveSlideOptions, type SlideOptions } from './slideOptions';
+import { getQuestions } from '../../history/questions.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { resolveSlideOptions, type SlideOptions } from './slideOptions.ts';
 
 const say = (keys: object = {}): object => ({ say: { text: 'A slide.', ...keys } });
 const ask = (keys: object = {}): object => ({

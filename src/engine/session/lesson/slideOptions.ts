@@ -1,7 +1,7 @@
 import { getProtocol } from '#protocols/registry/protocols';
-import { getQuestions, type QuizQuestion } from '../../history/questions';
-import { getSlides, type Slide } from '../../history/slides';
-import type { TimelinePicture } from '../../narration/facts/focus/pictures';
+import { getQuestions, type QuizQuestion } from '../../history/questions.ts';
+import { getSlides, type Slide } from '../../history/slides.ts';
+import type { TimelinePicture } from '../../narration/facts/focus/pictures.ts';
 import type {
   DrawingKeys,
   DrawName,
@@ -10,9 +10,9 @@ import type {
   PeerName,
   Scenario,
   ScriptHighlightTarget,
-} from '../../scenario/format';
-import { LOG_PART_NAMES, type LogPartName } from '../../scenario/format/types';
-import { getRunOutline, type RunOutline } from './runOutline';
+} from '../../scenario/format/index.ts';
+import { LOG_PART_NAMES, type LogPartName } from '../../scenario/format/types.ts';
+import { getRunOutline, type RunOutline } from './runOutline.ts';
 
 export type SlideDiagram = 'cluster' | 'timeline' | 'log' | 'votes';
 

@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Branch } from '../../history/branch';
-import type { LessonPosition } from '../../history/slides';
-import { isHeartbeat } from '../../snapshot/messageTitles';
-import type { SessionCore } from '../playback/core/sessionCore';
+import type { Branch } from '../../history/branch.ts';
+import type { LessonPosition } from '../../history/slides.ts';
+import { isHeartbeat } from '../../snapshot/messageTitles.ts';
+import type { SessionCore } from '../playback/core/sessionCore.ts';
 
 /**
  * Half of one hop, which covers the events after `from` up to `to`. While `arriving`, the messages

@@ -1,6 +1,6 @@
-import type { LessonPosition } from '../../history/slides';
-import type { SessionCore } from '../playback/core/sessionCore';
-import type { TransitionPlayer } from './slideTransition';
+import type { LessonPosition } from '../../history/slides.ts';
+import type { SessionCore } from '../playback/core/sessionCore.ts';
+import type { TransitionPlayer } from './slideTransition.ts';
 
 interface Presenter extends Pick<TransitionPlayer, 'transition'> {
   isOver(): boolean;

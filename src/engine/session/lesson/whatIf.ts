@@ -1,29 +1,29 @@
 import { listNamedValues, renderPhrase } from '#protocols/shared/phrase';
 import { NO_OP } from '#protocols/shared/value';
 import type { SnapshotId } from '#simulator/snapshotTree';
-import type { Action } from '../../history/externalEvents';
-import { findFirstUserAction, type LessonStop } from '../../history/slides';
-import { findLastChange, findNextChange } from '../../history/visibleChanges';
-import { createWhatIf, listUserActions } from '../../history/whatIf';
-import { describeLeftBehind } from '../../narration/sentences/describeActions';
-import { describeMilestone } from '../../narration/sentences/describeMilestone';
+import type { Action } from '../../history/externalEvents.ts';
+import { findFirstUserAction, type LessonStop } from '../../history/slides.ts';
+import { findLastChange, findNextChange } from '../../history/visibleChanges.ts';
+import { createWhatIf, listUserActions } from '../../history/whatIf.ts';
+import { describeLeftBehind } from '../../narration/sentences/describeActions.ts';
+import { describeMilestone } from '../../narration/sentences/describeMilestone.ts';
 import {
   describeEarlierVotes,
   describeWhatIfEvent,
-} from '../../narration/sentences/describeWhatIf';
-import { describeWhatIfEnd } from '../../narration/sentences/describeWhatIfEnd';
-import { hasPart } from '../../narration/stops/milestones';
-import type { Stop } from '../../narration/stops/stops';
-import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import type { Run, Snapshot } from '../../scenario/run';
-import { advanceTo, goToStop } from '../playback/core/moves';
-import type { SessionCore } from '../playback/core/sessionCore';
-import type { PerformAction } from '../playback/userActions';
-import { omitKeptFaults } from './keptFaults';
-import { returnToScript } from './lessonNavigation';
-import { hidesCalls, resolveSlideOptions } from './slideOptions';
-import { describeSlotDrop, findSlotDrop } from './slotDrop';
-import { listWhatIfStops } from './whatIfStops';
+} from '../../narration/sentences/describeWhatIf.ts';
+import { describeWhatIfEnd } from '../../narration/sentences/describeWhatIfEnd.ts';
+import { hasPart } from '../../narration/stops/milestones.ts';
+import type { Stop } from '../../narration/stops/stops.ts';
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos.ts';
+import type { Run, Snapshot } from '../../scenario/run.ts';
+import { advanceTo, goToStop } from '../playback/core/moves.ts';
+import type { SessionCore } from '../playback/core/sessionCore.ts';
+import type { PerformAction } from '../playback/userActions.ts';
+import { omitKeptFaults } from './keptFaults.ts';
+import { returnToScript } from './lessonNavigation.ts';
+import { hidesCalls, resolveSlideOptions } from './slideOptions.ts';
+import { describeSlotDrop, findSlotDrop } from './slotDrop.ts';
+import { listWhatIfStops } from './whatIfStops.ts';
 
 /** Leaves a lesson to explore an alternative, and returns to it. */
 export interface WhatIfController {

@@ -1,17 +1,17 @@
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { decodeOperation } from '#protocols/shared/kv/index';
-import type { Branch, BranchStep } from '../../history/branch';
-import { type Action, isAction } from '../../history/externalEvents';
-import { cursorAt, type RunCursor } from '../../history/visibleChanges';
-import { describeLoneDecision } from '../../narration/sentences/describeLoneDecision';
-import { hasPart, isRetry } from '../../narration/stops/milestones';
-import { getStopsUntilRest } from '../../narration/stops/rest';
-import type { Stop } from '../../narration/stops/stops';
-import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import { describeProgressObstacle } from '../../snapshot/obstacles';
-import { isLeftover } from './exerciseMoves';
-import { findSlotDrop, isResendInFlight, type SlotDrop } from './slotDrop';
+import type { Branch, BranchStep } from '../../history/branch.ts';
+import { type Action, isAction } from '../../history/externalEvents.ts';
+import { cursorAt, type RunCursor } from '../../history/visibleChanges.ts';
+import { describeLoneDecision } from '../../narration/sentences/describeLoneDecision.ts';
+import { hasPart, isRetry } from '../../narration/stops/milestones.ts';
+import { getStopsUntilRest } from '../../narration/stops/rest.ts';
+import type { Stop } from '../../narration/stops/stops.ts';
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos.ts';
+import { describeProgressObstacle } from '../../snapshot/obstacles.ts';
+import { isLeftover } from './exerciseMoves.ts';
+import { findSlotDrop, isResendInFlight, type SlotDrop } from './slotDrop.ts';
 
 /** Bounds the simulation of a what-if in which something new happens for ever. */
 const MAX_STOPS_AFTER_ACTION = 60;

@@ -4,11 +4,11 @@ import { isRoutineMessage } from '#protocols/registry/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { anyOf, inOrder, says, startsWith, wholeCaption } from '#testing/captions.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
-import { getSlotFacts } from '../../safety/recordFacts';
-import { getFollowedProposer } from '../../snapshot/followedProposer';
-import { getLogCell } from '../../snapshot/logCells';
-import { DEFAULT_POLICY } from '../state/playerMachine';
-import { createReader, getReadingMs } from './pacing/readingTime';
+import { getSlotFacts } from '../../safety/recordFacts.ts';
+import { getFollowedProposer } from '../../snapshot/followedProposer.ts';
+import { getLogCell } from '../../snapshot/logCells.ts';
+import { DEFAULT_POLICY } from '../state/playerMachine.ts';
+import { createReader, getReadingMs } from './pacing/readingTime.ts';
 
 const ANSWER = wholeCaption(
   says.replyReceived({ client: 'C1', server: /S\d/ }),

@@ -1,9 +1,9 @@
 import { greatest } from 'd3-array';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getProtocol } from '#protocols/registry/protocols';
-import { hasMessageInFlight } from '../../history/visibleChanges';
-import type { Run, Snapshot } from '../../scenario/run';
-import { getLeaders } from '../../snapshot/requestOutlook';
+import { hasMessageInFlight } from '../../history/visibleChanges.ts';
+import type { Run, Snapshot } from '../../scenario/run.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
 
 /** Nine PMMC servers need 144. */
 const MAX_EVENTS = 500;

@@ -1,6 +1,6 @@
 import { describeAmbiguity, parseDecimalNumber, parseWholeNumber } from '#lib/typedNumber';
 import { type Micros, msToMicros } from '#simulator/time';
-import type { RunGoal } from './runGoal';
+import type { RunGoal } from './runGoal.ts';
 
 const MAX_NUMBER = 1_000_000_000;
 const UNIT = /ms\s*$/i;

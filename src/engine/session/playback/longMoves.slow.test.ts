@@ -3,10 +3,10 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { countCalls } from '#testing/countCalls.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { playUnhealthyRun, playWithCrashedServer } from '#testing/engine/unhealthyRuns.testkit';
-import { createWaitTracer } from '../../history/waitTrace';
-import { findNextStop, searchPreviousStop } from '../../narration/stops/stops';
-import { runGeneratorToEnd } from '../../scenario/sharing/replay';
-import { getLogProgress } from '../../snapshot/logMarkers';
+import { createWaitTracer } from '../../history/waitTrace.ts';
+import { findNextStop, searchPreviousStop } from '../../narration/stops/stops.ts';
+import { runGeneratorToEnd } from '../../scenario/sharing/replay.ts';
+import { getLogProgress } from '../../snapshot/logMarkers.ts';
 
 /** @param clockReadMs the time that each event takes */
 async function open({ run, runPath, length }, clockReadMs = 0) {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { getRunLimitWarning } from './core/runLimits';
+import { getRunLimitWarning } from './core/runLimits.ts';
 
 const LEADER = getBundledScenarios('multi').load('kill-the-leader.json');
 

@@ -1,8 +1,8 @@
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Micros } from '#simulator/time';
-import type { Branch } from '../../history/branch';
-import { PLAYBACK_CHUNK_MS, startTimeBudget } from './core/chunkedWork';
-import type { FrameScheduler, VirtualClock } from './core/clock';
+import type { Branch } from '../../history/branch.ts';
+import { PLAYBACK_CHUNK_MS, startTimeBudget } from './core/chunkedWork.ts';
+import type { FrameScheduler, VirtualClock } from './core/clock.ts';
 
 /** Advances virtual time while the session is playing. */
 export interface PlaybackLoop {

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
-import { findLastAction } from '../../narration/facts/busyRunQueries';
-import type { SessionState } from '../state/state';
+import { findLastAction } from '../../narration/facts/busyRunQueries.ts';
+import type { SessionState } from '../state/state.ts';
 
 /** Whether this change of state shows what came of the user's latest fault or repair. */
 function showsOutcome(now: SessionState, before: SessionState): boolean {

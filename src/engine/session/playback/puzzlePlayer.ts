@@ -1,16 +1,16 @@
 import type { ClusterEvent } from '#protocols/api/world';
 import { joinPhrases, type PhraseOrString } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
-import { type Branch, createBranch } from '../../history/branch';
-import type { LessonPosition } from '../../history/slides';
-import { findStopToPlay, getStopsUntilRest } from '../../narration/stops/rest';
-import type { Fault, FirstMessage } from '../../scenario/course/puzzles';
-import type { Run, Snapshot } from '../../scenario/run';
-import { isPuzzle } from '../../scenario/runKinds';
-import type { CurrentBranchReader } from '../state/currentBranchReader';
-import { advanceTo } from './core/moves';
-import type { SessionCore } from './core/sessionCore';
-import type { PerformAction, UserActions } from './userActions';
+import { type Branch, createBranch } from '../../history/branch.ts';
+import type { LessonPosition } from '../../history/slides.ts';
+import { findStopToPlay, getStopsUntilRest } from '../../narration/stops/rest.ts';
+import type { Fault, FirstMessage } from '../../scenario/course/puzzles.ts';
+import type { Run, Snapshot } from '../../scenario/run.ts';
+import { isPuzzle } from '../../scenario/runKinds.ts';
+import type { CurrentBranchReader } from '../state/currentBranchReader.ts';
+import { advanceTo } from './core/moves.ts';
+import type { SessionCore } from './core/sessionCore.ts';
+import type { PerformAction, UserActions } from './userActions.ts';
 
 /** In a puzzle, every change of the faults shows its result at once, instead of playing towards it. */
 export interface PuzzlePlayer {

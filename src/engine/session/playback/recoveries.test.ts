@@ -5,9 +5,9 @@ import { listBandNames } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { LOW_BOX, layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { findConnectedLeader } from '../../narration/facts/busyRunQueries';
-import { listCatchUps } from '../../narration/facts/slots/catchUps';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { findConnectedLeader } from '../../narration/facts/busyRunQueries.ts';
+import { listCatchUps } from '../../narration/facts/slots/catchUps.ts';
 
 const OUTAGES = ['crash', 'partition'].flatMap((fault) =>
   ['proposer', 'follower'].flatMap((victim) =>

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { SessionState } from '../state/state';
-import { createVirtualClock, type FrameScheduler, type VirtualClock } from './core/clock';
-import { getApparentSpeed } from './pacing/pace';
+import type { SessionState } from '../state/state.ts';
+import { createVirtualClock, type FrameScheduler, type VirtualClock } from './core/clock.ts';
+import { getApparentSpeed } from './pacing/pace.ts';
 
 /**
  * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.

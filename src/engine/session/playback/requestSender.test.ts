@@ -7,12 +7,12 @@ import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { FRAMES_PER_SECOND, openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { addClient } from '../../../web/panels/key-value/addClient';
-import { getSlotHistory } from '../../narration/facts/slots/slotHistory';
-import { getReplicaViews } from '../../snapshot/keyValue';
-import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers';
-import { getShownPicture } from '../state/lookBack';
-import { getCaptionSubject } from '../views/subject';
+import { addClient } from '../../../web/panels/key-value/addClient.ts';
+import { getSlotHistory } from '../../narration/facts/slots/slotHistory.ts';
+import { getReplicaViews } from '../../snapshot/keyValue.ts';
+import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers.ts';
+import { getShownPicture } from '../state/lookBack.ts';
+import { getCaptionSubject } from '../views/subject.ts';
 
 describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   test('a request takes about four seconds, under one caption and one server’s machines', {

@@ -14,13 +14,13 @@ import { formatBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { nameShortEntry } from '#protocols/shared/valueLabels';
 import { type Address, formatAddress } from '#simulator/address';
-import { describeFact } from '../../narration/sentences/factWords';
-import { describeSummaryItem } from '../../narration/sentences/narrator';
-import { toSentence } from '../../narration/sentences/toSentence';
-import { getSlotFacts } from '../../safety/recordFacts';
-import type { Snapshot } from '../../scenario/run';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal';
+import { describeFact } from '../../narration/sentences/factWords.ts';
+import { describeSummaryItem } from '../../narration/sentences/narrator.ts';
+import { toSentence } from '../../narration/sentences/toSentence.ts';
+import { getSlotFacts } from '../../safety/recordFacts.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
+import { type StopCheckContext, type StopCondition, VIOLATION_CONDITION } from './runGoal.ts';
 
 const always = () => true;
 

@@ -9,11 +9,11 @@ import { sampleCases } from '#testing/lib/scale.testkit';
 import {
   buildFocusedTimeline,
   ROUND_OPTIONS,
-} from '../../../web/diagrams/timeline/model/focusedTimeline';
-import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls';
-import { findLogOffer } from '../../../web/panels/log/logOffers';
-import { getShownPicture } from '../state/lookBack';
-import { getSubject } from '../views/subject';
+} from '../../../web/diagrams/timeline/model/focusedTimeline.ts';
+import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls.ts';
+import { findLogOffer } from '../../../web/panels/log/logOffers.ts';
+import { getShownPicture } from '../state/lookBack.ts';
+import { getSubject } from '../views/subject.ts';
 
 /** Requests of two clients, some of which overlap, with drops and an outage. */
 function generateRun(protocol, seed) {

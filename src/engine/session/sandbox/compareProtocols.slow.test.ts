@@ -5,11 +5,11 @@ import { msToMicros } from '#simulator/time';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { type Branch, createBranch } from '../../history/branch';
-import { getCountersAt, messagesPerCommand } from '../../narration/facts/counters';
-import type { Scenario } from '../../scenario/format';
-import { createRun } from '../../scenario/run';
-import { replayRunPath, runGeneratorToEnd } from '../../scenario/sharing/replay';
+import { type Branch, createBranch } from '../../history/branch.ts';
+import { getCountersAt, messagesPerCommand } from '../../narration/facts/counters.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { createRun } from '../../scenario/run.ts';
+import { replayRunPath, runGeneratorToEnd } from '../../scenario/sharing/replay.ts';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,
@@ -21,7 +21,7 @@ import {
   startOriginalRun,
   startVariantRun,
   usesVariant,
-} from './compareProtocols';
+} from './compareProtocols.ts';
 
 const [LIBRARY, WAITS, PAUSES, RETRIES] = COMPARED_VARIANTS as [
   ComparedVariant,

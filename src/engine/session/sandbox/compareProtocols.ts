@@ -8,18 +8,18 @@ import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import type { TimerMs } from '#protocols/shared/timeouts';
 import { ImpossibleEvent } from '#simulator/events';
 import { type Micros, msToMicros } from '#simulator/time';
-import { hasBusyClient } from '../../history/visibleChanges';
-import { getCountersAt, type RunCounters } from '../../narration/facts/counters';
-import { listSettings } from '../../narration/sentences/timeoutWords';
-import type { ClusterSettings, Scenario } from '../../scenario/format';
-import { createRun, type Run, type Snapshot } from '../../scenario/run';
-import { type Deviation, findDeviation } from '../../scenario/sharing/deviations';
-import type { RunPath } from '../../scenario/sharing/replay';
-import { getTimeouts } from '../../snapshot/timeouts';
-import { simulateFirstElection } from '../playback/firstElection';
-import { canRunWithProtocol, scaleToNetwork, withProtocol } from './switchProtocol';
-import { translateEventToProtocol } from './translateEvent';
-import { createReplay, type Replay, type ReplayPosition } from './uncheckedReplay';
+import { hasBusyClient } from '../../history/visibleChanges.ts';
+import { getCountersAt, type RunCounters } from '../../narration/facts/counters.ts';
+import { listSettings } from '../../narration/sentences/timeoutWords.ts';
+import type { ClusterSettings, Scenario } from '../../scenario/format/index.ts';
+import { createRun, type Run, type Snapshot } from '../../scenario/run.ts';
+import { type Deviation, findDeviation } from '../../scenario/sharing/deviations.ts';
+import type { RunPath } from '../../scenario/sharing/replay.ts';
+import { getTimeouts } from '../../snapshot/timeouts.ts';
+import { simulateFirstElection } from '../playback/firstElection.ts';
+import { canRunWithProtocol, scaleToNetwork, withProtocol } from './switchProtocol.ts';
+import { translateEventToProtocol } from './translateEvent.ts';
+import { createReplay, type Replay, type ReplayPosition } from './uncheckedReplay.ts';
 
 /** A protocol variant that a run can be compared with. */
 export interface ComparedVariant extends ComparedVariantInfo {

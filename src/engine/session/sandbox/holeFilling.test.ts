@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { getLogCell } from '../../snapshot/logCells';
-import { createExperimentScenario, getExperiments } from '../experiments/experiments';
-import { fillHole, type Hole, planHoleFill } from './holeFilling';
+import { getLogCell } from '../../snapshot/logCells.ts';
+import { createExperimentScenario, getExperiments } from '../experiments/experiments.ts';
+import { fillHole, type Hole, planHoleFill } from './holeFilling.ts';
 
 describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
   const slot = getProtocol(protocol).hasLeader ? 1 : 2;

@@ -8,9 +8,9 @@ import { NO_OP } from '#protocols/shared/value';
 import { type Address, formatAddress } from '#simulator/address';
 import type { UntimedEvent } from '#simulator/events';
 import { getManualEventTime } from '#simulator/manualEventTime';
-import type { Run, Snapshot } from '../../scenario/run';
-import { getLogCell } from '../../snapshot/logCells';
-import type { Session } from '../session';
+import type { Run, Snapshot } from '../../scenario/run.ts';
+import { getLogCell } from '../../snapshot/logCells.ts';
+import type { Session } from '../session.ts';
 
 export interface Hole {
   readonly server: Address;

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { PRESETS } from '#coursework/log-setup/presets';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { buildScenario, typeLog } from '#testing/engine/randomLogs.testkit';
-import { listDifferentChoices } from '../../history/differentChoices';
-import { digestSnapshot } from '../../scenario/sharing/digests';
-import { openLogRun } from './logRun';
-import { startOver } from './newRun';
+import { listDifferentChoices } from '../../history/differentChoices.ts';
+import { digestSnapshot } from '../../scenario/sharing/digests.ts';
+import { openLogRun } from './logRun.ts';
+import { startOver } from './newRun.ts';
 
 const TAKEOVER = PRESETS[1].log;
 

@@ -5,20 +5,20 @@ import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
 import { maxBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
-import type { ClusterSettings, Scenario } from '../../scenario/format';
-import type { TypedLog } from '../../scenario/format/types';
-import { createRun } from '../../scenario/run';
-import { isOwnRun, isUnscripted } from '../../scenario/runKinds';
-import { getLeaders } from '../../snapshot/requestOutlook';
-import type { Session } from '../session';
-import { SANDBOX_SPEED } from '../state/speed';
+import type { ClusterSettings, Scenario } from '../../scenario/format/index.ts';
+import type { TypedLog } from '../../scenario/format/types.ts';
+import { createRun } from '../../scenario/run.ts';
+import { isOwnRun, isUnscripted } from '../../scenario/runKinds.ts';
+import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import type { Session } from '../session.ts';
+import { SANDBOX_SPEED } from '../state/speed.ts';
 import {
   createNewRun,
   createSandboxScenario,
   getNewRunOptions,
   getUsualTimers,
   listConditionsSetAside,
-} from './newRun';
+} from './newRun.ts';
 
 /** The cluster for which a log is built. It has the sandbox's usual settings, which the builder relies on. */
 export function createLogCluster(protocol: ProtocolName, peers: number): ClusterSettings {

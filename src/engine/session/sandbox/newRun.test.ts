@@ -5,11 +5,11 @@ import { says } from '#testing/captions.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { decodeScenario } from '../../scenario/format';
-import { encodeScenario } from '../../scenario/format/encode';
-import { getActiveLeaders } from '../../snapshot/leaderView';
-import { chooseRoute, DEFAULT_REQUEST_OPTIONS } from '../state/requestOptions';
-import { createEmptyScenario, createSandboxScenario, openNewRun, startOver } from './newRun';
+import { encodeScenario } from '../../scenario/format/encode.ts';
+import { decodeScenario } from '../../scenario/format/index.ts';
+import { getActiveLeaders } from '../../snapshot/leaderView.ts';
+import { chooseRoute, DEFAULT_REQUEST_OPTIONS } from '../state/requestOptions.ts';
+import { createEmptyScenario, createSandboxScenario, openNewRun, startOver } from './newRun.ts';
 
 test.each([
   [

@@ -3,8 +3,8 @@ import { isLeading } from '#protocols/registry/serverQueries';
 import { type Address, formatAddress } from '#simulator/address';
 import { getPartitionCuts, isLinkCut } from '#simulator/links';
 import type { CutLink } from '#simulator/world';
-import { getPartitionGroups } from '../../snapshot/partitionGroups';
-import type { Session } from '../session';
+import { getPartitionGroups } from '../../snapshot/partitionGroups.ts';
+import type { Session } from '../session.ts';
 
 /** The sides that the form has. Further ones are shown as its last. */
 export const SIDE_NAMES = ['A', 'B', 'C'] as const;

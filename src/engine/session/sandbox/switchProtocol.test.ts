@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { PROTOCOLS } from '#protocols/registry/protocols';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import type { Scenario } from '../../scenario/format';
-import { findScenarioError } from '../../scenario/run';
-import { runToVerdict } from '../../scenario/verdict';
-import { canRunWithProtocol, withProtocol } from './switchProtocol';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { findScenarioError } from '../../scenario/run.ts';
+import { runToVerdict } from '../../scenario/verdict.ts';
+import { canRunWithProtocol, withProtocol } from './switchProtocol.ts';
 
 const call = { call: { clerk: 'C1', op: 'put', key: 'k', value: '1' } };
 const scenarioWith = (...script: readonly unknown[]) => scenario(script, { clerks: 2 });

@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { runToVerdict } from '../../scenario/verdict';
-import { getActiveLeaders } from '../../snapshot/leaderView';
-import { createScriptBuilder } from '../experiments/scriptBuilder';
-import { createNewRun, createSandboxScenario } from './newRun';
+import { runToVerdict } from '../../scenario/verdict.ts';
+import { getActiveLeaders } from '../../snapshot/leaderView.ts';
+import { createScriptBuilder } from '../experiments/scriptBuilder.ts';
+import { createNewRun, createSandboxScenario } from './newRun.ts';
 
 /** How many servers are elected after the first leader of a new PMMC run crashes. */
 function countSuccessors(peers, seed) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { getTimeouts } from '../../snapshot/timeouts';
-import { listFields, readEntries, toEntries } from './timeoutForm';
+import { getTimeouts } from '../../snapshot/timeouts.ts';
+import { listFields, readEntries, toEntries } from './timeoutForm.ts';
 
 const FILE_TIMERS = [
   {},

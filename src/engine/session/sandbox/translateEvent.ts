@@ -2,7 +2,7 @@ import type { ClusterEvent } from '#protocols/api/world';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { QueuedCall } from '#protocols/shared/kv/index';
 import type { Address } from '#simulator/address';
-import type { ClusterSettings } from '../../scenario/format';
+import type { ClusterSettings } from '../../scenario/format/index.ts';
 
 /**
  * Adapts an external event for a comparison run. Returns null for actions on single messages and

@@ -1,9 +1,9 @@
 import type { ClusterEvent, ClusterOutcome } from '#protocols/api/world';
 import { getClusterKernel } from '#protocols/registry/kernels';
 import type { Micros } from '#simulator/time';
-import { createRunTraceBuilder, type RunTrace } from '../../history/runTrace';
-import { recordFacts } from '../../safety/recordFacts';
-import type { Run, Snapshot } from '../../scenario/run';
+import { createRunTraceBuilder, type RunTrace } from '../../history/runTrace.ts';
+import { recordFacts } from '../../safety/recordFacts.ts';
+import type { Run, Snapshot } from '../../scenario/run.ts';
 
 export interface ReplayPosition {
   readonly snapshot: Snapshot;

@@ -1,9 +1,9 @@
-import type { Branch } from '../../history/branch';
-import type { CaptionedBranch } from '../../history/captionedBranch';
-import type { EventSummary } from '../../narration/sentences/eventSummary';
-import type { EventNarration } from '../../narration/sentences/narrator';
-import type { Run } from '../../scenario/run';
-import type { RunPath } from '../../scenario/sharing/replay';
+import type { Branch } from '../../history/branch.ts';
+import type { CaptionedBranch } from '../../history/captionedBranch.ts';
+import type { EventSummary } from '../../narration/sentences/eventSummary.ts';
+import type { EventNarration } from '../../narration/sentences/narrator.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { RunPath } from '../../scenario/sharing/replay.ts';
 
 export interface CurrentBranchReader
   extends Pick<

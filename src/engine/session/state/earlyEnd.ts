@@ -1,7 +1,7 @@
-import type { Branch } from '../../history/branch';
-import { hasBusyClient } from '../../history/visibleChanges';
-import type { Scenario } from '../../scenario/format';
-import { isExperiment } from '../../scenario/runKinds';
+import type { Branch } from '../../history/branch.ts';
+import { hasBusyClient } from '../../history/visibleChanges.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { isExperiment } from '../../scenario/runKinds.ts';
 
 /**
  * Whether an experiment has made its point while a client still waits, as PMMC's race has. Playing halts there,

@@ -1,4 +1,4 @@
-import type { Snapshot } from '../../scenario/run';
+import type { Snapshot } from '../../scenario/run.ts';
 
 /** What bears on the edge between the timeline and the log. Undo takes none of it back; a new run does. */
 export interface EdgeChoices {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { playToEnd } from '#testing/engine/branch.testkit';
-import type { Branch } from '../../history/branch';
-import { findAdjacentMatch } from '../playback/core/eventSearchController';
-import { createEventSearcher, type EventQuery, parseEventQuery } from './eventSearch';
+import type { Branch } from '../../history/branch.ts';
+import { findAdjacentMatch } from '../playback/core/eventSearchController.ts';
+import { createEventSearcher, type EventQuery, parseEventQuery } from './eventSearch.ts';
 
 const check = { fire: { peer: 'S1', timer: 'heartbeatCheck' } };
 const LED = [

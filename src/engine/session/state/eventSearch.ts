@@ -9,13 +9,13 @@ import { type Ballot, formatBallot } from '#protocols/shared/ballot';
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, parseAddress } from '#simulator/address';
-import type { BranchRecords } from '../../history/branchRecords';
-import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace';
-import type { TracedWait } from '../../history/waitTrace';
-import { listMessagesSentAt } from '../../narration/facts/traceSelections';
-import type { EventSummary } from '../../narration/sentences/eventSummary';
-import { getEventSummary } from '../../narration/sentences/eventSummary';
-import { narrateSummary } from '../../narration/sentences/narrator';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace.ts';
+import type { TracedWait } from '../../history/waitTrace.ts';
+import { listMessagesSentAt } from '../../narration/facts/traceSelections.ts';
+import type { EventSummary } from '../../narration/sentences/eventSummary.ts';
+import { getEventSummary } from '../../narration/sentences/eventSummary.ts';
+import { narrateSummary } from '../../narration/sentences/narrator.ts';
 
 /** One message of an event, or the event itself, must match all filters. */
 export interface EventQuery {

@@ -9,8 +9,8 @@ import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
-} from '../experiments/experiments';
-import { getShownPicture } from './lookBack';
+} from '../experiments/experiments.ts';
+import { getShownPicture } from './lookBack.ts';
 
 function openExperiment(protocol, title, stop) {
   const run = openRun({ protocol });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { buildCaptionedColumns } from '../../../web/diagrams/timeline/model/columns/captionedColumns';
-import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/focus/pictures';
-import { findRoundEnd } from '../../narration/facts/openRound';
-import { resolveCaption } from '../views/caption';
-import { FOLLOWING, getDrawing, getShownPicture } from './lookBack';
+import { buildCaptionedColumns } from '../../../web/diagrams/timeline/model/columns/captionedColumns.ts';
+import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/focus/pictures.ts';
+import { findRoundEnd } from '../../narration/facts/openRound.ts';
+import { resolveCaption } from '../views/caption.ts';
+import { FOLLOWING, getDrawing, getShownPicture } from './lookBack.ts';
 
 /** Three Puts in *Instances*, and a click on the column of instance 1. */
 function openSecondRound() {

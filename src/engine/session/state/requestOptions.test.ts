@@ -6,7 +6,7 @@ import {
   getRoute,
   getSender,
   listServersToTry,
-} from './requestOptions';
+} from './requestOptions.ts';
 
 const openCluster = (options) => openTestSandbox({ clerks: 2, ...options }).state();
 

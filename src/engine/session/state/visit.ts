@@ -1,7 +1,7 @@
 /* A visit takes the whole screen to an earlier moment, and remembers the one that it has left. */
 
-import { findSlotDecision } from '../../narration/facts/slots/firstDecisions';
-import type { SessionState } from './state';
+import { findSlotDecision } from '../../narration/facts/slots/firstDecisions.ts';
+import type { SessionState } from './state.ts';
 
 /** Whether a click on this slot goes to its round. During a visit, that may lie ahead. */
 export function canVisitSlot(

@@ -4,7 +4,7 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { playImprovisedRun } from '#testing/engine/narration/generatedRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
-import { getShownPicture } from '../state/lookBack';
+import { getShownPicture } from '../state/lookBack.ts';
 
 /** What the button offers from now until the run rests, without repetitions. */
 function listOffers(run) {

@@ -1,6 +1,6 @@
-import { findConcurrency } from '../../narration/facts/focus/concurrency';
-import { isBeTheNetwork, isExperiment, isPuzzle } from '../../scenario/runKinds';
-import type { SessionState } from '../state/state';
+import { findConcurrency } from '../../narration/facts/focus/concurrency.ts';
+import { isBeTheNetwork, isExperiment, isPuzzle } from '../../scenario/runKinds.ts';
+import type { SessionState } from '../state/state.ts';
 
 /**
  * The view that would show the latest requests better than *Messages* does, or null. It is *Ballots*

@@ -1,18 +1,18 @@
 /* The evidence of the captions that the narration does not word: an event's own sentence, and a script's. */
 
 import { type Address, parseAddress } from '#simulator/address';
-import { type Evidence, NO_EVIDENCE } from '../../narration/facts/evidence';
-import { getScriptEvidence } from '../../narration/facts/focus/scriptEvidence';
-import { findMainPart } from '../../narration/sentences/describeMilestone';
-import { getPartEvidence } from '../../narration/sentences/milestoneEvidence';
-import type { MilestoneKind, MilestonePart } from '../../narration/stops/milestoneParts';
-import type { LogPartName, ScriptHighlightTarget } from '../../scenario/format/types';
-import { getMessageSlot } from '../../snapshot/messageTitles';
-import { findMinStanding } from '../../snapshot/minStanding';
-import type { CurrentBranchReader } from '../state/currentBranchReader';
-import type { SessionState } from '../state/state';
-import { findHeadlineSlot } from './actingRoles';
-import { findActor, isServer } from './eventServer';
+import { type Evidence, NO_EVIDENCE } from '../../narration/facts/evidence.ts';
+import { getScriptEvidence } from '../../narration/facts/focus/scriptEvidence.ts';
+import { findMainPart } from '../../narration/sentences/describeMilestone.ts';
+import { getPartEvidence } from '../../narration/sentences/milestoneEvidence.ts';
+import type { MilestoneKind, MilestonePart } from '../../narration/stops/milestoneParts.ts';
+import type { LogPartName, ScriptHighlightTarget } from '../../scenario/format/types.ts';
+import { getMessageSlot } from '../../snapshot/messageTitles.ts';
+import { findMinStanding } from '../../snapshot/minStanding.ts';
+import type { CurrentBranchReader } from '../state/currentBranchReader.ts';
+import type { SessionState } from '../state/state.ts';
+import { findHeadlineSlot } from './actingRoles.ts';
+import { findActor, isServer } from './eventServer.ts';
 
 export interface CaptionEvidence extends Evidence {
   /** The event that the caption describes, if it describes a single one, and what that has achieved. */

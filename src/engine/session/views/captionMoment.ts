@@ -1,6 +1,6 @@
-import { findLastChange } from '../../history/visibleChanges';
-import type { Outcome } from '../../narration/sentences/outcome';
-import type { SessionState } from '../state/state';
+import { findLastChange } from '../../history/visibleChanges.ts';
+import type { Outcome } from '../../narration/sentences/outcome.ts';
+import type { SessionState } from '../state/state.ts';
 
 /** What a row of the captions' table reads. */
 export interface CaptionMoment {

@@ -7,7 +7,7 @@ import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { findUnlabelled, layOutCaptioned, SCREENS } from '#testing/web/diagrams/citations.testkit';
 import { findColumnProblems } from '#testing/web/diagrams/citedColumns.testkit';
-import { resolveCaption } from './caption';
+import { resolveCaption } from './caption.ts';
 
 function actRandomly(run, pick, value) {
   const getWorld = () => run.state().snapshot.world;

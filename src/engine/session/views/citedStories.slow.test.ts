@@ -12,16 +12,16 @@ import {
 import {
   buildFocusedTimeline,
   ROUND_OPTIONS,
-} from '../../../web/diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
+} from '../../../web/diagrams/timeline/model/focusedTimeline.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
 import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
-} from '../experiments/experiments';
-import { resolveCaption } from './caption';
-import { getCaptionBelowHoldUp, getHoldUp } from './holdUp';
-import { getSubject } from './subject';
+} from '../experiments/experiments.ts';
+import { resolveCaption } from './caption.ts';
+import { getCaptionBelowHoldUp, getHoldUp } from './holdUp.ts';
+import { getSubject } from './subject.ts';
 
 function put(run, ...values) {
   for (const value of values) {

@@ -9,8 +9,8 @@ import {
   getNextBallot,
   listWaitingMessages,
   nameWaitingMessage,
-} from '../../snapshot/singleValue';
-import { beginBallot, createNetworkScenario, handleMessage } from '../sandbox/networkRun';
+} from '../../snapshot/singleValue.ts';
+import { beginBallot, createNetworkScenario, handleMessage } from '../sandbox/networkRun.ts';
 
 // A sentence that is true of its speaker can be false of the cluster. These runs reach such states, and compare the
 // caption with all the servers.

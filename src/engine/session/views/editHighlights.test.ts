@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { resolveSlideHighlight } from '../../narration/facts/focus/slideHighlight';
+import { resolveSlideHighlight } from '../../narration/facts/focus/slideHighlight.ts';
 import {
   type HighlightableTarget,
   isTargetHighlighted,
   removeStaleHighlights,
   toggleHighlightTarget,
   toggleQuorumHighlight,
-} from './editHighlights';
+} from './editHighlights.ts';
 
 /** S1 has sent its request to both other servers. */
 function asked() {

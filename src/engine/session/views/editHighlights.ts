@@ -1,14 +1,14 @@
 import { formatAddress } from '#simulator/address';
 import { findEnvelope } from '#simulator/world';
-import type { TracedMessage } from '../../history/runTrace';
-import { groupSent, resolveSlideHighlight } from '../../narration/facts/focus/slideHighlight';
-import type { ScriptHighlightTarget } from '../../scenario/format';
-import type { Snapshot } from '../../scenario/run';
+import type { TracedMessage } from '../../history/runTrace.ts';
+import { groupSent, resolveSlideHighlight } from '../../narration/facts/focus/slideHighlight.ts';
+import type { ScriptHighlightTarget } from '../../scenario/format/index.ts';
+import type { Snapshot } from '../../scenario/run.ts';
 import {
   createMessageMatch,
   createMessagePattern,
-} from '../../scenario/sharing/record/eventToStep';
-import type { SelectionTarget } from '../../snapshot/selectionTarget';
+} from '../../scenario/sharing/record/eventToStep.ts';
+import type { SelectionTarget } from '../../snapshot/selectionTarget.ts';
 
 export type HighlightableTarget = Extract<SelectionTarget, { kind: 'server' | 'message' | 'cell' }>;
 

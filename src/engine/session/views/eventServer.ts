@@ -1,6 +1,6 @@
 import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
-import type { BranchRecords } from '../../history/branchRecords';
-import type { RunTrace } from '../../history/runTrace';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import type { RunTrace } from '../../history/runTrace.ts';
 
 /** For a message that did not arrive, its intended receiver. */
 export function getEventServer(

@@ -1,4 +1,4 @@
-import type { Action } from '../../history/externalEvents';
+import type { Action } from '../../history/externalEvents.ts';
 import {
   endsWithCollection,
   findLastChange,
@@ -7,28 +7,28 @@ import {
   isRunning,
   MAX_ROUTINE_EVENTS,
   type RunCursor,
-} from '../../history/visibleChanges';
-import { cite, type Statement } from '../../narration/facts/evidence';
-import { type ExplainedRun, explainRun } from '../../narration/facts/explainRun';
-import { getAnswerEvidence } from '../../narration/facts/focus/outcomeEvidence';
-import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/focus/outcomeScope';
-import { isInProgress, isLongCatchUp, listCatchUps } from '../../narration/facts/slots/catchUps';
-import { describeHarm } from '../../narration/sentences/describeHarm';
-import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome';
-import { describeBallotReuse } from '../../narration/sentences/outcomes/answers';
-import { describeMinGoal } from '../../narration/sentences/outcomes/minGoal';
-import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries';
-import { toSentence } from '../../narration/sentences/toSentence';
-import { describeViolation } from '../../narration/sentences/violationSummaries';
-import { hasDecided } from '../../narration/stops/foldRounds';
-import { hasPart } from '../../narration/stops/milestones';
-import { isAtRest } from '../../narration/stops/rest';
-import { getStops, isCollectionStop } from '../../narration/stops/stops';
-import { getMainViolation } from '../../safety/mainViolation';
-import type { Snapshot } from '../../scenario/run';
-import { canApplySlot } from '../../snapshot/logMarkers';
-import type { CurrentBranchReader } from '../state/currentBranchReader';
-import type { SessionState } from '../state/state';
+} from '../../history/visibleChanges.ts';
+import { cite, type Statement } from '../../narration/facts/evidence.ts';
+import { type ExplainedRun, explainRun } from '../../narration/facts/explainRun.ts';
+import { getAnswerEvidence } from '../../narration/facts/focus/outcomeEvidence.ts';
+import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/focus/outcomeScope.ts';
+import { isInProgress, isLongCatchUp, listCatchUps } from '../../narration/facts/slots/catchUps.ts';
+import { describeHarm } from '../../narration/sentences/describeHarm.ts';
+import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome.ts';
+import { describeBallotReuse } from '../../narration/sentences/outcomes/answers.ts';
+import { describeMinGoal } from '../../narration/sentences/outcomes/minGoal.ts';
+import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries.ts';
+import { toSentence } from '../../narration/sentences/toSentence.ts';
+import { describeViolation } from '../../narration/sentences/violationSummaries.ts';
+import { hasDecided } from '../../narration/stops/foldRounds.ts';
+import { hasPart } from '../../narration/stops/milestones.ts';
+import { isAtRest } from '../../narration/stops/rest.ts';
+import { getStops, isCollectionStop } from '../../narration/stops/stops.ts';
+import { getMainViolation } from '../../safety/mainViolation.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { canApplySlot } from '../../snapshot/logMarkers.ts';
+import type { CurrentBranchReader } from '../state/currentBranchReader.ts';
+import type { SessionState } from '../state/state.ts';
 
 /** The caption is read on every change of the session's state. */
 const OUTCOMES = new WeakMap<

@@ -1,15 +1,15 @@
 import { isJsonEqual } from '#lib/json';
-import { noteCopy } from '../../history/appendOnlyIndex';
-import type { BranchStep } from '../../history/branch';
-import type { BranchRecords } from '../../history/branchRecords';
-import { isAction } from '../../history/externalEvents';
-import { createRunTraceBuilder } from '../../history/runTrace';
-import { MAX_ROUTINE_EVENTS } from '../../history/visibleChanges';
-import type { RunSource } from '../../narration/facts/recentEvents';
-import { isStopToPlay } from '../../narration/stops/rest';
-import { getStops, type Stop } from '../../narration/stops/stops';
-import type { Run } from '../../scenario/run';
-import type { CurrentBranchReader } from '../state/currentBranchReader';
+import { noteCopy } from '../../history/appendOnlyIndex.ts';
+import type { BranchStep } from '../../history/branch.ts';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import { isAction } from '../../history/externalEvents.ts';
+import { createRunTraceBuilder } from '../../history/runTrace.ts';
+import { MAX_ROUTINE_EVENTS } from '../../history/visibleChanges.ts';
+import type { RunSource } from '../../narration/facts/recentEvents.ts';
+import { isStopToPlay } from '../../narration/stops/rest.ts';
+import { getStops, type Stop } from '../../narration/stops/stops.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { CurrentBranchReader } from '../state/currentBranchReader.ts';
 
 /** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
 export interface Forecast extends RunSource {

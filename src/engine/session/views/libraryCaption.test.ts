@@ -6,10 +6,10 @@ import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit'
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { describeMilestone } from '../../narration/sentences/describeMilestone';
-import { getLogProgress } from '../../snapshot/logMarkers';
-import { LIBRARY_OPTIONS } from '../sandbox/newRun';
-import { findOutcome } from './findOutcome';
+import { describeMilestone } from '../../narration/sentences/describeMilestone.ts';
+import { getLogProgress } from '../../snapshot/logMarkers.ts';
+import { LIBRARY_OPTIONS } from '../sandbox/newRun.ts';
+import { findOutcome } from './findOutcome.ts';
 
 function openLibrary(peers = 3) {
   const run = openRun({ ...LIBRARY_OPTIONS, peers });

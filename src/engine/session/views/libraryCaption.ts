@@ -1,12 +1,12 @@
 /* The captions for the calls of the Paxos library. */
 
-import { isShownAsCall } from '../../history/libraryCalls';
-import { findLatestCall } from '../../history/traceQueries';
-import { describeLibraryCall } from '../../narration/sentences/describeLibraryCall';
-import { describeStatus } from '../../narration/sentences/describeStatus';
-import type { Outcome } from '../../narration/sentences/outcome';
-import type { CaptionEvidence } from './captionEvidence';
-import { type CaptionMoment, getToldStep } from './captionMoment';
+import { isShownAsCall } from '../../history/libraryCalls.ts';
+import { findLatestCall } from '../../history/traceQueries.ts';
+import { describeLibraryCall } from '../../narration/sentences/describeLibraryCall.ts';
+import { describeStatus } from '../../narration/sentences/describeStatus.ts';
+import type { Outcome } from '../../narration/sentences/outcome.ts';
+import type { CaptionEvidence } from './captionEvidence.ts';
+import { type CaptionMoment, getToldStep } from './captionMoment.ts';
 
 /** The answer of the Status that the user has just called. */
 export function tellStatus({ state: { statusCall, snapshot } }: CaptionMoment): Outcome | null {

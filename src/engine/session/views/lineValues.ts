@@ -6,8 +6,8 @@ import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import type { Snapshot } from '../../scenario/run';
-import { getServerContext, getServerView } from '../../snapshot/serverView';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getServerContext, getServerView } from '../../snapshot/serverView.ts';
 
 /** What the Inspector writes beside a line of pseudo-code. */
 export interface LineValue {

@@ -1,12 +1,12 @@
 import { range } from 'd3-array';
 import { NO_OP } from '#protocols/shared/value';
-import type { BranchRecords } from '../../history/branchRecords';
-import { getStanding, listBetween } from '../../history/traceQueries';
-import { explainRun } from '../../narration/facts/explainRun';
-import { skipsSlotInUse } from '../../narration/sentences/milestoneWords';
-import type { MilestonePart } from '../../narration/stops/milestoneParts';
-import type { SessionState } from '../state/state';
-import { resolveCaption } from './caption';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import { getStanding, listBetween } from '../../history/traceQueries.ts';
+import { explainRun } from '../../narration/facts/explainRun.ts';
+import { skipsSlotInUse } from '../../narration/sentences/milestoneWords.ts';
+import type { MilestonePart } from '../../narration/stops/milestoneParts.ts';
+import type { SessionState } from '../state/state.ts';
+import { resolveCaption } from './caption.ts';
 
 /** The slots that the caption is about, the most important first. */
 export function listNamedSlots(state: SessionState): readonly number[] {

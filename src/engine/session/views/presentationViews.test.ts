@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ClusterMessage } from '#protocols/api/world';
 import type { Envelope } from '#simulator/world';
-import type { Snapshot } from '../../scenario/run';
-import { getPresentationMessageName, narrateForPresentation } from './presentationViews';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getPresentationMessageName, narrateForPresentation } from './presentationViews.ts';
 
 const snapshotOf = (protocol: Snapshot['protocol'], instances = 1) =>
   ({ protocol, world: {}, facts: { instances: { size: instances } } }) as unknown as Snapshot;

@@ -6,9 +6,9 @@ import { type PhraseOrString, renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { formatAddress } from '#simulator/address';
 import type { Envelope } from '#simulator/world';
-import { describeHeadline, type Headline } from '../../narration/sentences/narrator';
-import type { Snapshot } from '../../scenario/run';
-import { getMessageTag } from '../../snapshot/messageTitles';
+import { describeHeadline, type Headline } from '../../narration/sentences/narrator.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getMessageTag } from '../../snapshot/messageTitles.ts';
 
 /** Without a leader, a single instance is plain single-decree Paxos and needs no label. */
 export const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>

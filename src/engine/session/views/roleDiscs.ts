@@ -6,10 +6,10 @@ import {
 } from '#protocols/registry/serverQueries';
 import { getRoleStatecharts } from '#protocols/registry/statecharts';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../../scenario/run';
-import { hasOnlyLearned } from './actingRoles';
-import type { ServerSlot } from './inspector';
-import type { RoleView } from './roleViews';
+import type { Snapshot } from '../../scenario/run.ts';
+import { hasOnlyLearned } from './actingRoles.ts';
+import type { ServerSlot } from './inspector.ts';
+import type { RoleView } from './roleViews.ts';
 
 /** A server on the state that one of its machines is in. */
 export interface RoleDisc {

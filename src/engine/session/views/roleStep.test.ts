@@ -12,15 +12,15 @@ import {
   pickItem,
   repeatVerb,
 } from '#testing/random/randomRun.testkit';
-import { foldLines } from '../../../web/panels/inspector/code/foldLines';
-import { getRuleRole } from '../../history/branchRecords';
-import { getLogCell, getServerData } from '../../snapshot/logCells';
-import { getLogProgress } from '../../snapshot/logMarkers';
-import { getServerView } from '../../snapshot/serverView';
-import { getCaption } from './caption';
-import { findRoleServer, getRoleCode, getRoleStep } from './roleStep';
-import { getServerRows } from './serverRows';
-import { getSubject } from './subject';
+import { foldLines } from '../../../web/panels/inspector/code/foldLines.ts';
+import { getRuleRole } from '../../history/branchRecords.ts';
+import { getLogCell, getServerData } from '../../snapshot/logCells.ts';
+import { getLogProgress } from '../../snapshot/logMarkers.ts';
+import { getServerView } from '../../snapshot/serverView.ts';
+import { getCaption } from './caption.ts';
+import { findRoleServer, getRoleCode, getRoleStep } from './roleStep.ts';
+import { getServerRows } from './serverRows.ts';
+import { getSubject } from './subject.ts';
 
 // The values beside the code come from the rules' own facts. These checks take them from the
 // messages and from the states around the event instead.

@@ -13,13 +13,13 @@ import {
 } from '#protocols/shared/pseudocode';
 import type { Explanation } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { BranchRecords } from '../../history/branchRecords';
-import { getRoleInstance, getRuleRole, getScopeExplanations } from '../../history/branchRecords';
-import { findLastRoleEvent, getListedOutcome, hasOnlyLearned } from './actingRoles';
-import type { LineFacts, LineValue } from './lineValues';
-import { getLineValue } from './lineValues';
-import { listBranches, listEffects } from './stepEffects';
-import type { Subject } from './subject';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import { getRoleInstance, getRuleRole, getScopeExplanations } from '../../history/branchRecords.ts';
+import { findLastRoleEvent, getListedOutcome, hasOnlyLearned } from './actingRoles.ts';
+import type { LineFacts, LineValue } from './lineValues.ts';
+import { getLineValue } from './lineValues.ts';
+import { listBranches, listEffects } from './stepEffects.ts';
+import type { Subject } from './subject.ts';
 export interface StepLine extends PseudocodeLine {
   /** Its position in the role's code. */
   readonly index: number;

@@ -7,8 +7,8 @@ import { PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { getServerView } from '../../snapshot/serverView';
-import { getRoleCode, getRoleStep } from './roleStep';
+import { getServerView } from '../../snapshot/serverView.ts';
+import { getRoleCode, getRoleStep } from './roleStep.ts';
 
 // The Inspector's marks come from what the rules report. These checks work out each condition from
 // the server's state before the event and from the message that arrived.

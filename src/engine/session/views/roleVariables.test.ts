@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { DEFAULT_PREFERENCES } from '../state/preferences';
-import { describeRoleVariables } from './roleVariables';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
+import { DEFAULT_PREFERENCES } from '../state/preferences.ts';
+import { describeRoleVariables } from './roleVariables.ts';
 
 const first = { round: 1, server: 1 };
 const second = { round: 2, server: 3 };

@@ -3,7 +3,7 @@ import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import { formatList } from '#protocols/shared/ruleText';
 import type { ServerView } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
-import { formatValueLabel } from '../../narration/facts/valueBadges';
+import { formatValueLabel } from '../../narration/facts/valueBadges.ts';
 
 /** What an acceptor holds, such as "promised 2.S3, accepted a=x in 1.S1". Null if it holds nothing. */
 function describeAcceptor(server: ServerView, terms: ProtocolLabels): string | null {

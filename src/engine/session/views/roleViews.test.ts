@@ -4,11 +4,11 @@ import { getServerState } from '#protocols/api/world';
 import { getPresenter } from '#protocols/registry/presenters';
 import { getPseudocode } from '#protocols/registry/pseudocode';
 import { getExecutedLines } from '#protocols/shared/pseudocode';
-import { type Branch, createBranch } from '../../history/branch';
-import { getRuleRole } from '../../history/branchRecords';
-import { decodeScenario } from '../../scenario/format';
-import { createRun, type Snapshot } from '../../scenario/run';
-import { getRoleViews, type RoleView } from './roleViews';
+import { type Branch, createBranch } from '../../history/branch.ts';
+import { getRuleRole } from '../../history/branchRecords.ts';
+import { decodeScenario } from '../../scenario/format/index.ts';
+import { createRun, type Snapshot } from '../../scenario/run.ts';
+import { getRoleViews, type RoleView } from './roleViews.ts';
 
 /** A transition that XState selected while the run was played. */
 interface Selected {

@@ -4,16 +4,16 @@ import { getRoleStatecharts } from '#protocols/registry/statecharts';
 import type { Ballot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
 import { type ObservedTransition, observeTransitions } from '#simulator/stepper';
-import type { BranchRecords } from '../../history/branchRecords';
-import type { Run } from '../../scenario/run';
-import type { ServerSlot } from './inspector';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { ServerSlot } from './inspector.ts';
 import {
   findChartTransition,
   getReachableTransitions,
   getStatecharts,
   type Statechart,
   type StatechartTransition,
-} from './statecharts';
+} from './statecharts.ts';
 
 /** A role's chart, and the part of it that a run's settings can reach. */
 export interface RoleChart {

@@ -1,8 +1,8 @@
 import type { ServerView } from '#protocols/shared/viewModels';
-import type { BranchRecords } from '../../history/branchRecords';
-import type { Snapshot } from '../../scenario/run';
-import { getServerView } from '../../snapshot/serverView';
-import type { Subject } from './subject';
+import type { BranchRecords } from '../../history/branchRecords.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getServerView } from '../../snapshot/serverView.ts';
+import type { Subject } from './subject.ts';
 export type ServerVariable = 'promised' | 'accepted' | 'decided';
 export const SERVER_VARIABLES: readonly ServerVariable[] = ['promised', 'accepted', 'decided'];
 

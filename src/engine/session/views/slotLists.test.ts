@@ -17,11 +17,11 @@ import {
   STEP_SLOT_2_DECIDED,
   TAKEOVER_SCRIPT,
 } from '#testing/engine/narration/takeoverScripts.testkit';
-import { createBranch } from '../../history/branch';
-import { decodeScenario } from '../../scenario/format';
-import { createRun } from '../../scenario/run';
-import { getLeaderView } from '../../snapshot/leaderView';
-import { getServerContext } from '../../snapshot/serverView';
+import { createBranch } from '../../history/branch.ts';
+import { decodeScenario } from '../../scenario/format/index.ts';
+import { createRun } from '../../scenario/run.ts';
+import { getLeaderView } from '../../snapshot/leaderView.ts';
+import { getServerContext } from '../../snapshot/serverView.ts';
 
 function played(script: readonly unknown[], cluster: object = {}) {
   const settings = { protocol: 'multi', peers: 3, delivery: 'manual', ...cluster };

@@ -3,7 +3,7 @@ import type { AnyStateMachine } from 'xstate';
 import { getPseudocode } from '#protocols/registry/pseudocode';
 import { getRoleStatecharts } from '#protocols/registry/statecharts';
 import { getLineInEdition } from '#protocols/shared/pseudocode';
-import { getReachableTransitions, getStatecharts, type Statechart } from './statecharts';
+import { getReachableTransitions, getStatecharts, type Statechart } from './statecharts.ts';
 
 const ALL_CHARTS = (['basic', 'multi', 'pmmc'] as const)
   .flatMap(getStatecharts)

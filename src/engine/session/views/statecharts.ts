@@ -6,7 +6,7 @@ import {
   type TransitionMeta,
 } from '#protocols/shared/roleMachine';
 import type { ObservedTransition } from '#simulator/stepper';
-import type { Snapshot } from '../../scenario/run';
+import type { Snapshot } from '../../scenario/run.ts';
 
 export interface StatechartTransition {
   readonly id: string;

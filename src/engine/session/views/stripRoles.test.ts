@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { formatAddress } from '#simulator/address';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
-import { getNextBallot } from '../../snapshot/singleValue';
-import { beginBallot, createNetworkScenario, handleMessage } from '../sandbox/networkRun';
-import { getRoleViews } from './roleViews';
-import { getStripRoles, type StripRole } from './stripRoles';
-import { getCaptionSubject } from './subject';
+import { getNextBallot } from '../../snapshot/singleValue.ts';
+import { beginBallot, createNetworkScenario, handleMessage } from '../sandbox/networkRun.ts';
+import { getRoleViews } from './roleViews.ts';
+import { getStripRoles, type StripRole } from './stripRoles.ts';
+import { getCaptionSubject } from './subject.ts';
 
 const ROLES = {
   basic: ['proposer', 'acceptor', 'learner'],

@@ -1,10 +1,10 @@
 import { getRoleStatecharts } from '#protocols/registry/statecharts';
 import type { RoleSummary } from '#protocols/shared/roleStatecharts';
-import type { CurrentBranchReader } from '../state/currentBranchReader';
-import { getRoleViews, type RoleView } from './roleViews';
-import type { StatechartTransition } from './statecharts';
-import type { StripSubject } from './subject';
-import { findTransitionReason, type TransitionReason } from './transitionReason';
+import type { CurrentBranchReader } from '../state/currentBranchReader.ts';
+import { getRoleViews, type RoleView } from './roleViews.ts';
+import type { StatechartTransition } from './statecharts.ts';
+import type { StripSubject } from './subject.ts';
+import { findTransitionReason, type TransitionReason } from './transitionReason.ts';
 
 /** A role in the machines' strip. Its `main` transition may be some events old. */
 export interface StripRole extends RoleView {

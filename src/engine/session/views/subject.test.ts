@@ -5,9 +5,9 @@ import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
-} from '../experiments/experiments';
-import { getRoleStep } from './roleStep';
-import { getSubject } from './subject';
+} from '../experiments/experiments.ts';
+import { getRoleStep } from './roleStep.ts';
+import { getSubject } from './subject.ts';
 
 test.each(['basic', 'multi', 'pmmc'])(
   '%s: at each stop of a race, the subject is a server that the caption names',

@@ -3,25 +3,25 @@ import { getPresenter } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { Address } from '#simulator/address';
 import { findServer } from '#simulator/world';
-import { getRoleInstance } from '../../history/branchRecords';
-import { getMessageFateAt } from '../../history/runTrace';
-import { getRequestedAt } from '../../narration/facts/openRound';
-import { isForgottenByAll } from '../../narration/facts/slots/slotFacts';
-import type { Snapshot } from '../../scenario/run';
-import { getFollowedProposer } from '../../snapshot/followedProposer';
-import { getHighestSlot } from '../../snapshot/logCells';
-import { isAutoplayOn } from '../state/playerMachine';
-import type { SessionState } from '../state/state';
+import { getRoleInstance } from '../../history/branchRecords.ts';
+import { getMessageFateAt } from '../../history/runTrace.ts';
+import { getRequestedAt } from '../../narration/facts/openRound.ts';
+import { isForgottenByAll } from '../../narration/facts/slots/slotFacts.ts';
+import type { Snapshot } from '../../scenario/run.ts';
+import { getFollowedProposer } from '../../snapshot/followedProposer.ts';
+import { getHighestSlot } from '../../snapshot/logCells.ts';
+import { isAutoplayOn } from '../state/playerMachine.ts';
+import type { SessionState } from '../state/state.ts';
 import {
   findEventRole,
   findLastActiveRole,
   getForgettingRole,
   getListedOutcome,
-} from './actingRoles';
-import { getCitedSlot, isScriptCaption, resolveCaption } from './caption';
-import { type CaptionEvidence, getEventEvidence } from './captionEvidence';
-import { findActor, getEventServer } from './eventServer';
-import type { ServerSlot } from './inspector';
+} from './actingRoles.ts';
+import { getCitedSlot, isScriptCaption, resolveCaption } from './caption.ts';
+import { type CaptionEvidence, getEventEvidence } from './captionEvidence.ts';
+import { findActor, getEventServer } from './eventServer.ts';
+import type { ServerSlot } from './inspector.ts';
 
 /** Whose machines the strip shows, and the events whose transitions count as just taken. */
 export interface StripSubject extends ServerSlot {

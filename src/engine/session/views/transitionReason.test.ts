@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getRoleStatecharts } from '#protocols/registry/statecharts';
-import { getStatecharts } from './statecharts';
-import { findTransitionReason } from './transitionReason';
+import { getStatecharts } from './statecharts.ts';
+import { findTransitionReason } from './transitionReason.ts';
 
 const roles = (['basic', 'multi', 'pmmc'] as const).flatMap(getStatecharts).flatMap((chart) => {
   const summary = getRoleStatecharts(chart.protocol).summaries[chart.role];

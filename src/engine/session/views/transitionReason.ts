@@ -1,5 +1,5 @@
 import type { RoleSummary } from '#protocols/shared/roleStatecharts';
-import type { StatechartTransition } from './statecharts';
+import type { StatechartTransition } from './statecharts.ts';
 
 export interface TransitionReason {
   readonly text: string;

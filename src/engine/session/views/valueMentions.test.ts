@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { getValueBadge } from '../../narration/facts/valueBadges';
-import type { Scenario, Step } from '../../scenario/format';
-import { findValueMentions } from './valueMentions';
+import { getValueBadge } from '../../narration/facts/valueBadges.ts';
+import type { Scenario, Step } from '../../scenario/format/index.ts';
+import { findValueMentions } from './valueMentions.ts';
 
 const VALUES = ['Ann', 'apple', 'A', 'a', '1', 'S2', 'k=a', 'commit', 'two words'];
 const scenario: Scenario = {

@@ -4,9 +4,9 @@ import {
   findBadgeForWord,
   getValueBadge,
   type ValueBadge,
-} from '../../narration/facts/valueBadges';
-import { findTerms } from '../../scenario/course/findTerms';
-import type { Scenario } from '../../scenario/format';
+} from '../../narration/facts/valueBadges.ts';
+import { findTerms } from '../../scenario/course/findTerms.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
 
 export interface ValueMention {
   readonly badge: ValueBadge;

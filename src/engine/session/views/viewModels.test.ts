@@ -4,10 +4,10 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { compareBallots } from '#protocols/shared/ballot';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { getLogRow } from '../../../web/diagrams/log/model/logRow';
-import { isHeartbeat } from '../../snapshot/messageTitles';
-import { getProtocolLabels } from '../../snapshot/protocolLabels';
-import { getServerView } from '../../snapshot/serverView';
+import { getLogRow } from '../../../web/diagrams/log/model/logRow.ts';
+import { isHeartbeat } from '../../snapshot/messageTitles.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
+import { getServerView } from '../../snapshot/serverView.ts';
 
 function play(cluster: object, script: readonly unknown[]) {
   const { session, state } = createTestSession(scenario(script, { delivery: 'auto', ...cluster }));

@@ -1,10 +1,10 @@
 import type { RuleFacts } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { ClerkSession } from '../../shared/kv/store';
-import type { DslabsSlotStatus } from '../../shared/slotStatus';
-import type { Value } from '../../shared/value';
-import type { Vote } from '../../shared/vote';
-import type { ClusterMessage } from '../world';
+import type { ClerkSession } from '../../shared/kv/store.ts';
+import type { DslabsSlotStatus } from '../../shared/slotStatus.ts';
+import type { Value } from '../../shared/value.ts';
+import type { Vote } from '../../shared/vote.ts';
+import type { ClusterMessage } from '../world.ts';
 
 /** The highest slot that each server has reached, in the order of their addresses. */
 type Progress = readonly number[];

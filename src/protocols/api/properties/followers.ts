@@ -1,14 +1,14 @@
 import { changedKeys, emptyIntMap, getAt, type IntMap } from '#lib/intMap';
 import type { Address } from '#simulator/address';
-import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot';
-import type { Vote } from '../../shared/vote';
-import { isSameVote } from '../../shared/vote';
-import { type HistoryVariables, wasIssued } from '../historyVariables';
-import { getServerState, type ServerData } from '../world';
-import { getVoteQuorum, type ServerEvidence } from './proof';
-import type { PropertyInfo, SafetyProperty } from './property';
-import { getServerDataBefore } from './serverDataBefore';
-import { checksFromStepView, type StepChecks } from './stepChecks';
+import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot.ts';
+import type { Vote } from '../../shared/vote.ts';
+import { isSameVote } from '../../shared/vote.ts';
+import { type HistoryVariables, wasIssued } from '../historyVariables.ts';
+import { getServerState, type ServerData } from '../world.ts';
+import { getVoteQuorum, type ServerEvidence } from './proof.ts';
+import type { PropertyInfo, SafetyProperty } from './property.ts';
+import { getServerDataBefore } from './serverDataBefore.ts';
+import { checksFromStepView, type StepChecks } from './stepChecks.ts';
 
 // Properties of acceptors that have one promised ballot for all slots.
 

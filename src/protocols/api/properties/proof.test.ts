@@ -8,9 +8,9 @@ import {
 import { chosen, voted } from '#testing/engine/safety/mutants.testkit';
 import { checkStep } from '#testing/engine/safety/safetyChecker.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
-import { renderPhrase } from '../../shared/phrase';
-import { describeEvidence, describeQuorumOverlap } from './describeProof';
-import type { ViolationProof } from './proof';
+import { renderPhrase } from '../../shared/phrase.ts';
+import { describeEvidence, describeQuorumOverlap } from './describeProof.ts';
+import type { ViolationProof } from './proof.ts';
 
 const describeDeeds = ({ deeds }: ViolationProof): string =>
   deeds.map((evidence) => renderPhrase(describeEvidence(evidence))).join('; ');

@@ -1,11 +1,11 @@
 import type { RuleFacts } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot';
-import type { Value } from '../../shared/value';
-import type { Vote } from '../../shared/vote';
-import { type BallotVotes, getSlotFacts, type HistoryVariables } from '../historyVariables';
-import type { ClusterMessage } from '../world';
-import { compared } from './comparedValues';
+import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot.ts';
+import type { Value } from '../../shared/value.ts';
+import type { Vote } from '../../shared/vote.ts';
+import { type BallotVotes, getSlotFacts, type HistoryVariables } from '../historyVariables.ts';
+import type { ClusterMessage } from '../world.ts';
+import { compared } from './comparedValues.ts';
 
 /**
  * Evidence for a violation, as plain data from which a view can highlight servers, messages and

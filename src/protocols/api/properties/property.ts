@@ -1,7 +1,7 @@
 import type { RuleFacts } from '#simulator/actor';
-import type { HistoryVariables } from '../historyVariables';
-import type { ClusterEvent, ObservedStep } from '../world';
-import type { PartialProof, ViolationProof } from './proof';
+import type { HistoryVariables } from '../historyVariables.ts';
+import type { ClusterEvent, ObservedStep } from '../world.ts';
+import type { PartialProof, ViolationProof } from './proof.ts';
 
 /**
  * An `outcome` is what Paxos guarantees to its users, so violating one is harm. A `rule` exists to

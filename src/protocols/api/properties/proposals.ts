@@ -1,9 +1,9 @@
-import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot';
-import type { Vote } from '../../shared/vote';
-import { getSlotFacts, type HistoryVariables } from '../historyVariables';
-import { getVoteQuorum, proposalEvidence } from './proof';
-import type { PropertyInfo, SafetyProperty } from './property';
-import type { ChecksAdapter, StepChecks } from './stepChecks';
+import { type Ballot, compareBallots, isSameBallot } from '../../shared/ballot.ts';
+import type { Vote } from '../../shared/vote.ts';
+import { getSlotFacts, type HistoryVariables } from '../historyVariables.ts';
+import { getVoteQuorum, proposalEvidence } from './proof.ts';
+import type { PropertyInfo, SafetyProperty } from './property.ts';
+import type { ChecksAdapter, StepChecks } from './stepChecks.ts';
 
 // Properties of the commands that leaders propose, shared by the leader-based protocols.
 

@@ -1,6 +1,6 @@
 import type { Address } from '#simulator/address';
-import { getServerDataAt } from '../serverData';
-import type { ObservedStep, ServerData } from '../world';
+import { getServerDataAt } from '../serverData.ts';
+import type { ObservedStep, ServerData } from '../world.ts';
 
 /**
  * A server's data before a step, in memory or on disk. A disk that the step's restart discards does

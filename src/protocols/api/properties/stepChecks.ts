@@ -1,8 +1,8 @@
 import type { RuleFacts } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { HistoryVariables } from '../historyVariables';
-import type { ObservedStep } from '../world';
-import type { SafetyProperty } from './property';
+import type { HistoryVariables } from '../historyVariables.ts';
+import type { ObservedStep } from '../world.ts';
+import type { SafetyProperty } from './property.ts';
 
 /** A property's checks, written against a view of one step at one server. */
 export interface StepChecks<S> {

@@ -1,4 +1,4 @@
-import type { ObservedStep } from '../../api/world';
+import type { ObservedStep } from '../../api/world.ts';
 
 /** The instance named by an event. Null for environment, clerk and replica events. */
 export function getEventInstance({

@@ -1,6 +1,6 @@
 import { getAt } from '#lib/intMap';
-import type { ServerState } from '../../api/world';
-import type { PaxosInstance } from '..';
+import type { ServerState } from '../../api/world.ts';
+import type { PaxosInstance } from '../index.ts';
 
 /** A basic Paxos peer's three roles in one instance. Undefined for other protocols. */
 export function getInstance(

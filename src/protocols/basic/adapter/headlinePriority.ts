@@ -1,5 +1,5 @@
-import type { KvRuleId } from '../../shared/kv';
-import type { BasicRuleId } from '../ruleDescriptions';
+import type { KvRuleId } from '../../shared/kv/index.ts';
+import type { BasicRuleId } from '../ruleDescriptions.ts';
 
 /**
  * Most significant first. Of the rules that fire in a step, the earliest in this list becomes the

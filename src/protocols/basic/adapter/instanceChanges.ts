@@ -1,7 +1,7 @@
-import { getServerState, type ObservedStep } from '../../api/world';
-import type { PaxosInstance } from '..';
-import { getEventInstance } from './getEventInstance';
-import { getInstance } from './getInstance';
+import { getServerState, type ObservedStep } from '../../api/world.ts';
+import type { PaxosInstance } from '../index.ts';
+import { getEventInstance } from './getEventInstance.ts';
+import { getInstance } from './getInstance.ts';
 
 /** The instances that a step may have changed at this peer. */
 export function getTouchedInstances(step: ObservedStep, server: number): readonly number[] {

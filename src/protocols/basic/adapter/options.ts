@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { OptionDefinitions } from '../../api/optionDefinitions';
-import { type BasicSettings, DEFAULT_BASIC_SETTINGS } from '../settings';
+import type { OptionDefinitions } from '../../api/optionDefinitions.ts';
+import { type BasicSettings, DEFAULT_BASIC_SETTINGS } from '../settings.ts';
 
 export type BasicOptions = Pick<BasicSettings, 'announce' | 'tellDone'>;
 

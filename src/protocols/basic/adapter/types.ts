@@ -1,7 +1,7 @@
 import type { IntMap } from '#lib/intMap';
-import type { BasicCall, BasicMessage, PaxosInstance, Peer } from '..';
-import type { ReplicaState } from '../kv/replica';
-import type { BasicOptions } from './options';
+import type { BasicCall, BasicMessage, PaxosInstance, Peer } from '../index.ts';
+import type { ReplicaState } from '../kv/replica.ts';
+import type { BasicOptions } from './options.ts';
 
 /** Has a replica if the cluster has clerks. */
 export type BasicServerState = Peer & { readonly replica?: ReplicaState };

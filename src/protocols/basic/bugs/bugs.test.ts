@@ -3,17 +3,17 @@ import { emptyIntMap, getAt, setAt } from '#lib/intMap';
 import type { Address } from '#simulator/address';
 import { ballot, ballotOrNone } from '#testing/protocols/shared/ballot.testkit';
 import { defaultPeer } from '#testing/protocols/testCluster.testkit';
-import { formatBallot } from '../../shared/ballot';
-import { applyBugs } from '../../shared/bug';
-import { acceptorFromRegisters } from '../acceptor';
-import type { AcceptorRegisters } from '../acceptorRules';
-import type { Vote } from '../messages';
-import { createInstance, type Peer } from '../peer';
-import { createProposerContext } from '../proposerActions';
-import type { AcceptorReplyEvent, ProposerContext } from '../proposerRules';
-import { BASIC_RULES, type BasicRules } from '../rules';
-import { BASIC_BUGS } from '.';
-import { BASIC_BUG_DESCRIPTIONS } from './descriptions';
+import { formatBallot } from '../../shared/ballot.ts';
+import { applyBugs } from '../../shared/bug.ts';
+import { acceptorFromRegisters } from '../acceptor.ts';
+import type { AcceptorRegisters } from '../acceptorRules.ts';
+import type { Vote } from '../messages.ts';
+import { createInstance, type Peer } from '../peer.ts';
+import { createProposerContext } from '../proposerActions.ts';
+import type { AcceptorReplyEvent, ProposerContext } from '../proposerRules.ts';
+import { BASIC_RULES, type BasicRules } from '../rules.ts';
+import { BASIC_BUG_DESCRIPTIONS } from './descriptions.ts';
+import { BASIC_BUGS } from './index.ts';
 
 // Calls the rules directly to show how each bug differs from the correct protocol.
 

@@ -1,20 +1,20 @@
 import type { Actor } from '#simulator/actor';
-import { applyBugs, type BugGroup } from '../../shared/bug';
-import type { BasicMessage } from '../messages';
-import type { Peer } from '../peer';
-import { type BasicCall, createPeerWithRules } from '../router';
-import { type BasicRules, getCorrectBasicRules } from '../rules';
-import type { BasicSettings } from '../settings';
-import { ACCEPTOR_BUGS } from './acceptors';
-import { BALLOT_BUGS } from './ballots';
-import { GC_BUGS } from './garbageCollection';
-import { INSTANCE_BUGS } from './instances';
-import type { BasicBug } from './overrides';
-import { QUORUM_BUGS } from './quorums';
-import { ROUND_BUGS } from './rounds';
-import { VALUE_SELECTION_BUGS } from './values';
+import { applyBugs, type BugGroup } from '../../shared/bug.ts';
+import type { BasicMessage } from '../messages.ts';
+import type { Peer } from '../peer.ts';
+import { type BasicCall, createPeerWithRules } from '../router.ts';
+import { type BasicRules, getCorrectBasicRules } from '../rules.ts';
+import type { BasicSettings } from '../settings.ts';
+import { ACCEPTOR_BUGS } from './acceptors.ts';
+import { BALLOT_BUGS } from './ballots.ts';
+import { GC_BUGS } from './garbageCollection.ts';
+import { INSTANCE_BUGS } from './instances.ts';
+import type { BasicBug } from './overrides.ts';
+import { QUORUM_BUGS } from './quorums.ts';
+import { ROUND_BUGS } from './rounds.ts';
+import { VALUE_SELECTION_BUGS } from './values.ts';
 
-export type { BasicBug } from './overrides';
+export type { BasicBug } from './overrides.ts';
 
 /** Within each group, bugs that violate safety come first. */
 export const BASIC_BUG_GROUPS: readonly BugGroup<BasicRules>[] = [

@@ -1,8 +1,8 @@
-import type { Bug } from '../../shared/bug';
-import type { AcceptorRules } from '../acceptorRules';
-import type { PeerRules } from '../peerRules';
-import type { ProposerRules } from '../proposerRules';
-import type { BasicRules } from '../rules';
+import type { Bug } from '../../shared/bug.ts';
+import type { AcceptorRules } from '../acceptorRules.ts';
+import type { PeerRules } from '../peerRules.ts';
+import type { ProposerRules } from '../proposerRules.ts';
+import type { BasicRules } from '../rules.ts';
 
 export type BasicBug = Bug<BasicRules>;
 

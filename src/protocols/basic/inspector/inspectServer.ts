@@ -1,18 +1,22 @@
 import { getAt } from '#lib/intMap';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import type { InspectedServer, RoleDetails, ServerInspection } from '../../api/protocolInspector';
-import { formatBallot } from '../../shared/ballot';
-import type { Fact } from '../../shared/detailBlocks';
-import { type DetailBlock, namedValuesBlock, type TableCell } from '../../shared/detailBlocks';
-import { type PhraseOrString, phrase } from '../../shared/phrase';
-import { capitalize } from '../../shared/protocolLabels';
-import { majoritySize } from '../../shared/quorum';
-import { formatCountdown, formatValue } from '../../shared/ruleText';
-import type { Value } from '../../shared/value';
-import { formatShortEntry } from '../../shared/valueLabels';
-import type { ProposerContext } from '..';
-import type { BasicTypes } from '../presenter/types';
+import type {
+  InspectedServer,
+  RoleDetails,
+  ServerInspection,
+} from '../../api/protocolInspector.ts';
+import { formatBallot } from '../../shared/ballot.ts';
+import type { Fact } from '../../shared/detailBlocks.ts';
+import { type DetailBlock, namedValuesBlock, type TableCell } from '../../shared/detailBlocks.ts';
+import { type PhraseOrString, phrase } from '../../shared/phrase.ts';
+import { capitalize } from '../../shared/protocolLabels.ts';
+import { majoritySize } from '../../shared/quorum.ts';
+import { formatCountdown, formatValue } from '../../shared/ruleText.ts';
+import type { Value } from '../../shared/value.ts';
+import { formatShortEntry } from '../../shared/valueLabels.ts';
+import type { ProposerContext } from '../index.ts';
+import type { BasicTypes } from '../presenter/types.ts';
 
 type Server = InspectedServer<BasicTypes>;
 

@@ -1,4 +1,4 @@
-import type { RoleSummary } from '../../shared/roleStatecharts';
+import type { RoleSummary } from '../../shared/roleStatecharts.ts';
 
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   proposer: {

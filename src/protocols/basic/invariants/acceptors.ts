@@ -1,11 +1,11 @@
-import { compared } from '../../api/properties/comparedValues';
-import type { ServerEvidence } from '../../api/properties/proof';
-import type { ClusterMessage } from '../../api/world';
-import { type Ballot, compareBallots } from '../../shared/ballot';
-import type { Vote } from '../../shared/vote';
-import { isSameVote } from '../../shared/vote';
-import type { BasicMessage } from '..';
-import { type InstanceStep, instanceProperty } from './instanceStep';
+import { compared } from '../../api/properties/comparedValues.ts';
+import type { ServerEvidence } from '../../api/properties/proof.ts';
+import type { ClusterMessage } from '../../api/world.ts';
+import { type Ballot, compareBallots } from '../../shared/ballot.ts';
+import type { Vote } from '../../shared/vote.ts';
+import { isSameVote } from '../../shared/vote.ts';
+import type { BasicMessage } from '../index.ts';
+import { type InstanceStep, instanceProperty } from './instanceStep.ts';
 
 export const noInventionProperty = instanceProperty(
   {

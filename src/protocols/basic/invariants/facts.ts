@@ -1,18 +1,18 @@
 import type { Address } from '#simulator/address';
-import { type FactRecorder, withAcceptRequest, withProposedValue } from '../../api/factRecorder';
+import { type FactRecorder, withAcceptRequest, withProposedValue } from '../../api/factRecorder.ts';
 import type {
   BallotVotes,
   HistoryVariables,
   PromiseFact,
   SlotFacts,
   StartedBallot,
-} from '../../api/historyVariables';
-import { getServerState, type ObservedStep } from '../../api/world';
-import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../shared/ballot';
-import type { Value } from '../../shared/value';
-import type { Vote } from '../../shared/vote';
-import type { PaxosInstance } from '..';
-import { getInstance } from '../adapter/getInstance';
+} from '../../api/historyVariables.ts';
+import { getServerState, type ObservedStep } from '../../api/world.ts';
+import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../shared/ballot.ts';
+import type { Value } from '../../shared/value.ts';
+import type { Vote } from '../../shared/vote.ts';
+import { getInstance } from '../adapter/getInstance.ts';
+import type { PaxosInstance } from '../index.ts';
 
 export const BASIC_FACT_RECORDER: FactRecorder = {
   recordServer: recordDone,

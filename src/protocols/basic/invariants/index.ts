@@ -1,8 +1,8 @@
-import type { SafetyProperty } from '../../api/properties/property';
-import { noInventionProperty } from './acceptors';
-import { PEER_PROPERTIES } from './peer';
-import { PROPOSER_PROPERTIES } from './proposers';
-import { REPLICA_PROPERTIES } from './replica';
+import type { SafetyProperty } from '../../api/properties/property.ts';
+import { noInventionProperty } from './acceptors.ts';
+import { PEER_PROPERTIES } from './peer.ts';
+import { PROPOSER_PROPERTIES } from './proposers.ts';
+import { REPLICA_PROPERTIES } from './replica.ts';
 
 export const BASIC_INVARIANTS: readonly SafetyProperty[] = [
   noInventionProperty,

@@ -1,16 +1,16 @@
 import type { Address } from '#simulator/address';
-import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../../api/historyVariables';
-import type { PropertyInfo, SafetyProperty } from '../../api/properties/property';
+import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../../api/historyVariables.ts';
+import type { PropertyInfo, SafetyProperty } from '../../api/properties/property.ts';
 import {
   cacheLatestView,
   checksFromSlotViews,
   type StepChecks,
-} from '../../api/properties/stepChecks';
-import { getServerState, type ObservedStep } from '../../api/world';
-import { isSameVote, type Vote } from '../../shared/vote';
-import type { PaxosInstance } from '..';
-import { getInstance } from '../adapter/getInstance';
-import { changesProposer, getTouchedInstances } from '../adapter/instanceChanges';
+} from '../../api/properties/stepChecks.ts';
+import { getServerState, type ObservedStep } from '../../api/world.ts';
+import { isSameVote, type Vote } from '../../shared/vote.ts';
+import { getInstance } from '../adapter/getInstance.ts';
+import { changesProposer, getTouchedInstances } from '../adapter/instanceChanges.ts';
+import type { PaxosInstance } from '../index.ts';
 
 /** One step's effect on one instance at one peer, with the instance's facts. */
 export interface InstanceStep {

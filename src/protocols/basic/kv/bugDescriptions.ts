@@ -1,4 +1,4 @@
-import type { BugDescriptions } from '../../shared/bug';
+import type { BugDescriptions } from '../../shared/bug.ts';
 
 export const BASIC_KV_BUG_DESCRIPTIONS: BugDescriptions = {
   'local-read':

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, setAt } from '#lib/intMap';
 import { defaultKvServer } from '#testing/protocols/server.testkit';
-import { applyBugs } from '../../shared/bug';
+import { applyBugs } from '../../shared/bug.ts';
 import {
   encodeOperation,
   type KvOperation,
   NO_OP,
   type OperationKind,
-} from '../../shared/kv/operation';
-import type { ClerkSession } from '../../shared/kv/store';
-import { BASIC_BUGS, type Peer } from '..';
-import { BASIC_KV_BUG_DESCRIPTIONS } from './bugDescriptions';
-import { BASIC_KV_BUGS } from './bugs';
-import { createReplicaContext } from './replicaActions';
-import type { ReplicaContext } from './replicaRules';
-import { REPLICA_RULES, type ReplicaRules } from './replicaRules';
+} from '../../shared/kv/operation.ts';
+import type { ClerkSession } from '../../shared/kv/store.ts';
+import { BASIC_BUGS, type Peer } from '../index.ts';
+import { BASIC_KV_BUG_DESCRIPTIONS } from './bugDescriptions.ts';
+import { BASIC_KV_BUGS } from './bugs.ts';
+import { createReplicaContext } from './replicaActions.ts';
+import type { ReplicaContext } from './replicaRules.ts';
+import { REPLICA_RULES, type ReplicaRules } from './replicaRules.ts';
 
 // Calls the rules directly to show how each bug differs from the correct protocol.
 

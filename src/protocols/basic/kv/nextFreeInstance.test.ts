@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { getFiredRules } from '#testing/protocols/effects.testkit';
 import { BasicKvTestCluster } from '#testing/protocols/server.testkit';
 import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
-import { NO_OP } from '../../shared/kv/operation';
+import { NO_OP } from '../../shared/kv/operation.ts';
 
 // Edition 2: an operation takes the next free instance, even if another was started far ahead.
 

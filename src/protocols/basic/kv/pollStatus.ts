@@ -1,6 +1,6 @@
-import type { Value } from '../../shared/value';
-import type { Peer } from '..';
-import type { PollResult, ReplicaRules } from './replicaRules';
+import type { Value } from '../../shared/value.ts';
+import type { Peer } from '../index.ts';
+import type { PollResult, ReplicaRules } from './replicaRules.ts';
 
 /** Limits one poll, since an instance may have been started far ahead. */
 const MAX_UNDECIDED = 1000;

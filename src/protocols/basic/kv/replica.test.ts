@@ -6,10 +6,10 @@ import {
   getSentMessages,
 } from '#testing/protocols/effects.testkit';
 import { replicaRole } from '#testing/protocols/server.testkit';
-import { encodeOperation, type KvOperation, NO_OP } from '../../shared/kv/operation';
-import type { ReplicaState } from './replica';
-import { createReplicaContext } from './replicaActions';
-import type { ReplicaEvent, ReplicaRoleMessage } from './replicaRules';
+import { encodeOperation, type KvOperation, NO_OP } from '../../shared/kv/operation.ts';
+import type { ReplicaState } from './replica.ts';
+import { createReplicaContext } from './replicaActions.ts';
+import type { ReplicaEvent, ReplicaRoleMessage } from './replicaRules.ts';
 
 const PATIENCE = 200;
 

@@ -5,15 +5,15 @@ import {
   isSameOperation,
   type KvOperation,
   NO_OP,
-} from '../../shared/kv/operation';
+} from '../../shared/kv/operation.ts';
 import {
   type ClerkSession,
   findAnsweringSession,
   type KvState,
   withLatestSession,
-} from '../../shared/kv/store';
-import type { Value } from '../../shared/value';
-import type { PaxosInstance, Peer } from '..';
+} from '../../shared/kv/store.ts';
+import type { Value } from '../../shared/value.ts';
+import type { PaxosInstance, Peer } from '../index.ts';
 
 /** An unanswered request and the instance in which its operation was last proposed. */
 export interface PendingRequest {

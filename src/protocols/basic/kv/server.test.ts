@@ -6,8 +6,8 @@ import {
 } from '#testing/protocols/effects.testkit';
 import { BasicKvTestCluster, defaultKvServer } from '#testing/protocols/server.testkit';
 import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
-import { NO_OP } from '../../shared/kv/operation';
-import { getOwnDone } from '..';
+import { NO_OP } from '../../shared/kv/operation.ts';
+import { getOwnDone } from '../index.ts';
 
 // The replica and its Paxos peer together.
 

@@ -1,11 +1,11 @@
 import type { Json } from '#lib/json';
 import type { Actor, ActorStep, Effect } from '#simulator/actor';
-import type { KvMessage } from '../../shared/kv/messages';
-import type { BasicCall, BasicMessage, Peer } from '..';
-import { pollStatus } from './pollStatus';
-import { createReplicaRole, type ReplicaRole, type ReplicaState } from './replica';
-import { createReplicaContext, POLL_TIMER } from './replicaActions';
-import type { ReplicaEvent, ReplicaRoleMessage, ReplicaRules } from './replicaRules';
+import type { KvMessage } from '../../shared/kv/messages.ts';
+import type { BasicCall, BasicMessage, Peer } from '../index.ts';
+import { pollStatus } from './pollStatus.ts';
+import { createReplicaRole, type ReplicaRole, type ReplicaState } from './replica.ts';
+import { createReplicaContext, POLL_TIMER } from './replicaActions.ts';
+import type { ReplicaEvent, ReplicaRoleMessage, ReplicaRules } from './replicaRules.ts';
 
 /** A Paxos peer with a replica, which uses only the peer's public calls. */
 export interface BasicKvServer extends Peer {

@@ -1,10 +1,10 @@
 import { getAt } from '#lib/intMap';
 import { isJsonEqual } from '#lib/json';
 import { formatAddress } from '#simulator/address';
-import { phrase } from '../../shared/phrase';
-import type { EventPresenter } from '../../shared/presenter';
-import { getEventInstance } from '../adapter/getEventInstance';
-import type { BasicTypes } from './types';
+import { phrase } from '../../shared/phrase.ts';
+import type { EventPresenter } from '../../shared/presenter.ts';
+import { getEventInstance } from '../adapter/getEventInstance.ts';
+import type { BasicTypes } from './types.ts';
 
 export const eventPresenter: EventPresenter<BasicTypes> = {
   notables: {

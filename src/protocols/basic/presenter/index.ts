@@ -1,10 +1,10 @@
-import type { Presenter } from '../../shared/presenter';
-import { createProtocolLabels } from '../../shared/protocolLabels';
-import { eventPresenter } from './events';
-import { logPresenter } from './log';
-import { describeMessage, getMessageFields } from './messages';
-import { describeServer } from './server';
-import type { BasicTypes } from './types';
+import type { Presenter } from '../../shared/presenter.ts';
+import { createProtocolLabels } from '../../shared/protocolLabels.ts';
+import { eventPresenter } from './events.ts';
+import { logPresenter } from './log.ts';
+import { describeMessage, getMessageFields } from './messages.ts';
+import { describeServer } from './server.ts';
+import type { BasicTypes } from './types.ts';
 
 export const basicPresenter: Presenter<BasicTypes> = {
   labels: createProtocolLabels({

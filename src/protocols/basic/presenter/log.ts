@@ -1,8 +1,8 @@
-import type { LogPresenter } from '../../shared/presenter';
-import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpers';
-import type { ProtocolLabels } from '../../shared/protocolLabels';
-import type { LogMarker } from '../../shared/viewModels';
-import type { BasicTypes } from './types';
+import type { LogPresenter } from '../../shared/presenter.ts';
+import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpers.ts';
+import type { ProtocolLabels } from '../../shared/protocolLabels.ts';
+import type { LogMarker } from '../../shared/viewModels.ts';
+import type { BasicTypes } from './types.ts';
 
 const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] => [
   {

@@ -1,9 +1,9 @@
-import { formatBallot } from '../../shared/ballot';
-import { createMessageView, getAttemptField } from '../../shared/presenterHelpers';
-import type { ProtocolLabels } from '../../shared/protocolLabels';
-import { formatShortEntry } from '../../shared/valueLabels';
-import type { MessageField, MessageView } from '../../shared/viewModels';
-import type { BasicMessage } from '../messages';
+import { formatBallot } from '../../shared/ballot.ts';
+import { createMessageView, getAttemptField } from '../../shared/presenterHelpers.ts';
+import type { ProtocolLabels } from '../../shared/protocolLabels.ts';
+import { formatShortEntry } from '../../shared/valueLabels.ts';
+import type { MessageField, MessageView } from '../../shared/viewModels.ts';
+import type { BasicMessage } from '../messages.ts';
 
 export function describeMessage(message: BasicMessage): MessageView {
   const { kind, ballot, seq: slot } = message;

@@ -1,7 +1,7 @@
-import type { BasicServerData } from '../adapter/types';
-import type { BasicMessage } from '../messages';
-import type { Peer } from '../peer';
-import type { BasicCall } from '../router';
+import type { BasicServerData } from '../adapter/types.ts';
+import type { BasicMessage } from '../messages.ts';
+import type { Peer } from '../peer.ts';
+import type { BasicCall } from '../router.ts';
 
 export interface BasicTypes {
   readonly message: BasicMessage;

@@ -1,7 +1,7 @@
 import { changedKeys, type IntMap } from '#lib/intMap';
 import type { Address } from '#simulator/address';
-import { getServerState, type ObservedStep } from '../../api/world';
-import type { MultiRecords, MultiServer } from '..';
+import { getServerState, type ObservedStep } from '../../api/world.ts';
+import type { MultiRecords, MultiServer } from '../index.ts';
 
 const EMPTY_SLOT_MAP: IntMap<never> = { size: 0, chunks: [] };
 const EMPTY = {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { OptionDefinitions } from '../../api/optionDefinitions';
-import { DEFAULT_MULTI_SETTINGS, type MultiSettings } from '../settings';
+import type { OptionDefinitions } from '../../api/optionDefinitions.ts';
+import { DEFAULT_MULTI_SETTINGS, type MultiSettings } from '../settings.ts';
 
 export type MultiOptions = Pick<MultiSettings, 'sync'>;
 

@@ -1,6 +1,6 @@
-import type { MultiCall, MultiMessage, MultiRecords, MultiServer } from '..';
-import type { MultiKvState } from '../kv/server';
-import type { MultiOptions } from './options';
+import type { MultiCall, MultiMessage, MultiRecords, MultiServer } from '../index.ts';
+import type { MultiKvState } from '../kv/server.ts';
+import type { MultiOptions } from './options.ts';
 
 /** Has a key/value service if the cluster has clerks. */
 export type MultiServerState = MultiServer & { readonly service?: MultiKvState };

@@ -1,5 +1,5 @@
-import type { Bug } from '../../shared/bug';
-import type { MultiRules } from '../rules';
+import type { Bug } from '../../shared/bug.ts';
+import type { MultiRules } from '../rules.ts';
 
 export type MultiBug = Bug<MultiRules>;
 

@@ -1,15 +1,15 @@
-import { applyBugs, type BugGroup } from '../../shared/bug';
-import { getLeaderOverridesWithBugs } from '../editions';
-import { createMultiPeerWithRules, type MultiActor } from '../router';
-import { getCorrectMultiRules, type MultiRules } from '../rules';
-import type { MultiSettings } from '../settings';
-import { ACCEPTOR_BUGS } from './acceptor';
-import type { MultiBug } from './defineBug';
-import { ELECTION_BUGS } from './election';
-import { LEARNER_BUGS } from './learner';
-import { PROPOSING_BUGS } from './proposing';
+import { applyBugs, type BugGroup } from '../../shared/bug.ts';
+import { getLeaderOverridesWithBugs } from '../editions.ts';
+import { createMultiPeerWithRules, type MultiActor } from '../router.ts';
+import { getCorrectMultiRules, type MultiRules } from '../rules.ts';
+import type { MultiSettings } from '../settings.ts';
+import { ACCEPTOR_BUGS } from './acceptor.ts';
+import type { MultiBug } from './defineBug.ts';
+import { ELECTION_BUGS } from './election.ts';
+import { LEARNER_BUGS } from './learner.ts';
+import { PROPOSING_BUGS } from './proposing.ts';
 
-export type { MultiBug } from './defineBug';
+export type { MultiBug } from './defineBug.ts';
 
 /** Excludes the bugs of the key/value service. */
 export const MULTI_BUG_GROUPS: readonly BugGroup<MultiRules>[] = [

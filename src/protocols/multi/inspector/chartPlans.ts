@@ -1,5 +1,5 @@
-import type { ChartPlan, ChartPlans } from '../../shared/chartPlan';
-import { LOG_ACCEPTOR_PLAN, placeTwoWayPair } from '../../shared/sharedChartPlans';
+import type { ChartPlan, ChartPlans } from '../../shared/chartPlan.ts';
+import { LOG_ACCEPTOR_PLAN, placeTwoWayPair } from '../../shared/sharedChartPlans.ts';
 
 const leader: ChartPlan = {
   source: 'src/protocols/multi/leader.ts',

@@ -1,15 +1,20 @@
 import { type Address, formatAddress } from '#simulator/address';
-import type { InspectedServer } from '../../api/protocolInspector';
-import { formatBallot } from '../../shared/ballot';
-import { type DetailBlock, namedValuesBlock, type TableCell } from '../../shared/detailBlocks';
-import { getKnownExecutedSlots } from '../../shared/leaderPresenter';
-import type { Leadership, LeaderView, SlotReport, SlotView } from '../../shared/leaderViewModels';
-import { formatCountdown } from '../../shared/ruleText';
-import { restartsWait } from '../../shared/timeouts';
-import { formatShortEntry } from '../../shared/valueLabels';
-import type { Vocabulary } from '../../shared/vocabulary';
-import { getSlotReports } from '../presenter/leader';
-import type { MultiTypes } from '../presenter/types';
+import type { InspectedServer } from '../../api/protocolInspector.ts';
+import { formatBallot } from '../../shared/ballot.ts';
+import { type DetailBlock, namedValuesBlock, type TableCell } from '../../shared/detailBlocks.ts';
+import { getKnownExecutedSlots } from '../../shared/leaderPresenter.ts';
+import type {
+  Leadership,
+  LeaderView,
+  SlotReport,
+  SlotView,
+} from '../../shared/leaderViewModels.ts';
+import { formatCountdown } from '../../shared/ruleText.ts';
+import { restartsWait } from '../../shared/timeouts.ts';
+import { formatShortEntry } from '../../shared/valueLabels.ts';
+import type { Vocabulary } from '../../shared/vocabulary.ts';
+import { getSlotReports } from '../presenter/leader.ts';
+import type { MultiTypes } from '../presenter/types.ts';
 
 type Server = InspectedServer<MultiTypes>;
 

@@ -1,19 +1,23 @@
-import type { InspectedServer, RoleDetails, ServerInspection } from '../../api/protocolInspector';
-import { formatBallot } from '../../shared/ballot';
+import type {
+  InspectedServer,
+  RoleDetails,
+  ServerInspection,
+} from '../../api/protocolInspector.ts';
+import { formatBallot } from '../../shared/ballot.ts';
 import {
   formatCourseProposal,
   formatCourseVote,
   formatCourseVoters,
-} from '../../shared/courseNotation';
-import { type DetailBlock, namedValuesBlock } from '../../shared/detailBlocks';
-import type { LeaderView, SlotView } from '../../shared/leaderViewModels';
-import type { SlotList } from '../../shared/slotLists';
-import { formatShortEntry } from '../../shared/valueLabels';
-import type { Vocabulary } from '../../shared/vocabulary';
-import { getLeaderView, getSlotView } from '../presenter/leader';
-import type { MultiTypes } from '../presenter/types';
-import { describeLeader } from './describeLeader';
-import { getSlotLists } from './slotLists';
+} from '../../shared/courseNotation.ts';
+import { type DetailBlock, namedValuesBlock } from '../../shared/detailBlocks.ts';
+import type { LeaderView, SlotView } from '../../shared/leaderViewModels.ts';
+import type { SlotList } from '../../shared/slotLists.ts';
+import { formatShortEntry } from '../../shared/valueLabels.ts';
+import type { Vocabulary } from '../../shared/vocabulary.ts';
+import { getLeaderView, getSlotView } from '../presenter/leader.ts';
+import type { MultiTypes } from '../presenter/types.ts';
+import { describeLeader } from './describeLeader.ts';
+import { getSlotLists } from './slotLists.ts';
 
 const KV_SERVICE: RoleDetails = { role: 'service', blocks: [{ kind: 'keyValue' }] };
 

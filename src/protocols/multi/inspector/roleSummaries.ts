@@ -1,5 +1,5 @@
-import { LOG_ACCEPTOR_SUMMARY } from '../../shared/logAcceptorSummary';
-import type { RoleSummary } from '../../shared/roleStatecharts';
+import { LOG_ACCEPTOR_SUMMARY } from '../../shared/logAcceptorSummary.ts';
+import type { RoleSummary } from '../../shared/roleStatecharts.ts';
 
 export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
   leader: {

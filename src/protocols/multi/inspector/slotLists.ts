@@ -1,13 +1,13 @@
-import type { ProposalView, ServerSlotLists } from '../../shared/leaderViewModels';
-import type { ServerContext } from '../../shared/presenter';
+import type { ProposalView, ServerSlotLists } from '../../shared/leaderViewModels.ts';
+import type { ServerContext } from '../../shared/presenter.ts';
 import {
   getEntriesAroundSlot,
   getSlotEntries,
   type SlotEntry,
   type SlotList,
-} from '../../shared/slotLists';
-import { getSlotView } from '../presenter/leader';
-import type { MultiTypes } from '../presenter/types';
+} from '../../shared/slotLists.ts';
+import { getSlotView } from '../presenter/leader.ts';
+import type { MultiTypes } from '../presenter/types.ts';
 
 export function getSlotLists(
   server: ServerContext<MultiTypes>,

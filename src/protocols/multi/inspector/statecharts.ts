@@ -1,6 +1,6 @@
-import type { RoleStatecharts } from '../../shared/roleStatecharts';
-import { acceptorRole, leaderMachine, learnerRole, type MultiServer } from '..';
-import { ROLE_SUMMARIES } from './roleSummaries';
+import type { RoleStatecharts } from '../../shared/roleStatecharts.ts';
+import { acceptorRole, leaderMachine, learnerRole, type MultiServer } from '../index.ts';
+import { ROLE_SUMMARIES } from './roleSummaries.ts';
 
 const machines = {
   leader: leaderMachine,

@@ -1,11 +1,11 @@
-import { createFollowerProperties } from '../../api/properties/followers';
-import type { SafetyProperty } from '../../api/properties/property';
-import type { MultiRecords } from '../slots';
-import { ELECTION_PROPERTIES } from './election';
-import { executionOrderProperty } from './execution';
-import { GC_PROPERTIES } from './garbageCollection';
-import { LEADER_PROPERTIES } from './leaders';
-import { LOG_PROPERTIES } from './logs';
+import { createFollowerProperties } from '../../api/properties/followers.ts';
+import type { SafetyProperty } from '../../api/properties/property.ts';
+import type { MultiRecords } from '../slots.ts';
+import { ELECTION_PROPERTIES } from './election.ts';
+import { executionOrderProperty } from './execution.ts';
+import { GC_PROPERTIES } from './garbageCollection.ts';
+import { LEADER_PROPERTIES } from './leaders.ts';
+import { LOG_PROPERTIES } from './logs.ts';
 
 export const FOLLOWER_PROPERTIES = createFollowerProperties<MultiRecords>(
   ({ acceptor }) => acceptor.context,

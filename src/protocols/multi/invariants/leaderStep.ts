@@ -1,13 +1,13 @@
-import type { HistoryVariables } from '../../api/historyVariables';
-import type { PropertyInfo, SafetyProperty } from '../../api/properties/property';
-import { getServerDataBefore } from '../../api/properties/serverDataBefore';
-import { checksFromStepView, type StepChecks } from '../../api/properties/stepChecks';
-import { getServerState, type ObservedStep } from '../../api/world';
-import type { KvMessage } from '../../shared/kv';
-import { getChangedProposalSlots, getChangedSlots } from '../adapter/getChangedSlots';
-import type { MultiServerState } from '../adapter/types';
-import type { MultiMessage } from '../messages';
-import type { MultiRecords } from '../slots';
+import type { HistoryVariables } from '../../api/historyVariables.ts';
+import type { PropertyInfo, SafetyProperty } from '../../api/properties/property.ts';
+import { getServerDataBefore } from '../../api/properties/serverDataBefore.ts';
+import { checksFromStepView, type StepChecks } from '../../api/properties/stepChecks.ts';
+import { getServerState, type ObservedStep } from '../../api/world.ts';
+import type { KvMessage } from '../../shared/kv/index.ts';
+import { getChangedProposalSlots, getChangedSlots } from '../adapter/getChangedSlots.ts';
+import type { MultiServerState } from '../adapter/types.ts';
+import type { MultiMessage } from '../messages.ts';
+import type { MultiRecords } from '../slots.ts';
 
 /** One step at one Multi-Paxos server. */
 export interface LeaderStep {

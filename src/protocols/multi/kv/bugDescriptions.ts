@@ -1,4 +1,4 @@
-import type { BugDescriptions } from '../../shared/bug';
+import type { BugDescriptions } from '../../shared/bug.ts';
 
 export const MULTI_KV_BUG_DESCRIPTIONS: BugDescriptions = {
   'local-read':

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { CLERK_ADDRESS_BASE } from '#simulator/address';
-import { applyBugs } from '../../shared/bug';
-import type { KvOperation, OperationKind } from '../../shared/kv/operation';
-import { MULTI_BUGS } from '..';
-import { MULTI_KV_BUGS } from './bugs';
-import { MULTI_KV_RULES, type MultiKvRules, type MultiKvState } from './server';
+import { applyBugs } from '../../shared/bug.ts';
+import type { KvOperation, OperationKind } from '../../shared/kv/operation.ts';
+import { MULTI_BUGS } from '../index.ts';
+import { MULTI_KV_BUGS } from './bugs.ts';
+import { MULTI_KV_RULES, type MultiKvRules, type MultiKvState } from './server.ts';
 
 // Calls the service's rules directly to show how each bug differs from the correct protocol.
 

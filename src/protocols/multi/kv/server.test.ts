@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { getFiredRules, getSentMessages } from '#testing/protocols/effects.testkit';
 import { onlyBetween } from '#testing/simulator/testNetwork.testkit';
-import { encodeOperation, type KvOperation, NO_OP } from '../../shared/kv/operation';
-import { DEFAULT_MULTI_SETTINGS } from '../settings';
-import { createMultiKvServer } from './server';
-import { MultiKvTestCluster } from './server.testkit';
+import { encodeOperation, type KvOperation, NO_OP } from '../../shared/kv/operation.ts';
+import { DEFAULT_MULTI_SETTINGS } from '../settings.ts';
+import { MultiKvTestCluster } from './server.testkit.ts';
+import { createMultiKvServer } from './server.ts';
 
 /** S1 leads, and all follow it. */
 const led = (servers = 3) => new MultiKvTestCluster(servers).campaign(1).run();

@@ -1,8 +1,8 @@
 import type { Address } from '#simulator/address';
 import { KvTestCluster } from '#testing/protocols/shared/kvTestCluster.testkit';
-import type { MultiCall } from '..';
-import { DEFAULT_MULTI_SETTINGS } from '../settings';
-import { createMultiKvServer, type MultiKvServer } from './server';
+import type { MultiCall } from '../index.ts';
+import { DEFAULT_MULTI_SETTINGS } from '../settings.ts';
+import { createMultiKvServer, type MultiKvServer } from './server.ts';
 
 /** Multi-Paxos servers with the key/value service. */
 export class MultiKvTestCluster extends KvTestCluster<MultiKvServer, MultiCall> {

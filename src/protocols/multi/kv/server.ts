@@ -1,23 +1,23 @@
 import { getAt } from '#lib/intMap';
 import type { Json } from '#lib/json';
 import type { Actor, ActorStep, Effect } from '#simulator/actor';
-import type { KvMessage, KvRequestMessage } from '../../shared/kv/messages';
-import { sendReply } from '../../shared/kv/messages';
+import type { KvMessage, KvRequestMessage } from '../../shared/kv/messages.ts';
+import { sendReply } from '../../shared/kv/messages.ts';
 import {
   decodeOperation,
   encodeOperation,
   type KvOperation,
   type OperationId,
-} from '../../shared/kv/operation';
-import { explainRule } from '../../shared/kv/ruleFacts';
+} from '../../shared/kv/operation.ts';
+import { explainRule } from '../../shared/kv/ruleFacts.ts';
 import {
   applyOperation,
   type ClerkSession,
   EMPTY_KV_STATE,
   findAnsweringSession,
   type KvState,
-} from '../../shared/kv/store';
-import type { Value } from '../../shared/value';
+} from '../../shared/kv/store.ts';
+import type { Value } from '../../shared/value.ts';
 import {
   createMultiPeer,
   isMultiLeader,
@@ -25,7 +25,7 @@ import {
   type MultiMessage,
   type MultiServer,
   type MultiSettings,
-} from '..';
+} from '../index.ts';
 
 export interface MultiKvState extends KvState {
   /** The last slot executed; 0 for none. */

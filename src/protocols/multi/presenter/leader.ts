@@ -1,6 +1,6 @@
 import { getAt, lastKey } from '#lib/intMap';
 import type { Address } from '#simulator/address';
-import type { Ballot } from '../../shared/ballot';
+import type { Ballot } from '../../shared/ballot.ts';
 import type {
   LeaderStatus,
   Leadership,
@@ -8,12 +8,12 @@ import type {
   ProposalView,
   SlotReport,
   SlotView,
-} from '../../shared/leaderViewModels';
-import type { ServerContext } from '../../shared/presenter';
-import { majoritySize } from '../../shared/quorum';
-import type { MultiServer } from '../server';
-import { getMultiSlotStatus, lastNonEmpty, type MultiRecords } from '../slots';
-import type { MultiTypes } from './types';
+} from '../../shared/leaderViewModels.ts';
+import type { ServerContext } from '../../shared/presenter.ts';
+import { majoritySize } from '../../shared/quorum.ts';
+import type { MultiServer } from '../server.ts';
+import { getMultiSlotStatus, lastNonEmpty, type MultiRecords } from '../slots.ts';
+import type { MultiTypes } from './types.ts';
 
 type Server = ServerContext<MultiTypes>;
 

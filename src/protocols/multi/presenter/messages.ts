@@ -1,13 +1,13 @@
-import { formatBallot } from '../../shared/ballot';
-import { formatCourseSlotMap, formatCourseVote } from '../../shared/courseNotation';
-import { listDecisions, listReports } from '../../shared/leaderPresenter';
-import { createMessageView, getAttemptField } from '../../shared/presenterHelpers';
-import type { ProtocolLabels } from '../../shared/protocolLabels';
-import { getSlotEntries } from '../../shared/slotLists';
-import { formatShortEntry } from '../../shared/valueLabels';
-import type { MessageField, MessageView } from '../../shared/viewModels';
-import { multiProtocol } from '../adapter';
-import { getMultiMessageSlots, type MultiMessage, type P2B } from '../messages';
+import { formatBallot } from '../../shared/ballot.ts';
+import { formatCourseSlotMap, formatCourseVote } from '../../shared/courseNotation.ts';
+import { listDecisions, listReports } from '../../shared/leaderPresenter.ts';
+import { createMessageView, getAttemptField } from '../../shared/presenterHelpers.ts';
+import type { ProtocolLabels } from '../../shared/protocolLabels.ts';
+import { getSlotEntries } from '../../shared/slotLists.ts';
+import { formatShortEntry } from '../../shared/valueLabels.ts';
+import type { MessageField, MessageView } from '../../shared/viewModels.ts';
+import { multiProtocol } from '../adapter/index.ts';
+import { getMultiMessageSlots, type MultiMessage, type P2B } from '../messages.ts';
 
 const isRejection = (message: MultiMessage): boolean =>
   multiProtocol.getMessageCategory(message) === 'reject';

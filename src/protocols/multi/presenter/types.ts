@@ -1,6 +1,6 @@
-import type { MultiMessage } from '../messages';
-import type { MultiServer } from '../server';
-import type { MultiRecords } from '../slots';
+import type { MultiMessage } from '../messages.ts';
+import type { MultiServer } from '../server.ts';
+import type { MultiRecords } from '../slots.ts';
 
 export interface MultiTypes {
   readonly message: MultiMessage;

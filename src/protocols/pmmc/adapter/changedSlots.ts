@@ -1,7 +1,7 @@
 import { changedKeys, emptyIntMap, type IntMap } from '#lib/intMap';
 import type { Address } from '#simulator/address';
-import { type ClusterWorld, getServerState, type ObservedStep } from '../../api/world';
-import type { PmmcServer } from '../server';
+import { type ClusterWorld, getServerState, type ObservedStep } from '../../api/world.ts';
+import type { PmmcServer } from '../server.ts';
 
 const NONE: IntMap<unknown> = emptyIntMap();
 

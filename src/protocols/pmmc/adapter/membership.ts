@@ -1,9 +1,9 @@
 import { getAt } from '#lib/intMap';
 import type { Address } from '#simulator/address';
-import { getServerData } from '../../api/serverData';
-import type { ClusterWorld } from '../../api/world';
-import { getConfigurationAt, type PmmcConfiguration } from '../configuration';
-import type { PmmcRecords } from '../server';
+import { getServerData } from '../../api/serverData.ts';
+import type { ClusterWorld } from '../../api/world.ts';
+import { getConfigurationAt, type PmmcConfiguration } from '../configuration.ts';
+import type { PmmcRecords } from '../server.ts';
 
 /**
  * Uses the configuration stored with any vote in the slot. Before the first vote, uses the log of

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { OptionDefinitions } from '../../api/optionDefinitions';
-import { DEFAULT_PMMC_SETTINGS, type PmmcRoleAssignment, type PmmcSettings } from '../settings';
+import type { OptionDefinitions } from '../../api/optionDefinitions.ts';
+import { DEFAULT_PMMC_SETTINGS, type PmmcRoleAssignment, type PmmcSettings } from '../settings.ts';
 
 export interface PmmcOptions extends Pick<PmmcSettings, 'window' | 'improvements' | 'monitor'> {
   /** The initial role assignment, by server name. An absent list means all servers. */

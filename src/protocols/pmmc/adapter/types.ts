@@ -1,6 +1,6 @@
-import type { PmmcCall, PmmcMessage, PmmcRecords, PmmcServer } from '..';
-import type { PmmcKvState } from '../kv/server';
-import type { PmmcOptions } from './options';
+import type { PmmcCall, PmmcMessage, PmmcRecords, PmmcServer } from '../index.ts';
+import type { PmmcKvState } from '../kv/server.ts';
+import type { PmmcOptions } from './options.ts';
 
 /** Has a key/value service if the cluster has clerks. */
 export type PmmcServerState = PmmcServer & { readonly service?: PmmcKvState };

@@ -1,12 +1,12 @@
 import type { ActorConfig } from '#simulator/actor';
-import type { Edition } from '../../shared/edition';
-import { getGcBound } from '../garbageCollection';
-import type { LeaseRules } from '../leaseRules';
-import type { ReplicaState } from '../replica';
-import type { ReplicaRules } from '../replicaRules';
-import { type PmmcServer, SERVER_RULES, type ServerRules } from '../server';
-import type { PmmcSettings } from '../settings';
-import { createEarlyLeaseHolder, EARLY_LEASE_RULES } from './lease';
+import type { Edition } from '../../shared/edition.ts';
+import { getGcBound } from '../garbageCollection.ts';
+import type { LeaseRules } from '../leaseRules.ts';
+import type { ReplicaState } from '../replica.ts';
+import type { ReplicaRules } from '../replicaRules.ts';
+import { type PmmcServer, SERVER_RULES, type ServerRules } from '../server.ts';
+import type { PmmcSettings } from '../settings.ts';
+import { createEarlyLeaseHolder, EARLY_LEASE_RULES } from './lease.ts';
 
 // How earlier editions depart from the rules of the latest. Stored runs replay with them. A
 // transition that exists only in some editions says so in its `meta`.

@@ -1,14 +1,14 @@
 import type { Address } from '#simulator/address';
-import { majoritySize } from '../../shared/quorum';
+import { majoritySize } from '../../shared/quorum.ts';
 import {
   type HolderUpdate,
   type LeaseRules,
   requestLease,
   scheduleLeaseRequest,
-} from '../leaseRules';
-import type { GrantEvent, LeaseHolderContext, ReceivedGrant } from '../leaseTypes';
-import type { ReplicaContext } from '../replicaRules';
-import { explainRule } from '../ruleFacts';
+} from '../leaseRules.ts';
+import type { GrantEvent, LeaseHolderContext, ReceivedGrant } from '../leaseTypes.ts';
+import type { ReplicaContext } from '../replicaRules.ts';
+import { explainRule } from '../ruleFacts.ts';
 
 // The lease before edition 3. A replica asks twice per lease, and only grants of its latest request
 // count. The first configuration's acceptors grant the lease for good, so the holder has no `term`.

@@ -1,5 +1,5 @@
-import type { ChartPlan, ChartPlans, Route } from '../../shared/chartPlan';
-import { LOG_ACCEPTOR_PLAN } from '../../shared/sharedChartPlans';
+import type { ChartPlan, ChartPlans, Route } from '../../shared/chartPlan.ts';
+import { LOG_ACCEPTOR_PLAN } from '../../shared/sharedChartPlans.ts';
 
 const replica: ChartPlan = {
   source: 'src/protocols/pmmc/replica.ts',

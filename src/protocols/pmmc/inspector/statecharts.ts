@@ -1,6 +1,6 @@
 import type { ObservedTransition, RoleState } from '#simulator/stepper';
-import { formatBallot } from '../../shared/ballot';
-import type { RoleStatecharts, RoleStatus } from '../../shared/roleStatecharts';
+import { formatBallot } from '../../shared/ballot.ts';
+import type { RoleStatecharts, RoleStatus } from '../../shared/roleStatecharts.ts';
 import {
   acceptorMachine,
   commanderMachine,
@@ -9,8 +9,8 @@ import {
   type PmmcServer,
   replicaRole,
   scoutMachine,
-} from '..';
-import { ROLE_SUMMARIES } from './roleSummaries';
+} from '../index.ts';
+import { ROLE_SUMMARIES } from './roleSummaries.ts';
 
 export const statecharts: RoleStatecharts<PmmcServer> = {
   machines: {

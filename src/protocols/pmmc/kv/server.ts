@@ -1,18 +1,18 @@
 import { getAt } from '#lib/intMap';
 import type { Json } from '#lib/json';
 import type { Actor, ActorStep, Effect } from '#simulator/actor';
-import type { KvMessage, KvRequestMessage } from '../../shared/kv/messages';
-import { sendReply } from '../../shared/kv/messages';
-import { decodeOperation, encodeOperation } from '../../shared/kv/operation';
-import { explainRule as explainKv } from '../../shared/kv/ruleFacts';
+import type { KvMessage, KvRequestMessage } from '../../shared/kv/messages.ts';
+import { sendReply } from '../../shared/kv/messages.ts';
+import { decodeOperation, encodeOperation } from '../../shared/kv/operation.ts';
+import { explainRule as explainKv } from '../../shared/kv/ruleFacts.ts';
 import {
   applyOperation,
   EMPTY_KV_STATE,
   findAnsweringSession,
   type KvState,
   lookUpKey,
-} from '../../shared/kv/store';
-import type { Value } from '../../shared/value';
+} from '../../shared/kv/store.ts';
+import type { Value } from '../../shared/value.ts';
 import {
   mayReadLocally,
   type PmmcActor,
@@ -20,8 +20,8 @@ import {
   type PmmcMessage,
   type PmmcServer,
   servesClients,
-} from '..';
-import { explainRule } from '../ruleFacts';
+} from '../index.ts';
+import { explainRule } from '../ruleFacts.ts';
 
 export interface PmmcKvState extends KvState {
   /** The last slot performed; 0 for none. */

@@ -1,17 +1,17 @@
 import { getAt, lastKey } from '#lib/intMap';
-import { isSameBallot } from '../../shared/ballot';
+import { isSameBallot } from '../../shared/ballot.ts';
 import type {
   LeaderStatus,
   Leadership,
   LeaderView,
   ProposalView,
   SlotView,
-} from '../../shared/leaderViewModels';
-import type { ServerContext } from '../../shared/presenter';
-import { majoritySize } from '../../shared/quorum';
-import { pmmcProtocol } from '../adapter';
-import type { PmmcRecords, PmmcServer } from '../server';
-import type { PmmcTypes } from './types';
+} from '../../shared/leaderViewModels.ts';
+import type { ServerContext } from '../../shared/presenter.ts';
+import { majoritySize } from '../../shared/quorum.ts';
+import { pmmcProtocol } from '../adapter/index.ts';
+import type { PmmcRecords, PmmcServer } from '../server.ts';
+import type { PmmcTypes } from './types.ts';
 
 // Presents a PMMC server as a Multi-Paxos one: a scout maps to the counted promises, a commander to
 // the acceptances of one slot.

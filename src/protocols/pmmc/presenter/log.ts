@@ -1,9 +1,9 @@
 import { getAt } from '#lib/intMap';
-import { getLeaderLogMarkers } from '../../shared/leaderPresenter';
-import type { LogPresenter } from '../../shared/presenter';
-import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpers';
-import { countNeededReplicas } from '../garbageCollection';
-import type { PmmcTypes } from './types';
+import { getLeaderLogMarkers } from '../../shared/leaderPresenter.ts';
+import type { LogPresenter } from '../../shared/presenter.ts';
+import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpers.ts';
+import { countNeededReplicas } from '../garbageCollection.ts';
+import type { PmmcTypes } from './types.ts';
 
 /** A replica keeps its decisions, so the line is only about the acceptor's votes. */
 const FIRST_VOTE = {

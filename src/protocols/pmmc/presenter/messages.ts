@@ -1,14 +1,14 @@
 import { formatAddress } from '#simulator/address';
-import { formatBallot } from '../../shared/ballot';
-import { formatCourseSlotMap, formatCourseVote } from '../../shared/courseNotation';
-import { listDecisions, listReports } from '../../shared/leaderPresenter';
-import { createMessageView } from '../../shared/presenterHelpers';
-import type { ProtocolLabels } from '../../shared/protocolLabels';
-import { getSlotEntries } from '../../shared/slotLists';
-import { formatShortEntry } from '../../shared/valueLabels';
-import type { MessageField, MessageView } from '../../shared/viewModels';
-import { pmmcProtocol } from '../adapter';
-import { getPmmcMessageSlots, type PmmcMessage, type PmmcMessageKind } from '../messages';
+import { formatBallot } from '../../shared/ballot.ts';
+import { formatCourseSlotMap, formatCourseVote } from '../../shared/courseNotation.ts';
+import { listDecisions, listReports } from '../../shared/leaderPresenter.ts';
+import { createMessageView } from '../../shared/presenterHelpers.ts';
+import type { ProtocolLabels } from '../../shared/protocolLabels.ts';
+import { getSlotEntries } from '../../shared/slotLists.ts';
+import { formatShortEntry } from '../../shared/valueLabels.ts';
+import type { MessageField, MessageView } from '../../shared/viewModels.ts';
+import { pmmcProtocol } from '../adapter/index.ts';
+import { getPmmcMessageSlots, type PmmcMessage, type PmmcMessageKind } from '../messages.ts';
 
 const isRejection = (message: PmmcMessage): boolean =>
   pmmcProtocol.getMessageCategory(message) === 'reject';

@@ -1,19 +1,19 @@
 import { getAt } from '#lib/intMap';
-import { describeLeaderActivity } from '../../shared/leaderPresenter';
-import type { ServerContext } from '../../shared/presenter';
-import { ALL_SERVER_ROLES } from '../../shared/presenterHelpers';
-import { majoritySize } from '../../shared/quorum';
-import type { ConfigurationTally, ServerDetails, ServerRole } from '../../shared/viewModels';
-import { PMMC_BUGS } from '../bugs';
-import type { CommanderState } from '../commander';
-import { EARLY_LEASE_RULES } from '../editions/lease';
-import { LEASE_RULES } from '../leaseRules';
-import { getCorrectPmmcRules } from '../rules';
-import type { ScoutState } from '../scout';
-import type { DurablePmmcServer, PmmcRecords, PmmcServer } from '../server';
-import { DEFAULT_PMMC_SETTINGS } from '../settings';
-import { getLeaderView, getSlotView } from './leader';
-import type { PmmcTypes } from './types';
+import { describeLeaderActivity } from '../../shared/leaderPresenter.ts';
+import type { ServerContext } from '../../shared/presenter.ts';
+import { ALL_SERVER_ROLES } from '../../shared/presenterHelpers.ts';
+import { majoritySize } from '../../shared/quorum.ts';
+import type { ConfigurationTally, ServerDetails, ServerRole } from '../../shared/viewModels.ts';
+import { PMMC_BUGS } from '../bugs/index.ts';
+import type { CommanderState } from '../commander.ts';
+import { EARLY_LEASE_RULES } from '../editions/lease.ts';
+import { LEASE_RULES } from '../leaseRules.ts';
+import { getCorrectPmmcRules } from '../rules.ts';
+import type { ScoutState } from '../scout.ts';
+import type { DurablePmmcServer, PmmcRecords, PmmcServer } from '../server.ts';
+import { DEFAULT_PMMC_SETTINGS } from '../settings.ts';
+import { getLeaderView, getSlotView } from './leader.ts';
+import type { PmmcTypes } from './types.ts';
 
 export function describeServer(server: ServerContext<PmmcTypes>, slot: number): ServerDetails {
   const { state } = server;

@@ -1,6 +1,6 @@
-import type { PmmcMessage } from '../messages';
-import type { PmmcRecords, PmmcServer } from '../server';
-import type { PmmcSettings } from '../settings';
+import type { PmmcMessage } from '../messages.ts';
+import type { PmmcRecords, PmmcServer } from '../server.ts';
+import type { PmmcSettings } from '../settings.ts';
 
 export interface PmmcTypes {
   readonly message: PmmcMessage;

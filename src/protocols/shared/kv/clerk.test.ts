@@ -6,11 +6,11 @@ import {
   getFiredRules,
   getSentMessages,
 } from '#testing/protocols/effects.testkit';
-import type { ClerkState } from './clerk';
-import { createClerkActor } from './clerkActor';
-import type { QueuedCall } from './clerkRules';
-import type { KvMessage } from './messages';
-import type { OperationKind } from './operation';
+import type { ClerkState } from './clerk.ts';
+import { createClerkActor } from './clerkActor.ts';
+import type { QueuedCall } from './clerkRules.ts';
+import type { KvMessage } from './messages.ts';
+import type { OperationKind } from './operation.ts';
 
 /** Clerk C1 and the effects of its latest handler. */
 class Caller {

@@ -1,8 +1,8 @@
 import type { RoleState } from '#simulator/stepper';
-import { setupRole } from '../roleMachine';
-import type { ClerkContext, ClerkEvent, ClerkReplyEvent } from './clerkRules';
-import * as rules from './clerkRules';
-import type { KvMessage } from './messages';
+import { setupRole } from '../roleMachine.ts';
+import type { ClerkContext, ClerkEvent, ClerkReplyEvent } from './clerkRules.ts';
+import * as rules from './clerkRules.ts';
+import type { KvMessage } from './messages.ts';
 
 export type ClerkState = RoleState<ClerkContext>;
 

@@ -4,10 +4,10 @@ import { isJsonEqual } from '#lib/json';
 import { type Effect, send } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import type { Outbox } from '#simulator/stepper';
-import type { KvMessage } from './messages';
-import type { KvRequest } from './operation';
-import { encodeOperation, type KvOperation } from './operation';
-import { explainRule } from './ruleFacts';
+import type { KvMessage } from './messages.ts';
+import type { KvRequest } from './operation.ts';
+import { encodeOperation, type KvOperation } from './operation.ts';
+import { explainRule } from './ruleFacts.ts';
 
 /** A clerk has at most one outstanding call; later ones are queued. */
 export interface QueuedCall extends KvRequest {

@@ -1,7 +1,7 @@
 import { keyedHash } from '#lib/random';
 import type { Effect } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { KvOperation, OperationId } from './operation';
+import type { KvOperation, OperationId } from './operation.ts';
 
 /** `attempt` counts from 0 and exists only to give each retry its own random delay and loss. */
 export interface KvRequestMessage {

@@ -7,7 +7,7 @@ import {
   isSameOperation,
   type KvOperation,
   NO_OP,
-} from './operation';
+} from './operation.ts';
 
 const awkward = [
   '',

@@ -1,6 +1,6 @@
 import { memoize } from '#lib/memoize';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
-import type { Value } from '../value';
+import type { Value } from '../value.ts';
 
 export type OperationKind = 'get' | 'put' | 'append';
 
@@ -27,7 +27,7 @@ export const isFormerClerk = (clerk: Address): boolean =>
   clerk >= CLERK_ADDRESS_BASE + FORMER_CLERKS.first &&
   clerk <= CLERK_ADDRESS_BASE + FORMER_CLERKS.last;
 
-export { NO_OP } from '../value';
+export { NO_OP } from '../value.ts';
 
 const ENTRY_PATTERN = /^(get|put|append)\((.*)\) C([1-9]\d*)\.([1-9]\d*)$/s;
 

@@ -1,10 +1,10 @@
 import { formatAddress } from '#simulator/address';
-import { createMessageView } from '../presenterHelpers';
-import { formatOperation } from '../ruleText';
-import { formatShortEntry } from '../valueLabels';
-import type { MessageField, MessageView } from '../viewModels';
-import type { KvMessage } from './messages';
-import { encodeOperation } from './operation';
+import { createMessageView } from '../presenterHelpers.ts';
+import { formatOperation } from '../ruleText.ts';
+import { formatShortEntry } from '../valueLabels.ts';
+import type { MessageField, MessageView } from '../viewModels.ts';
+import type { KvMessage } from './messages.ts';
+import { encodeOperation } from './operation.ts';
 
 export const describeKvMessage = ({ kind, attempt }: KvMessage): MessageView =>
   createMessageView(kind, attempt);

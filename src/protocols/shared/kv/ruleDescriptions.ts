@@ -1,7 +1,7 @@
 import { isJsonEqual } from '#lib/json';
 import type { RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
-import { inInstance, type PhraseOrString, phrase } from '../phrase';
+import { inInstance, type PhraseOrString, phrase } from '../phrase.ts';
 import {
   type ContextFacts,
   formatServers,
@@ -10,10 +10,10 @@ import {
   nameValue,
   type RuleDescription,
   type RuleDescriptions,
-} from '../ruleText';
-import type { Value } from '../value';
-import { decodeOperation, isFormerClerk } from './operation';
-import type { KvRuleFacts } from './ruleFacts';
+} from '../ruleText.ts';
+import type { Value } from '../value.ts';
+import { decodeOperation, isFormerClerk } from './operation.ts';
+import type { KvRuleFacts } from './ruleFacts.ts';
 
 // All English descriptions of the rules of clerks and key/value servers.
 

@@ -1,7 +1,7 @@
 import { createExplanation, type Explain } from '#simulator/actor';
 import type { Address } from '#simulator/address';
-import type { Value } from '../value';
-import type { OperationKind } from './operation';
+import type { Value } from '../value.ts';
+import type { OperationKind } from './operation.ts';
 
 type Servers = readonly Address[];
 /** An operation, encoded as in the log. */

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { type AnyStateMachine, createActor, transition } from 'xstate';
 import type { Outbox, RoleState, RoleStepper } from '#simulator/stepper';
 import { replicaRole } from '#testing/protocols/server.testkit';
-import { createReplicaContext } from '../../basic/kv/replicaActions';
-import { clerkRole } from './clerk';
-import { createIdleClerk } from './clerkRules';
-import { encodeOperation, type KvOperation, NO_OP } from './operation';
+import { createReplicaContext } from '../../basic/kv/replicaActions.ts';
+import { clerkRole } from './clerk.ts';
+import { createIdleClerk } from './clerkRules.ts';
+import { encodeOperation, type KvOperation, NO_OP } from './operation.ts';
 
 // Checks that the stepper matches XState for the key/value machines too.
 

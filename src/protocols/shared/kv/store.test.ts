@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { KvOperation } from './operation';
+import type { KvOperation } from './operation.ts';
 import {
   applyOperation,
   EMPTY_KV_STATE,
   findAnsweringSession,
   type KvState,
   lookUpKey,
-} from './store';
+} from './store.ts';
 
 const C1 = 101;
 const C2 = 102;

@@ -1,6 +1,6 @@
 import { bisector } from 'd3-array';
 import type { Address } from '#simulator/address';
-import type { KvOperation } from './operation';
+import type { KvOperation } from './operation.ts';
 
 /**
  * Sorted by key. Pairs rather than an object, because a key can be any text, including `__proto__`.

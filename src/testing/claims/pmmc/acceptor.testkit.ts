@@ -5,8 +5,8 @@ import {
   isUnchanged,
   isValueShownAs,
   type ObservedEvent,
-} from '../observedEvent.testkit';
-import { senderPhrases } from '../sharedPhrases.testkit';
+} from '../observedEvent.testkit.ts';
+import { senderPhrases } from '../sharedPhrases.testkit.ts';
 import {
   getServerAfter,
   getServerBefore,
@@ -16,7 +16,7 @@ import {
   sendsMessage,
   singlePhraseClaim,
   slotRangePhrases,
-} from './roles.testkit';
+} from './roles.testkit.ts';
 
 const followed = (seen: ObservedEvent) => getServerBefore(seen).acceptor?.context.ballot;
 const follows = (seen: ObservedEvent, ballot: string) =>

@@ -5,8 +5,8 @@ import {
   isBallotNameHigher,
   isValueShownAs,
   type ObservedEvent,
-} from '../observedEvent.testkit';
-import { senderPhrases } from '../sharedPhrases.testkit';
+} from '../observedEvent.testkit.ts';
+import { senderPhrases } from '../sharedPhrases.testkit.ts';
 import {
   countPromises,
   getServerAfter,
@@ -17,7 +17,7 @@ import {
   receivesMessage,
   sendsMessage,
   singlePhraseClaim,
-} from './roles.testkit';
+} from './roles.testkit.ts';
 
 const leaderOf = (seen: ObservedEvent) => getServerAfter(seen).leader?.context;
 

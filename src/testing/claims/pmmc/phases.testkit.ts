@@ -7,8 +7,8 @@ import {
   isBallotNameHigher,
   isUnchanged,
   type ObservedEvent,
-} from '../observedEvent.testkit';
-import { senderPhrases } from '../sharedPhrases.testkit';
+} from '../observedEvent.testkit.ts';
+import { senderPhrases } from '../sharedPhrases.testkit.ts';
 import {
   countPromises,
   getServerAfter,
@@ -19,7 +19,7 @@ import {
   receivesMessage,
   sendsMessage,
   singlePhraseClaim,
-} from './roles.testkit';
+} from './roles.testkit.ts';
 
 const isMajorityOfSome = (seen: ObservedEvent, n: number) =>
   getServerAfter(seen).leader?.context.configurations.some(

@@ -1,6 +1,6 @@
 import { getAt, keysFrom } from '#lib/intMap';
 import { getAcceptorsAt } from '#protocols/registry/members';
-import { isUnchanged, isValueShownAs, type ObservedEvent } from '../observedEvent.testkit';
+import { isUnchanged, isValueShownAs, type ObservedEvent } from '../observedEvent.testkit.ts';
 import {
   getServerAfter,
   getServerBefore,
@@ -10,7 +10,7 @@ import {
   sendsMessage,
   singlePhraseClaim,
   slotRangePhrases,
-} from './roles.testkit';
+} from './roles.testkit.ts';
 
 function decisionAt(seen: ObservedEvent, slot: number) {
   const { replica } = getServerAfter(seen);

@@ -5,8 +5,12 @@ import type { PmmcRuleId } from '#protocols/pmmc/ruleDescriptions';
 import { getServerData } from '#protocols/registry/serverQueries';
 import { formatBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import { isBallotNameHigher, isValueShownAs, type ObservedEvent } from '../observedEvent.testkit';
-import type { ClaimPhrase, SentenceClaim } from '../phrases.testkit';
+import {
+  isBallotNameHigher,
+  isValueShownAs,
+  type ObservedEvent,
+} from '../observedEvent.testkit.ts';
+import type { ClaimPhrase, SentenceClaim } from '../phrases.testkit.ts';
 
 // Helpers for checking claims about PMMC. Messages between the roles of one server are handled
 // within one event.

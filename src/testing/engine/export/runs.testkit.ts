@@ -4,14 +4,14 @@ import type { RecordedRun, RecordedStep, StepDescriber } from '#engine/export/re
 import type { Scenario } from '#engine/scenario/format/index';
 import { createRun } from '#engine/scenario/run';
 import { MAX_RUN_EVENTS } from '#engine/scenario/sharing/replay';
-import { scenario } from '../scenario/cluster.testkit';
+import { scenario } from '../scenario/cluster.testkit.ts';
 import {
   arbitraryCluster,
   arbitraryDelayedTurns,
   type InteractiveRun,
   playInteractiveRun,
   scenarioWithCluster,
-} from '../scenario/interactiveRuns.testkit';
+} from '../scenario/interactiveRuns.testkit.ts';
 
 // Runs for export tests: random ones with random user actions, and ones with texts meant to break a
 // format.

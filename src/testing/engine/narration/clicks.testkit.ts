@@ -1,13 +1,13 @@
 import { findStopToPlay } from '#engine/narration/stops/rest';
 import { findBetterPicture } from '#engine/session/views/betterPicture';
 import { describeMessage } from '#protocols/registry/presenters';
-import { getBandName } from '../../../web/diagrams/timeline/types/bands';
+import { getBandName } from '../../../web/diagrams/timeline/types/bands.ts';
 import {
   buildSandboxTimeline,
   LOW_BOX,
   layOutSandboxTimeline,
-} from '../../web/diagrams/sandboxPicture.testkit';
-import { openTestSandbox } from '../session/sandbox.testkit';
+} from '../../web/diagrams/sandboxPicture.testkit.ts';
+import { openTestSandbox } from '../session/sandbox.testkit.ts';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 

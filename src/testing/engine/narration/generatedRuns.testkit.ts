@@ -2,8 +2,8 @@
 
 import { listTimeoutEvents } from '#engine/snapshot/timeouts';
 import { describeMessage } from '#protocols/registry/presenters';
-import { createPicker } from '../randomFaults.testkit';
-import { openRun } from './clicks.testkit';
+import { createPicker } from '../randomFaults.testkit.ts';
+import { openRun } from './clicks.testkit.ts';
 
 /** Plays a run by hand, and calls `visit` at each stop and after each action. The seed decides its size, requests and faults. */
 export function playImprovisedRun(protocol, seed, visit) {

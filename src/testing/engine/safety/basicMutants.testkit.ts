@@ -14,9 +14,9 @@ import {
   type Vote,
 } from '#protocols/basic/index';
 import type { Ballot } from '#protocols/shared/ballot';
-import { ballot } from '../../protocols/shared/ballot.testkit';
-import { defaultPeer } from '../../protocols/testCluster.testkit';
-import { createLossyWorld, createTestKernel, parseVote } from './mutants.testkit';
+import { ballot } from '../../protocols/shared/ballot.testkit.ts';
+import { defaultPeer } from '../../protocols/testCluster.testkit.ts';
+import { createLossyWorld, createTestKernel, parseVote } from './mutants.testkit.ts';
 
 // Synthetic steps of a basic Paxos server, S1 of three.
 

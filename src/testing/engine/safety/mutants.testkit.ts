@@ -9,8 +9,8 @@ import type {
 } from '#protocols/api/world';
 import { createKernel, type Kernel } from '#simulator/kernel';
 import type { MessageTraits } from '#simulator/network';
-import { ballot } from '../../protocols/shared/ballot.testkit';
-import { checkStep } from './safetyChecker.testkit';
+import { ballot } from '../../protocols/shared/ballot.testkit.ts';
+import { checkStep } from './safetyChecker.testkit.ts';
 
 // Shared helpers for property tests.
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Scenario } from '#engine/scenario/format/index';
 import { isPuzzle } from '#engine/scenario/runKinds';
-import { getBundledScenarios } from './bundledScenarios.testkit';
+import { getBundledScenarios } from './bundledScenarios.testkit.ts';
 
 const readJson = (file: string) => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8'));
 

@@ -14,7 +14,7 @@ import { type Digest, digestToHex, EMPTY_DIGEST } from '#lib/digest';
 import { keyedHash } from '#lib/random';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getManualEventTime } from '#simulator/manualEventTime';
-import { createUniqueCall } from '../../random/randomClerks.testkit';
+import { createUniqueCall } from '../../random/randomClerks.testkit.ts';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -23,8 +23,8 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from '../../random/randomRun.testkit';
-import { scenario } from './cluster.testkit';
+} from '../../random/randomRun.testkit.ts';
+import { scenario } from './cluster.testkit.ts';
 
 // Runs with user actions, for testing sharing, recording and replay.
 

@@ -7,8 +7,8 @@ import {
 import type { ClusterSettings } from '#engine/scenario/format/index';
 import { createNewRun, createSandboxScenario } from '#engine/session/sandbox/newRun';
 import type { ProtocolName } from '#protocols/api/settings';
-import { getBundledScenarios } from './bundledScenarios.testkit';
-import { runExploration } from './requests.testkit';
+import { getBundledScenarios } from './bundledScenarios.testkit.ts';
+import { runExploration } from './requests.testkit.ts';
 
 const { load } = getBundledScenarios('bugs');
 

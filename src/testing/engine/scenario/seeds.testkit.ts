@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { TEST_SCALE } from '../../lib/scale.testkit';
+import { TEST_SCALE } from '../../lib/scale.testkit.ts';
 
 /**
  * Checks `count` seeds as one test in each tier. No seed runs twice.

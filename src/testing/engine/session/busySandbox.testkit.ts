@@ -4,7 +4,7 @@ import { getReplicaViews } from '#engine/snapshot/keyValue';
 import type { ClusterCall } from '#protocols/api/world';
 import { getMessageCategory } from '#protocols/registry/messages';
 import type { UntimedEvent } from '#simulator/events';
-import { openTestSandbox } from './sandbox.testkit';
+import { openTestSandbox } from './sandbox.testkit.ts';
 
 export const FRAMES_PER_SECOND = 20;
 

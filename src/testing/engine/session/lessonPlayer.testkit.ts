@@ -1,6 +1,6 @@
 import type { Scenario } from '#engine/scenario/format/index';
 import { createSession } from '#engine/session/session';
-import { scenario } from '../scenario/cluster.testkit';
+import { scenario } from '../scenario/cluster.testkit.ts';
 
 /** A lesson session with reduced motion, so that every step completes at once. */
 export function createLessonFixture(script: readonly unknown[] | Scenario, cluster: object = {}) {

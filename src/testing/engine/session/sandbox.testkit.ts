@@ -5,7 +5,7 @@ import {
 } from '#engine/session/sandbox/newRun';
 import { DEFAULT_POLICY } from '#engine/session/state/playerMachine';
 import { getCaption } from '#engine/session/views/caption';
-import { createTestSession } from './session.testkit';
+import { createTestSession } from './session.testkit.ts';
 
 const FRAME_MS = 50;
 const MAX_FRAMES = 3000;

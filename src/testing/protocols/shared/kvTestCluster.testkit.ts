@@ -1,7 +1,7 @@
 import type { ClusterMessage } from '#protocols/api/world';
 import type { KvOperation, OperationKind } from '#protocols/shared/kv/operation';
 import type { Address } from '#simulator/address';
-import { type TestEnvelope, TestNetwork } from '../../simulator/testNetwork.testkit';
+import { type TestEnvelope, TestNetwork } from '../../simulator/testNetwork.testkit.ts';
 
 /** Key/value servers under test. Replies to clerks are recorded instead of being sent. */
 export class KvTestCluster<S, C> extends TestNetwork<S, ClusterMessage, C> {

@@ -12,9 +12,9 @@ import { getMessageCategory, isReplyMessage } from '#protocols/registry/messages
 import { describeMessage } from '#protocols/registry/presenters';
 import { isHole, isLeading } from '#protocols/registry/serverQueries';
 import { compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
-import { getValuePart } from '../../../web/diagrams/timeline/model/arrows/labelParts';
-import { getBandName } from '../../../web/diagrams/timeline/types/bands';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
+import { getValuePart } from '../../../web/diagrams/timeline/model/arrows/labelParts.ts';
+import { getBandName } from '../../../web/diagrams/timeline/types/bands.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
 
 const readSlots = (text = '') =>
   [...text.matchAll(/(?<![S\d])(\d+)(?:–(\d+))?/g)].flatMap(([, first, last = first]) =>

@@ -1,5 +1,5 @@
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { buildSandboxTimeline, layOutSandboxTimeline } from './sandboxPicture.testkit';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { buildSandboxTimeline, layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
 /** The timeline with its log, beside the sidebar at 1366×768 and in an embed of 720×450. */
 export const SCREENS = {

@@ -3,10 +3,10 @@ import { resolveCaption } from '#engine/session/views/caption';
 import { getMessageSlot } from '#engine/snapshot/messageTitles';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { formatAddress } from '#simulator/address';
-import { listMessageIds } from '../../../web/diagrams/timeline/model/columns/columnParts';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { SCREENS } from './citations.testkit';
-import { layOutSandboxTimeline } from './sandboxPicture.testkit';
+import { listMessageIds } from '../../../web/diagrams/timeline/model/columns/columnParts.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { SCREENS } from './citations.testkit.ts';
+import { layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
 /** The picture that the sandbox chooses, as it stands under the run's caption. Null if that is *Messages*. */
 export const layOutShownColumns = ({ session }) =>

@@ -1,9 +1,9 @@
 import { memoize } from '#lib/memoize';
-import { getHeadBox } from '../../../web/diagrams/cluster/layout/drawing';
-import { centeredBoxesOverlap } from '../../../web/diagrams/cluster/layout/geometry';
-import { layoutNodes } from '../../../web/diagrams/cluster/layout/layoutNodes';
-import { layoutScene } from '../../../web/diagrams/cluster/layout/layoutScene';
-import { toPlainText } from '../../../web/diagrams/cluster/types';
+import { getHeadBox } from '../../../web/diagrams/cluster/layout/drawing.ts';
+import { centeredBoxesOverlap } from '../../../web/diagrams/cluster/layout/geometry.ts';
+import { layoutNodes } from '../../../web/diagrams/cluster/layout/layoutNodes.ts';
+import { layoutScene } from '../../../web/diagrams/cluster/layout/layoutScene.ts';
+import { toPlainText } from '../../../web/diagrams/cluster/types.ts';
 
 /** As on the page, the nodes are laid out once for a run. */
 const layOutNodesOnce = memoize((json) => layoutNodes(...JSON.parse(json)), 8);

@@ -1,6 +1,6 @@
 import { getLeaders } from '#engine/snapshot/requestOutlook';
-import { openRun } from '../../engine/narration/clicks.testkit';
-import { createFaults, createPicker } from '../../engine/randomFaults.testkit';
+import { openRun } from '../../engine/narration/clicks.testkit.ts';
+import { createFaults, createPicker } from '../../engine/randomFaults.testkit.ts';
 
 /**
  * Improvises a demo by phase: two or three proposers in one instance, or a leader that is replaced

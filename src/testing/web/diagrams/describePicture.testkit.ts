@@ -6,14 +6,14 @@
 
 import { rollups, sort } from 'd3-array';
 import { formatAddress } from '#simulator/address';
-import { toPlainText } from '../../../web/diagrams/cluster/types';
-import { fitCell } from '../../../web/diagrams/log/layout/fitCell';
-import { formatDone } from '../../../web/diagrams/log/layout/fitMinSum';
-import { placeStubLabel } from '../../../web/diagrams/timeline/layout/placeStubLabel';
-import { getPointOnRoute, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens';
-import { formatTimelineKey } from '../../../web/diagrams/timeline/layout/timelineKey';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { countMissing } from '../../../web/diagrams/timeline/types/tally';
+import { toPlainText } from '../../../web/diagrams/cluster/types.ts';
+import { fitCell } from '../../../web/diagrams/log/layout/fitCell.ts';
+import { formatDone } from '../../../web/diagrams/log/layout/fitMinSum.ts';
+import { placeStubLabel } from '../../../web/diagrams/timeline/layout/placeStubLabel.ts';
+import { getPointOnRoute, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens.ts';
+import { formatTimelineKey } from '../../../web/diagrams/timeline/layout/timelineKey.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { countMissing } from '../../../web/diagrams/timeline/types/tally.ts';
 
 export const indent = (lines) => lines.map((line) => `  ${line}`);
 

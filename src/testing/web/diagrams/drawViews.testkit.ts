@@ -2,14 +2,18 @@
 
 import type { Branch } from '#engine/history/branch';
 import { getCaption } from '#engine/session/views/caption';
-import { layoutNodes } from '../../../web/diagrams/cluster/layout/layoutNodes';
-import { layoutScene } from '../../../web/diagrams/cluster/layout/layoutScene';
+import { layoutNodes } from '../../../web/diagrams/cluster/layout/layoutNodes.ts';
+import { layoutScene } from '../../../web/diagrams/cluster/layout/layoutScene.ts';
 import {
   buildSandboxCluster,
   getClusterSource,
-} from '../../../web/diagrams/cluster/model/sandboxCluster';
-import { createTestSession } from '../../engine/session/session.testkit';
-import { layOutSandboxLog, layOutSandboxTimeline, PICTURE_BOXES } from './sandboxPicture.testkit';
+} from '../../../web/diagrams/cluster/model/sandboxCluster.ts';
+import { createTestSession } from '../../engine/session/session.testkit.ts';
+import {
+  layOutSandboxLog,
+  layOutSandboxTimeline,
+  PICTURE_BOXES,
+} from './sandboxPicture.testkit.ts';
 
 const BOX = PICTURE_BOXES['1440×900'];
 

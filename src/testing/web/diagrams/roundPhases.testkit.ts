@@ -5,9 +5,9 @@ import { getServerView } from '#engine/snapshot/serverView';
 import { boxesOverlap } from '#lib/geometry';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
-import { getTokenBox, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { layOutSandboxTimeline } from './sandboxPicture.testkit';
+import { getTokenBox, placeTokens } from '../../../web/diagrams/timeline/layout/placeTokens.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
 /** The picture in windows of 1366×650, beside the sidebar, and 1024×768. */
 export const PICTURES = [

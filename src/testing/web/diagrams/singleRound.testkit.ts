@@ -4,10 +4,10 @@ import {
   getBoxDistance,
   getPointDistance,
   measurePlot,
-} from '../../../web/diagrams/timeline/layout/geometry/geometry';
-import { layoutTimeline } from '../../../web/diagrams/timeline/layout/layout';
-import { getText } from '../../../web/diagrams/timeline/types/marks';
-import { layOutSandboxTimeline } from './sandboxPicture.testkit';
+} from '../../../web/diagrams/timeline/layout/geometry/geometry.ts';
+import { layoutTimeline } from '../../../web/diagrams/timeline/layout/layout.ts';
+import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
+import { layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
 /** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */
 export const LAPTOP = { width: 1318, height: 330, em: 15 };

@@ -1,6 +1,6 @@
 import { runJob } from '#coursework/lab-checker/worker/jobs';
 import { readInputRange } from '#coursework/lab-checker/worker/messages';
-import type { TraceChecker } from '../../../web/services/trace/workerChecker';
+import type { TraceChecker } from '../../../web/services/trace/workerChecker.ts';
 
 /** Runs the worker's jobs in this thread. */
 export const directChecker: TraceChecker = {

@@ -1,7 +1,7 @@
-import { createRunStorage } from '../../../web/services/saving/runStorage';
-import type { SavingEnvironment } from '../../../web/services/saving/savingEnvironment';
-import { createDeviceStorage, createTabStorage } from '../../../web/services/storage';
-import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
+import { createRunStorage } from '../../../web/services/saving/runStorage.ts';
+import type { SavingEnvironment } from '../../../web/services/saving/savingEnvironment.ts';
+import { createDeviceStorage, createTabStorage } from '../../../web/services/storage.ts';
+import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation.ts';
 
 let counter = 0;
 

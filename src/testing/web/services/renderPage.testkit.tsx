@@ -1,14 +1,14 @@
 import { act, type ReactElement } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { onTestFinished } from 'vitest';
-import { SessionProvider } from '../../../web/hooks/useSession';
-import type { PageSession } from '../../../web/services/pageSession';
-import { loadScenarioFromText } from '../../../web/services/scenarios/loadScenario';
-import { parseUrlOptions } from '../../../web/services/url/urlHash';
-import { createPageSession } from '../../../web/startup/createPageSession';
-import { createFakeExplorer } from '../panels/fakeExplorer.testkit';
-import { directChecker } from '../screens/directChecker.testkit';
-import { fakeHistory, fakeSaving } from './browser.testkit';
+import { SessionProvider } from '../../../web/hooks/useSession.ts';
+import type { PageSession } from '../../../web/services/pageSession.ts';
+import { loadScenarioFromText } from '../../../web/services/scenarios/loadScenario.ts';
+import { parseUrlOptions } from '../../../web/services/url/urlHash.ts';
+import { createPageSession } from '../../../web/startup/createPageSession.ts';
+import { createFakeExplorer } from '../panels/fakeExplorer.testkit.ts';
+import { directChecker } from '../screens/directChecker.testkit.ts';
+import { fakeHistory, fakeSaving } from './browser.testkit.ts';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 

@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
-import type { PageOptions, PageSession } from '../../../web/services/pageSession';
+import type { PageOptions, PageSession } from '../../../web/services/pageSession.ts';
 import {
   fetchBundledPlaylist,
   loadBundledScenario,
   loadCatalogue,
-} from '../../../web/services/scenarios/loadScenario';
-import { parseUrlOptions } from '../../../web/services/url/urlHash';
-import { createPageSession } from '../../../web/startup/createPageSession';
-import { createFakeExplorer } from '../panels/fakeExplorer.testkit';
-import { directChecker } from '../screens/directChecker.testkit';
-import { fakeHistory, fakeSaving } from '../services/browser.testkit';
+} from '../../../web/services/scenarios/loadScenario.ts';
+import { parseUrlOptions } from '../../../web/services/url/urlHash.ts';
+import { createPageSession } from '../../../web/startup/createPageSession.ts';
+import { createFakeExplorer } from '../panels/fakeExplorer.testkit.ts';
+import { directChecker } from '../screens/directChecker.testkit.ts';
+import { fakeHistory, fakeSaving } from '../services/browser.testkit.ts';
 
 /**
  * Opens a paused page for a URL hash, with the bundled scenarios. Frames run only when the test

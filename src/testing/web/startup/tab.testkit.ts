@@ -1,23 +1,23 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
-import { browserLayoutStorage } from '../../../web/services/browser';
+import { browserLayoutStorage } from '../../../web/services/browser.ts';
 import {
   eraseEverything,
   leaveIfErased,
   watchErasure,
   watchedPage,
-} from '../../../web/services/erasure';
-import type { PageOptions } from '../../../web/services/pageSession';
-import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation';
-import { createPrivateHistory } from '../../../web/services/url/privateHistory';
-import { parseUrlOptions } from '../../../web/services/url/urlHash';
+} from '../../../web/services/erasure.ts';
+import type { PageOptions } from '../../../web/services/pageSession.ts';
+import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/navigation.ts';
+import { createPrivateHistory } from '../../../web/services/url/privateHistory.ts';
+import { parseUrlOptions } from '../../../web/services/url/urlHash.ts';
 import {
   browserHistory,
   browserPlaylistStorage,
   browserTabState,
-} from '../../../web/startup/browserTabState';
-import { fakeHistory, fakeSaving } from '../services/browser.testkit';
-import { openTestPage } from './createPageSession.testkit';
+} from '../../../web/startup/browserTabState.ts';
+import { fakeHistory, fakeSaving } from '../services/browser.testkit.ts';
+import { openTestPage } from './createPageSession.testkit.ts';
 
 const SOON = { interval: 1, timeout: 10_000 };
 

@@ -5,10 +5,10 @@
 
 import { expect } from 'vitest';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
-import { decodeBranches } from '../../../web/services/saving/storedBranches';
-import { selectionTargetSchema } from '../../../web/services/url/sessionLink';
-import { deliverEvents, erase, openOtherTab, reload, type Tab } from './tab.testkit';
-import { perform, readLesson, type UseName } from './uses.testkit';
+import { decodeBranches } from '../../../web/services/saving/storedBranches.ts';
+import { selectionTargetSchema } from '../../../web/services/url/sessionLink.ts';
+import { deliverEvents, erase, openOtherTab, reload, type Tab } from './tab.testkit.ts';
+import { perform, readLesson, type UseName } from './uses.testkit.ts';
 
 /** What a user or the browser does with a tab, apart from the uses of its screen. */
 export const TAB_STEPS = {

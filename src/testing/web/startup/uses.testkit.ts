@@ -24,18 +24,25 @@ import { openLogRun } from '#engine/session/sandbox/logRun';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
 import { getHoldUp } from '#engine/session/views/holdUp';
-import { addClient } from '../../../web/panels/key-value/addClient';
-import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls';
-import { startWorkload } from '../../../web/panels/key-value/workload';
-import { SANDBOX_CLICKS } from '../../../web/services/clicks/clickActions';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../../web/services/commands/clusterCommands';
-import { getCommand } from '../../../web/services/commands/command';
-import { NOTHING_TYPED, pickCaller, submitCall } from '../../../web/services/commands/libraryForm';
-import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands';
-import { offerExperiments } from '../../../web/services/commands/offeredExperiments';
-import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands';
-import { buildScenario } from '../../engine/randomLogs.testkit';
-import type { Tab } from './tab.testkit';
+import { addClient } from '../../../web/panels/key-value/addClient.ts';
+import { submitClerkCall } from '../../../web/panels/key-value/clerkCalls.ts';
+import { startWorkload } from '../../../web/panels/key-value/workload.ts';
+import { SANDBOX_CLICKS } from '../../../web/services/clicks/clickActions.ts';
+import {
+  MESSAGE_COMMANDS,
+  SERVER_COMMANDS,
+} from '../../../web/services/commands/clusterCommands.ts';
+import { getCommand } from '../../../web/services/commands/command.ts';
+import {
+  NOTHING_TYPED,
+  pickCaller,
+  submitCall,
+} from '../../../web/services/commands/libraryForm.ts';
+import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands.ts';
+import { offerExperiments } from '../../../web/services/commands/offeredExperiments.ts';
+import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands.ts';
+import { buildScenario } from '../../engine/randomLogs.testkit.ts';
+import type { Tab } from './tab.testkit.ts';
 
 /** The number picks a server, a message, a moment or an entry of a list. */
 type Use = (tab: Tab, n: number) => unknown;

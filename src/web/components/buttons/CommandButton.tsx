@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { useCommand } from '../../hooks/useCommand';
-import type { PageCommandId } from '../../services/commands/pageCommands';
+import { useCommand } from '../../hooks/useCommand.ts';
+import type { PageCommandId } from '../../services/commands/pageCommands.ts';
 
 interface CommandButtonProps {
   readonly command: PageCommandId;

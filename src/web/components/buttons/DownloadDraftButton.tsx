@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react';
-import { downloadFile } from '../../design-system/downloadFile';
-import type { StoredDraft } from '../../services/saving/savedRun';
-import { createExportFileName } from '../../services/saving/sessionExport';
+import { downloadFile } from '../../design-system/downloadFile.ts';
+import type { StoredDraft } from '../../services/saving/savedRun.ts';
+import { createExportFileName } from '../../services/saving/sessionExport.ts';
 
 /** Saves a draft as a file. */
 export function DownloadDraftButton({ draft: { title, text } }: { readonly draft: StoredDraft }) {

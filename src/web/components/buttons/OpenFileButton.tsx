@@ -1,5 +1,5 @@
 import { type ComponentProps, useRef } from 'react';
-import { useSessionPart } from '../../hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession.ts';
 
 /** Opens local files: a scenario, a trace or a call history. */
 export function OpenFileButton(button: ComponentProps<'button'>) {

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { createLibraryScenario, LIBRARY_TITLE } from '#engine/session/sandbox/newRun';
-import { useSessionPart } from '../../hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession.ts';
 
 /** Opens the sandbox with a new run in which the user calls the Paxos library. */
 export function OpenLibraryButton(): ReactElement {

@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
-import { isPageSession, useDiagramSession } from '../../hooks/useSession';
-import { downloadRecording } from '../../services/saving/saveRecording';
+import { isPageSession, useDiagramSession } from '../../hooks/useSession.ts';
+import { downloadRecording } from '../../services/saving/saveRecording.ts';
 
 /** Lets the user download the run after an error. */
 export function SaveRunButton() {

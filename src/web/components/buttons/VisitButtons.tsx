@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { canVisitSlot } from '#engine/session/state/visit';
-import { useSession, useSessionPart } from '../../hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
 /** Ends a visit to an earlier moment. */
 export function BackToLatestButton(): ReactNode {

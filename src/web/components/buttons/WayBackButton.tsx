@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useReturnToLesson } from '../../hooks/useReturnToLesson';
+import { useReturnToLesson } from '../../hooks/useReturnToLesson.ts';
 
 /** Returns to the slide that was presented last, whatever the sandbox has run since. */
 export function WayBackButton(): ReactNode {

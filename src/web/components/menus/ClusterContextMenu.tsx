@@ -4,11 +4,11 @@ import {
   type ClusterMenuTarget,
   findMenuKey,
   parseMenuKey,
-} from '../../diagrams/cluster/view/menuTarget';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
-import { getClusterMenu } from '../../services/commands/clusterMenu';
-import { CommandMenuItems, ContextMenuContent, ContextMenuTrigger } from './CommandContextMenu';
+} from '../../diagrams/cluster/view/menuTarget.ts';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
+import { getClusterMenu } from '../../services/commands/clusterMenu.ts';
+import { CommandMenuItems, ContextMenuContent, ContextMenuTrigger } from './CommandContextMenu.tsx';
 
 /**
  * One context menu for the whole canvas. Its items depend on the server, message or link it was

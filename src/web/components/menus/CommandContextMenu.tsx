@@ -1,11 +1,11 @@
 import { ContextMenu } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useShortcutLookup } from '../../hooks/useCommand';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
-import type { Command } from '../../services/commands/command';
-import { guardLongPress } from './guardLongPress';
+import { useShortcutLookup } from '../../hooks/useCommand.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
+import type { Command } from '../../services/commands/command.ts';
+import { guardLongPress } from './guardLongPress.ts';
 import '../../design-system/menu.css';
 
 interface CommandContextMenuProps<T> extends CommandMenuItemsProps<T> {

@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useSessionPart } from '../../hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession.ts';
 
 /** In a lesson that was opened from a puzzle, returns to that puzzle with its faults. */
 export function BackToPuzzleButton(): ReactNode {

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
-import { usePageSession } from '../../hooks/useSession';
-import type { PuzzleStatus, PuzzleStep } from '../../services/puzzles/puzzleStatus';
+import { usePageSession } from '../../hooks/useSession.ts';
+import type { PuzzleStatus, PuzzleStep } from '../../services/puzzles/puzzleStatus.ts';
 
 const STEP_LABELS: Readonly<Record<PuzzleStep['kind'], string>> = {
   hint: 'Hint',

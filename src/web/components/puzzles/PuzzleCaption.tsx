@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { getCaption } from '#engine/session/views/caption';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
-import type { OpenPuzzle } from '../../services/puzzles/openPuzzle';
-import { isRevealed } from '../../services/puzzles/puzzleHelp';
-import { RichText } from '../RichText';
-import { RunCaption } from '../RunCaption';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
+import type { OpenPuzzle } from '../../services/puzzles/openPuzzle.ts';
+import { isRevealed } from '../../services/puzzles/puzzleHelp.ts';
+import { RichText } from '../RichText.tsx';
+import { RunCaption } from '../RunCaption.tsx';
 
 /** How Paxos coped or, at the end of a run that settles the puzzle, what that shows. It offers no remedies, since they are no moves. */
 export function PuzzleCaption({ puzzle }: { readonly puzzle: OpenPuzzle }): ReactElement {

@@ -1,10 +1,10 @@
 import type { ComponentProps, ReactElement } from 'react';
 import type { Puzzle } from '#engine/scenario/course/puzzles';
-import { onPlainClick } from '../../design-system/onPlainClick';
-import { useSessionPart } from '../../hooks/useSession';
-import { useSolvedPuzzles } from '../../hooks/useSolvedPuzzles';
-import { findFirstUnsolvedPuzzle } from '../../services/puzzles/solvedPuzzles';
-import { createHash } from '../../services/url/urlOptions';
+import { onPlainClick } from '../../design-system/onPlainClick.ts';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { useSolvedPuzzles } from '../../hooks/useSolvedPuzzles.ts';
+import { findFirstUnsolvedPuzzle } from '../../services/puzzles/solvedPuzzles.ts';
+import { createHash } from '../../services/url/urlOptions.ts';
 
 interface PuzzleLinkProps extends ComponentProps<'a'> {
   /** By default, the first unsolved one. */

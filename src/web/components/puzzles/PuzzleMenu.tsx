@@ -1,9 +1,9 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Menu, MenuItem } from '../../design-system/Menu';
-import { useEmbeddedIn } from '../../hooks/useEmbeddedIn';
-import { usePuzzleList } from '../../hooks/usePuzzleList';
-import { usePageSession } from '../../hooks/useSession';
+import { Menu, MenuItem } from '../../design-system/Menu.tsx';
+import { useEmbeddedIn } from '../../hooks/useEmbeddedIn.ts';
+import { usePuzzleList } from '../../hooks/usePuzzleList.ts';
+import { usePageSession } from '../../hooks/useSession.ts';
 
 /** The list of puzzles, where there is no sidebar for it. */
 export function PuzzleMenu({ openId }: { readonly openId: string | null }): ReactNode {

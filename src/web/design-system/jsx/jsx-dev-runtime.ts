@@ -1,6 +1,6 @@
 import type { ElementType, Key } from 'react';
 import { type JSXSource, jsxDEV as reactJsxDEV } from 'react/jsx-dev-runtime';
-import { wrapTextNodes } from './wrapTextNodes';
+import { wrapTextNodes } from './wrapTextNodes.ts';
 
 /** The counterpart of `jsx-runtime.ts` for tests and the development server. */
 

@@ -1,6 +1,6 @@
 import type { ElementType, Key } from 'react';
 import { jsx as reactJsx } from 'react/jsx-runtime';
-import { wrapTextNodes } from './wrapTextNodes';
+import { wrapTextNodes } from './wrapTextNodes.ts';
 
 /** The app's `jsxImportSource`: React's runtime, plus `wrapTextNodes`. */
 

@@ -4,7 +4,7 @@
  * differs between the two, apart from where the nodes stand.
  */
 
-import type { Density } from './types';
+import type { Density } from './types.ts';
 
 export interface ClusterOptions {
   /** A proposer says nothing of a higher ballot until it has been rejected. */

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import { listDifferentChoices } from '#engine/history/differentChoices';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { getProtocol } from '#protocols/registry/protocols';
-import { ValueChip } from '../../design-system/ValueChip';
-import { usePageSession, useSession } from '../../hooks/useSession';
+import { ValueChip } from '../../design-system/ValueChip.tsx';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
 
 const MAX_LISTED_SLOTS = 8;
 

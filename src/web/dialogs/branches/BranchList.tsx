@@ -1,6 +1,6 @@
 import type { BranchView } from '#engine/history/branchManager';
-import { useSession } from '../../hooks/useSession';
-import { BranchRow } from './BranchRow';
+import { useSession } from '../../hooks/useSession.ts';
+import { BranchRow } from './BranchRow.tsx';
 
 interface BranchListProps {
   /** The branch whose children are listed; null lists the root branch. */

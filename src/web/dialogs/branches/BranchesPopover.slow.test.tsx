@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
-import { BranchesPopover } from './BranchesPopover';
+import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { BranchesPopover } from './BranchesPopover.tsx';
 
 const script = [
   { start: { peer: 'S1', seq: 0, value: 'x' } },

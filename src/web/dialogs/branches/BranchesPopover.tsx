@@ -1,8 +1,8 @@
 import { GitBranch } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import { useState } from 'react';
-import { useSession } from '../../hooks/useSession';
-import { BranchList } from './BranchList';
+import { useSession } from '../../hooks/useSession.ts';
+import { BranchList } from './BranchList.tsx';
 import '../../design-system/menu.css';
 import './branchesPopover.css';
 

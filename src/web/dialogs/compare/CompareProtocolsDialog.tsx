@@ -1,7 +1,7 @@
-import { Dialog } from '../../design-system/Dialog';
-import { useSession } from '../../hooks/useSession';
-import { NothingToCompare } from './NothingToCompare';
-import { ProtocolComparison } from './ProtocolComparison';
+import { Dialog } from '../../design-system/Dialog.tsx';
+import { useSession } from '../../hooks/useSession.ts';
+import { NothingToCompare } from './NothingToCompare.tsx';
+import { ProtocolComparison } from './ProtocolComparison.tsx';
 import './protocolComparison.css';
 
 /** Compares the run up to the cursor with the same workload under other protocols. */

@@ -1,4 +1,4 @@
-import { useSession, useSessionPart } from '../../hooks/useSession';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
 /** Shown instead of the comparison when no client has made a call. */
 export function NothingToCompare() {

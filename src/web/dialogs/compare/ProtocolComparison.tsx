@@ -4,13 +4,13 @@ import {
   TIME_TO_FINISH,
   usesVariant,
 } from '#engine/session/sandbox/compareProtocols';
-import { formatMs } from '../../design-system/formatMs';
-import { useSession } from '../../hooks/useSession';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
-import { createBarScale } from './barScale';
-import { getComparisonColumns } from './comparisonColumns';
-import { useProtocolComparison } from './useProtocolComparison';
-import { VariantRow } from './VariantRow';
+import { formatMs } from '../../design-system/formatMs.ts';
+import { useSession } from '../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import { createBarScale } from './barScale.ts';
+import { getComparisonColumns } from './comparisonColumns.ts';
+import { useProtocolComparison } from './useProtocolComparison.ts';
+import { VariantRow } from './VariantRow.tsx';
 
 /** A table with a row for each protocol variant and a bar for each metric. */
 export function ProtocolComparison({ onClose }: { onClose(): void }) {

@@ -2,11 +2,11 @@ import type { ComparedVariant, ComparisonResult } from '#engine/session/sandbox/
 import { canRunWithProtocol } from '#engine/session/sandbox/switchProtocol';
 import { getProtocol } from '#engine/snapshot/protocolLabels';
 import { pluralize } from '#protocols/shared/ruleText';
-import { formatMs } from '../../design-system/formatMs';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
-import type { BarScale } from './barScale';
-import { getComparisonColumns } from './comparisonColumns';
+import { formatMs } from '../../design-system/formatMs.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import type { BarScale } from './barScale.ts';
+import { getComparisonColumns } from './comparisonColumns.ts';
 
 interface VariantRowProps {
   readonly variant: ComparedVariant;

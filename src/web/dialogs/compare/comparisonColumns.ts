@@ -3,7 +3,7 @@ import { messagesPerCommand } from '#engine/narration/facts/counters';
 import type { ComparisonResult } from '#engine/session/sandbox/compareProtocols';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { formatDuration, formatOneDecimal } from './formatCounters';
+import { formatDuration, formatOneDecimal } from './formatCounters.ts';
 
 /** One metric of the comparison. All but the last are costs, so a shorter bar is better. */
 export interface ComparisonColumn {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatDuration, formatOneDecimal } from './formatCounters';
+import { formatDuration, formatOneDecimal } from './formatCounters.ts';
 
 test.each([
   [null, '–'],

@@ -1,6 +1,6 @@
 import { formatThousands } from '#protocols/shared/ruleText';
 import type { Micros } from '#simulator/time';
-import { formatMs } from '../../design-system/formatMs';
+import { formatMs } from '../../design-system/formatMs.ts';
 
 export const NO_VALUE_PLACEHOLDER = '–';
 

@@ -10,7 +10,7 @@ import {
   usesVariant,
   type VariantRun,
 } from '#engine/session/sandbox/compareProtocols';
-import type { PageSession } from '../../services/pageSession';
+import type { PageSession } from '../../services/pageSession.ts';
 
 const EVENTS_PER_TIME_CHECK = 20;
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { ComparedVariant, ComparisonResult } from '#engine/session/sandbox/compareProtocols';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { compareProtocolVariants } from './runComparison';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { compareProtocolVariants } from './runComparison.ts';
 
 /**
  * Simulates each protocol variant up to the cursor, and returns the results that have finished so

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { createCounterReader, type RunCounters } from '#engine/narration/facts/counters';
-import { useSession } from '../../hooks/useSession';
+import { useSession } from '../../hooks/useSession.ts';
 
 /** The run's costs up to the cursor. */
 export function useRunCounters(): RunCounters {

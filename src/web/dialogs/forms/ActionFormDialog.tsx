@@ -1,7 +1,7 @@
 import { type FormEvent, type ReactNode, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { Dialog } from '../../design-system/Dialog';
-import { useSessionPart } from '../../hooks/useSession';
+import { Dialog } from '../../design-system/Dialog.tsx';
+import { useSessionPart } from '../../hooks/useSession.ts';
 
 interface ActionFormDialogProps {
   readonly title: string;

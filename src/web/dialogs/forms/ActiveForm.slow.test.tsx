@@ -3,11 +3,11 @@ import { act as actAsync, type ComponentProps, type ReactNode } from 'react';
 import { expect, test, vi } from 'vitest';
 import type { OpenDialog } from '#engine/session/state/state';
 import { getPartitionGroups } from '#engine/snapshot/partitionGroups';
-import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
-import { preloadPart } from '../../hooks/useDownload';
-import { useSession } from '../../hooks/useSession';
-import { SERVER_COMMANDS } from '../../services/commands/clusterCommands';
-import { ActiveForm, loadClusterForm } from './ActiveForm';
+import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { preloadPart } from '../../hooks/useDownload.ts';
+import { useSession } from '../../hooks/useSession.ts';
+import { SERVER_COMMANDS } from '../../services/commands/clusterCommands.ts';
+import { ActiveForm, loadClusterForm } from './ActiveForm.tsx';
 
 function OpenForm(): ReactNode {
   const form = useSession((state) => state.form);

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import type { OpenDialog } from '#engine/session/state/state';
-import { DoneForm } from './DoneForm';
-import { LinkForm } from './LinkForm';
-import { NetworkConditionsForm } from './NetworkConditionsForm';
-import { PartitionForm } from './PartitionForm';
-import { ProposeForm } from './ProposeForm';
-import { ReconfigureForm } from './ReconfigureForm';
-import { StartForm } from './StartForm';
-import { TimeoutsForm } from './TimeoutsForm';
-import { WorkloadForm } from './WorkloadForm';
+import { DoneForm } from './DoneForm.tsx';
+import { LinkForm } from './LinkForm.tsx';
+import { NetworkConditionsForm } from './NetworkConditionsForm.tsx';
+import { PartitionForm } from './PartitionForm.tsx';
+import { ProposeForm } from './ProposeForm.tsx';
+import { ReconfigureForm } from './ReconfigureForm.tsx';
+import { StartForm } from './StartForm.tsx';
+import { TimeoutsForm } from './TimeoutsForm.tsx';
+import { WorkloadForm } from './WorkloadForm.tsx';
 
 /** The forms that call a server, or set up the cluster, its network and its workload. */
 export function ClusterForm({ form }: { readonly form: OpenDialog }): ReactNode {

@@ -1,6 +1,6 @@
 import { parseJumpTarget } from '#engine/session/playback/jumpTarget';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { ActionFormDialog } from './ActionFormDialog';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { ActionFormDialog } from './ActionFormDialog.tsx';
 
 /** Jumps to an event number or a time. */
 export function GoToForm() {

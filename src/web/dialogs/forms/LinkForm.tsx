@@ -3,10 +3,10 @@ import { type ReactElement, useState } from 'react';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { getCommand } from '../../services/commands/command';
-import { type DirectedLink, LINK_COMMANDS } from '../../services/commands/linkCommands';
-import { ActionFormDialog } from './ActionFormDialog';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { getCommand } from '../../services/commands/command.ts';
+import { type DirectedLink, LINK_COMMANDS } from '../../services/commands/linkCommands.ts';
+import { ActionFormDialog } from './ActionFormDialog.tsx';
 
 const ENDS = ['from', 'to'] as const;
 

@@ -1,13 +1,13 @@
 import { type ReactElement, useState } from 'react';
-import { usePageSession } from '../../hooks/useSession';
-import { ActionFormDialog } from './ActionFormDialog';
-import { NumberField } from './NumberField';
+import { usePageSession } from '../../hooks/useSession.ts';
+import { ActionFormDialog } from './ActionFormDialog.tsx';
+import { NumberField } from './NumberField.tsx';
 import {
   NETWORK_FIELDS,
   type NetworkField,
   readNetworkFields,
   toNetworkFields,
-} from './networkFields';
+} from './networkFields.ts';
 
 const LABELS: Readonly<Record<NetworkField, string>> = {
   least: 'Minimum delay, ms',

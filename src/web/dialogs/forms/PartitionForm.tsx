@@ -7,8 +7,8 @@ import {
 } from '#engine/session/sandbox/partitionActions';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { type Address, formatAddress } from '#simulator/address';
-import { usePageSession } from '../../hooks/useSession';
-import { ActionFormDialog } from './ActionFormDialog';
+import { usePageSession } from '../../hooks/useSession.ts';
+import { ActionFormDialog } from './ActionFormDialog.tsx';
 
 const ALL_SIDES = -1;
 

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { formatStatus } from '#engine/snapshot/statusLabel';
 import { formatAddress } from '#simulator/address';
-import { acceptsCommands } from './commandServer';
-import { useSnapshotAt } from './useSnapshotAt';
+import { acceptsCommands } from './commandServer.ts';
+import { useSnapshotAt } from './useSnapshotAt.ts';
 
 /** Lists only the servers that accept commands. */
 export function ServerSelect({

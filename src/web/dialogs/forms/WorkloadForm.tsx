@@ -1,13 +1,13 @@
 import { describeAmbiguity, parseDecimalNumber, parseWholeNumber } from '#lib/typedNumber';
 import { formatAddress } from '#simulator/address';
-import { usePageSession, useSession } from '../../hooks/useSession';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
 import {
   type ClerkWorkload,
   findWorkloadError,
   startWorkload,
-} from '../../panels/key-value/workload';
-import { ActionFormDialog } from './ActionFormDialog';
-import { NumberField } from './NumberField';
+} from '../../panels/key-value/workload.ts';
+import { ActionFormDialog } from './ActionFormDialog.tsx';
+import { NumberField } from './NumberField.tsx';
 
 const ALL_CLERKS = 0;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readEntries } from '#engine/session/sandbox/timeoutForm';
-import { readNetworkFields, toNetworkFields } from './networkFields';
+import { readNetworkFields, toNetworkFields } from './networkFields.ts';
 
 const NETWORK = { delay: [1.125, 15], loss: 0, replyLoss: 0, duplicate: 0 };
 

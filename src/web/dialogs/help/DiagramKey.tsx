@@ -1,15 +1,15 @@
 import { type ReactElement, type ReactNode, useMemo } from 'react';
-import { BREAKPOINTS } from '../../design-system/breakpoints';
-import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { ClusterDiagram } from '../../diagrams/cluster/view/ClusterDiagram';
-import { measureLog } from '../../diagrams/log/sizes';
-import type { LogGridModel } from '../../diagrams/log/types';
-import { LogGrid } from '../../diagrams/log/view/LogGrid';
-import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale';
-import { TimelineWithLog } from '../../diagrams/TimelineWithLog';
-import { Timeline } from '../../diagrams/timeline/view/Timeline';
-import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
+import { BREAKPOINTS } from '../../design-system/breakpoints.ts';
+import { useMediaQuery } from '../../design-system/useMediaQuery.ts';
+import { ClusterDiagram } from '../../diagrams/cluster/view/ClusterDiagram.tsx';
+import { measureLog } from '../../diagrams/log/sizes.ts';
+import type { LogGridModel } from '../../diagrams/log/types.ts';
+import { LogGrid } from '../../diagrams/log/view/LogGrid.tsx';
+import { SANDBOX_ROOM, type SharedRows } from '../../diagrams/rowScale.ts';
+import { TimelineWithLog } from '../../diagrams/TimelineWithLog.tsx';
+import { Timeline } from '../../diagrams/timeline/view/Timeline.tsx';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram.tsx';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
 import {
   getKeyBallots,
   getKeyCluster,
@@ -17,7 +17,7 @@ import {
   getKeyLog,
   getKeyVotes,
   KEY_TIMELINE,
-} from './diagramKeyModels';
+} from './diagramKeyModels.ts';
 import './diagramKey.css';
 
 const LABELS = {

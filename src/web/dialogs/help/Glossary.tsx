@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { DEFINITIONS } from '#engine/scenario/course/definitions';
 import { GLOSSARY } from '#engine/scenario/course/glossary';
-import { TermDefinition } from './TermDefinition';
+import { TermDefinition } from './TermDefinition.tsx';
 
 const ENTRIES = GLOSSARY.toSorted((a, b) => a.term.localeCompare(b.term, 'en'));
 

@@ -1,8 +1,8 @@
-import { useSession } from '../../hooks/useSession';
-import { getAllShortcutGroups } from '../../services/commands/shortcutHelp';
-import { HelpFrame } from './HelpFrame';
-import { RunHash } from './RunHash';
-import { ShortcutTable } from './ShortcutTable';
+import { useSession } from '../../hooks/useSession.ts';
+import { getAllShortcutGroups } from '../../services/commands/shortcutHelp.ts';
+import { HelpFrame } from './HelpFrame.tsx';
+import { RunHash } from './RunHash.tsx';
+import { ShortcutTable } from './ShortcutTable.tsx';
 
 /** A short introduction and the keyboard shortcuts. */
 export function HelpDialog({ onClose }: { onClose(): void }) {

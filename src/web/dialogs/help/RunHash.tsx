@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { useSession } from '../../hooks/useSession';
-import { computeScenarioRunHash } from './scenarioHash';
+import { useSession } from '../../hooks/useSession.ts';
+import { computeScenarioRunHash } from './scenarioHash.ts';
 
 /**
  * A 16-digit hash of the scenario's whole event log. It is the same on every machine and matches

@@ -1,4 +1,4 @@
-import type { ShortcutGroup } from '../../services/commands/shortcutHelp';
+import type { ShortcutGroup } from '../../services/commands/shortcutHelp.ts';
 
 export function ShortcutTable({ title, rows }: ShortcutGroup) {
   return (

@@ -1,10 +1,10 @@
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import type { GlossaryEntry } from '#engine/scenario/course/glossary';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useEmbeddedIn } from '../../hooks/useEmbeddedIn';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
-import { createHash } from '../../services/url/urlOptions';
-import type { Definitions } from './useDefinitions';
+import { useEmbeddedIn } from '../../hooks/useEmbeddedIn.ts';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
+import { createHash } from '../../services/url/urlOptions.ts';
+import type { Definitions } from './useDefinitions.ts';
 import './glossary.css';
 
 interface TermDefinitionProps {

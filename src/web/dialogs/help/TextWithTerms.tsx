@@ -1,10 +1,10 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { findTerms, type TermMatch } from '#engine/scenario/course/findTerms';
-import { RichText } from '../../components/RichText';
-import { getLeadingPunctuation } from '../../components/ValueText';
-import { isInside, useWindowKeys } from '../../design-system/useWindowKeys';
-import { TermDefinition } from './TermDefinition';
-import { useDefinitions } from './useDefinitions';
+import { RichText } from '../../components/RichText.tsx';
+import { getLeadingPunctuation } from '../../components/ValueText.tsx';
+import { isInside, useWindowKeys } from '../../design-system/useWindowKeys.ts';
+import { TermDefinition } from './TermDefinition.tsx';
+import { useDefinitions } from './useDefinitions.ts';
 
 interface TextWithTermsProps {
   readonly text: string;

@@ -1,16 +1,16 @@
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
-import type { ClusterModel, ServerModel } from '../../diagrams/cluster/types';
+import type { ClusterModel, ServerModel } from '../../diagrams/cluster/types.ts';
 import type {
   LogCell,
   LogField,
   LogFieldEntry,
   LogGridModel,
   LogRow,
-} from '../../diagrams/log/types';
-import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns';
-import type { Label, TimelineArrow, TimelineLane } from '../../diagrams/timeline/types/marks';
-import type { TimelineModel, TimelineStory } from '../../diagrams/timeline/types/timelineModel';
-import type { VoteCell, VotesModel } from '../../diagrams/votes/types';
+} from '../../diagrams/log/types.ts';
+import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns.ts';
+import type { Label, TimelineArrow, TimelineLane } from '../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel, TimelineStory } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { VoteCell, VotesModel } from '../../diagrams/votes/types.ts';
 
 // One moment of basic Paxos in every picture. S3 crashed before it could apply instance 1, so
 // only instance 0 is forgotten. In instance 2, S1 and S2 have accepted a=z, which is therefore

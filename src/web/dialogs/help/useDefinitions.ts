@@ -1,4 +1,4 @@
-import { useDownload, usePrefetch } from '../../hooks/useDownload';
+import { useDownload, usePrefetch } from '../../hooks/useDownload.ts';
 
 export type Definitions = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 import { type ReactElement, useRef, useSyncExternalStore } from 'react';
-import { erasedProgress } from '../../services/course/playlistProgress';
-import { eraseProgress, undoErasingProgress } from './progressReset';
+import { erasedProgress } from '../../services/course/playlistProgress.ts';
+import { eraseProgress, undoErasingProgress } from './progressReset.ts';
 
 /** Erases the progress in the course and the puzzles, and from then on offers to undo that. */
 export function ResetProgressButton(): ReactElement {

@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { useWindowKeys } from '../../design-system/useWindowKeys';
-import { useDownload, usePrefetch } from '../../hooks/useDownload';
-import { useSessionPart } from '../../hooks/useSession';
-import type { LibraryMode } from '../../services/layout';
-import { loadSearchCommands } from './useSearchCommands';
+import { useWindowKeys } from '../../design-system/useWindowKeys.ts';
+import { useDownload, usePrefetch } from '../../hooks/useDownload.ts';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import type { LibraryMode } from '../../services/layout.ts';
+import { loadSearchCommands } from './useSearchCommands.ts';
 
-export const loadLibraryDialog = () => import('./LibraryDialog');
+export const loadLibraryDialog = () => import('./LibraryDialog.tsx');
 
 /** Shows the library dialog when it is requested. No first screen needs it, so it is downloaded in the background. */
 export function ScenarioLibrary(): ReactNode {

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
-import { recordEntry, recordMilestone } from '../../services/course/courseProgress';
-import { erasedProgress } from '../../services/course/playlistProgress';
-import { markSolved } from '../../services/puzzles/solvedPuzzles';
-import { eraseProgress, undoErasingProgress } from './progressReset';
+import { recordEntry, recordMilestone } from '../../services/course/courseProgress.ts';
+import { erasedProgress } from '../../services/course/playlistProgress.ts';
+import { markSolved } from '../../services/puzzles/solvedPuzzles.ts';
+import { eraseProgress, undoErasingProgress } from './progressReset.ts';
 
 const STORED = {
   progress: 'started:a read:a:2,6 at:a:9 solved:x started:b read:b: at:b:1',

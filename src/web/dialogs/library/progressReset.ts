@@ -3,14 +3,17 @@ import {
   readProgressText,
   resetProgress,
   restoreProgress,
-} from '../../services/course/courseProgress';
-import { erasedProgress, storedPlaylistToContinue } from '../../services/course/playlistProgress';
+} from '../../services/course/courseProgress.ts';
+import {
+  erasedProgress,
+  storedPlaylistToContinue,
+} from '../../services/course/playlistProgress.ts';
 import {
   forgetSolvedPuzzles,
   markSolved,
   parseSolvedIds,
   storedSolvedIds,
-} from '../../services/puzzles/solvedPuzzles';
+} from '../../services/puzzles/solvedPuzzles.ts';
 
 export function eraseProgress(): void {
   // Undo brings back what all resets have erased.

@@ -1,4 +1,4 @@
-import { deviceStorage } from '../../services/storage';
+import { deviceStorage } from '../../services/storage.ts';
 
 const MAX_RECENT = 4;
 

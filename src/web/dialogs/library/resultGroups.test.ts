@@ -4,10 +4,10 @@ import { findLesson } from '#engine/scenario/course/course';
 import { GLOSSARY } from '#engine/scenario/course/glossary';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { offerExperiments } from '../../services/commands/offeredExperiments';
-import { EXPERIMENT_TOPICS, LAB_NAMES, PUZZLE_TOPICS } from '../../services/course/searchTopics';
-import { isCommand, searchEverything } from './resultGroups';
-import * as commands from './searchCommands';
+import { offerExperiments } from '../../services/commands/offeredExperiments.ts';
+import { EXPERIMENT_TOPICS, LAB_NAMES, PUZZLE_TOPICS } from '../../services/course/searchTopics.ts';
+import { isCommand, searchEverything } from './resultGroups.ts';
+import * as commands from './searchCommands.ts';
 
 const { session } = await openTestPage('view=sandbox');
 const { session: withLeader } = await openTestPage('view=sandbox&scenario=multi/kill-the-leader');

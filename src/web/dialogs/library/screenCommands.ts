@@ -2,15 +2,15 @@ import { BookOpen } from 'lucide-react';
 import { findTerms } from '#engine/scenario/course/findTerms';
 import { GLOSSARY } from '#engine/scenario/course/glossary';
 import { PROTOCOLS } from '#protocols/registry/protocols';
-import type { SearchQuery } from '../../services/course/searchQuery';
-import type { PageSession } from '../../services/pageSession';
+import type { SearchQuery } from '../../services/course/searchQuery.ts';
+import type { PageSession } from '../../services/pageSession.ts';
 import {
   LAYERS_TITLE,
   REFERENCE_TITLE,
   type ReferencePosition,
-} from '../../services/url/referenceLink';
-import { showsRun } from '../../services/url/urlOptions';
-import type { FoundCommand } from './foundCommand';
+} from '../../services/url/referenceLink.ts';
+import { showsRun } from '../../services/url/urlOptions.ts';
+import type { FoundCommand } from './foundCommand.ts';
 
 const GLOSSARY_TERMS = GLOSSARY.map(({ term }) => term);
 

@@ -2,8 +2,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { parseQuery } from '../../services/course/searchQuery';
-import { listCommands, listExperiments } from './searchCommands';
+import { parseQuery } from '../../services/course/searchQuery.ts';
+import { listCommands, listExperiments } from './searchCommands.ts';
 
 // The words "empty" and "slow" unlock the commands that a query must ask for.
 const listAll = (session, query) => listCommands(session, parseQuery(query, []));

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { useSessionPart } from '../../hooks/useSession';
-import type { CatalogueEntry } from '../../services/scenarios/loadScenario';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import type { CatalogueEntry } from '../../services/scenarios/loadScenario.ts';
 
 interface FullCatalogue {
   /** Without summaries until they have arrived, so that Search also works without a connection. */

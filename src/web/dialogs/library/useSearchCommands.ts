@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import { useDownloaded } from '../../hooks/useDownload';
-import { loadCode } from '../../services/loadCode';
+import { useDownloaded } from '../../hooks/useDownload.ts';
+import { loadCode } from '../../services/loadCode.ts';
 
-export const loadSearchCommands = () => import('./searchCommands');
+export const loadSearchCommands = () => import('./searchCommands.ts');
 
 export type SearchCommands = Pick<
   Awaited<ReturnType<typeof loadSearchCommands>>,

@@ -1,10 +1,10 @@
 import { Trash2 } from 'lucide-react';
 import { type ReactElement, useState } from 'react';
-import { ConfirmButton } from '../../components/buttons/ConfirmButton';
-import { Dialog } from '../../design-system/Dialog';
-import { usePageSession } from '../../hooks/useSession';
-import { eraseEverything } from '../../services/erasure';
-import type { PageSession } from '../../services/pageSession';
+import { ConfirmButton } from '../../components/buttons/ConfirmButton.tsx';
+import { Dialog } from '../../design-system/Dialog.tsx';
+import { usePageSession } from '../../hooks/useSession.ts';
+import { eraseEverything } from '../../services/erasure.ts';
+import type { PageSession } from '../../services/pageSession.ts';
 import './recentRuns.css';
 
 const ROWS_AT_ONCE = 100;

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
-import { encodeQrCode } from './encodeQrCode';
-import { LinkTooLongNote } from './LinkTooLongNote';
-import { QrCode } from './QrCode';
+import { encodeQrCode } from './encodeQrCode.ts';
+import { LinkTooLongNote } from './LinkTooLongNote.tsx';
+import { QrCode } from './QrCode.tsx';
 
 interface LinkQrCodeProps {
   readonly link: string;

@@ -1,5 +1,5 @@
 import { formatThousands } from '#protocols/shared/ruleText';
-import { MAX_QR_CHARACTERS } from './encodeQrCode';
+import { MAX_QR_CHARACTERS } from './encodeQrCode.ts';
 
 /** Explains why there is no QR code and how to get a shorter link. */
 export function LinkTooLongNote({ link }: { readonly link: string }) {

@@ -1,4 +1,4 @@
-import type { QrCodeShape } from './encodeQrCode';
+import type { QrCodeShape } from './encodeQrCode.ts';
 
 /** Always dark on white, whatever the theme, so that cameras can read it. */
 export function QrCode({ code: { size, path } }: { readonly code: QrCodeShape }) {

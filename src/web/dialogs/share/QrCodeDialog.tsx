@@ -1,20 +1,20 @@
 import { useState } from 'react';
-import { Dialog } from '../../design-system/Dialog';
-import { useWindowKeys } from '../../design-system/useWindowKeys';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { normalizeKeyPress, withoutShift } from '../../services/commands/command';
+import { Dialog } from '../../design-system/Dialog.tsx';
+import { useWindowKeys } from '../../design-system/useWindowKeys.ts';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { normalizeKeyPress, withoutShift } from '../../services/commands/command.ts';
 import {
   FILE_LINK_NOTE,
   getPageUrl,
   isLocalUrl,
   isOpenedFromFile,
-} from '../../services/url/pageUrl';
-import { createHash } from '../../services/url/urlOptions';
-import { encodeQrCode } from './encodeQrCode';
-import { LinkTooLongNote } from './LinkTooLongNote';
-import { QrCode } from './QrCode';
-import { useRunTitle } from './useRunTitle';
-import { useShareLink } from './useShareLink';
+} from '../../services/url/pageUrl.ts';
+import { createHash } from '../../services/url/urlOptions.ts';
+import { encodeQrCode } from './encodeQrCode.ts';
+import { LinkTooLongNote } from './LinkTooLongNote.tsx';
+import { QrCode } from './QrCode.tsx';
+import { useRunTitle } from './useRunTitle.ts';
+import { useShareLink } from './useShareLink.ts';
 import './share.css';
 
 /** A longer link gives a code that is too dense for the back rows. */

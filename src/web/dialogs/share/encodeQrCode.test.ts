@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodeQrCode, MAX_QR_CHARACTERS } from './encodeQrCode';
+import { encodeQrCode, MAX_QR_CHARACTERS } from './encodeQrCode.ts';
 
 const linkOf = (characters: number) =>
   'https://example.org/#run='.padEnd(characters, 'aZ09-_').slice(0, characters);

@@ -1,3 +1,3 @@
 // Everything that needs the QR encoder, as one download.
-export { LinkQrCode } from './LinkQrCode';
-export { QrCodeDialog } from './QrCodeDialog';
+export { LinkQrCode } from './LinkQrCode.tsx';
+export { QrCodeDialog } from './QrCodeDialog.tsx';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { usePageSession } from '../../hooks/useSession';
-import { encodePlaceLink, type PlaceLink } from '../../services/url/placeLink';
+import { usePageSession } from '../../hooks/useSession.ts';
+import { encodePlaceLink, type PlaceLink } from '../../services/url/placeLink.ts';
 
 /** Encodes a link to what is on the screen on mount, and again if the user chooses what it includes. */
 export function useShareLink(maxLength?: number): PlaceLink {

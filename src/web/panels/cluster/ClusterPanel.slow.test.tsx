@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
-import { submitClerkCall } from '../key-value/clerkCalls';
-import { ClusterPanel } from './ClusterPanel';
+import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { submitClerkCall } from '../key-value/clerkCalls.ts';
+import { ClusterPanel } from './ClusterPanel.tsx';
 
 test('a click drops a message, which stays visible as dropped, and pale after the next event', async () => {
   const script = [{ start: { peer: 'S1', seq: 0, value: 'x' } }];

@@ -2,12 +2,12 @@ import type { ButtonHTMLAttributes } from 'react';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
 import type { SessionState } from '#engine/session/state/state';
-import type { ClusterTarget } from '../../diagrams/cluster/types';
-import type { ClickAction } from '../../services/clicks/clickActions';
-import { SANDBOX_CLICKS } from '../../services/clicks/clickActions';
-import { NETWORK_CLICKS } from '../../services/clicks/networkClicks';
-import { normalizeKeyPress } from '../../services/commands/command';
-import { handleKeyOnTarget } from '../../services/commands/keyDispatch';
+import type { ClusterTarget } from '../../diagrams/cluster/types.ts';
+import type { ClickAction } from '../../services/clicks/clickActions.ts';
+import { SANDBOX_CLICKS } from '../../services/clicks/clickActions.ts';
+import { NETWORK_CLICKS } from '../../services/clicks/networkClicks.ts';
+import { normalizeKeyPress } from '../../services/commands/command.ts';
+import { handleKeyOnTarget } from '../../services/commands/keyDispatch.ts';
 
 /** The clicks and keys of a server or a message. */
 export function getButtonProps(

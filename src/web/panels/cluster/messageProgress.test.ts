@@ -5,7 +5,7 @@ import {
   type FlightTimes,
   findProgressWhenHeld,
   getFlightProgress,
-} from './messageProgress';
+} from './messageProgress.ts';
 
 const flight: FlightTimes = { id: 1, sentAt: 1000, at: 2000 };
 const world = (more: Partial<ClusterWorld> = {}) =>

@@ -5,11 +5,14 @@ import type { Snapshot } from '#engine/scenario/run';
 import { getCurrentPhase, getPhaseProgress } from '#engine/session/lesson/slideTransition';
 import type { Micros } from '#simulator/time';
 import { findEnvelope } from '#simulator/world';
-import { buildSandboxCluster, getClusterSource } from '../../diagrams/cluster/model/sandboxCluster';
-import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types';
-import { useRenderClock, useSession, useSessionPart } from '../../hooks/useSession';
-import { useTransitionFrame } from '../../hooks/useTransition';
-import { createProgressAtTime } from './messageProgress';
+import {
+  buildSandboxCluster,
+  getClusterSource,
+} from '../../diagrams/cluster/model/sandboxCluster.ts';
+import type { ClusterModel, MessageMotion } from '../../diagrams/cluster/types.ts';
+import { useRenderClock, useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { useTransitionFrame } from '../../hooks/useTransition.ts';
+import { createProgressAtTime } from './messageProgress.ts';
 
 /**
  * During a transition, it holds back what has not happened yet, so that a card changes as a message lands.

@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { isFocusedByPointer } from '../../design-system/focusTracking';
+import { isFocusedByPointer } from '../../design-system/focusTracking.ts';
 
 const getMessageId = (element: Element | null): number =>
   Number(element?.closest('[data-label]')?.getAttribute('data-label') ?? Number.NaN);

@@ -1,13 +1,13 @@
 import { useRef } from 'react';
 import type { EventNarration } from '#engine/narration/sentences/narrator';
 import type { ClusterEvent } from '#protocols/api/world';
-import { RunText } from '../../components/RunCaption';
-import { useSession } from '../../hooks/useSession';
-import { EventIcon } from './EventIcon';
-import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame';
-import { type EventIconSpec, getEventIconSpec } from './eventIconSpec';
-import { formatMsWithoutUnit } from './formatMsWithoutUnit';
-import { useExpandedRowHeight } from './useVirtualList';
+import { RunText } from '../../components/RunCaption.tsx';
+import { useSession } from '../../hooks/useSession.ts';
+import { EventIcon } from './EventIcon.tsx';
+import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame.tsx';
+import { type EventIconSpec, getEventIconSpec } from './eventIconSpec.ts';
+import { formatMsWithoutUnit } from './formatMsWithoutUnit.ts';
+import { useExpandedRowHeight } from './useVirtualList.ts';
 
 interface EventRowProps extends EventRowBaseProps {
   readonly selected: boolean;

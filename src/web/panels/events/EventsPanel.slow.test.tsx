@@ -4,8 +4,8 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../../testing/web/services/renderPage.testkit';
-import { EventsPanel } from './EventsPanel';
+} from '../../../testing/web/services/renderPage.testkit.tsx';
+import { EventsPanel } from './EventsPanel.tsx';
 
 const script = [
   { start: { peer: 'S1', seq: 0, value: 'x' } },

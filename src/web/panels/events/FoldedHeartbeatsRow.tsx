@@ -1,7 +1,7 @@
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { EventIcon } from './EventIcon';
-import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame';
-import { formatMsWithoutUnit } from './formatMsWithoutUnit';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { EventIcon } from './EventIcon.tsx';
+import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame.tsx';
+import { formatMsWithoutUnit } from './formatMsWithoutUnit.ts';
 
 interface FoldedHeartbeatsRowProps extends EventRowBaseProps {
   /** The index of its last event. */

@@ -4,7 +4,7 @@ import {
   createMatchingEventRows,
   createPlainEventRows,
   type EventRows,
-} from './eventRows';
+} from './eventRows.ts';
 
 /** One character per event; a dot is a routine event. */
 function linesOf(

@@ -1,11 +1,11 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { useElementSize } from '../../design-system/useElementSize';
+import { useElementSize } from '../../design-system/useElementSize.ts';
 import {
   getListHeight,
   getScrollTopForRow,
   getVisibleRowRange,
   type RowMetrics,
-} from './windowing';
+} from './windowing.ts';
 
 interface VirtualListOptions {
   readonly count: number;

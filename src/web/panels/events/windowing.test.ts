@@ -5,7 +5,7 @@ import {
   getScrollTopForRow,
   getVisibleRowRange,
   type RowMetrics,
-} from './windowing';
+} from './windowing.ts';
 
 const closed: RowMetrics = { count: 5000, height: 24, open: -1, extra: 0 };
 const open: RowMetrics = { ...closed, open: 100, extra: 60 };

@@ -1,10 +1,10 @@
 import type { KeyboardEvent } from 'react';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useShortcutLookup } from '../../hooks/useCommand';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
-import type { Command } from '../../services/commands/command';
-import { dispatchKey } from '../../services/commands/keyDispatch';
+import { useShortcutLookup } from '../../hooks/useCommand.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
+import type { Command } from '../../services/commands/command.ts';
+import { dispatchKey } from '../../services/commands/keyDispatch.ts';
 
 /**
  * A button for each command that is currently possible. While one has keyboard focus, the commands'

@@ -3,10 +3,10 @@ import type { ServerSlot } from '#engine/session/views/inspector';
 import { getReplicaViews } from '#engine/snapshot/keyValue';
 import type { DetailBlock, Fact, TableBlock, TextBlock } from '#protocols/shared/detailBlocks';
 import { type Address, formatAddress } from '#simulator/address';
-import { RunText } from '../../components/RunCaption';
-import { useSession } from '../../hooks/useSession';
-import { usePhraseFormatter, useProtocolTerms } from '../../hooks/useVocabulary';
-import { SlotLists } from './SlotLists';
+import { RunText } from '../../components/RunCaption.tsx';
+import { useSession } from '../../hooks/useSession.ts';
+import { usePhraseFormatter, useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import { SlotLists } from './SlotLists.tsx';
 
 /** Draws what a protocol's inspector reports about a server. */
 export function DetailBlocks({

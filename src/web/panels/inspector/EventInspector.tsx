@@ -1,14 +1,14 @@
 import { getEventServer } from '#engine/session/views/eventServer';
 import { formatAddress } from '#simulator/address';
-import { RunText } from '../../components/RunCaption';
-import { formatMs } from '../../design-system/formatMs';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { useNarrationLookup, useProtocolTerms } from '../../hooks/useVocabulary';
-import { MessageLink } from './links/MessageLink';
-import { SelectionLink } from './links/SelectionLink';
-import { getMessageFields } from './messageFields';
-import { truncateList } from './truncateList';
-import { WhatIfButtons } from './WhatIfButtons';
+import { RunText } from '../../components/RunCaption.tsx';
+import { formatMs } from '../../design-system/formatMs.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { useNarrationLookup, useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import { MessageLink } from './links/MessageLink.tsx';
+import { SelectionLink } from './links/SelectionLink.tsx';
+import { getMessageFields } from './messageFields.ts';
+import { truncateList } from './truncateList.ts';
+import { WhatIfButtons } from './WhatIfButtons.tsx';
 
 /** Details of one event: what happened, the rules that fired and the messages sent. */
 export function EventInspector({ eventIndex }: { eventIndex: number }) {

@@ -1,10 +1,10 @@
 import type { ReactElement } from 'react';
 import { findRoleServer, getRoleCode, listActingRoles } from '#engine/session/views/roleStep';
 import { getSubject, type Subject } from '#engine/session/views/subject';
-import { usePickServer } from '../../hooks/usePickServer';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
-import { formatRole } from './roles/statechartLabels';
+import { usePickServer } from '../../hooks/usePickServer.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import { formatRole } from './roles/statechartLabels.ts';
 
 /** PMMC's roles share one row only with this. */
 const SHORT_LABELS: Readonly<Record<string, string>> = { service: 'Store' };

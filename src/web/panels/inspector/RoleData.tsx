@@ -12,10 +12,10 @@ import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatServers } from '#protocols/shared/ruleText';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import { useSession } from '../../hooks/useSession';
-import { useProtocolTerms, useProtocolTraits } from '../../hooks/useVocabulary';
-import { DetailBlocks } from './DetailBlocks';
-import { countFittingBlocks } from './fitBlocks';
+import { useSession } from '../../hooks/useSession.ts';
+import { useProtocolTerms, useProtocolTraits } from '../../hooks/useVocabulary.ts';
+import { DetailBlocks } from './DetailBlocks.tsx';
+import { countFittingBlocks } from './fitBlocks.ts';
 
 interface RoleDataProps {
   readonly subject: ServerSlot;

@@ -11,14 +11,14 @@ import type { Subject } from '#engine/session/views/subject';
 import { formatTimer } from '#engine/snapshot/pendingEvents';
 import type { Size } from '#lib/geometry';
 import { formatAddress } from '#simulator/address';
-import { usePageSession, useSession, useSessionPart } from '../../hooks/useSession';
-import { CodeListing } from './code/CodeListing';
-import { fitCode } from './code/fitCode';
-import { MessageText } from './code/MessageText';
-import { getHeardHeight, RoleData } from './RoleData';
-import { RoleChart } from './roles/RoleChart';
-import { formatMove, formatTakenTransition } from './roles/statechartLabels';
-import { useChartText } from './roles/useChartText';
+import { usePageSession, useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { CodeListing } from './code/CodeListing.tsx';
+import { fitCode } from './code/fitCode.ts';
+import { MessageText } from './code/MessageText.tsx';
+import { getHeardHeight, RoleData } from './RoleData.tsx';
+import { RoleChart } from './roles/RoleChart.tsx';
+import { formatMove, formatTakenTransition } from './roles/statechartLabels.ts';
+import { useChartText } from './roles/useChartText.ts';
 
 interface RoleStepViewProps {
   readonly subject: Subject;

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession } from '../../../testing/web/services/renderPage.testkit';
-import { SlotInspector } from './SlotInspector';
+import { renderWithSession } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { SlotInspector } from './SlotInspector.tsx';
 
 const start = (peer: string, seq: number) => ({ start: { peer, seq, value: 'x' } });
 

@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
 import type { ServerSlot } from '#engine/session/views/inspector';
 import type { NamedSlotList, SlotListsBlock } from '#protocols/shared/detailBlocks';
-import { SelectionLink } from './links/SelectionLink';
+import { SelectionLink } from './links/SelectionLink.tsx';
 
 /** A server's state in the notation of the CS 505 lecture slides. */
 export function SlotLists({ block, subject }: { block: SlotListsBlock; subject: ServerSlot }) {

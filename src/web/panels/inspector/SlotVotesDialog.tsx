@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
-import { Dialog } from '../../design-system/Dialog';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
-import { SlotVotesView } from './SlotVotesView';
+import { Dialog } from '../../design-system/Dialog.tsx';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import { SlotVotesView } from './SlotVotesView.tsx';
 
 interface SlotVotesDialogProps {
   readonly slot: number;

@@ -3,11 +3,11 @@ import { getSlotVotes } from '#engine/narration/facts/ballots/slotVotes';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import type { SessionState } from '#engine/session/state/state';
 import { formatBallot } from '#protocols/shared/ballot';
-import { ValueChip } from '../../design-system/ValueChip';
-import { buildSlotVotesModel } from '../../diagrams/votes/model/slotVotesModel';
-import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { describeBallot } from './describeBallot';
+import { ValueChip } from '../../design-system/ValueChip.tsx';
+import { buildSlotVotesModel } from '../../diagrams/votes/model/slotVotesModel.ts';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram.tsx';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { describeBallot } from './describeBallot.ts';
 import './slotVotesView.css';
 
 const FIRST_BALLOTS_SHOWN = 5;

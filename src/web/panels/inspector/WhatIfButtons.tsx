@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { getWhatIfCommands } from '../../services/clicks/whatIfCommands';
-import { ActionButtons } from './ActionButtons';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { getWhatIfCommands } from '../../services/clicks/whatIfCommands.ts';
+import { ActionButtons } from './ActionButtons.tsx';
 
 /**
  * Offers alternatives to what happened to a past message or event. Renders nothing if there are

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { getSlotVotes } from '#engine/narration/facts/ballots/slotVotes';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { describeBallot } from './describeBallot';
+import { describeBallot } from './describeBallot.ts';
 
 /** The sentences for a slot at the end of a bundled scenario. */
 function describeSlot(id: string, slot: number): readonly string[] {

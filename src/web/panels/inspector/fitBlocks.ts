@@ -1,7 +1,7 @@
 import { cumsum, sum } from 'd3-array';
 import type { Size } from '#lib/geometry';
 import type { DetailBlock } from '#protocols/shared/detailBlocks';
-import { getTextWidth } from '../../diagrams/textWidth';
+import { getTextWidth } from '../../diagrams/textWidth.ts';
 
 /** All lengths are in em of the Inspector's text, and follow inspectorPanel.css. */
 const ROW_HEIGHT = 1.5;

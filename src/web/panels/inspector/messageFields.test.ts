@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import type { IntMap } from '#lib/intMap';
 import type { Vote } from '#protocols/shared/vote';
-import { describeFate, getMessageFields } from './messageFields';
+import { describeFate, getMessageFields } from './messageFields.ts';
 
 const ballot = { round: 2, server: 3 };
 const envelope = { seq: 0, done: -1 };

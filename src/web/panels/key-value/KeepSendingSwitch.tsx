@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
-import { usePageSession } from '../../hooks/useSession';
-import { SendingSwitch } from './SendingSwitch';
+import { usePageSession } from '../../hooks/useSession.ts';
+import { SendingSwitch } from './SendingSwitch.tsx';
 
 /** Keeps the cluster busy. */
 export function KeepSendingSwitch(): ReactElement {

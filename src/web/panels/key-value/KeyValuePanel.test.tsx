@@ -4,8 +4,8 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../../testing/web/services/renderPage.testkit';
-import { KeyValuePanel } from './KeyValuePanel';
+} from '../../../testing/web/services/renderPage.testkit.tsx';
+import { KeyValuePanel } from './KeyValuePanel.tsx';
 
 const call = { call: { clerk: 'C1', op: 'put', key: 'a', value: 'x' } };
 

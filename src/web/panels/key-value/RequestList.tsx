@@ -8,9 +8,9 @@ import type { ClerkCall } from '#protocols/api/clerkCalls';
 import { encodeOperation } from '#protocols/shared/kv/operation';
 import { formatAddress } from '#simulator/address';
 import { microsToMs } from '#simulator/time';
-import { ValueChip } from '../../design-system/ValueChip';
-import { useHasDetails, usePageSession, useSession } from '../../hooks/useSession';
-import { useHighlightedCall } from './useHighlightedCall';
+import { ValueChip } from '../../design-system/ValueChip.tsx';
+import { useHasDetails, usePageSession, useSession } from '../../hooks/useSession.ts';
+import { useHighlightedCall } from './useHighlightedCall.ts';
 
 const MAX_RECENT = 8;
 

@@ -1,6 +1,6 @@
 import type { CopiedAction } from '#engine/history/undoHistory';
 import { MAX_CLERKS } from '#engine/scenario/format/limits';
-import { type ClientsSession, replayWithClients } from '../../services/saving/changeClients';
+import { type ClientsSession, replayWithClients } from '../../services/saving/changeClients.ts';
 
 /** Adds a client, which has been idle so far. */
 export async function addClient(session: ClientsSession): Promise<void> {

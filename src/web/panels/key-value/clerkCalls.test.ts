@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { listRequestValues, submitClerkCall, suggestRequestValue } from './clerkCalls';
+import { listRequestValues, submitClerkCall, suggestRequestValue } from './clerkCalls.ts';
 
 test.each(['basic', 'multi', 'pmmc'])(
   'in %s, a queued Get does not make the suggested value repeat',

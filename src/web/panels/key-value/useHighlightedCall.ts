@@ -1,6 +1,6 @@
 import type { ClerkCall } from '#protocols/api/clerkCalls';
-import { useSession } from '../../hooks/useSession';
-import { findRelatedCall } from './relatedCall';
+import { useSession } from '../../hooks/useSession.ts';
+import { findRelatedCall } from './relatedCall.ts';
 
 /** The call that is hovered or selected, directly or through one of its messages or its slot. */
 export function useHighlightedCall(): ClerkCall | null {

@@ -2,9 +2,9 @@ import type { Scenario } from '#engine/scenario/format/index';
 import { getRoute } from '#engine/session/state/requestOptions';
 import type { OperationKind } from '#protocols/shared/kv/index';
 import type { Address } from '#simulator/address';
-import { createKeptState } from '../../hooks/createKeptState';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { findRequestError, listRequestValues, submitClerkCall } from './clerkCalls';
+import { createKeptState } from '../../hooks/createKeptState.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { findRequestError, listRequestValues, submitClerkCall } from './clerkCalls.ts';
 
 interface RequestFields {
   readonly key: string;

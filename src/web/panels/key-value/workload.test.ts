@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
-import { startWorkload } from './workload';
+import { startWorkload } from './workload.ts';
 
 test.each([true, false])('a workload obeys the request options, autoplay %s', (autoplay) => {
   const { session, state } = openTestSandbox({ clerks: 2 });

@@ -6,8 +6,8 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../../testing/web/services/renderPage.testkit';
-import { LogPanel } from './LogPanel';
+} from '../../../testing/web/services/renderPage.testkit.tsx';
+import { LogPanel } from './LogPanel.tsx';
 
 const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });
 const deliver = (from: string, to: string, kind: string) => ({ deliver: { from, to, kind } });

@@ -1,15 +1,15 @@
 import type { ReactElement } from 'react';
 import { flushSync } from 'react-dom';
 import { getPresenter } from '#protocols/registry/presenters';
-import { restoreFocus } from '../../design-system/focusTracking';
-import { MenuItem } from '../../design-system/Menu';
-import type { LogFieldId } from '../../diagrams/log/model/logSource';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
-import { SELECT_COMMAND } from '../../services/commands/clusterCommands';
-import { hasDetails, showsOnePicture } from '../../services/layout';
-import type { PageSession } from '../../services/pageSession';
-import { useLogFields } from './useLogFields';
+import { restoreFocus } from '../../design-system/focusTracking.ts';
+import { MenuItem } from '../../design-system/Menu.tsx';
+import type { LogFieldId } from '../../diagrams/log/model/logSource.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import { SELECT_COMMAND } from '../../services/commands/clusterCommands.ts';
+import { hasDetails, showsOnePicture } from '../../services/layout.ts';
+import type { PageSession } from '../../services/pageSession.ts';
+import { useLogFields } from './useLogFields.ts';
 
 export function ExplainValueButton(): ReactElement {
   const session = usePageSession();

@@ -17,12 +17,12 @@ import {
   PHONE_LOG_BOX,
   PICTURE_BOXES,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { createAnchor } from '../../diagrams/log/layout/columnWindow';
-import { findColumnInStrip, placeTicks } from '../../diagrams/log/layout/placeChips';
-import { openChip } from '../../diagrams/log/layout/selectChips';
-import { hasColumn } from '../../diagrams/log/layout/selectColumns';
-import { NARROW_CELL_WIDTH } from '../../diagrams/log/sizes';
-import { listNamedColumns } from './sandboxLog';
+import { createAnchor } from '../../diagrams/log/layout/columnWindow.ts';
+import { findColumnInStrip, placeTicks } from '../../diagrams/log/layout/placeChips.ts';
+import { openChip } from '../../diagrams/log/layout/selectChips.ts';
+import { hasColumn } from '../../diagrams/log/layout/selectColumns.ts';
+import { NARROW_CELL_WIDTH } from '../../diagrams/log/sizes.ts';
+import { listNamedColumns } from './sandboxLog.ts';
 
 const SLOW = { tags: ['slow'] };
 const USUAL_BOX = PICTURE_BOXES['1440×900'];

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
-import { submitClerkCall } from '../key-value/clerkCalls';
-import { LogPanel } from './LogPanel';
+import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { submitClerkCall } from '../key-value/clerkCalls.ts';
+import { LogPanel } from './LogPanel.tsx';
 
 test.each(['multi', 'pmmc'])(
   'under %s, the empty log does not ask for a Put while one waits',

@@ -1,6 +1,6 @@
 import type { SessionState } from '#engine/session/state/state';
 import { getConfigurationChanges } from '#engine/snapshot/configurations';
-import type { LogFieldId } from '../../diagrams/log/model/logSource';
+import type { LogFieldId } from '../../diagrams/log/model/logSource.ts';
 
 /** A cause comes before its result: Done, and then Min. */
 const ALL_FIELDS: readonly LogFieldId[] = [

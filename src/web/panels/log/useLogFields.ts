@@ -1,9 +1,9 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { Session } from '#engine/session/session';
-import type { LogFieldId } from '../../diagrams/log/model/logSource';
-import { createKeptState } from '../../hooks/createKeptState';
-import { useSession, useSessionPart, useShowsAllDetails } from '../../hooks/useSession';
-import { type FieldSettings, listLogFields } from './logFieldChoice';
+import type { LogFieldId } from '../../diagrams/log/model/logSource.ts';
+import { createKeptState } from '../../hooks/createKeptState.ts';
+import { useSession, useSessionPart, useShowsAllDetails } from '../../hooks/useSession.ts';
+import { type FieldSettings, listLogFields } from './logFieldChoice.ts';
 
 const useToggled = createKeptState<FieldSettings['toggled']>({});
 

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import { shallow } from 'zustand/shallow';
 import type { SessionState } from '#engine/session/state/state';
-import { useSession } from '../../hooks/useSession';
+import { useSession } from '../../hooks/useSession.ts';
 
 /** Selects an object with lists in it, and keeps it while its values and the lists' items stay the same. */
 export function useSessionLists<T extends object>(select: (state: SessionState) => T): T {

@@ -2,11 +2,11 @@ import { type FormEvent, memo, type ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { type Address, formatAddress } from '#simulator/address';
-import { useIsNewRun } from '../../hooks/useIsNewRun';
-import { useSession } from '../../hooks/useSession';
-import type { CallName } from '../../services/commands/libraryForm';
-import { Field } from '../key-value/Field';
-import { useCallForm } from './useCallForm';
+import { useIsNewRun } from '../../hooks/useIsNewRun.ts';
+import { useSession } from '../../hooks/useSession.ts';
+import type { CallName } from '../../services/commands/libraryForm.ts';
+import { Field } from '../key-value/Field.tsx';
+import { useCallForm } from './useCallForm.ts';
 import '../key-value/requestBar.css';
 import './callBar.css';
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { SendingSwitch } from '../key-value/SendingSwitch';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { SendingSwitch } from '../key-value/SendingSwitch.tsx';
 
 /** Decides whether a Start plays its round at once. While it is off, a lecturer can start two rival proposals before either runs. */
 export function PlayAfterSendingSwitch(): ReactNode {

@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { Address } from '#simulator/address';
-import { createKeptState } from '../../hooks/createKeptState';
-import { usePageSession, useSession } from '../../hooks/useSession';
+import { createKeptState } from '../../hooks/createKeptState.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
 import {
   type CallArguments,
   type CallName,
@@ -10,7 +10,7 @@ import {
   pickCaller,
   submitCall,
   type TypedFields,
-} from '../../services/commands/libraryForm';
+} from '../../services/commands/libraryForm.ts';
 
 interface CallForm extends CallArguments {
   /** Why the latest call was refused. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { formatMs } from '../../design-system/formatMs';
-import { useSession, useSessionPart } from '../../hooks/useSession';
+import { formatMs } from '../../design-system/formatMs.ts';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
 interface EventLinkProps {
   /** An event index on the current branch. */

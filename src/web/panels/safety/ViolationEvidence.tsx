@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import type { EvidenceLine, ProofQuorumView } from '#engine/narration/facts/violationProof';
 import { formatAddress } from '#simulator/address';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
-import { SelectionLink } from '../inspector/links/SelectionLink';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
+import { SelectionLink } from '../inspector/links/SelectionLink.tsx';
 
 /** What the servers involved did, and the values that a failed check compared. */
 export function ViolationEvidence({ lines }: { lines: readonly EvidenceLine[] }): ReactElement {

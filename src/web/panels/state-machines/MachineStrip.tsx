@@ -1,12 +1,12 @@
 import { type ReactElement, useState } from 'react';
 import type { StripSubject } from '#engine/session/views/subject';
 import { type Address, formatAddress } from '#simulator/address';
-import { memoByValue } from '../../design-system/memoByValue';
-import { useDownload } from '../../hooks/useDownload';
-import { StripRoles, StripSlot } from './StripRoles';
-import { useArrivedSubject } from './useArrivedSubject';
+import { memoByValue } from '../../design-system/memoByValue.ts';
+import { useDownload } from '../../hooks/useDownload.ts';
+import { StripRoles, StripSlot } from './StripRoles.tsx';
+import { useArrivedSubject } from './useArrivedSubject.ts';
 
-const loadStatechartDialog = () => import('./StatechartDialog');
+const loadStatechartDialog = () => import('./StatechartDialog.tsx');
 
 interface MachineStripProps {
   readonly subject: StripSubject;

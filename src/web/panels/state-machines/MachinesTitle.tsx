@@ -3,11 +3,11 @@ import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getPickedServer, type StripSubject } from '#engine/session/views/subject';
 import { type Address, formatAddress } from '#simulator/address';
-import { Menu, MenuItem } from '../../design-system/Menu';
-import { memoByValue } from '../../design-system/memoByValue';
-import { usePickServer } from '../../hooks/usePickServer';
-import { useSession } from '../../hooks/useSession';
-import { StripSlot } from './StripRoles';
+import { Menu, MenuItem } from '../../design-system/Menu.tsx';
+import { memoByValue } from '../../design-system/memoByValue.ts';
+import { usePickServer } from '../../hooks/usePickServer.ts';
+import { useSession } from '../../hooks/useSession.ts';
+import { StripSlot } from './StripRoles.tsx';
 
 /** Says whose transitions the sandbox shows, with a menu to pick another server. */
 export function MachinesTitle({ subject }: { readonly subject: StripSubject }): ReactElement {

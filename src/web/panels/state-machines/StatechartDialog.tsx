@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import type { StripSubject } from '#engine/session/views/subject';
 import { formatAddress } from '#simulator/address';
-import { BREAKPOINTS } from '../../design-system/breakpoints';
-import { Dialog } from '../../design-system/Dialog';
-import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { useProtocolTerms, useProtocolTraits } from '../../hooks/useVocabulary';
-import { RoleChart } from '../inspector/roles/RoleChart';
-import { useRoleVariables } from '../inspector/roles/useRoleVariables';
-import { useStripRoles } from './useStripRoles';
+import { BREAKPOINTS } from '../../design-system/breakpoints.ts';
+import { Dialog } from '../../design-system/Dialog.tsx';
+import { useMediaQuery } from '../../design-system/useMediaQuery.ts';
+import { useProtocolTerms, useProtocolTraits } from '../../hooks/useVocabulary.ts';
+import { RoleChart } from '../inspector/roles/RoleChart.tsx';
+import { useRoleVariables } from '../inspector/roles/useRoleVariables.ts';
+import { useStripRoles } from './useStripRoles.ts';
 import './statechartDialog.css';
 
 interface StatechartDialogProps {

@@ -14,10 +14,10 @@ import {
   pickItem,
   repeatVerb,
 } from '#testing/random/randomRun.testkit';
-import { getPillWidth } from '../inspector/roles/machineLayout';
-import { getMinRowWidth, layoutRow } from './layoutRow';
-import { layoutStrip } from './layoutStrip';
-import { fillStripPlaces, occupyRole } from './stripPlaces';
+import { getPillWidth } from '../inspector/roles/machineLayout.ts';
+import { getMinRowWidth, layoutRow } from './layoutRow.ts';
+import { layoutStrip } from './layoutStrip.ts';
+import { fillStripPlaces, occupyRole } from './stripPlaces.ts';
 
 const INITIAL = { proposer: 'idle', acceptor: 'untouched', learner: 'unaware' };
 const DISC = { width: 1.66, height: 1.66 };

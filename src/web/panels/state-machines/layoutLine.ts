@@ -1,5 +1,5 @@
 import { descending, sum } from 'd3-array';
-import { getDiscMarks } from '../inspector/roles/discMarks';
+import { getDiscMarks } from '../inspector/roles/discMarks.ts';
 import {
   getMarksBox,
   getMarksWidth,
@@ -9,8 +9,8 @@ import {
   type PlacedMark,
   type PlacedState,
   placeMarks,
-} from '../inspector/roles/machineLayout';
-import type { OccupiedRole, RowOptions } from './layoutRow';
+} from '../inspector/roles/machineLayout.ts';
+import type { OccupiedRole, RowOptions } from './layoutRow.ts';
 
 /** All lengths are in em. */
 const HEIGHT = { all: 2, single: 1.71 };

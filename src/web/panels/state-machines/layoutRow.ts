@@ -3,7 +3,7 @@ import type { RoleDisc } from '#engine/session/views/roleDiscs';
 import type { StripRole } from '#engine/session/views/stripRoles';
 import { type Box, clamp } from '#lib/geometry';
 import type { Address } from '#simulator/address';
-import { getDiscMarks } from '../inspector/roles/discMarks';
+import { getDiscMarks } from '../inspector/roles/discMarks.ts';
 import {
   DISC_PITCH,
   getMarksBox,
@@ -14,9 +14,9 @@ import {
   type PlacedMark,
   type PlacedState,
   placeMarks,
-} from '../inspector/roles/machineLayout';
-import { getRowArrows } from './rowArrows';
-import { getRowStates, type RowStates } from './rowStates';
+} from '../inspector/roles/machineLayout.ts';
+import { getRowArrows } from './rowArrows.ts';
+import { getRowStates, type RowStates } from './rowStates.ts';
 
 /** A role with the servers on its states. */
 export interface OccupiedRole {

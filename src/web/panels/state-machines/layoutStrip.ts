@@ -1,11 +1,11 @@
 import { sum } from 'd3-array';
 import type { StripRole } from '#engine/session/views/stripRoles';
-import { getTextWidth } from '../../diagrams/textWidth';
-import type { MachineLayout } from '../inspector/roles/machineLayout';
-import { formatRole } from '../inspector/roles/statechartLabels';
-import { layoutLine } from './layoutLine';
-import { getMinRowWidth, layoutRow, type OccupiedRole, type RowOptions } from './layoutRow';
-import { getRowStates } from './rowStates';
+import { getTextWidth } from '../../diagrams/textWidth.ts';
+import type { MachineLayout } from '../inspector/roles/machineLayout.ts';
+import { formatRole } from '../inspector/roles/statechartLabels.ts';
+import { layoutLine } from './layoutLine.ts';
+import { getMinRowWidth, layoutRow, type OccupiedRole, type RowOptions } from './layoutRow.ts';
+import { getRowStates } from './rowStates.ts';
 
 /**
  * - `row`: the whole machines, side by side.

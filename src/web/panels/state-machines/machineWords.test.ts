@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { getStripRoles } from '#engine/session/views/stripRoles';
 import { getSubject } from '#engine/session/views/subject';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { describeAction } from './machineWords';
+import { describeAction } from './machineWords.ts';
 
 test.each([
   ['basic', ['S1 prepares', 'S2 promises 1.S3', 'S3 rejects 1.S1', 'S2 accepts 1.S3']],

@@ -1,9 +1,9 @@
 import { pairs } from 'd3-array';
 import type { StripRole } from '#engine/session/views/stripRoles';
 import type { Point } from '#lib/geometry';
-import { getLoopPoints, trimToPills } from '../inspector/roles/edgeGeometry';
-import { getCentre, type PlacedEdge, type PlacedState } from '../inspector/roles/machineLayout';
-import { leadsTo, type RowStates } from './rowStates';
+import { getLoopPoints, trimToPills } from '../inspector/roles/edgeGeometry.ts';
+import { getCentre, type PlacedEdge, type PlacedState } from '../inspector/roles/machineLayout.ts';
+import { leadsTo, type RowStates } from './rowStates.ts';
 
 type Move = readonly [from: PlacedState, to: PlacedState];
 

@@ -3,8 +3,8 @@ import type { ServerSlot } from '#engine/session/views/inspector';
 import { getRoleDiscs } from '#engine/session/views/roleDiscs';
 import type { StripRole } from '#engine/session/views/stripRoles';
 import { getRoleStatecharts } from '#protocols/registry/statecharts';
-import { type DiscOptions, getShownDiscs } from '../inspector/roles/useDiscs';
-import type { OccupiedRole } from './layoutRow';
+import { type DiscOptions, getShownDiscs } from '../inspector/roles/useDiscs.ts';
+import type { OccupiedRole } from './layoutRow.ts';
 
 export interface StripPlace {
   readonly shown: StripRole;

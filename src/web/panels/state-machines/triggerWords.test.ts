@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { getStatecharts } from '#engine/session/views/statecharts';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { getRoleStatecharts } from '#protocols/registry/statecharts';
-import { describeTrigger } from './triggerWords';
+import { describeTrigger } from './triggerWords.ts';
 
 test.each(PROTOCOL_NAMES)('every event of the strip in %s has a few plain words', (protocol) => {
   const { summaries } = getRoleStatecharts(protocol);

@@ -1,5 +1,5 @@
 import type { StripSubject } from '#engine/session/views/subject';
-import { useTransitionFrame } from '../../hooks/useTransition';
+import { useTransitionFrame } from '../../hooks/useTransition.ts';
 
 /** During a transition, a machine must not move before the message that moves it has arrived. */
 export function useArrivedSubject(subject: StripSubject): StripSubject {

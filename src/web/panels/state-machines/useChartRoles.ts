@@ -1,7 +1,7 @@
 import type { StripRole } from '#engine/session/views/stripRoles';
 import type { StripSubject } from '#engine/session/views/subject';
-import { useSession } from '../../hooks/useSession';
-import { useStripRoles } from './useStripRoles';
+import { useSession } from '../../hooks/useSession.ts';
+import { useStripRoles } from './useStripRoles.ts';
 
 export interface ChartRole extends StripRole {
   /** Its transition was taken before the events that the caption is about. */

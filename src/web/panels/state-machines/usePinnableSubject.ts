@@ -1,9 +1,9 @@
 import { getPickedServer } from '#engine/session/views/subject';
-import { usePickServer } from '../../hooks/usePickServer';
-import { useSession } from '../../hooks/useSession';
-import { useSubject } from '../../hooks/useSubject';
-import type { DiscOptions } from '../inspector/roles/useDiscs';
-import { useArrivedSubject } from './useArrivedSubject';
+import { usePickServer } from '../../hooks/usePickServer.ts';
+import { useSession } from '../../hooks/useSession.ts';
+import { useSubject } from '../../hooks/useSubject.ts';
+import type { DiscOptions } from '../inspector/roles/useDiscs.ts';
+import { useArrivedSubject } from './useArrivedSubject.ts';
 
 /** In the sandbox, a click on a disc pins its server, and a second click lets it go. */
 export function usePinnableSubject(): DiscOptions {

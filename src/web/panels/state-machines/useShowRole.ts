@@ -1,7 +1,7 @@
 import type { Address } from '#simulator/address';
-import { usePickServer } from '../../hooks/usePickServer';
-import { usePageSession } from '../../hooks/useSession';
-import { showDetailsTab, updateDetails } from '../../services/layout';
+import { usePickServer } from '../../hooks/usePickServer.ts';
+import { usePageSession } from '../../hooks/useSession.ts';
+import { showDetailsTab, updateDetails } from '../../services/layout.ts';
 export interface ServerRoleChoice {
   readonly server: Address;
   readonly role: string;

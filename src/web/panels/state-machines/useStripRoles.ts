@@ -1,7 +1,7 @@
 import { getStripRoles, type StripRole } from '#engine/session/views/stripRoles';
 import type { StripSubject } from '#engine/session/views/subject';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { describeTrigger } from './triggerWords';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { describeTrigger } from './triggerWords.ts';
 
 /** There are none without a subject. */
 export function useStripRoles(subject: StripSubject | null): readonly StripRole[] {

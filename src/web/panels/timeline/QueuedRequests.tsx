@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import { formatQueuedCalls, getQueueLength } from '#engine/snapshot/queuedCalls';
 import type { ClusterWorld } from '#protocols/api/world';
 import { formatAddress } from '#simulator/address';
-import { placeQueues } from '../../diagrams/timeline/layout/placeQueues';
-import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline';
+import { placeQueues } from '../../diagrams/timeline/layout/placeQueues.ts';
+import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline.tsx';
 import './queuedRequests.css';
 
 const MAX_CHIPS = 6;

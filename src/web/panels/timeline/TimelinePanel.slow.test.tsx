@@ -5,11 +5,11 @@ import {
   pressKey,
   renderWithSession,
   stepTimes,
-} from '../../../testing/web/services/renderPage.testkit';
-import { Menu } from '../../design-system/Menu';
-import { TimelinePanel } from './TimelinePanel';
-import { FollowButton, TimelineToggles } from './TimelineTools';
-import { useTimelineView } from './useTimelineView';
+} from '../../../testing/web/services/renderPage.testkit.tsx';
+import { Menu } from '../../design-system/Menu.tsx';
+import { TimelinePanel } from './TimelinePanel.tsx';
+import { FollowButton, TimelineToggles } from './TimelineTools.tsx';
+import { useTimelineView } from './useTimelineView.ts';
 
 function TimelineWithTools() {
   const view = useTimelineView();

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode } from 'react';
-import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline';
+import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline.tsx';
 
 export interface Invitation {
   render(drawing: TimelineDrawing): ReactNode;

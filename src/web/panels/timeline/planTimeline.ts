@@ -2,16 +2,16 @@ import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import { type Forecast, getForecast } from '#engine/session/views/forecast';
 import { isRoutineMessage } from '#protocols/registry/presenters';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import { buildCaptionedColumns } from '../../diagrams/timeline/model/columns/captionedColumns';
-import { buildWaitingColumns } from '../../diagrams/timeline/model/columns/waitingColumns';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import { buildCaptionedColumns } from '../../diagrams/timeline/model/columns/captionedColumns.ts';
+import { buildWaitingColumns } from '../../diagrams/timeline/model/columns/waitingColumns.ts';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
-} from '../../diagrams/timeline/model/focusedTimeline';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import type { TimelineOptions } from './timelineOptions';
-import { findPlan } from './timelinePlan';
+} from '../../diagrams/timeline/model/focusedTimeline.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { TimelineOptions } from './timelineOptions.ts';
+import { findPlan } from './timelinePlan.ts';
 
 /** One of the timeline's three pictures, and what it will grow into. */
 export interface PlannedTimeline {

@@ -1,6 +1,6 @@
 import type { SessionState } from '#engine/session/state/state';
-import { SANDBOX_ROOM, type TimelineRoom } from '../../diagrams/rowScale';
-import { isDrawnWhole } from '../../diagrams/timeline/model/wholeRunTimeline';
+import { SANDBOX_ROOM, type TimelineRoom } from '../../diagrams/rowScale.ts';
+import { isDrawnWhole } from '../../diagrams/timeline/model/wholeRunTimeline.ts';
 
 /** A run without bands has no titles, brackets or tallies, and leaves their room to the lanes. */
 const ROOM_WITHOUT_BANDS: TimelineRoom = {

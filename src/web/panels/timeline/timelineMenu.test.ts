@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { getTimelineMenu } from './timelineMenu';
+import { getTimelineMenu } from './timelineMenu.ts';
 
 test('the menu offers actions for a message in flight, and what-ifs for a past one', async () => {
   const { session, state } = await openTestPage('scenario=opening');

@@ -10,18 +10,18 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import type { Address } from '#simulator/address';
 import { CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
-import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
-import type { ClickAction } from '../../services/clicks/clickActions';
-import { SANDBOX_CLICKS } from '../../services/clicks/clickActions';
-import { getPuzzleClicks } from '../../services/clicks/puzzleClicks';
-import { getWhatIfCommands } from '../../services/clicks/whatIfCommands';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets.ts';
+import type { ClickAction } from '../../services/clicks/clickActions.ts';
+import { SANDBOX_CLICKS } from '../../services/clicks/clickActions.ts';
+import { getPuzzleClicks } from '../../services/clicks/puzzleClicks.ts';
+import { getWhatIfCommands } from '../../services/clicks/whatIfCommands.ts';
 import {
   MESSAGE_COMMANDS,
   SELECT_COMMAND,
   SERVER_COMMANDS,
-} from '../../services/commands/clusterCommands';
-import type { Command } from '../../services/commands/command';
-import { getCommand } from '../../services/commands/command';
+} from '../../services/commands/clusterCommands.ts';
+import type { Command } from '../../services/commands/command.ts';
+import { getCommand } from '../../services/commands/command.ts';
 
 /** Besides an arrow or a moment on a lane: a note or marker, or a server's name. */
 export type TimelineMenuSubject =

@@ -1,10 +1,10 @@
 import type { PictureName } from '#engine/narration/facts/focus/pictures';
 import { canVisitSlot } from '#engine/session/state/visit';
-import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
-import type { TimelineAction } from '../../diagrams/timeline/view/pointerTypes';
-import { useHasDetails, usePageSession } from '../../hooks/useSession';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
-import type { TimelineView } from './useTimelineView';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets.ts';
+import type { TimelineAction } from '../../diagrams/timeline/view/pointerTypes.ts';
+import { useHasDetails, usePageSession } from '../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import type { TimelineView } from './useTimelineView.ts';
 
 /** What a click on a band's title, a column or a fold does. It changes the view, and never the run. */
 export function useColumnClicks(

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { POINTING_DELAY_MS } from '../../design-system/reasonSubjects';
-import { usePageSession } from '../../hooks/useSession';
+import { POINTING_DELAY_MS } from '../../design-system/reasonSubjects.ts';
+import { usePageSession } from '../../hooks/useSession.ts';
 
 /**
  * Returns a function that tells the other panels which message is pointed at.

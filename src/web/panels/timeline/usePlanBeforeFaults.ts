@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import { useEffect, useRef } from 'react';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import type { PlannedTimeline } from './planTimeline';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { PlannedTimeline } from './planTimeline.ts';
 
 /**
  * A fault changes the run's future, and so its plan. Until time advances, the arrows keep the

@@ -1,6 +1,6 @@
 import type { PictureName } from '#engine/narration/facts/focus/pictures';
 import { getAskedPicture, getShownPicture } from '#engine/session/state/lookBack';
-import { useSession, useShowsAllDetails } from '../../hooks/useSession';
+import { useSession, useShowsAllDetails } from '../../hooks/useSession.ts';
 
 /** The picture that the user chose, or else the product's choice. */
 export function useShownPicture(offersCluster: boolean): PictureName {

@@ -1,11 +1,15 @@
 import { useMemo, useRef } from 'react';
 import { shallow } from 'zustand/shallow';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { attachPlan, planTimeline } from './planTimeline';
-import { getTimelineOptions, type TimelineOptions, type TimelineSettings } from './timelineOptions';
-import { usePlanBeforeFaults } from './usePlanBeforeFaults';
-import { useTimelineSource } from './useTimelineSource';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { attachPlan, planTimeline } from './planTimeline.ts';
+import {
+  getTimelineOptions,
+  type TimelineOptions,
+  type TimelineSettings,
+} from './timelineOptions.ts';
+import { usePlanBeforeFaults } from './usePlanBeforeFaults.ts';
+import { useTimelineSource } from './useTimelineSource.ts';
 
 /** The timeline of the sandbox and Home, as one of its three pictures. */
 export function useTimelineModel(settings: TimelineSettings): TimelineModel {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import { useSession, useSessionPart } from '../../hooks/useSession';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
 /** The session's current branch, up to the cursor. */
 export function useTimelineSource(): TimelineSource {

@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomTransform, zoom, zoomIdentity, zoomTransform } from 'd3-zoom';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
-import { type TimelineView, WHOLE_RUN_SCALE, ZOOM_EXTENT } from './useTimelineView';
+import { type TimelineView, WHOLE_RUN_SCALE, ZOOM_EXTENT } from './useTimelineView.ts';
 
 /** About the width that a message takes at zoom 1. */
 export const PIXELS_PER_MESSAGE = 48;

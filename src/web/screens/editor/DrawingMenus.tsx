@@ -4,10 +4,10 @@ import type { DraftStop } from '#engine/history/lessonDraft';
 import { LOG_PARTS, type LogPart } from '#engine/session/lesson/slideOptions';
 import { getProtocol } from '#protocols/registry/protocols';
 import { capitalize } from '#protocols/shared/protocolLabels';
-import { Menu, MenuHeading, MenuItem } from '../../design-system/Menu';
-import { useSession } from '../../hooks/useSession';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
-import type { DraftDisplay } from '../../slides/useDraftDisplay';
+import { Menu, MenuHeading, MenuItem } from '../../design-system/Menu.tsx';
+import { useSession } from '../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
+import type { DraftDisplay } from '../../slides/useDraftDisplay.ts';
 import {
   ACCEPTORS_CHOICE,
   ACTION_CHOICES,
@@ -20,8 +20,8 @@ import {
   MARK_CHOICES,
   toggleChoice,
   VOTES_CHOICES,
-} from './drawingChoices';
-import { MachineItems } from './MachineItems';
+} from './drawingChoices.ts';
+import { MachineItems } from './MachineItems.tsx';
 
 interface DrawingMenusProps {
   readonly preview: DraftDisplay;

@@ -1,11 +1,11 @@
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Scenario } from '#engine/scenario/format/index';
-import { useLessonDraft } from '../../hooks/useLessonDraft';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { forgetLinkedLesson } from '../../services/course/linkedLesson';
-import { findExercisePath } from '../../services/drafts/recordDraft';
-import { LessonOutline } from './LessonOutline';
-import { SlideEditor } from './SlideEditor';
+import { useLessonDraft } from '../../hooks/useLessonDraft.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { forgetLinkedLesson } from '../../services/course/linkedLesson.ts';
+import { findExercisePath } from '../../services/drafts/recordDraft.ts';
+import { LessonOutline } from './LessonOutline.tsx';
+import { SlideEditor } from './SlideEditor.tsx';
 import './lessonEditor.css';
 
 /** @param menu the commands for the whole run */

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { loadLibraryDialog } from '../../dialogs/library/ScenarioLibrary';
-import { preloadPart, useDownload } from '../../hooks/useDownload';
-import { usePageSession } from '../../hooks/useSession';
+import { loadLibraryDialog } from '../../dialogs/library/ScenarioLibrary.tsx';
+import { preloadPart, useDownload } from '../../hooks/useDownload.ts';
+import { usePageSession } from '../../hooks/useSession.ts';
 
 /** Search comes with the editor, because it lists the drafts and saves them as files. */
-async function loadEditor(): Promise<typeof import('./EditorLayout')> {
+async function loadEditor(): Promise<typeof import('./EditorLayout.tsx')> {
   const [{ EditorLayout }] = await Promise.all([
-    import('./EditorLayout'),
+    import('./EditorLayout.tsx'),
     preloadPart(loadLibraryDialog),
   ]);
   return { EditorLayout };

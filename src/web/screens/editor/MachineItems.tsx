@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { type DraftStop, isDraftQuestion } from '#engine/history/lessonDraft';
 import type { PeerName } from '#engine/scenario/format/index';
-import { MenuHeading, MenuItem } from '../../design-system/Menu';
-import type { DraftDisplay } from '../../slides/useDraftDisplay';
+import { MenuHeading, MenuItem } from '../../design-system/Menu.tsx';
+import type { DraftDisplay } from '../../slides/useDraftDisplay.ts';
 
 interface MachineItemsProps {
   readonly preview: DraftDisplay;

@@ -2,7 +2,7 @@ import { Plus, Trash2, X } from 'lucide-react';
 import { useId } from 'react';
 import type { DraftQuestion } from '#engine/history/captionedBranch';
 import { MAX_QUESTION_OPTIONS, MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
-import { Dialog } from '../../design-system/Dialog';
+import { Dialog } from '../../design-system/Dialog.tsx';
 
 interface QuestionDialogProps {
   readonly question: DraftQuestion;

@@ -5,17 +5,17 @@ import { isSameSlidePosition } from '#engine/history/lessonDraft';
 import { MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
 import { getStopKeys, withStopKeys } from '#engine/session/drafts/draftDrawing';
 import { hasQuorumHighlight, toggleQuorumHighlight } from '#engine/session/views/editHighlights';
-import type { useLessonDraft } from '../../hooks/useLessonDraft';
-import { usePageSession, useSession } from '../../hooks/useSession';
-import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
-import { KeyValuePanel } from '../../panels/key-value/KeyValuePanel';
-import { getCaptionSizeClass } from '../../services/captionSizing';
-import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
-import { DrawingMenus } from './DrawingMenus';
-import { EventLine } from './EventLine';
-import { SlideExtrasEditor } from './SlideExtrasEditor';
-import { DiagramSelect, SlidePreview, TimelinePreview } from './SlidePreview';
-import { useCaptionFocus } from './useCaptionFocus';
+import type { useLessonDraft } from '../../hooks/useLessonDraft.ts';
+import { usePageSession, useSession } from '../../hooks/useSession.ts';
+import { ClusterPanel } from '../../panels/cluster/ClusterPanel.tsx';
+import { KeyValuePanel } from '../../panels/key-value/KeyValuePanel.tsx';
+import { getCaptionSizeClass } from '../../services/captionSizing.ts';
+import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay.ts';
+import { DrawingMenus } from './DrawingMenus.tsx';
+import { EventLine } from './EventLine.tsx';
+import { SlideExtrasEditor } from './SlideExtrasEditor.tsx';
+import { DiagramSelect, SlidePreview, TimelinePreview } from './SlidePreview.tsx';
+import { useCaptionFocus } from './useCaptionFocus.ts';
 import '../../slides/presentation.css';
 
 interface SlideEditorProps {

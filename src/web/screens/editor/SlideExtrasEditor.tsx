@@ -3,8 +3,8 @@ import { type ReactNode, useState } from 'react';
 import type { DraftQuestion } from '#engine/history/captionedBranch';
 import { MAX_TEXT_LENGTH } from '#engine/scenario/format/limits';
 import { listStopTexts } from '#engine/session/drafts/describeEdit';
-import type { useLessonDraft } from '../../hooks/useLessonDraft';
-import { QuestionDialog } from './QuestionDialog';
+import type { useLessonDraft } from '../../hooks/useLessonDraft.ts';
+import { QuestionDialog } from './QuestionDialog.tsx';
 
 interface SlideExtrasEditorProps {
   readonly draft: ReturnType<typeof useLessonDraft>;

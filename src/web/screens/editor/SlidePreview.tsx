@@ -2,15 +2,15 @@ import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { comparePositions, isDraftQuestion } from '#engine/history/lessonDraft';
 import type { SlideDiagram } from '#engine/session/lesson/slideOptions';
-import { BREAKPOINTS } from '../../design-system/breakpoints';
-import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { ClickActionsContext } from '../../hooks/clickActionsContext';
-import type { useLessonDraft } from '../../hooks/useLessonDraft';
-import { SessionProvider, usePageSession, useSession } from '../../hooks/useSession';
-import type { PageSession } from '../../services/pageSession';
-import { SlideFigure } from '../../slides/SlideFigure';
-import type { DraftDisplay } from '../../slides/useDraftDisplay';
-import { useHighlightToggles } from './useHighlightToggles';
+import { BREAKPOINTS } from '../../design-system/breakpoints.ts';
+import { useMediaQuery } from '../../design-system/useMediaQuery.ts';
+import { ClickActionsContext } from '../../hooks/clickActionsContext.ts';
+import type { useLessonDraft } from '../../hooks/useLessonDraft.ts';
+import { SessionProvider, usePageSession, useSession } from '../../hooks/useSession.ts';
+import type { PageSession } from '../../services/pageSession.ts';
+import { SlideFigure } from '../../slides/SlideFigure.tsx';
+import type { DraftDisplay } from '../../slides/useDraftDisplay.ts';
+import { useHighlightToggles } from './useHighlightToggles.ts';
 
 type Draft = ReturnType<typeof useLessonDraft>;
 

@@ -13,7 +13,7 @@ import {
   LABEL_CHOICES,
   MARK_CHOICES,
   toggleChoice,
-} from './drawingChoices';
+} from './drawingChoices.ts';
 
 /** A slide, a question and another slide, in a run with a client. */
 function createLesson(first: DrawingKeys = {}): EditedLesson {

@@ -5,12 +5,12 @@ import { decodeScenario, type Scenario } from '#engine/scenario/format/index';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
 import { resolveLinkScenario } from '#engine/scenario/sharing/link/sharedRun';
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
-import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit';
-import { OffscreenSlide } from '../../dialogs/share/image-export/OffscreenSlide';
-import { useLessonDraft } from '../../hooks/useLessonDraft';
-import { encodeDraftLessonLink, recordDraftAsLesson } from '../../services/drafts/recordDraft';
-import { selectionTargetSchema } from '../../services/url/sessionLink';
-import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
+import { renderWithSession, stepTimes } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { OffscreenSlide } from '../../dialogs/share/image-export/OffscreenSlide.tsx';
+import { useLessonDraft } from '../../hooks/useLessonDraft.ts';
+import { encodeDraftLessonLink, recordDraftAsLesson } from '../../services/drafts/recordDraft.ts';
+import { selectionTargetSchema } from '../../services/url/sessionLink.ts';
+import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay.ts';
 
 const start = (seq: number): object => ({ start: { peer: 'S1', seq, value: 'x' } });
 

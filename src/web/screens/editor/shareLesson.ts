@@ -1,11 +1,11 @@
-import { copyText } from '../../design-system/copyText';
-import { addLeftOut, describeLeftOut } from '../../services/drafts/leftOut';
-import { recordDraftAsLesson } from '../../services/drafts/recordDraft';
-import type { PageSession } from '../../services/pageSession';
-import { downloadScenario } from '../../services/saving/saveRecording';
-import { describeCopiedLink, getPageUrl } from '../../services/url/pageUrl';
-import { encodePlaceLink } from '../../services/url/placeLink';
-import { describePrivateParts } from '../../services/url/privateParts';
+import { copyText } from '../../design-system/copyText.ts';
+import { addLeftOut, describeLeftOut } from '../../services/drafts/leftOut.ts';
+import { recordDraftAsLesson } from '../../services/drafts/recordDraft.ts';
+import type { PageSession } from '../../services/pageSession.ts';
+import { downloadScenario } from '../../services/saving/saveRecording.ts';
+import { describeCopiedLink, getPageUrl } from '../../services/url/pageUrl.ts';
+import { encodePlaceLink } from '../../services/url/placeLink.ts';
+import { describePrivateParts } from '../../services/url/privateParts.ts';
 
 /** Returns a status message. */
 export const downloadLesson = async (session: PageSession): Promise<string> =>

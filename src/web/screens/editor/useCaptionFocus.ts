@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react';
-import { isFocusedByPointer } from '../../design-system/focusTracking';
-import { usePageSession } from '../../hooks/useSession';
+import { isFocusedByPointer } from '../../design-system/focusTracking.ts';
+import { usePageSession } from '../../hooks/useSession.ts';
 
 /**
  * Focuses the caption when the editor opens, after an action, and after a click that leads to

@@ -6,9 +6,9 @@ import {
   isTargetHighlighted,
   toggleHighlightTarget,
 } from '#engine/session/views/editHighlights';
-import { useSession } from '../../hooks/useSession';
-import type { ClickAction, ClickActions } from '../../services/clicks/clickActions';
-import type { DraftDisplay } from '../../slides/useDraftDisplay';
+import { useSession } from '../../hooks/useSession.ts';
+import type { ClickAction, ClickActions } from '../../services/clicks/clickActions.ts';
+import type { DraftDisplay } from '../../slides/useDraftDisplay.ts';
 
 /** Click actions that add an item to the highlights of a slide or question, or remove it. */
 export function useHighlightToggles(

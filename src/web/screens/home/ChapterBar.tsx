@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { useSession } from '../../hooks/useSession';
-import { CHAPTERS, findFilmPosition } from './chapters';
+import { useSession } from '../../hooks/useSession.ts';
+import { CHAPTERS, findFilmPosition } from './chapters.ts';
 
 interface ChapterBarProps {
   onChoose(chapter: number): void;

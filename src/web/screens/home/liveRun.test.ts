@@ -8,11 +8,11 @@ import { keyedHash } from '#lib/random';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { anyOf, says, startsWith } from '#testing/captions.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { buildLogModel } from '../../diagrams/log/model/buildLogModel';
-import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline';
-import { getText } from '../../diagrams/timeline/types/marks';
-import { CHAPTERS, findFilmPosition } from './chapters';
-import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun';
+import { buildLogModel } from '../../diagrams/log/model/buildLogModel.ts';
+import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline.ts';
+import { getText } from '../../diagrams/timeline/types/marks.ts';
+import { CHAPTERS, findFilmPosition } from './chapters.ts';
+import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun.ts';
 
 const FRAME_MS = 50;
 

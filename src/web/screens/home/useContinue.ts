@@ -1,14 +1,14 @@
 import { useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { TOUR_TITLE } from '#engine/scenario/course/tour';
-import { useCourseProgress } from '../../hooks/useCourseProgress';
-import { useSessionPart } from '../../hooks/useSession';
-import { findPlaceToContinue } from '../../services/course/coursePlace';
+import { useCourseProgress } from '../../hooks/useCourseProgress.ts';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { findPlaceToContinue } from '../../services/course/coursePlace.ts';
 import {
   findPlaylistToContinue,
   storedPlaylistToContinue as stored,
-} from '../../services/course/playlistProgress';
-import { createPlace } from '../../services/url/place';
+} from '../../services/course/playlistProgress.ts';
+import { createPlace } from '../../services/url/place.ts';
 
 /** Where Continue leads: the lesson or playlist that was presented last. Null if there is none. */
 export function useContinue(): { readonly description: string; go(): void } | null {

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef } from 'react';
-import { useSessionPart } from '../../hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession.ts';
 
 interface HomeScroll {
   readonly page: RefObject<HTMLElement | null>;

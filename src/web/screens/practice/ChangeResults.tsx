@@ -1,13 +1,13 @@
 import type { ReactElement } from 'react';
 import { CHANGES } from '#coursework/practice/changes';
 import { getChangeId } from '#coursework/practice/problems';
-import { onPlainClick } from '../../design-system/onPlainClick';
+import { onPlainClick } from '../../design-system/onPlainClick.ts';
 import {
   createPracticeHash,
   linkToProblem,
   PRACTICE_TITLES,
-} from '../../services/url/practiceLink';
-import { type FirstAnswerResult, getChangesByResult, type Progress } from './progress';
+} from '../../services/url/practiceLink.ts';
+import { type FirstAnswerResult, getChangesByResult, type Progress } from './progress.ts';
 import './changeResults.css';
 
 const GROUPS: readonly (readonly [FirstAnswerResult, string])[] = [

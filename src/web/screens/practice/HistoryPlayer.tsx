@@ -3,8 +3,8 @@ import { type ReactElement, useEffect, useState } from 'react';
 import type { Frame } from '#coursework/practice/machines';
 import { type Chapter, narrate } from '#coursework/practice/narration';
 import type { BallotFormat } from '#coursework/practice/table';
-import { TextWithValues } from '../../design-system/TextWithValues';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
+import { TextWithValues } from '../../design-system/TextWithValues.tsx';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
 
 const CHAPTER_MS = 2000;
 

@@ -1,9 +1,9 @@
 import { type ReactElement, useMemo } from 'react';
 import { readTable } from '#coursework/practice/reading/readTable';
 import { getValues } from '#coursework/practice/table';
-import { ValueNamesContext } from '../../design-system/TextWithValues';
-import { ReadingNotes, TableForm } from './TableForm';
-import { TableProblem } from './TableProblem';
+import { ValueNamesContext } from '../../design-system/TextWithValues.tsx';
+import { ReadingNotes, TableForm } from './TableForm.tsx';
+import { TableProblem } from './TableProblem.tsx';
 
 interface OwnTableProps {
   /** From the link. */

@@ -6,8 +6,8 @@ import {
   type ProposerProblem,
 } from '#coursework/practice/nextProblems';
 import type { TableVote } from '#coursework/practice/table';
-import { Subscripts } from '../../design-system/Subscripts';
-import { TableValue } from './Votes';
+import { Subscripts } from '../../design-system/Subscripts.tsx';
+import { TableValue } from './Votes.tsx';
 import './roleFigures.css';
 
 function Vote({ vote }: { readonly vote: TableVote | null }): ReactNode {

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactElement, useId, useMemo, useRef, useState } from 'react';
 import { type ReadEntry, readTable } from '#coursework/practice/reading/readTable';
-import { isComposing } from '../../design-system/useWindowKeys';
-import { loadDraft, saveDraft, toLinkText } from './tableDraft';
+import { isComposing } from '../../design-system/useWindowKeys.ts';
+import { loadDraft, saveDraft, toLinkText } from './tableDraft.ts';
 
 interface TableFormProps {
   /** A link's table that cannot be read. If it is empty, the form has the text typed last. */

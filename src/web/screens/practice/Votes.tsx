@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
-import { ValueChip } from '../../design-system/ValueChip';
-import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram';
-import { usePhraseFormatter } from '../../hooks/useVocabulary';
-import type { FigureTitle } from './ProblemLayout';
-import { buildVotesModel, toVoteValue, type VotesOptions } from './votesModel';
+import { ValueChip } from '../../design-system/ValueChip.tsx';
+import { VotesDiagram } from '../../diagrams/votes/view/VotesDiagram.tsx';
+import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
+import type { FigureTitle } from './ProblemLayout.tsx';
+import { buildVotesModel, toVoteValue, type VotesOptions } from './votesModel.ts';
 import './practiceVotes.css';
 
 export const VOTES_TITLE: FigureTitle = { name: 'Votes', detail: 'by ballot' };

@@ -12,7 +12,7 @@ import {
   recordProof,
   resetScore,
   restoreScore,
-} from './progress';
+} from './progress.ts';
 
 const answer = (id: string, isRight: boolean) => recordAnswer(findProblem(id), isRight);
 

@@ -7,7 +7,7 @@ import {
   type Problem,
   type ProblemKind,
 } from '#coursework/practice/problems';
-import { createStoredText } from '../../services/storage';
+import { createStoredText } from '../../services/storage.ts';
 
 const stored = createStoredText('practice');
 

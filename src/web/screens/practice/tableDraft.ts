@@ -1,6 +1,6 @@
 import { readTable } from '#coursework/practice/reading/readTable';
 import { formatTable } from '#coursework/practice/table';
-import { createStoredText } from '../../services/storage';
+import { createStoredText } from '../../services/storage.ts';
 
 /** The text in the form for one's own table, kept as it was typed. */
 export const { read: loadDraft, write: saveDraft } = createStoredText('practiceTable');

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { formatTable, type VoteTable } from '#coursework/practice/table';
-import { tabStorage } from '../../services/storage';
+import { tabStorage } from '../../services/storage.ts';
 
 const KEY = 'practiceHistory';
 const acceptors = v.pipe(v.array(v.number()), v.readonly());

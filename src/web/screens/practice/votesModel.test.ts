@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { buildVotesModel } from './votesModel';
+import { buildVotesModel } from './votesModel.ts';
 
 test.each([
   ['promise', undefined, 'Ann'],

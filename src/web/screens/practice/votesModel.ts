@@ -11,7 +11,7 @@ import {
 } from '#coursework/practice/table';
 import { type Phrase, phrase } from '#protocols/shared/phrase';
 import { majoritySize } from '#protocols/shared/quorum';
-import type { VoteCell, VotesModel, VoteValue } from '../../diagrams/votes/types';
+import type { VoteCell, VotesModel, VoteValue } from '../../diagrams/votes/types.ts';
 
 /** Beyond this, a ballot that nothing happens in gets no row. */
 const MAX_CONSECUTIVE_ROWS = 7;

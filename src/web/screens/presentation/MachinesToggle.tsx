@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useSessionPart } from '../../hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession.ts';
 
 /** Switches the machines' strip below a run of the user's own on and off. */
 export function MachinesToggle(): ReactNode {

@@ -1,7 +1,7 @@
-import { HelpFrame } from '../../dialogs/help/HelpFrame';
-import { ShortcutTable } from '../../dialogs/help/ShortcutTable';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { getPresentationShortcuts } from '../../services/commands/shortcutHelp';
+import { HelpFrame } from '../../dialogs/help/HelpFrame.tsx';
+import { ShortcutTable } from '../../dialogs/help/ShortcutTable.tsx';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { getPresentationShortcuts } from '../../services/commands/shortcutHelp.ts';
 
 /** Explains the diagrams and lists the presentation's shortcuts. */
 export function PresentationHelp({ showsMaps }: { readonly showsMaps: boolean }) {

@@ -1,11 +1,11 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { explainAnswer } from '#engine/history/questions';
-import { RichText } from '../../components/RichText';
-import { useSlideMode } from './hooks/slideMode';
-import { type PosedQuestion, useSlideQuestions } from './hooks/useSlideQuestions';
-import { QuestionOptions } from './QuestionOptions';
-import { ChoiceVerdict, SkippedVerdict } from './reading/Verdicts';
+import { RichText } from '../../components/RichText.tsx';
+import { useSlideMode } from './hooks/slideMode.ts';
+import { type PosedQuestion, useSlideQuestions } from './hooks/useSlideQuestions.ts';
+import { QuestionOptions } from './QuestionOptions.tsx';
+import { ChoiceVerdict, SkippedVerdict } from './reading/Verdicts.tsx';
 import './presentationQuestion.css';
 
 /**

@@ -5,20 +5,20 @@ import { findLesson, type NumberedLesson } from '#engine/scenario/course/course'
 import { hasFollowingSlide } from '#engine/session/lesson/playlistPlayer';
 import type { TextSlide } from '#engine/session/lesson/playlistSlides';
 import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
-import { OpenLibraryButton } from '../../components/buttons/OpenLibraryButton';
-import { BREAKPOINTS } from '../../design-system/breakpoints';
-import { LessonPicture } from '../../design-system/LessonPicture';
-import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { useEmbeddedIn } from '../../hooks/useEmbeddedIn';
-import { useSessionPart } from '../../hooks/useSession';
-import { estimateLessonMinutes } from '../../services/course/courseLength';
-import { getRelatedLinkText } from '../../services/course/relatedLinks';
-import { findLessonPractice } from '../../services/url/practiceLink';
-import { useSlideMode } from './hooks/slideMode';
-import { TextSlideBody } from './lecture/TextSlideBody';
-import { MissedQuestions } from './reading/MissedQuestions';
-import { NextLessons } from './reading/NextLessons';
-import { useReaderNote } from './reading/useReaderNote';
+import { OpenLibraryButton } from '../../components/buttons/OpenLibraryButton.tsx';
+import { BREAKPOINTS } from '../../design-system/breakpoints.ts';
+import { LessonPicture } from '../../design-system/LessonPicture.tsx';
+import { useMediaQuery } from '../../design-system/useMediaQuery.ts';
+import { useEmbeddedIn } from '../../hooks/useEmbeddedIn.ts';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { estimateLessonMinutes } from '../../services/course/courseLength.ts';
+import { getRelatedLinkText } from '../../services/course/relatedLinks.ts';
+import { findLessonPractice } from '../../services/url/practiceLink.ts';
+import { useSlideMode } from './hooks/slideMode.ts';
+import { TextSlideBody } from './lecture/TextSlideBody.tsx';
+import { MissedQuestions } from './reading/MissedQuestions.tsx';
+import { NextLessons } from './reading/NextLessons.tsx';
+import { useReaderNote } from './reading/useReaderNote.tsx';
 import './presentationTextSlide.css';
 
 /** A title or text slide in place of the caption and the diagrams. */

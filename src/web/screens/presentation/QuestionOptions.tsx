@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { RichText } from '../../components/RichText';
-import { ChoiceCard, getChoiceMark } from '../../design-system/ChoiceCard';
-import { useSessionPart } from '../../hooks/useSession';
-import { useSlideMode } from './hooks/slideMode';
-import type { PosedQuestion } from './hooks/useSlideQuestions';
+import { RichText } from '../../components/RichText.tsx';
+import { ChoiceCard, getChoiceMark } from '../../design-system/ChoiceCard.tsx';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { useSlideMode } from './hooks/slideMode.ts';
+import type { PosedQuestion } from './hooks/useSlideQuestions.ts';
 
 const LETTERS = 'ABCDEFGHI';
 

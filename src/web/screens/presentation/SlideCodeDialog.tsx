@@ -2,16 +2,16 @@ import { type ReactElement, useEffect, useId, useRef, useState } from 'react';
 import { getRoleInstance } from '#engine/history/branchRecords';
 import { getRoleTitle } from '#protocols/shared/pseudocode';
 import { type Address, formatAddress } from '#simulator/address';
-import { ReferenceLink } from '../../components/ReferenceLink';
-import { RichText } from '../../components/RichText';
-import { Dialog } from '../../design-system/Dialog';
-import { getTabPanelProps, TabBar } from '../../design-system/TabBar';
-import { useWindowKeys } from '../../design-system/useWindowKeys';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { CodeListing } from '../../panels/inspector/code/CodeListing';
-import { useChartText } from '../../panels/inspector/roles/useChartText';
-import { REFERENCE_TITLE } from '../../services/url/referenceLink';
-import { useSlideDisplay } from '../../slides/useSlideDisplay';
+import { ReferenceLink } from '../../components/ReferenceLink.tsx';
+import { RichText } from '../../components/RichText.tsx';
+import { Dialog } from '../../design-system/Dialog.tsx';
+import { getTabPanelProps, TabBar } from '../../design-system/TabBar.tsx';
+import { useWindowKeys } from '../../design-system/useWindowKeys.ts';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { CodeListing } from '../../panels/inspector/code/CodeListing.tsx';
+import { useChartText } from '../../panels/inspector/roles/useChartText.ts';
+import { REFERENCE_TITLE } from '../../services/url/referenceLink.ts';
+import { useSlideDisplay } from '../../slides/useSlideDisplay.ts';
 import {
   type CodePage,
   type CodeStep,
@@ -19,7 +19,7 @@ import {
   getSlideCode,
   isRoutineStep,
   markLines,
-} from './slideCode';
+} from './slideCode.ts';
 import './slideCodeDialog.css';
 
 /** The lesson's pseudo-code, with the latest step of the server that the slide is about. */

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import { getQuestionsToAsk } from '#engine/history/questions';
 import { getSlides } from '#engine/history/slides';
-import { BREAKPOINTS } from '../../design-system/breakpoints';
-import { useMediaQuery } from '../../design-system/useMediaQuery';
-import { useSession } from '../../hooks/useSession';
-import { FittedHeading } from '../../slides/FittedHeading';
-import { getHeadingHeight } from './headingHeight';
-import { useSlideMode } from './hooks/slideMode';
-import { PresentationQuestion } from './PresentationQuestion';
-import { NoteIfRoom } from './reading/NoteIfRoom';
+import { BREAKPOINTS } from '../../design-system/breakpoints.ts';
+import { useMediaQuery } from '../../design-system/useMediaQuery.ts';
+import { useSession } from '../../hooks/useSession.ts';
+import { FittedHeading } from '../../slides/FittedHeading.tsx';
+import { getHeadingHeight } from './headingHeight.ts';
+import { useSlideMode } from './hooks/slideMode.ts';
+import { PresentationQuestion } from './PresentationQuestion.tsx';
+import { NoteIfRoom } from './reading/NoteIfRoom.tsx';
 
 interface SlideHeadingProps {
   readonly isTall: boolean;

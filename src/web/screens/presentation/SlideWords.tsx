@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { useDeckSlide } from '../../hooks/useDeckSlide';
-import { usePageScrolls } from '../../hooks/usePageScrolls';
-import { useSession } from '../../hooks/useSession';
+import { useDeckSlide } from '../../hooks/useDeckSlide.ts';
+import { usePageScrolls } from '../../hooks/usePageScrolls.ts';
+import { useSession } from '../../hooks/useSession.ts';
 import './slideWords.css';
 
 interface SlideWordsProps {

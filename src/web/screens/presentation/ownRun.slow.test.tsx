@@ -8,9 +8,9 @@ import {
 } from '#engine/session/experiments/experiments';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { getCaption } from '#engine/session/views/caption';
-import { renderWithSession } from '../../../testing/web/services/renderPage.testkit';
-import { submitClerkCall } from '../../panels/key-value/clerkCalls';
-import { Presentation } from './Presentation';
+import { renderWithSession } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { submitClerkCall } from '../../panels/key-value/clerkCalls.ts';
+import { Presentation } from './Presentation.tsx';
 
 async function presentPut(open: (session) => void, crashed: readonly number[] = []) {
   const { session, page, act } = await renderWithSession(<Presentation />, {}, []);

@@ -8,8 +8,8 @@ import { getSlides } from '#engine/history/slides';
 import type { Scenario, Step } from '#engine/scenario/format/index';
 import { COURSE_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { renderWithSession } from '../../../testing/web/services/renderPage.testkit';
-import { Presentation } from './Presentation';
+import { renderWithSession } from '../../../testing/web/services/renderPage.testkit.tsx';
+import { Presentation } from './Presentation.tsx';
 
 const rot13 = (text: string): string =>
   text.replace(/[a-z]/gi, (letter) =>

@@ -5,7 +5,7 @@ import { ALGORITHM } from '#engine/scenario/course/paxosRules';
 import { getExecutedLines, type RolePseudocode } from '#protocols/shared/pseudocode';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { findLatestStep, getSlideCode, isRoutineStep } from './slideCode';
+import { findLatestStep, getSlideCode, isRoutineStep } from './slideCode.ts';
 
 /** What fits one column of a 1280×720 screen at 20 px. */
 const MAX_ROWS = 18;

@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { useSessionPart } from '../../hooks/useSession';
-import { randomId } from '../../services/browser';
-import { tabStorage } from '../../services/storage';
-import { getOwnUrl } from '../../services/url/pageUrl';
-import { createSpeakerHash } from '../../services/url/urlHash';
-import type { SpeakerWindowHandle } from './lecture/speaker/useSpeakerSync';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { randomId } from '../../services/browser.ts';
+import { tabStorage } from '../../services/storage.ts';
+import { getOwnUrl } from '../../services/url/pageUrl.ts';
+import { createSpeakerHash } from '../../services/url/urlHash.ts';
+import type { SpeakerWindowHandle } from './lecture/speaker/useSpeakerSync.ts';
 
 /** Stores the id shared with the speaker window, so that it survives a reload. */
 const PAIR_ID_KEY = 'speaker';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { getPseudocodeWithClient } from '#protocols/registry/pseudocode';
 import { isLineInUse } from '#protocols/shared/pseudocode';
-import { getReferenceCode } from './referenceCode';
+import { getReferenceCode } from './referenceCode.ts';
 
 const LAB_SETTINGS = {
   preemption: 'wait',

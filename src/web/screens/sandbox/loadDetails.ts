@@ -1,2 +1,2 @@
 /** The panel and the row of Details, and the grid that can show their parts. */
-export const loadDetails = () => import('./details/detailsParts');
+export const loadDetails = () => import('./details/detailsParts.ts');

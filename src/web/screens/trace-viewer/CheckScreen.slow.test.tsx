@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import {
   getByAccessibleName,
   renderWithSession,
-} from '../../../testing/web/services/renderPage.testkit';
-import { CheckScreen } from './CheckScreen';
+} from '../../../testing/web/services/renderPage.testkit.tsx';
+import { CheckScreen } from './CheckScreen.tsx';
 
 const fixture = (name) =>
   new File([readFileSync(`src/coursework/lab-checker/fixtures/${name}`, 'utf8')], name);

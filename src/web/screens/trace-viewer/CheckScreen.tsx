@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
-import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
-import { useSessionPart } from '../../hooks/useSession';
-import { createHash } from '../../services/url/urlOptions';
-import { CheckStartPage } from './CheckStartPage';
-import { ImportedView } from './ImportedView';
+import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs.tsx';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { createHash } from '../../services/url/urlOptions.ts';
+import { CheckStartPage } from './CheckStartPage.tsx';
+import { ImportedView } from './ImportedView.tsx';
 
 /** "Check your lab": the imported files, or the start page if there are none. */
 export function CheckScreen() {

@@ -1,8 +1,8 @@
 import { FileUp } from 'lucide-react';
-import { BundledFileLink } from '../../components/BundledFileLink';
-import { OpenFileButton } from '../../components/buttons/OpenFileButton';
-import { usePageSession } from '../../hooks/useSession';
-import { openSampleTrace } from './files/openSampleTrace';
+import { BundledFileLink } from '../../components/BundledFileLink.tsx';
+import { OpenFileButton } from '../../components/buttons/OpenFileButton.tsx';
+import { usePageSession } from '../../hooks/useSession.ts';
+import { openSampleTrace } from './files/openSampleTrace.ts';
 import './checkStartPage.css';
 
 const TRACE_WRITERS = ['trace.go', 'Trace.java', 'trace.py', 'trace.rs'];

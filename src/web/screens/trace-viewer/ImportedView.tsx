@@ -1,9 +1,9 @@
-import { ErrorBoundary } from '../../components/ErrorBoundary';
-import type { ImportedContent } from '../../services/trace/traceState';
-import { ClientHistoryPage } from './ClientHistoryPage';
-import { PatternEditorPage } from './PatternEditorPage';
-import { TraceViewer } from './TraceViewer';
-import { WaitingForFilesPage } from './WaitingForFilesPage';
+import { ErrorBoundary } from '../../components/ErrorBoundary.tsx';
+import type { ImportedContent } from '../../services/trace/traceState.ts';
+import { ClientHistoryPage } from './ClientHistoryPage.tsx';
+import { PatternEditorPage } from './PatternEditorPage.tsx';
+import { TraceViewer } from './TraceViewer.tsx';
+import { WaitingForFilesPage } from './WaitingForFilesPage.tsx';
 
 /** The screen for the user's own files. */
 export function ImportedView({ shown }: { shown: ImportedContent }) {

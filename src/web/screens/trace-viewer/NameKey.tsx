@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { formatImportedBallot, type ImportedStep } from '#coursework/lab-checker/trace';
 import { compareBallots } from '#protocols/shared/ballot';
-import { Panel } from '../../components/Panel';
-import { ValueChip } from '../../design-system/ValueChip';
-import type { ShortNames } from './model/shortNames';
-import { markDifferences } from './model/textDifferences';
+import { Panel } from '../../components/Panel.tsx';
+import { ValueChip } from '../../design-system/ValueChip.tsx';
+import type { ShortNames } from './model/shortNames.ts';
+import { markDifferences } from './model/textDifferences.ts';
 
 const MAX_ENTRIES = 12;
 

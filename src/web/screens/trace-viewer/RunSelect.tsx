@@ -1,7 +1,7 @@
 import type { RunVerdict } from '#coursework/lab-checker/verdict/verdict';
 import { summarizeVerdicts } from '#coursework/lab-checker/verdict/verdictText';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { getVerdictLabel } from './verdict/VerdictBadge';
+import { getVerdictLabel } from './verdict/VerdictBadge.tsx';
 
 /** Beyond this distance from the shown run, only violations, warnings and failed tests are listed. */
 const RUN_RADIUS = 100;

@@ -11,16 +11,16 @@ import {
   getSourceLine,
   type ImportedContent,
   type OpenedTrace,
-} from '../../services/trace/traceState';
-import { ClientCalls } from './diagrams/ClientCalls';
-import { TraceDiagrams } from './diagrams/TraceDiagrams';
-import { TraceLog } from './diagrams/TraceLog';
-import { TraceTimeline } from './diagrams/TraceTimeline';
-import { TraceVotes } from './diagrams/TraceVotes';
-import { findStepOnLine, findStepsCitedIn } from './model/citations';
-import { type DiagramName, getOpeningDiagram } from './model/openingDiagram';
-import { findProofSteps } from './model/proofSteps';
-import { createShortNames } from './model/shortNames';
+} from '../../services/trace/traceState.ts';
+import { ClientCalls } from './diagrams/ClientCalls.tsx';
+import { TraceDiagrams } from './diagrams/TraceDiagrams.tsx';
+import { TraceLog } from './diagrams/TraceLog.tsx';
+import { TraceTimeline } from './diagrams/TraceTimeline.tsx';
+import { TraceVotes } from './diagrams/TraceVotes.tsx';
+import { findStepOnLine, findStepsCitedIn } from './model/citations.ts';
+import { type DiagramName, getOpeningDiagram } from './model/openingDiagram.ts';
+import { findProofSteps } from './model/proofSteps.ts';
+import { createShortNames } from './model/shortNames.ts';
 import {
   filterSteps,
   getCitedSteps,
@@ -28,14 +28,14 @@ import {
   type StepFilter,
   sliceAround,
   union,
-} from './model/stepFilters';
-import { NameKey } from './NameKey';
-import { getOfferedPatterns, ReadingOptions } from './patterns/ReadingOptions';
-import { StepFilterControls } from './StepFilterControls';
-import { TraceLineInspector } from './TraceLineInspector';
-import { TraceLineList } from './TraceLineList';
-import { useTraceNavigationKeys } from './useTraceNavigationKeys';
-import { TraceVerdict } from './verdict/TraceVerdict';
+} from './model/stepFilters.ts';
+import { NameKey } from './NameKey.tsx';
+import { getOfferedPatterns, ReadingOptions } from './patterns/ReadingOptions.tsx';
+import { StepFilterControls } from './StepFilterControls.tsx';
+import { TraceLineInspector } from './TraceLineInspector.tsx';
+import { TraceLineList } from './TraceLineList.tsx';
+import { useTraceNavigationKeys } from './useTraceNavigationKeys.ts';
+import { TraceVerdict } from './verdict/TraceVerdict.tsx';
 
 interface Props {
   readonly imported: ImportedContent & OpenedTrace;

@@ -1,7 +1,7 @@
 import { bisectLeft } from 'd3-array';
 import type { ImportedViolation } from '#coursework/lab-checker/properties/property';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
-import type { StepFilter, StepIndex } from './model/stepFilters';
+import type { StepFilter, StepIndex } from './model/stepFilters.ts';
 
 interface Props {
   readonly index: StepIndex;

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { formatLineReference } from '#coursework/lab-checker/trace';
-import { getSourceLine, type OpenedTrace } from '../../services/trace/traceState';
-import type { ShortNames } from './model/shortNames';
-import { findCauses, type StepIndex } from './model/stepFilters';
-import { describeTraceStep } from './model/traceViewModel';
-import { Sentence } from './verdict/Sentence';
+import { getSourceLine, type OpenedTrace } from '../../services/trace/traceState.ts';
+import type { ShortNames } from './model/shortNames.ts';
+import { findCauses, type StepIndex } from './model/stepFilters.ts';
+import { describeTraceStep } from './model/traceViewModel.ts';
+import { Sentence } from './verdict/Sentence.tsx';
 
 interface Props {
   readonly imported: OpenedTrace;

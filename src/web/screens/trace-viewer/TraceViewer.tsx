@@ -1,12 +1,12 @@
-import { useSessionPart } from '../../hooks/useSession';
+import { useSessionPart } from '../../hooks/useSession.ts';
 import {
   getShownRunIndex,
   type ImportedContent,
   type OpenedTrace,
-} from '../../services/trace/traceState';
-import { RunSelect } from './RunSelect';
-import { RunViewer } from './RunViewer';
-import { TraceViewerHeader } from './TraceViewerHeader';
+} from '../../services/trace/traceState.ts';
+import { RunSelect } from './RunSelect.tsx';
+import { RunViewer } from './RunViewer.tsx';
+import { TraceViewerHeader } from './TraceViewerHeader.tsx';
 
 /** A checked trace: its runs with their verdicts, and one run in detail. */
 export function TraceViewer({ imported }: { imported: ImportedContent & OpenedTrace }) {

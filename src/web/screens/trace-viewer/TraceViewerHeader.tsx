@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { OpenFileButton } from '../../components/buttons/OpenFileButton';
-import { useSessionPart } from '../../hooks/useSession';
+import { OpenFileButton } from '../../components/buttons/OpenFileButton.tsx';
+import { useSessionPart } from '../../hooks/useSession.ts';
 import './traceViewer.css';
 
 /** Names the imported content, with buttons to replace or close it. */

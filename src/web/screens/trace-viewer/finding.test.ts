@@ -9,12 +9,12 @@ import {
 } from '#coursework/lab-checker/verdict/finding';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { toJsonLines } from '#testing/coursework/lab-checker/logLines.testkit';
-import { getOpeningDiagram } from './model/openingDiagram';
-import { findProofSteps } from './model/proofSteps';
-import { createShortNames } from './model/shortNames';
-import { filterSteps, indexSteps } from './model/stepFilters';
-import { markDifferences } from './model/textDifferences';
-import { buildTraceVotes } from './model/traceVotesModel';
+import { getOpeningDiagram } from './model/openingDiagram.ts';
+import { findProofSteps } from './model/proofSteps.ts';
+import { createShortNames } from './model/shortNames.ts';
+import { filterSteps, indexSteps } from './model/stepFilters.ts';
+import { markDifferences } from './model/textDifferences.ts';
+import { buildTraceVotes } from './model/traceVotesModel.ts';
 
 const FIXTURES = 'src/coursework/lab-checker/fixtures';
 const read = (name: string) => readFileSync(`${FIXTURES}/${name}`, 'utf8');

@@ -1,5 +1,5 @@
 import { bisectLeft } from 'd3-array';
-import { useWindowKeys } from '../../design-system/useWindowKeys';
+import { useWindowKeys } from '../../design-system/useWindowKeys.ts';
 
 const KEY_HANDLING_ELEMENTS =
   'input:not([type="checkbox"]), select, textarea, [tabindex="0"].log-scroller, dialog, [role="menu"], [role="tab"]';

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { createWhatIfClicks, SANDBOX_CLICKS } from './clickActions';
-import { DETAILS_CLICKS } from './detailsClicks';
+import { createWhatIfClicks, SANDBOX_CLICKS } from './clickActions.ts';
+import { DETAILS_CLICKS } from './detailsClicks.ts';
 
 /** A Put whose request is in flight, with clicks that only report what they would do. */
 function startPut(protocol) {

@@ -4,9 +4,9 @@ import { findActor } from '#engine/session/views/eventServer';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import { SELECT_COMMAND } from '../commands/clusterCommands';
-import type { ClickAction, ClickActions } from './clickActions';
-import { SANDBOX_CLICKS } from './clickActions';
+import { SELECT_COMMAND } from '../commands/clusterCommands.ts';
+import type { ClickAction, ClickActions } from './clickActions.ts';
+import { SANDBOX_CLICKS } from './clickActions.ts';
 /** With Details open, a click on the past selects it for the Inspector. */
 export const DETAILS_CLICKS: ClickActions = {
   ...SANDBOX_CLICKS,

@@ -4,7 +4,7 @@ import { getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, formatAddress } from '#simulator/address';
-import { type ClickAction, type ClickActions, SANDBOX_CLICKS } from './clickActions';
+import { type ClickAction, type ClickActions, SANDBOX_CLICKS } from './clickActions.ts';
 
 const DROP_CLICKS: ClickActions = {
   atServer: () => null,

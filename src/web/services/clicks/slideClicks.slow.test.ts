@@ -5,7 +5,7 @@ import { isHeartbeat } from '#engine/snapshot/messageTitles';
 import { LESSON_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
-import { SLIDE_CLICKS } from './clickActions';
+import { SLIDE_CLICKS } from './clickActions.ts';
 
 /** A drop of the latest message, and a crash of a server that changes from slide to slide. */
 function listClicks({ session, state }, slide) {

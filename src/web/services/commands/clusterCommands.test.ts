@@ -4,9 +4,9 @@ import { getActiveLeaders } from '#engine/snapshot/leaderView';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { SANDBOX_CLICKS } from '../clicks/clickActions';
-import { SERVER_COMMANDS } from './clusterCommands';
-import { callPropose } from './serverCalls';
+import { SANDBOX_CLICKS } from '../clicks/clickActions.ts';
+import { SERVER_COMMANDS } from './clusterCommands.ts';
+import { callPropose } from './serverCalls.ts';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 const deliver = (kind: string, from: string, to: string) => ({ deliver: { kind, from, to } });

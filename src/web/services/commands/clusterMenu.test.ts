@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Snapshot } from '#engine/scenario/run';
-import { getClusterMenu } from './clusterMenu';
+import { getClusterMenu } from './clusterMenu.ts';
 
 const node = (address: number) => ({ address, status: 'up', deaf: false });
 const world = { nodes: [1, 2, 3].map(node), wires: [], held: [], cuts: [{ from: 1, to: 2 }] };

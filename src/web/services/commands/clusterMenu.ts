@@ -3,10 +3,10 @@ import { getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import type { ClusterMenuTarget } from '../../diagrams/cluster/view/menuTarget';
-import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
-import type { Command } from './command';
-import { type DirectedLink, LINK_COMMANDS } from './linkCommands';
+import type { ClusterMenuTarget } from '../../diagrams/cluster/view/menuTarget.ts';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands.ts';
+import type { Command } from './command.ts';
+import { type DirectedLink, LINK_COMMANDS } from './linkCommands.ts';
 
 export interface ClusterMenuModel {
   readonly title: PhraseOrString;

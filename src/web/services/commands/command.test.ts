@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { normalizeKeyPress } from './command';
-import { findSpeakerCommand } from './presentationCommands';
+import { normalizeKeyPress } from './command.ts';
+import { findSpeakerCommand } from './presentationCommands.ts';
 
 const PLAIN = { ctrlKey: false, metaKey: false, shiftKey: false, altKey: false };
 

@@ -9,12 +9,12 @@ import { getPartitionGroups } from '#engine/snapshot/partitionGroups';
 import type { Remedy } from '#engine/snapshot/remedies';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { changeRoutes } from '../../panels/key-value/changeRoutes';
-import { submitClerkCall } from '../../panels/key-value/clerkCalls';
-import { SERVER_COMMANDS } from './clusterCommands';
-import { getCommand } from './command';
-import { LINK_COMMANDS } from './linkCommands';
-import { offerExperiments } from './offeredExperiments';
+import { changeRoutes } from '../../panels/key-value/changeRoutes.ts';
+import { submitClerkCall } from '../../panels/key-value/clerkCalls.ts';
+import { SERVER_COMMANDS } from './clusterCommands.ts';
+import { getCommand } from './command.ts';
+import { LINK_COMMANDS } from './linkCommands.ts';
+import { offerExperiments } from './offeredExperiments.ts';
 
 type Page = Awaited<ReturnType<typeof openTestPage>>;
 

@@ -5,11 +5,11 @@ import { parseEventSearch } from '#engine/session/state/eventSearch';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { createLayoutStore, setMaximizedPanel } from '../layout';
-import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
-import { getCommandKeys, type KeyBinding } from './command';
-import { NETWORK_COMMANDS } from './networkCommands';
-import { PAGE_COMMANDS } from './pageCommands';
+import { createLayoutStore, setMaximizedPanel } from '../layout.ts';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands.ts';
+import { getCommandKeys, type KeyBinding } from './command.ts';
+import { NETWORK_COMMANDS } from './networkCommands.ts';
+import { PAGE_COMMANDS } from './pageCommands.ts';
 
 type Keyed = { readonly id: string; readonly keys?: KeyBinding; readonly yieldsToFocus?: true };
 

@@ -4,8 +4,8 @@ import { parseEventSearch } from '#engine/session/state/eventSearch';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { createLayoutStore } from '../layout';
-import { handleClickerKey, handleGlobalKey } from './keyDispatch';
+import { createLayoutStore } from '../layout.ts';
+import { handleClickerKey, handleGlobalKey } from './keyDispatch.ts';
 
 const SLIDES = scenario([
   { say: 'A' },

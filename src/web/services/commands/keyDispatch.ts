@@ -1,6 +1,6 @@
 import type { Session } from '#engine/session/session';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
-import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands.ts';
 import {
   type Command,
   getCommandKeys,
@@ -9,9 +9,9 @@ import {
   type KeyPress,
   normalizeKeyPress,
   withoutShift,
-} from './command';
-import { NETWORK_COMMANDS } from './networkCommands';
-import { PAGE_COMMANDS, type PageCommandContext } from './pageCommands';
+} from './command.ts';
+import { NETWORK_COMMANDS } from './networkCommands.ts';
+import { PAGE_COMMANDS, type PageCommandContext } from './pageCommands.ts';
 
 /** Prefers an exact match, so "Shift+m" wins over "m". */
 function findCommandsForKey<C extends { readonly keys?: KeyBinding }>(

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_PREFERENCES } from '#engine/session/state/preferences';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
-import { formatCommandTooltip } from './keyLabels';
-import { NETWORK_COMMANDS } from './networkCommands';
-import { getPageCommand, PAGE_COMMANDS } from './pageCommands';
-import { getAllShortcutGroups } from './shortcutHelp';
+import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands.ts';
+import { formatCommandTooltip } from './keyLabels.ts';
+import { NETWORK_COMMANDS } from './networkCommands.ts';
+import { getPageCommand, PAGE_COMMANDS } from './pageCommands.ts';
+import { getAllShortcutGroups } from './shortcutHelp.ts';
 
 const SILENT = { ...DEFAULT_PREFERENCES, letterKeys: false };
 

@@ -1,6 +1,6 @@
 import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Preferences } from '#engine/session/state/preferences';
-import { type Command, getCommandKeys, isCharacterKey } from './command';
+import { type Command, getCommandKeys, isCharacterKey } from './command.ts';
 
 /** The key that moves the focus to a notice's first button, on every screen. */
 export const NOTICE_KEY = 'F8';

@@ -6,7 +6,7 @@ import { getCaller } from '#engine/session/state/requestOptions';
 import type { SessionState } from '#engine/session/state/state';
 import { isUp } from '#engine/snapshot/obstacles';
 import { type Address, formatAddress } from '#simulator/address';
-import { callDone, callStart, callStatus, suggestInstance, suggestValue } from './serverCalls';
+import { callDone, callStart, callStatus, suggestInstance, suggestValue } from './serverCalls.ts';
 
 export type CallName = 'Start' | 'Status' | 'Done';
 

@@ -1,6 +1,6 @@
 import { type Address, formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
-import type { Command } from './command';
+import type { Command } from './command.ts';
 
 export interface DirectedLink {
   readonly from: Address;

@@ -4,7 +4,7 @@ import { playExperiment } from '#engine/session/experiments/experiments';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { offerExperiments } from './offeredExperiments';
+import { offerExperiments } from './offeredExperiments.ts';
 
 const listOffers = (session) =>
   offerExperiments(session, session.store.getState().scenario.cluster);

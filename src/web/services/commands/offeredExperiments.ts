@@ -12,8 +12,8 @@ import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { isJsonEqual } from '#lib/json';
 import type { ClusterSettings } from '#protocols/api/settings';
-import { showPanel } from '../layout';
-import type { PageSession } from '../pageSession';
+import { showPanel } from '../layout.ts';
+import type { PageSession } from '../pageSession.ts';
 
 export type OfferedExperimentId = ExperimentId | 'beTheNetwork';
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
-import { createLayoutStore } from '../layout';
-import { getCommandKeys } from './command';
-import { PAGE_COMMANDS } from './pageCommands';
+import { createLayoutStore } from '../layout.ts';
+import { getCommandKeys } from './command.ts';
+import { PAGE_COMMANDS } from './pageCommands.ts';
 import {
   handlePresentationKey,
   INITIAL_PRESENTATION_UI,
   PRESENTATION_COMMANDS,
-} from './presentationCommands';
+} from './presentationCommands.ts';
 
 const question = { question: 'Q', options: ['a', 'b'], answer: 0, because: 'So.', starred: true };
 const LESSON = [

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { SLIDE_CLICKS } from '../clicks/clickActions';
+import { SLIDE_CLICKS } from '../clicks/clickActions.ts';
 
 const start = (peer: string, value: string) => ({ start: { peer, seq: 0, value } });
 const LESSON = [

@@ -1,11 +1,11 @@
 import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Preferences } from '#engine/session/state/preferences';
-import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands';
-import type { Command } from './command';
-import { formatKey, getActiveKeys, type LabelledCommand, NOTICE_KEY } from './keyLabels';
-import { NETWORK_COMMANDS } from './networkCommands';
-import { PAGE_COMMANDS } from './pageCommands';
-import { PRESENTATION_COMMANDS } from './presentationCommands';
+import { MESSAGE_COMMANDS, SELECT_COMMAND, SERVER_COMMANDS } from './clusterCommands.ts';
+import type { Command } from './command.ts';
+import { formatKey, getActiveKeys, type LabelledCommand, NOTICE_KEY } from './keyLabels.ts';
+import { NETWORK_COMMANDS } from './networkCommands.ts';
+import { PAGE_COMMANDS } from './pageCommands.ts';
+import { PRESENTATION_COMMANDS } from './presentationCommands.ts';
 
 export interface ShortcutRow {
   readonly keys: readonly string[];

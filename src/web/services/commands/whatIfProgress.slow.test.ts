@@ -4,7 +4,7 @@ import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { describeProgressObstacle } from '#engine/snapshot/obstacles';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { SLIDE_CLICKS } from '../clicks/clickActions';
+import { SLIDE_CLICKS } from '../clicks/clickActions.ts';
 
 function whatIfIn({ session, state }) {
   return {

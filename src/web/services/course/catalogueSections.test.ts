@@ -3,9 +3,9 @@ import { COURSE_LESSONS, findLesson, listTexts } from '#engine/scenario/course/c
 import { TOUR, TOUR_ID } from '#engine/scenario/course/tour';
 import { UNLISTED_IDS } from '#engine/scenario/course/unlisted';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { formatScenarioLength, getAllSections, searchCatalogue } from './catalogueSections';
-import { getCourseSections } from './courseSections';
-import { getLibrarySections, getScenarioGroups } from './librarySections';
+import { formatScenarioLength, getAllSections, searchCatalogue } from './catalogueSections.ts';
+import { getCourseSections } from './courseSections.ts';
+import { getLibrarySections, getScenarioGroups } from './librarySections.ts';
 
 const catalogue = await (await openTestPage('')).session.scenarios.loadFullCatalogue();
 const idsOf = (sections) => sections.flatMap(({ entries }) => entries.map(({ id }) => id));

@@ -7,7 +7,7 @@ import {
   isRunSlide,
   type LoadedSlide,
 } from '#engine/session/lesson/playlistSlides';
-import type { CatalogueEntry } from '../scenarios/loadScenario';
+import type { CatalogueEntry } from '../scenarios/loadScenario.ts';
 
 /** The lessons for a reader who has no lab to do, by number. */
 export const SHORT_PATH: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 9, 10, 14];

@@ -3,11 +3,11 @@ import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { COURSE_LESSONS, findLesson } from '#engine/scenario/course/course';
 import { fakeHistory } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { estimateLessonMinutes, estimatePlaylistMinutes, formatHours } from './courseLength';
-import { findPlaceToContinue } from './coursePlace';
-import { resetProgress } from './courseProgress';
-import { getCourseSections } from './courseSections';
-import { findWayToLink } from './wayBack';
+import { estimateLessonMinutes, estimatePlaylistMinutes, formatHours } from './courseLength.ts';
+import { findPlaceToContinue } from './coursePlace.ts';
+import { resetProgress } from './courseProgress.ts';
+import { getCourseSections } from './courseSections.ts';
+import { findWayToLink } from './wayBack.ts';
 
 const END = Number.POSITIVE_INFINITY;
 const lesson = (number: number) => COURSE_LESSONS[number - 1];

@@ -5,7 +5,12 @@ import {
   type NumberedLesson,
 } from '#engine/scenario/course/course';
 import { isTourScenario, TOUR_ID, TOUR_VERSIONS } from '#engine/scenario/course/tour';
-import { type CourseProgress, getLessonProgress, isPlace, parseProgress } from './courseProgress';
+import {
+  type CourseProgress,
+  getLessonProgress,
+  isPlace,
+  parseProgress,
+} from './courseProgress.ts';
 
 export interface CoursePlace {
   /** Null in the tour. */

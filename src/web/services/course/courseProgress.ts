@@ -1,6 +1,6 @@
 import type { NumberedLesson } from '#engine/scenario/course/course';
-import { createStoredText } from '../storage';
-import { savePlaylistToContinue } from './playlistProgress';
+import { createStoredText } from '../storage.ts';
+import { savePlaylistToContinue } from './playlistProgress.ts';
 
 /** Lessons are started and finished; the scenario of an exercise is solved. */
 type Milestone = 'started' | 'finished' | 'solved';

@@ -4,9 +4,9 @@ import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { fakeHistory } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { parseUrlOptions } from '../url/urlHash';
-import { getLessonProgress, readProgressText, resetProgress } from './courseProgress';
-import { openPlaylistText, serializePlaylist } from './playlists';
+import { parseUrlOptions } from '../url/urlHash.ts';
+import { getLessonProgress, readProgressText, resetProgress } from './courseProgress.ts';
+import { openPlaylistText, serializePlaylist } from './playlists.ts';
 
 const [LESSON] = COURSE_LESSONS;
 const [FIRST, SECOND] = LESSON.scenarios;

@@ -18,7 +18,7 @@ import {
   isRunSlide,
   type LoadedSlide,
 } from '#engine/session/lesson/playlistSlides';
-import type { PageOptions } from '../pageSession';
+import type { PageOptions } from '../pageSession.ts';
 
 type LoadScenario = PageOptions['loadScenario'];
 

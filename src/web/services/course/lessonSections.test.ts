@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { TOUR_VERSIONS } from '#engine/scenario/course/tour';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { createDeck } from './lessonDecks';
-import { listSections } from './lessonSections';
+import { createDeck } from './lessonDecks.ts';
+import { listSections } from './lessonSections.ts';
 
 test('every version of every deck has an outline in the order of its slides', {
   tags: ['slow'],

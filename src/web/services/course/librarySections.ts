@@ -9,9 +9,9 @@ import {
 import { findPuzzle, PUZZLES, PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
 import { isTourScenario, TOUR, TOUR_ID, TOUR_TITLE } from '#engine/scenario/course/tour';
 import { UNLISTED_IDS } from '#engine/scenario/course/unlisted';
-import type { CatalogueEntry } from '../scenarios/loadScenario';
-import { type CatalogueSection, findEntries, type SearchEntry } from './courseSections';
-import { GO_TEST_NAMES, PUZZLE_TOPICS } from './searchTopics';
+import type { CatalogueEntry } from '../scenarios/loadScenario.ts';
+import { type CatalogueSection, findEntries, type SearchEntry } from './courseSections.ts';
+import { GO_TEST_NAMES, PUZZLE_TOPICS } from './searchTopics.ts';
 
 const BUG_SECTION_TITLES: Readonly<Record<NonNullable<CatalogueEntry['breaks']>, string>> = {
   safety: 'Bugs that break a rule or safety',

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { Scenario } from '#engine/scenario/format/index';
 import { digestScenario } from '#engine/scenario/sharing/digests';
-import { tabStorage } from '../storage';
+import { tabStorage } from '../storage.ts';
 
 // A user's lesson looks the same whether its author presents it or a student follows its link, so
 // the tab remembers the digest of the lesson that came from a link.

@@ -7,12 +7,12 @@ import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
 import { getRunSlideAt, isRunSlide } from '#engine/session/lesson/playlistSlides';
 import type { SavedPlaylist } from '#engine/session/lesson/savedPlaylist';
 import type { Problem } from '#engine/session/state/state';
-import type { PageOptions } from '../pageSession';
-import { isPlaylistDraft } from '../saving/savedRun';
-import type { Enter } from '../url/openPlace';
-import type { LinkPlace, PageStores, StoredPlace, WantedDeck } from '../url/place';
-import { encodeDeckFile } from './lessonDecks';
-import { loadPlaylist, serializePlaylist, toPlaylistProblem } from './playlists';
+import type { PageOptions } from '../pageSession.ts';
+import { isPlaylistDraft } from '../saving/savedRun.ts';
+import type { Enter } from '../url/openPlace.ts';
+import type { LinkPlace, PageStores, StoredPlace, WantedDeck } from '../url/place.ts';
+import { encodeDeckFile } from './lessonDecks.ts';
+import { loadPlaylist, serializePlaylist, toPlaylistProblem } from './playlists.ts';
 
 export type DeckSources = Pick<PageOptions, 'loadScenario' | 'fetchPlaylist'>;
 

@@ -6,10 +6,10 @@ import {
   type LoadedSlide,
 } from '#engine/session/lesson/playlistSlides';
 import { isJsonEqual } from '#lib/json';
-import type { PageSession } from '../pageSession';
-import { loadScenarioFromText } from '../scenarios/loadScenario';
-import { createDeck } from './lessonDecks';
-import { activate, loadSharedScenario, withSlideStepping } from './playlists';
+import type { PageSession } from '../pageSession.ts';
+import { loadScenarioFromText } from '../scenarios/loadScenario.ts';
+import { createDeck } from './lessonDecks.ts';
+import { activate, loadSharedScenario, withSlideStepping } from './playlists.ts';
 
 // What only the playlist's editor needs, so that it is downloaded with that.
 

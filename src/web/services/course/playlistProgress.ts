@@ -4,7 +4,7 @@ import {
   type SavedPlaylist,
   toSavedPlaylist,
 } from '#engine/session/lesson/savedPlaylist';
-import { createStoredText } from '../storage';
+import { createStoredText } from '../storage.ts';
 
 export interface PlaylistToContinue extends SavedPlaylist {
   readonly title: string;

@@ -20,11 +20,11 @@ import {
   type LoadedSlide,
 } from '#engine/session/lesson/playlistSlides';
 import type { Problem } from '#engine/session/state/state';
-import type { PageSession } from '../pageSession';
-import type { ScenarioLoadResult } from '../scenarios/loadScenario';
-import { createPlace } from '../url/place';
-import { createDeck } from './lessonDecks';
-import { toTextSlide } from './playlistFigures';
+import type { PageSession } from '../pageSession.ts';
+import type { ScenarioLoadResult } from '../scenarios/loadScenario.ts';
+import { createPlace } from '../url/place.ts';
+import { createDeck } from './lessonDecks.ts';
+import { toTextSlide } from './playlistFigures.ts';
 
 /** Loading, presenting and saving playlists. */
 

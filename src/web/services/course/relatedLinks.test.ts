@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
-import { loadCatalogue } from '../scenarios/loadScenario';
-import { getRelatedLinkText } from './relatedLinks';
+import { loadCatalogue } from '../scenarios/loadScenario.ts';
+import { getRelatedLinkText } from './relatedLinks.ts';
 
 const catalogue = await loadCatalogue((path) => readFile(`public/${path}`, 'utf8'), 'short');
 const textOf = (id: string): string =>

@@ -1,5 +1,5 @@
 import { getBugQuestion } from '#engine/scenario/course/bugQuestions';
-import type { CatalogueEntry } from '../scenarios/loadScenario';
+import type { CatalogueEntry } from '../scenarios/loadScenario.ts';
 
 /** As in "T-K05 Holes in the log" and "D10 Message count". */
 const TEST_CODE = /^(?:T-[A-Z]|D)\d+ /;

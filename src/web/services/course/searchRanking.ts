@@ -1,6 +1,6 @@
 import { max, sum } from 'd3-array';
 import { listTerms } from '#engine/scenario/course/findTerms';
-import type { Keyword, SearchQuery } from './searchQuery';
+import type { Keyword, SearchQuery } from './searchQuery.ts';
 
 /** A text that is ready to be searched. */
 export interface Passage {

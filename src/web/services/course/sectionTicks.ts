@@ -1,8 +1,8 @@
 import type { LessonSection } from '#engine/scenario/course/types';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
-import { type CourseProgress, findEntry } from './courseProgress';
-import { listSections } from './lessonSections';
+import { type CourseProgress, findEntry } from './courseProgress.ts';
+import { listSections } from './lessonSections.ts';
 
 export interface TickedSection extends LessonSection {
   /** A topic is ticked by reading it, an exercise by solving it, and the recap by finishing on it. */

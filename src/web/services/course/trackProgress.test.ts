@@ -4,9 +4,9 @@ import { isMissed } from '#engine/history/questions';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { TOUR_VERSIONS } from '#engine/scenario/course/tour';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { findPlaceToContinue } from './coursePlace';
-import { findEntry, parseProgress, resetProgress } from './courseProgress';
-import { listTickedSections } from './sectionTicks';
+import { findPlaceToContinue } from './coursePlace.ts';
+import { findEntry, parseProgress, resetProgress } from './courseProgress.ts';
+import { listTickedSections } from './sectionTicks.ts';
 
 /** Its sections begin on slides 2, 6, 14, 18 (the exercise) and 19 (the recap). */
 const HOLES = 'course/06-holes';

@@ -1,9 +1,9 @@
 import type { ActivePlaylist, PlaylistStore } from '#engine/session/lesson/playlistPlayer';
 import type { Session } from '#engine/session/session';
-import type { LayoutStore } from '../layout';
-import { findEntry, parseProgress, recordEntry, recordMilestone } from './courseProgress';
-import { savePlaylistToContinue } from './playlistProgress';
-import { listTickedSections, type TickedSection } from './sectionTicks';
+import type { LayoutStore } from '../layout.ts';
+import { findEntry, parseProgress, recordEntry, recordMilestone } from './courseProgress.ts';
+import { savePlaylistToContinue } from './playlistProgress.ts';
+import { listTickedSections, type TickedSection } from './sectionTicks.ts';
 
 /**
  * Progress counts what was done, so only Next ticks a section or moves the reader's place. A jump to

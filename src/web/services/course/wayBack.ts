@@ -1,8 +1,8 @@
 import { findLesson } from '#engine/scenario/course/course';
 import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
-import type { LivePlace, StoredPlace } from '../url/place';
-import { showsRun } from '../url/urlOptions';
+import type { LivePlace, StoredPlace } from '../url/place.ts';
+import { showsRun } from '../url/urlOptions.ts';
 
 type Place = LivePlace | StoredPlace;
 

@@ -3,11 +3,11 @@ import { formatParseError } from '#engine/scenario/format/parseError';
 import type { Recording } from '#engine/scenario/sharing/record/recordAsScenario';
 import { runGeneratorSteps, runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import type { Session } from '#engine/session/session';
-import type { DraftFile } from '../saving/savedRun';
-import type { SavingEnvironment } from '../saving/savingEnvironment';
-import type { PageStores } from '../url/place';
-import { describeLeftOut } from './leftOut';
-import { createDraftFile, startLessonRecording } from './recordDraft';
+import type { DraftFile } from '../saving/savedRun.ts';
+import type { SavingEnvironment } from '../saving/savingEnvironment.ts';
+import type { PageStores } from '../url/place.ts';
+import { describeLeftOut } from './leftOut.ts';
+import { createDraftFile, startLessonRecording } from './recordDraft.ts';
 
 const DELAY_MS = 300;
 const EVENTS_PER_SLICE = 50;

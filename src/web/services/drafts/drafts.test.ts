@@ -6,9 +6,9 @@ import { setDraftSlide, setDraftStop } from '#engine/session/drafts/setDraftStop
 import { fakeSaving, fakeStorage } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';
-import { browserTabState } from '../../startup/browserTabState';
+import { browserTabState } from '../../startup/browserTabState.ts';
 
-import { describeLeftOut } from './leftOut';
+import { describeLeftOut } from './leftOut.ts';
 
 /** A tab on this local storage. */
 async function tabAt(address: string, local = fakeStorage(), outside = {}, tab = fakeStorage()) {

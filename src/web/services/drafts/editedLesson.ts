@@ -1,8 +1,8 @@
 import type { DraftSlide } from '#engine/history/captionedBranch';
 import { getDraftSlides } from '#engine/history/lessonDraft';
 import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
-import type { PageSession } from '../pageSession';
-import { encodeDraftLessonLink, isLessonEdited } from './recordDraft';
+import type { PageSession } from '../pageSession.ts';
+import { encodeDraftLessonLink, isLessonEdited } from './recordDraft.ts';
 
 /**
  * The slides of the lesson that the user is writing, as it is now. Links, embeds, files and slides

@@ -1,5 +1,5 @@
-import { createSavedRunPlace, type PageStores, type Place } from '../url/place';
-import { showsRun } from '../url/urlOptions';
+import { createSavedRunPlace, type PageStores, type Place } from '../url/place.ts';
+import { showsRun } from '../url/urlOptions.ts';
 
 /**
  * The presentation plays a draft's file, and the sandbox and the editor show the draft itself. From

@@ -8,8 +8,8 @@ import {
 } from '#engine/session/drafts/editDraft';
 import { setDraftQuestion, setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { createPlace } from '../url/place';
-import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './recordDraft';
+import { createPlace } from '../url/place.ts';
+import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './recordDraft.ts';
 
 /** A custom lesson: S1 proposes, S3 crashes, and the second and last snapshots have captions. */
 async function written(address = 'scenario=multi/hole-takeover') {

@@ -1,4 +1,4 @@
-import { offlineStore } from './offlineStore';
+import { offlineStore } from './offlineStore.ts';
 
 /**
  * Lets the page of a static host work offline. Browsers refuse each part of this without HTTPS, in

@@ -6,8 +6,8 @@ import { isPuzzle } from '#engine/scenario/runKinds';
 import type { UntimedClusterEvent } from '#engine/scenario/sharing/deviations';
 import { findComingRest } from '#engine/session/playback/puzzlePlayer';
 import type { Session } from '#engine/session/session';
-import { getGridColumns, type PageLayout } from '../layout';
-import { describeEnding, type Ending } from './describeEnding';
+import { getGridColumns, type PageLayout } from '../layout.ts';
+import { describeEnding, type Ending } from './describeEnding.ts';
 
 /** The puzzle that is being played, and how the current run stands in it. */
 export interface OpenPuzzle {

@@ -3,7 +3,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { drop, openPuzzle } from './puzzles.testkit';
+import { drop, openPuzzle } from './puzzles.testkit.ts';
 
 beforeEach(() => localStorage.clear());
 

@@ -3,10 +3,10 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#engine/scenario/format/index';
 import type { PerformAction, UserActions } from '#engine/session/playback/userActions';
 import type { Session } from '#engine/session/session';
-import type { LayoutStore } from '../layout';
-import { getOpenPuzzle, isAllowed, judgeOpenRun, type OpenPuzzle } from './openPuzzle';
-import { isRevealed, NO_HELP, type PuzzleHelp } from './puzzleHelp';
-import { markSolved } from './solvedPuzzles';
+import type { LayoutStore } from '../layout.ts';
+import { getOpenPuzzle, isAllowed, judgeOpenRun, type OpenPuzzle } from './openPuzzle.ts';
+import { isRevealed, NO_HELP, type PuzzleHelp } from './puzzleHelp.ts';
+import { markSolved } from './solvedPuzzles.ts';
 
 export interface PuzzleState {
   /** Null in an ordinary run. */

@@ -1,4 +1,4 @@
-import type { OpenPuzzle } from './openPuzzle';
+import type { OpenPuzzle } from './openPuzzle.ts';
 
 /** What the player has asked for and tried. It outlasts Present and a visit to the lesson, but not a reload. */
 export interface PuzzleHelp {

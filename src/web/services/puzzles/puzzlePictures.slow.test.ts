@@ -11,15 +11,15 @@ import {
   buildSandboxTimeline,
   layOutSandboxTimeline,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { layoutTimeline } from '../../diagrams/timeline/layout/layout';
-import { fitPlotInBox } from '../../diagrams/timeline/layout/plotInBox';
-import { getValuePart } from '../../diagrams/timeline/model/arrows/labelParts';
-import { listGoalValues } from '../../diagrams/timeline/model/goalValues';
-import { isDrawnWhole } from '../../diagrams/timeline/model/wholeRunTimeline';
-import { getText } from '../../diagrams/timeline/types/marks';
-import { findLogOffer } from '../../panels/log/logOffers';
-import { getPuzzleMenu } from '../../panels/timeline/timelineMenu';
-import { drop, openPuzzle } from './puzzles.testkit';
+import { layoutTimeline } from '../../diagrams/timeline/layout/layout.ts';
+import { fitPlotInBox } from '../../diagrams/timeline/layout/plotInBox.ts';
+import { getValuePart } from '../../diagrams/timeline/model/arrows/labelParts.ts';
+import { listGoalValues } from '../../diagrams/timeline/model/goalValues.ts';
+import { isDrawnWhole } from '../../diagrams/timeline/model/wholeRunTimeline.ts';
+import { getText } from '../../diagrams/timeline/types/marks.ts';
+import { findLogOffer } from '../../panels/log/logOffers.ts';
+import { getPuzzleMenu } from '../../panels/timeline/timelineMenu.ts';
+import { drop, openPuzzle } from './puzzles.testkit.ts';
 
 /** Beside the sidebar of a window of 1280×650, and on a phone of 390×664. */
 const LOW_PICTURE = { width: 1012, height: 305, em: 14 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
-import { NO_HELP } from './puzzleHelp';
-import { getPuzzleStatus } from './puzzleStatus';
+import { NO_HELP } from './puzzleHelp.ts';
+import { getPuzzleStatus } from './puzzleStatus.ts';
 
 const FIRST = {
   ...PUZZLES[0],

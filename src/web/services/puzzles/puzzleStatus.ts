@@ -1,6 +1,6 @@
 import { PUZZLES } from '#engine/scenario/course/puzzles';
-import type { OpenPuzzle } from './openPuzzle';
-import { isRevealed, type PuzzleHelp } from './puzzleHelp';
+import type { OpenPuzzle } from './openPuzzle.ts';
+import { isRevealed, type PuzzleHelp } from './puzzleHelp.ts';
 
 /** The way forward, which the bar's last button takes. */
 export type PuzzleStep =

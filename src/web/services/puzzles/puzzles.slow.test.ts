@@ -14,10 +14,10 @@ import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { IS_FULL_DEPTH, sampleCases, spreadCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { DEFAULT_LAYOUT } from '../layout';
-import { describeEnding, SEARCH } from './describeEnding';
-import { judgeWords } from './itemWords.testkit';
-import { getOpenPuzzle } from './openPuzzle';
+import { DEFAULT_LAYOUT } from '../layout.ts';
+import { describeEnding, SEARCH } from './describeEnding.ts';
+import { judgeWords } from './itemWords.testkit.ts';
+import { getOpenPuzzle } from './openPuzzle.ts';
 
 /** Beside the sidebar of a window of 1280×650. */
 const LOW_PICTURE = { width: 1012, height: 305, em: 14 };

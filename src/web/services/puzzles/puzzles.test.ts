@@ -9,8 +9,8 @@ import { says } from '#testing/captions.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { listTakeBacks } from '../clicks/puzzleClicks';
-import { crashAfter, drop, openPuzzle } from './puzzles.testkit';
+import { listTakeBacks } from '../clicks/puzzleClicks.ts';
+import { crashAfter, drop, openPuzzle } from './puzzles.testkit.ts';
 
 const getFaults = (name) => PUZZLES.find(({ id }) => id === `puzzles/${name}`).faults;
 

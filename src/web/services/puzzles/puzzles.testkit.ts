@@ -2,10 +2,10 @@ import { onTestFinished } from 'vitest';
 import { formatAddress } from '#simulator/address';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { getPuzzleClicks } from '../clicks/puzzleClicks';
-import { createLayoutStore } from '../layout';
-import { createPuzzleGame } from './puzzleGame';
-import { forgetSolvedPuzzles } from './solvedPuzzles';
+import { getPuzzleClicks } from '../clicks/puzzleClicks.ts';
+import { createLayoutStore } from '../layout.ts';
+import { createPuzzleGame } from './puzzleGame.ts';
+import { forgetSolvedPuzzles } from './solvedPuzzles.ts';
 
 export const drop = (kind, from, to) => ({ drop: { kind, from, to } });
 export const crashAfter = (kind, from, to) => ({ crashAfter: { kind, from, to } });

@@ -1,5 +1,5 @@
 import { PUZZLES, type Puzzle } from '#engine/scenario/course/puzzles';
-import { createStoredText } from '../storage';
+import { createStoredText } from '../storage.ts';
 
 export const storedSolvedIds = createStoredText('puzzles');
 

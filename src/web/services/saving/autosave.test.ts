@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isTooLarge } from '#engine/scenario/sharing/link/codec';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { startWorkload } from '../../panels/key-value/workload';
+import { startWorkload } from '../../panels/key-value/workload.ts';
 
 /** Session storage that the test controls. */
 function drawer(text: string | null) {

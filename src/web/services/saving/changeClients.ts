@@ -2,8 +2,8 @@ import type { CopiedBranches } from '#engine/history/branchManager';
 import { inheritValueStyles } from '#engine/narration/facts/valueBadges';
 import type { Session } from '#engine/session/session';
 import { getDrawing } from '#engine/session/state/lookBack';
-import type { PageSession } from '../pageSession';
-import { encodeEdits, loadStoredEdits } from './storedEdits';
+import type { PageSession } from '../pageSession.ts';
+import { encodeEdits, loadStoredEdits } from './storedEdits.ts';
 
 export type ClientsSession = Session & Partial<Pick<PageSession, 'continueRun'>>;
 

@@ -10,7 +10,7 @@ import {
 } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
 
-import { updatePlaylist } from '../course/playlistEditing';
+import { updatePlaylist } from '../course/playlistEditing.ts';
 
 beforeEach(() => localStorage.clear());
 

@@ -1,11 +1,11 @@
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
-import { forgetPlaylistDraft } from '../course/playlistProgress';
-import type { TabStateStorage } from '../pageSession';
-import type { PageStores, Place } from '../url/place';
-import type { RunSaver } from './runSaver';
-import { isStoredDraft, type RunSummary } from './savedRun';
-import type { SavingEnvironment } from './savingEnvironment';
-import { listTabStateIds } from './tabState';
+import { forgetPlaylistDraft } from '../course/playlistProgress.ts';
+import type { TabStateStorage } from '../pageSession.ts';
+import type { PageStores, Place } from '../url/place.ts';
+import type { RunSaver } from './runSaver.ts';
+import { isStoredDraft, type RunSummary } from './savedRun.ts';
+import type { SavingEnvironment } from './savingEnvironment.ts';
+import { listTabStateIds } from './tabState.ts';
 
 /** A run, an attempt or a draft, as a list showed it. */
 type ListedRun = Pick<RunSummary, 'id' | 'revision' | 'kind'>;

@@ -2,16 +2,16 @@ import { isExercise } from '#engine/scenario/runKinds';
 import { restoreUnfinishedStops } from '#engine/session/drafts/unfinishedStops';
 import type { Session } from '#engine/session/session';
 import type { Problem } from '#engine/session/state/state';
-import { getLessonInputs } from '../drafts/draftRecorder';
-import { describeLeftOut } from '../drafts/leftOut';
-import type { PageOptions } from '../pageSession';
-import { loadScenarioFromText } from '../scenarios/loadScenario';
-import type { Enter } from '../url/openPlace';
-import type { PageStores } from '../url/place';
-import { openSessionLink } from '../url/sessionLink';
-import { getKind, isStoredDraft } from './savedRun';
-import { loadStoredEdits } from './storedEdits';
-import type { RunToOpen } from './tabState';
+import { getLessonInputs } from '../drafts/draftRecorder.ts';
+import { describeLeftOut } from '../drafts/leftOut.ts';
+import type { PageOptions } from '../pageSession.ts';
+import { loadScenarioFromText } from '../scenarios/loadScenario.ts';
+import type { Enter } from '../url/openPlace.ts';
+import type { PageStores } from '../url/place.ts';
+import { openSessionLink } from '../url/sessionLink.ts';
+import { getKind, isStoredDraft } from './savedRun.ts';
+import { loadStoredEdits } from './storedEdits.ts';
+import type { RunToOpen } from './tabState.ts';
 
 interface RunSources extends Pick<PageOptions, 'loadScenario'> {
   /** True until the page has opened its first run. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { writeDeviations } from '#engine/scenario/sharing/link/linkBody';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { decodeReleasedHistory } from './releasedHistory';
+import { decodeReleasedHistory } from './releasedHistory.ts';
 
 /** A run whose only events are crashes of these servers. */
 function crash(...nodes) {

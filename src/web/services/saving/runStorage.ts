@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { parseStored, type SafeStorage } from '../safeStorage';
-import { RUN_PREFIX } from '../storage';
+import { parseStored, type SafeStorage } from '../safeStorage.ts';
+import { RUN_PREFIX } from '../storage.ts';
 import {
   contentSchema,
   isStoredDraft,
@@ -9,7 +9,7 @@ import {
   type SavedRun,
   type StoredDraft,
   summarySchema,
-} from './savedRun';
+} from './savedRun.ts';
 
 const DRAFT_PREFIX = 'draft.';
 

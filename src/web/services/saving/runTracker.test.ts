@@ -11,10 +11,10 @@ import {
   reloadSlowly,
 } from '#testing/web/startup/tab.testkit';
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';
-import { startWorkload } from '../../panels/key-value/workload';
-import { recordMilestone } from '../course/courseProgress';
-import { deviceStorage } from '../storage';
-import { recordFile } from './saveRecording';
+import { startWorkload } from '../../panels/key-value/workload.ts';
+import { recordMilestone } from '../course/courseProgress.ts';
+import { deviceStorage } from '../storage.ts';
+import { recordFile } from './saveRecording.ts';
 
 beforeEach(() => localStorage.clear());
 

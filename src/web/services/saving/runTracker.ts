@@ -2,11 +2,11 @@ import { isExercise, isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import type { LinkError } from '#engine/scenario/sharing/link/codec';
 import { isNewRun } from '#engine/session/state/isNewRun';
 import { isJsonEqual } from '#lib/json';
-import { isSandboxView } from '../layout';
-import type { PageStores } from '../url/place';
-import type { Version } from './runStorage';
-import type { DraftFile, RunKind } from './savedRun';
-import type { SavingEnvironment } from './savingEnvironment';
+import { isSandboxView } from '../layout.ts';
+import type { PageStores } from '../url/place.ts';
+import type { Version } from './runStorage.ts';
+import type { DraftFile, RunKind } from './savedRun.ts';
+import type { SavingEnvironment } from './savingEnvironment.ts';
 
 /** How many replaced runs Undo can bring back. */
 const MAX_REPLACED = 10;

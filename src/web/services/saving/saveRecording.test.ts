@@ -9,9 +9,9 @@ import { runToVerdict } from '#engine/scenario/verdict';
 import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { submitClerkCall } from '../../panels/key-value/clerkCalls';
-import { offerExperiments } from '../commands/offeredExperiments';
-import { downloadScenario, recordFile } from './saveRecording';
+import { submitClerkCall } from '../../panels/key-value/clerkCalls.ts';
+import { offerExperiments } from '../commands/offeredExperiments.ts';
+import { downloadScenario, recordFile } from './saveRecording.ts';
 
 type Page = Awaited<ReturnType<typeof openTestPage>>;
 

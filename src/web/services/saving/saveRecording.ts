@@ -2,11 +2,11 @@ import { formatParseError } from '#engine/scenario/format/parseError';
 import { isAuthored, isBeTheNetwork } from '#engine/scenario/runKinds';
 import { type Recording, recordAsWritten } from '#engine/scenario/sharing/record/recordAsScenario';
 import { getAskedPicture } from '#engine/session/state/lookBack';
-import { downloadFile } from '../../design-system/downloadFile';
-import { addLeftOut, describeLeftOut } from '../drafts/leftOut';
-import { findExercisePath, isLessonEdited } from '../drafts/recordDraft';
-import type { PageSession } from '../pageSession';
-import { createExportFileName, recordSession } from './sessionExport';
+import { downloadFile } from '../../design-system/downloadFile.ts';
+import { addLeftOut, describeLeftOut } from '../drafts/leftOut.ts';
+import { findExercisePath, isLessonEdited } from '../drafts/recordDraft.ts';
+import type { PageSession } from '../pageSession.ts';
+import { createExportFileName, recordSession } from './sessionExport.ts';
 
 /**
  * The file that *Save file* writes: the current branch, at its moment. A lesson, exercise or puzzle

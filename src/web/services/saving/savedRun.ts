@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import { looksLikePlaylist } from '#engine/session/lesson/playlistPlayer';
-import { begunBySchema } from './storedBranches';
-import { stopSchema, storedEditsSchema } from './storedEdits';
+import { begunBySchema } from './storedBranches.ts';
+import { stopSchema, storedEditsSchema } from './storedEdits.ts';
 
 /** A value that is ignored if this release does not know it, so that it cannot hide the whole record. */
 const ignorable = <S extends v.GenericSchema>(schema: S) =>

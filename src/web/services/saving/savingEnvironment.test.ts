@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
-import { createBrowserSaving } from './savingEnvironment';
+import { createBrowserSaving } from './savingEnvironment.ts';
 
 test('another tab is followed only where it changes work or clears the storage', () => {
   const onChange = vi.fn();

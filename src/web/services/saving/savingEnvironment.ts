@@ -1,8 +1,8 @@
-import { randomId } from '../browser';
-import { isPageErased } from '../erasure';
-import { KEY_PREFIX } from '../safeStorage';
-import { deviceStorage, tabStorage } from '../storage';
-import { createRunStorage, findRunId, type RunStorage } from './runStorage';
+import { randomId } from '../browser.ts';
+import { isPageErased } from '../erasure.ts';
+import { KEY_PREFIX } from '../safeStorage.ts';
+import { deviceStorage, tabStorage } from '../storage.ts';
+import { createRunStorage, findRunId, type RunStorage } from './runStorage.ts';
 
 /** The browser services that saving needs. */
 export interface SavingEnvironment {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { getRecordedRun } from './sessionExport';
+import { getRecordedRun } from './sessionExport.ts';
 
 test('an export has the branch from its first event to its last, wherever the cursor is', () => {
   const run = openRun({});

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { NO_EDGE_CHOICES } from '#engine/session/state/edgeChoices';
-import { startAutosave } from './autosave';
+import { startAutosave } from './autosave.ts';
 
 /** Autosave over a bare store, so that a test can change one field at a time. */
 function start() {

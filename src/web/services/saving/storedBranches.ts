@@ -16,7 +16,7 @@ import type { RunPath } from '#engine/scenario/sharing/replay';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 
-import { undoneEditSchema } from './storedEdits';
+import { undoneEditSchema } from './storedEdits.ts';
 
 export const begunBySchema = v.fallback(v.optional(v.picklist(['student', 'solution'])), undefined);
 

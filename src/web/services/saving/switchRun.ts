@@ -1,8 +1,8 @@
-import type { PageView } from '../layout';
-import type { Enter } from '../url/openPlace';
-import { createSavedRunPlace, type PageStores, type Place } from '../url/place';
-import type { RunStorage, Version } from './runStorage';
-import type { TrackedRun } from './runTracker';
+import type { PageView } from '../layout.ts';
+import type { Enter } from '../url/openPlace.ts';
+import { createSavedRunPlace, type PageStores, type Place } from '../url/place.ts';
+import type { RunStorage, Version } from './runStorage.ts';
+import type { TrackedRun } from './runTracker.ts';
 
 /** Goes from the open run to another. Each resolves to false if that is gone. */
 export interface RunSwitch {

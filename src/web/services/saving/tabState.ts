@@ -1,10 +1,10 @@
 /* A tab's state says which run the tab shows. It holds that run itself only if the run has no record. */
 
 import * as v from 'valibot';
-import { parseStored } from '../safeStorage';
-import { readReleasedTabState } from './releasedStorage';
-import type { RunStorage } from './runStorage';
-import { contentSchema, isLessonDraft, type SavedRun, viewEntries } from './savedRun';
+import { parseStored } from '../safeStorage.ts';
+import { readReleasedTabState } from './releasedStorage.ts';
+import type { RunStorage } from './runStorage.ts';
+import { contentSchema, isLessonDraft, type SavedRun, viewEntries } from './savedRun.ts';
 
 const tabStateSchema = v.object({
   id: v.string(),

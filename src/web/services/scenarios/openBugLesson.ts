@@ -1,5 +1,5 @@
 import { getExperimentPicture } from '#engine/narration/facts/focus/experimentPicture';
-import type { PageSession } from '../pageSession';
+import type { PageSession } from '../pageSession.ts';
 
 /** A lesson on competing ballots opens in Ballots, since the messages that its script never delivers would cross all the arrows. */
 export async function openBugLesson(session: PageSession, id: string): Promise<void> {

@@ -4,8 +4,8 @@ import type { Session } from '#engine/session/session';
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';
-import type { UrlOptions } from '../url/urlHash';
-import type { ScenarioLoadResult } from './loadScenario';
+import type { UrlOptions } from '../url/urlHash.ts';
+import type { ScenarioLoadResult } from './loadScenario.ts';
 
 export type ProtocolVariant = Pick<ClusterSettings, 'preemption'> & {
   readonly protocol: ProtocolName;

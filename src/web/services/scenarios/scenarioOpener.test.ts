@@ -3,8 +3,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { SlowPatternError } from '#coursework/lab-checker/lines/slowPattern';
 import { directChecker } from '#testing/web/screens/directChecker.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { setLinkPatterns } from '../trace/savedPatterns';
-import { getShownRunIndex, getSourceLine } from '../trace/traceState';
+import { setLinkPatterns } from '../trace/savedPatterns.ts';
+import { getShownRunIndex, getSourceLine } from '../trace/traceState.ts';
 
 const [right, wrong] = ['right', 'wrong'].map((name) =>
   readFileSync(`public/foreign/${name}.jsonl`, 'utf8'),

@@ -3,18 +3,22 @@ import { looksLikePlaylist } from '#engine/session/lesson/playlistPlayer';
 import { createSandboxScenario, getUsualTimers } from '#engine/session/sandbox/newRun';
 import type { Session } from '#engine/session/session';
 import type { Problem } from '#engine/session/state/state';
-import type { ScenarioActions } from '../pageSession';
-import type { UrlOptions } from '../url/urlHash';
-import { type CatalogueEntry, loadScenarioFromText, type ScenarioLoadResult } from './loadScenario';
+import type { ScenarioActions } from '../pageSession.ts';
+import type { UrlOptions } from '../url/urlHash.ts';
+import {
+  type CatalogueEntry,
+  loadScenarioFromText,
+  type ScenarioLoadResult,
+} from './loadScenario.ts';
 import {
   applyProtocolVariant,
   type ChosenScenario,
   getVariantFromUrl,
   notifyIfSubstituted,
   type ProtocolVariant,
-} from './protocolVariant';
-import { readDocument } from './readDocument';
-import { withScenarioSuggestion } from './suggestScenario';
+} from './protocolVariant.ts';
+import { readDocument } from './readDocument.ts';
+import { withScenarioSuggestion } from './suggestScenario.ts';
 
 interface ScenarioOpenerOptions {
   readonly session: Session;

@@ -1,5 +1,5 @@
 import editDistance from 'leven';
-import type { CatalogueEntry, ScenarioLoadResult } from './loadScenario';
+import type { CatalogueEntry, ScenarioLoadResult } from './loadScenario.ts';
 
 /** If the id is not in the catalogue, replaces the load error with a "did you mean" suggestion. */
 export function withScenarioSuggestion(

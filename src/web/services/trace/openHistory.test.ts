@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type OpenedHistory, openHistory } from './openHistory';
+import { type OpenedHistory, openHistory } from './openHistory.ts';
 
 const entry = (type: string, f: string, process: number, value: unknown) => {
   return { type, f, process, value };

@@ -7,7 +7,7 @@ import {
 import type { Problem } from '#engine/session/state/state';
 import type { LinearizationPoint } from '#protocols/api/callHistory';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { buildCallDiagram, type CallDiagramModel } from './callDiagramModel';
+import { buildCallDiagram, type CallDiagramModel } from './callDiagramModel.ts';
 
 /** The linearizability verdict for a client history, and the calls to draw. */
 export interface OpenedHistory extends CallDiagramModel {

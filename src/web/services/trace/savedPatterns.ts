@@ -1,4 +1,4 @@
-import { deviceStorage } from '../storage';
+import { deviceStorage } from '../storage.ts';
 
 const KEY = 'lines';
 

@@ -1,7 +1,7 @@
 import type { RunCorrection } from '#coursework/lab-checker/checkFiles';
 import type { TextFile } from '#coursework/lab-checker/lines/logEntries';
 import type { CheckedLog } from '#coursework/lab-checker/verdict/verdict';
-import type { OpenedHistory } from './openHistory';
+import type { OpenedHistory } from './openHistory.ts';
 
 /** The user's own files, shown in place of the cluster. */
 export type ImportedContent = (OpenedTrace | UnrecognizedLog | OpenedHistory | AwaitedFiles) & {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createWorkerChecker } from './workerChecker';
+import { createWorkerChecker } from './workerChecker.ts';
 
 /** The real worker's script, in this thread. As in WebKit on a `file:` page, it cannot read blobs. */
 const worker = {

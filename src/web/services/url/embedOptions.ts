@@ -1,4 +1,4 @@
-import { splitHashOptions } from './urlHash';
+import { splitHashOptions } from './urlHash.ts';
 
 /** Whether the URL asks for the page that is meant for an iframe. */
 export const hasEmbedOption = (hash: string): boolean => splitHashOptions(hash).includes('embed');

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import type { PageView } from '../layout';
-import { getInitialView, isFirstVisit } from './initialView';
-import { parseUrlOptions } from './urlHash';
+import type { PageView } from '../layout.ts';
+import { getInitialView, isFirstVisit } from './initialView.ts';
+import { parseUrlOptions } from './urlHash.ts';
 
 const at = (hash: string, hasSavedSession = false, lastView: PageView | null = null) => ({
   link: parseUrlOptions(hash),

@@ -1,7 +1,7 @@
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { findPuzzle } from '#engine/scenario/course/puzzles';
-import type { PageView } from '../layout';
-import { parseUrlOptions, type UrlOptions } from './urlHash';
+import type { PageView } from '../layout.ts';
+import { parseUrlOptions, type UrlOptions } from './urlHash.ts';
 
 export const FIRST_LESSON_ID = COURSE_LESSONS[0]?.id as string;
 export const DEFAULT_SCENARIO_ID = 'opening';

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { fakeHistory } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { addClient } from '../../panels/key-value/addClient';
-import { parseUrlOptions } from './urlHash';
+import { addClient } from '../../panels/key-value/addClient.ts';
+import { parseUrlOptions } from './urlHash.ts';
 
 async function tabAt(hash: string, history = fakeHistory(hash)) {
   const page = await openTestPage('', { history, link: parseUrlOptions(history.hash()) });

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { getLinkHash, getPageUrl, isLocalUrl } from './pageUrl';
+import { getLinkHash, getPageUrl, isLocalUrl } from './pageUrl.ts';
 
 test.each([
   ['http://127.0.0.1:4173/#run=1', true],

@@ -4,10 +4,10 @@ import { getSlides } from '#engine/history/slides';
 import { keyedHash } from '#lib/random';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { getEmbedChoices } from '../../dialogs/share/embedSnippet';
-import { updatePlaylist } from '../course/playlistEditing';
-import { getCurrentPlaylist } from '../course/playlists';
-import { encodePlaceLink } from './placeLink';
+import { getEmbedChoices } from '../../dialogs/share/embedSnippet.ts';
+import { updatePlaylist } from '../course/playlistEditing.ts';
+import { getCurrentPlaylist } from '../course/playlists.ts';
+import { encodePlaceLink } from './placeLink.ts';
 
 /** Its captions compress worse than prose does. Each word has about seven characters. */
 const createLesson = (title: string, slides: number, words = 20) => ({

@@ -3,13 +3,13 @@ import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
 import { type ActivePlaylist, getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { getDrawing } from '#engine/session/state/lookBack';
-import { serializePlaylist } from '../course/playlists';
-import { encodeEditedLesson, hasWrittenSlides } from '../drafts/editedLesson';
-import type { PageSession } from '../pageSession';
-import { toSharedPlaylist } from './privateParts';
-import { formatResume } from './resumeOption';
-import { createRunHash } from './urlHash';
-import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions';
+import { serializePlaylist } from '../course/playlists.ts';
+import { encodeEditedLesson, hasWrittenSlides } from '../drafts/editedLesson.ts';
+import type { PageSession } from '../pageSession.ts';
+import { toSharedPlaylist } from './privateParts.ts';
+import { formatResume } from './resumeOption.ts';
+import { createRunHash } from './urlHash.ts';
+import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions.ts';
 
 export type PlaceLink =
   { readonly ok: true; readonly hash: string; readonly isSingleSlide?: boolean } | LinkError;

@@ -1,4 +1,4 @@
-import { createHash } from './urlOptions';
+import { createHash } from './urlOptions.ts';
 
 /** What the Practice screen shows. With neither option, it continues where the student left off. */
 export interface PracticeLink {

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { wasEverErased } from '../erasure';
-import { parseStored } from '../safeStorage';
-import { tabStorage } from '../storage';
-import type { BrowserHistory, HistoryEntry } from './navigation';
+import { wasEverErased } from '../erasure.ts';
+import { parseStored } from '../safeStorage.ts';
+import { tabStorage } from '../storage.ts';
+import type { BrowserHistory, HistoryEntry } from './navigation.ts';
 
 const KEY = 'history';
 

@@ -5,10 +5,10 @@ import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { createEmptySlide } from '#engine/session/drafts/editDraft';
 import { setDraftSlide } from '#engine/session/drafts/setDraftStop';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { getEmbedChoices } from '../../dialogs/share/embedSnippet';
-import { openEditor } from '../layout';
-import { encodePlaceLink } from './placeLink';
-import { hasBundledSlides, hasPrivateParts } from './privateParts';
+import { getEmbedChoices } from '../../dialogs/share/embedSnippet.ts';
+import { openEditor } from '../layout.ts';
+import { encodePlaceLink } from './placeLink.ts';
+import { hasBundledSlides, hasPrivateParts } from './privateParts.ts';
 
 const SECRET = 'This is exam question 3.';
 

@@ -4,10 +4,10 @@ import { getDraftSlides } from '#engine/history/lessonDraft';
 import { withoutPrivateParts } from '#engine/scenario/exercise/homework';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
-import { listBundledTexts } from '../course/playlistFigures';
-import { getPresentedPlaylist } from '../course/playlists';
-import { hasWrittenSlides } from '../drafts/editedLesson';
-import type { PageSession } from '../pageSession';
+import { listBundledTexts } from '../course/playlistFigures.ts';
+import { getPresentedPlaylist } from '../course/playlists.ts';
+import { hasWrittenSlides } from '../drafts/editedLesson.ts';
+import type { PageSession } from '../pageSession.ts';
 
 /** Whether the slides are a lesson or a playlist that comes with the page, whose notes are public. */
 export function hasBundledSlides(page: PageSession): boolean {

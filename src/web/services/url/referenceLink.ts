@@ -1,5 +1,5 @@
 import type { ProtocolName } from '#protocols/api/settings';
-import { createHash } from './urlOptions';
+import { createHash } from './urlOptions.ts';
 
 export const REFERENCE_TITLE = 'The algorithm on one page';
 export const LAYERS_TITLE = 'The MIT lab’s layers';

@@ -2,10 +2,10 @@ import { greatest } from 'd3-array';
 import type { ReactElement, ReactNode } from 'react';
 import { boxesOverlap } from '#lib/geometry';
 import { type Address, formatAddress } from '#simulator/address';
-import { getArrowLook } from '../../diagrams/timeline/types/marks';
-import { createToPixels, UNTRANSLATED } from '../../diagrams/timeline/view/LabelText';
-import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline';
-import { nameQuorum } from './nameQuorum';
+import { getArrowLook } from '../../diagrams/timeline/types/marks.ts';
+import { createToPixels, UNTRANSLATED } from '../../diagrams/timeline/view/LabelText.tsx';
+import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline.tsx';
+import { nameQuorum } from './nameQuorum.ts';
 import './quorumFrames.css';
 
 interface QuorumFramesProps {

@@ -1,7 +1,7 @@
 /* A run that comes before the promise is taught calls the reply to a prepare an answer. Accessible names stay. */
 
-import type { LogCell, LogGridModel } from '../../diagrams/log/types';
-import type { LabelPart, TimelineArrow } from '../../diagrams/timeline/types/marks';
+import type { LogCell, LogGridModel } from '../../diagrams/log/types.ts';
+import type { LabelPart, TimelineArrow } from '../../diagrams/timeline/types/marks.ts';
 
 /** Use only on built-in text. */
 export const wordAsAnswer = (text: string): string =>

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { isTourScenario } from '#engine/scenario/course/tour';
 import { segmentCrossesBox } from '#lib/geometry';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { getText } from '../../diagrams/timeline/types/marks';
-import { layoutRun, RUNS } from './courseTimelines.testkit';
+import { getText } from '../../diagrams/timeline/types/marks.ts';
+import { layoutRun, RUNS } from './courseTimelines.testkit.ts';
 
 function findProblems({ slide, model, layout }) {
   const getHeading = ({ lines }) => lines[0][0].text;

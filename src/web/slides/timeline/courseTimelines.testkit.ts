@@ -4,17 +4,17 @@ import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { TOUR_VERSIONS } from '#engine/scenario/course/tour';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { buildLessonLog } from '../../diagrams/log/model/buildLessonLog';
-import { measureLog } from '../../diagrams/log/sizes';
-import { layoutSharedRows, SLIDE_ROUNDS_ROOM } from '../../diagrams/rowScale';
-import { measurePlot } from '../../diagrams/timeline/layout/geometry/geometry';
-import { layoutTimeline } from '../../diagrams/timeline/layout/layout';
-import { getHeadingHeight } from '../../screens/presentation/headingHeight';
-import { canViolate } from '../slideBanner';
-import { getRunFrames } from './runFrames';
-import { buildSlidePlan, findLastSlideOfPlan } from './slidePlan';
-import { buildSlideTimeline } from './slideTimeline';
-import { findPage } from './timelinePages';
+import { buildLessonLog } from '../../diagrams/log/model/buildLessonLog.ts';
+import { measureLog } from '../../diagrams/log/sizes.ts';
+import { layoutSharedRows, SLIDE_ROUNDS_ROOM } from '../../diagrams/rowScale.ts';
+import { measurePlot } from '../../diagrams/timeline/layout/geometry/geometry.ts';
+import { layoutTimeline } from '../../diagrams/timeline/layout/layout.ts';
+import { getHeadingHeight } from '../../screens/presentation/headingHeight.ts';
+import { canViolate } from '../slideBanner.ts';
+import { getRunFrames } from './runFrames.ts';
+import { buildSlidePlan, findLastSlideOfPlan } from './slidePlan.ts';
+import { buildSlideTimeline } from './slideTimeline.ts';
+import { findPage } from './timelinePages.ts';
 
 /** What the style sheets leave for the heading and the inside of the card at 1280×720, in px. */
 const PAGE = { width: 1150, height: 581, em: 18, captionEm: 30.2, banner: 32, controls: 220 };

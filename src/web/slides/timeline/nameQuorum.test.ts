@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nameQuorum } from './nameQuorum';
+import { nameQuorum } from './nameQuorum.ts';
 
 test.each([
   [[1, 2, 3], 'majority', 'Majority of S1 and S2'],

@@ -4,17 +4,17 @@
  */
 
 import { min } from 'd3-array';
-import type { LayoutOptions } from '../../diagrams/timeline/layout/axis/layoutOptions';
-import { packTimeline } from '../../diagrams/timeline/layout/axis/packSteps';
-import type { LaneLayout } from '../../diagrams/timeline/layout/geometry/geometry';
-import { cutBefore, getMoments } from '../../diagrams/timeline/layout/geometry/window';
-import type { Fit } from '../../diagrams/timeline/layout/labels/fit';
+import type { LayoutOptions } from '../../diagrams/timeline/layout/axis/layoutOptions.ts';
+import { packTimeline } from '../../diagrams/timeline/layout/axis/packSteps.ts';
+import type { LaneLayout } from '../../diagrams/timeline/layout/geometry/geometry.ts';
+import { cutBefore, getMoments } from '../../diagrams/timeline/layout/geometry/window.ts';
+import type { Fit } from '../../diagrams/timeline/layout/labels/fit.ts';
 import {
   getLabelRequests,
   type LabelForm,
-} from '../../diagrams/timeline/layout/labels/labelRequests';
-import type { TimelineWait } from '../../diagrams/timeline/types/marks';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+} from '../../diagrams/timeline/layout/labels/labelRequests.ts';
+import type { TimelineWait } from '../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 
 /** Arrows may stand this much closer together than they were packed. */
 const MIN_STRETCH = 0.95;

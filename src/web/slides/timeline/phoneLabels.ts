@@ -1,6 +1,6 @@
-import type { Label, TimelineArrow, TimelineNote } from '../../diagrams/timeline/types/marks';
-import { omitParts } from '../../diagrams/timeline/types/marks';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import type { Label, TimelineArrow, TimelineNote } from '../../diagrams/timeline/types/marks.ts';
+import { omitParts } from '../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 
 /**
  * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its

@@ -5,10 +5,10 @@ import type { Snapshot } from '#engine/scenario/run';
 import { showsChosen } from '#engine/session/lesson/slideOptions';
 import { getHighestSlot } from '#engine/snapshot/logCells';
 import { binarySearchFirst } from '#lib/binarySearch';
-import { createLabel, getValuePart } from '../../diagrams/timeline/model/arrows/labelParts';
-import type { TimelineNote } from '../../diagrams/timeline/types/marks';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import type { TimelineSlide } from './messageEmphasis';
+import { createLabel, getValuePart } from '../../diagrams/timeline/model/arrows/labelParts.ts';
+import type { TimelineNote } from '../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { TimelineSlide } from './messageEmphasis.ts';
 
 /** A star for each value of the latest slot that has several. */
 export function listRivalChoices(slide: TimelineSlide): readonly TimelineNote[] {

@@ -11,8 +11,8 @@ import {
   type SlideStop,
 } from '#engine/session/lesson/slideOptions';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import { findStepAfterSlide } from './slideTimeline';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import { findStepAfterSlide } from './slideTimeline.ts';
 
 /** What the timeline of one slide or question is built from. */
 export interface Frame {

@@ -8,14 +8,14 @@ import { type SlideOptions, showsChosen } from '#engine/session/lesson/slideOpti
 import { getHighestSlot } from '#engine/snapshot/logCells';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { Address } from '#simulator/address';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
-} from '../../diagrams/timeline/model/columns/columnTimeline';
-import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import { listViewerDrops } from './whatIfMessages';
+} from '../../diagrams/timeline/model/columns/columnTimeline.ts';
+import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import { listViewerDrops } from './whatIfMessages.ts';
 
 /**
  * A slide's timeline as columns, if its keys ask for them; otherwise null. A what-if also gets

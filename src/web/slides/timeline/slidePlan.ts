@@ -9,10 +9,10 @@ import type { Snapshot } from '#engine/scenario/run';
 import { getScriptedRun } from '#engine/session/lesson/scriptedRun';
 import { resolveSlideOptions, type SlideOptions } from '#engine/session/lesson/slideOptions';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import { getPhaseSpans, getTitleSpans } from '../../diagrams/timeline/layout/bands/roundSpans';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import { buildSlideTimeline } from './slideTimeline';
+import { getPhaseSpans, getTitleSpans } from '../../diagrams/timeline/layout/bands/roundSpans.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import { buildSlideTimeline } from './slideTimeline.ts';
 
 /** The slide that ends a growing timeline. It begins anew with a slide that hides its past. */
 export function findLastSlideOfPlan(scenario: Scenario, slide: number): number {

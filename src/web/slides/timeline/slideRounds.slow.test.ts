@@ -4,8 +4,8 @@ import { boxesOverlap } from '#lib/geometry';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { scenario as createScenario } from '#testing/engine/scenario/cluster.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { getText } from '../../diagrams/timeline/types/marks';
-import { layoutRun, RUNS } from './courseTimelines.testkit';
+import { getText } from '../../diagrams/timeline/types/marks.ts';
+import { layoutRun, RUNS } from './courseTimelines.testkit.ts';
 
 const NAMED_RUNS = [...RUNS].filter(([, frames]) => frames[0]?.options.showsRounds);
 

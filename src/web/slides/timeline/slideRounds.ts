@@ -10,19 +10,19 @@ import {
 } from '#engine/narration/facts/bands/divideIntoBands';
 import { showsChosen } from '#engine/session/lesson/slideOptions';
 import { getMessageSlot } from '#engine/snapshot/messageTitles';
-import { concludePhase, describeBand } from '../../diagrams/timeline/model/bands/bandTexts';
-import { getRoundPhases } from '../../diagrams/timeline/model/bands/roundPhases';
-import { toColumnSource } from '../../diagrams/timeline/model/columns/columnTimeline';
-import type { TimelineBand } from '../../diagrams/timeline/types/bands';
+import { concludePhase, describeBand } from '../../diagrams/timeline/model/bands/bandTexts.ts';
+import { getRoundPhases } from '../../diagrams/timeline/model/bands/roundPhases.ts';
+import { toColumnSource } from '../../diagrams/timeline/model/columns/columnTimeline.ts';
+import type { TimelineBand } from '../../diagrams/timeline/types/bands.ts';
 import type {
   Label,
   TimelineArrow,
   TimelineNote,
   TimelinePhase,
-} from '../../diagrams/timeline/types/marks';
-import { omitParts } from '../../diagrams/timeline/types/marks';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import type { TimelineSlide } from './messageEmphasis';
+} from '../../diagrams/timeline/types/marks.ts';
+import { omitParts } from '../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { TimelineSlide } from './messageEmphasis.ts';
 
 const contains = ({ firstStep, lastStep }: Band, step: number): boolean =>
   step >= firstStep && step < lastStep + 1;

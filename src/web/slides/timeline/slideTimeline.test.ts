@@ -3,9 +3,9 @@ import { resolveSlideHighlight } from '#engine/narration/facts/focus/slideHighli
 import { decodeScenario } from '#engine/scenario/format/index';
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '#engine/session/state/preferences';
-import { getText } from '../../diagrams/timeline/types/marks';
-import { createThumbnailSession } from '../../screens/presentation/deck/thumbnailSessions';
-import { buildSlideTimeline, findFocusStep } from './slideTimeline';
+import { getText } from '../../diagrams/timeline/types/marks.ts';
+import { createThumbnailSession } from '../../screens/presentation/deck/thumbnailSessions.ts';
+import { buildSlideTimeline, findFocusStep } from './slideTimeline.ts';
 
 const send = (verb) => (kind, from, to) => ({ [verb]: { kind, from, to } });
 const [deliver, drop] = [send('deliver'), send('drop')];

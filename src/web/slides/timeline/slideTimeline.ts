@@ -16,26 +16,29 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { isRoutineKind } from '#protocols/shared/presenter';
 import type { LogCellState } from '#protocols/shared/viewModels';
 import { findEnvelope, findServer } from '#simulator/world';
-import { formatLogRoles } from '../../diagrams/log/model/buildLogModel';
-import { getLogRow } from '../../diagrams/log/model/logRow';
+import { formatLogRoles } from '../../diagrams/log/model/buildLogModel.ts';
+import { getLogRow } from '../../diagrams/log/model/logRow.ts';
 import {
   buildTimelineModel,
   type TimelineOptions,
-} from '../../diagrams/timeline/model/arrows/buildTimelineModel';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import type { Emphasis, TimelineStyle } from '../../diagrams/timeline/model/arrows/timelineStyle';
-import { findStepAfterMessages } from '../../diagrams/timeline/model/arrows/visibleEvents';
-import { getRoundPhases } from '../../diagrams/timeline/model/bands/roundPhases';
-import { toColumnSource } from '../../diagrams/timeline/model/columns/columnTimeline';
-import type { NoteKind, TimelineNote, TimelineSpan } from '../../diagrams/timeline/types/marks';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import { labelAsAnswer } from './answerWords';
-import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
-import { shortenForPhone } from './phoneLabels';
-import { listRivalChoices, withStars } from './rivalChoices';
-import { buildSlideColumns } from './slideColumns';
-import { withRounds } from './slideRounds';
-import { listViewerDrops } from './whatIfMessages';
+} from '../../diagrams/timeline/model/arrows/buildTimelineModel.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type {
+  Emphasis,
+  TimelineStyle,
+} from '../../diagrams/timeline/model/arrows/timelineStyle.ts';
+import { findStepAfterMessages } from '../../diagrams/timeline/model/arrows/visibleEvents.ts';
+import { getRoundPhases } from '../../diagrams/timeline/model/bands/roundPhases.ts';
+import { toColumnSource } from '../../diagrams/timeline/model/columns/columnTimeline.ts';
+import type { NoteKind, TimelineNote, TimelineSpan } from '../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import { labelAsAnswer } from './answerWords.ts';
+import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis.ts';
+import { shortenForPhone } from './phoneLabels.ts';
+import { listRivalChoices, withStars } from './rivalChoices.ts';
+import { buildSlideColumns } from './slideColumns.ts';
+import { withRounds } from './slideRounds.ts';
+import { listViewerDrops } from './whatIfMessages.ts';
 
 /** More than fit on a slide, even without labels. */
 const MAX_MESSAGES = 60;

@@ -13,25 +13,28 @@ import { cross, min } from 'd3-array';
 import type { Scenario } from '#engine/scenario/format/index';
 import type { SlideStop } from '#engine/session/lesson/slideOptions';
 import { segmentCrossesBox } from '#lib/geometry';
-import { followPlan } from '../../diagrams/timeline/layout/axis/fitToPlan';
-import type { FitToPage, LayoutOptions } from '../../diagrams/timeline/layout/axis/layoutOptions';
+import { followPlan } from '../../diagrams/timeline/layout/axis/fitToPlan.ts';
+import type {
+  FitToPage,
+  LayoutOptions,
+} from '../../diagrams/timeline/layout/axis/layoutOptions.ts';
 import {
   getPhaseSpans,
   getTitleSpans,
   listRoundsInView,
-} from '../../diagrams/timeline/layout/bands/roundSpans';
-import type { LaneLayout } from '../../diagrams/timeline/layout/geometry/geometry';
-import { cutBefore } from '../../diagrams/timeline/layout/geometry/window';
-import type { Fit } from '../../diagrams/timeline/layout/labels/fit';
-import type { LabelRequest } from '../../diagrams/timeline/layout/labels/labelRequests';
-import { STRONG_ARROW_COST } from '../../diagrams/timeline/layout/labels/placement';
-import { layoutTimeline, type TimelineLayout } from '../../diagrams/timeline/layout/layout';
-import { findChoosingPhase } from '../../diagrams/timeline/layout/phases/placePhases';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import { packPage } from './packPage';
-import { type Frame, getRunFrames, type ScriptedFrame } from './runFrames';
-import { buildSlideTimeline } from './slideTimeline';
+} from '../../diagrams/timeline/layout/bands/roundSpans.ts';
+import type { LaneLayout } from '../../diagrams/timeline/layout/geometry/geometry.ts';
+import { cutBefore } from '../../diagrams/timeline/layout/geometry/window.ts';
+import type { Fit } from '../../diagrams/timeline/layout/labels/fit.ts';
+import type { LabelRequest } from '../../diagrams/timeline/layout/labels/labelRequests.ts';
+import { STRONG_ARROW_COST } from '../../diagrams/timeline/layout/labels/placement.ts';
+import { layoutTimeline, type TimelineLayout } from '../../diagrams/timeline/layout/layout.ts';
+import { findChoosingPhase } from '../../diagrams/timeline/layout/phases/placePhases.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import { packPage } from './packPage.ts';
+import { type Frame, getRunFrames, type ScriptedFrame } from './runFrames.ts';
+import { buildSlideTimeline } from './slideTimeline.ts';
 
 /** A run's frames, with the plans that have been asked for so far. */
 interface Run {

@@ -1,13 +1,13 @@
 import { useContext, useMemo, useState } from 'react';
 import { findRoundEnd } from '#engine/narration/facts/openRound';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import type { TimelineTarget } from '../../diagrams/timeline/types/targets';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
-import type { TimelineAction } from '../../diagrams/timeline/view/pointerTypes';
-import { ClickActionsContext } from '../../hooks/clickActionsContext';
-import { useDownload } from '../../hooks/useDownload';
-import { useProtocolTerms } from '../../hooks/useVocabulary';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineTarget } from '../../diagrams/timeline/types/targets.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { TimelineAction } from '../../diagrams/timeline/view/pointerTypes.ts';
+import { ClickActionsContext } from '../../hooks/clickActionsContext.ts';
+import { useDownload } from '../../hooks/useDownload.ts';
+import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
 
 /** A slide's timeline, as the viewer's clicks on its columns have left it. */
 export interface ShownTimeline {
@@ -25,7 +25,7 @@ interface ColumnView {
 }
 
 /** A slide's own arrows are built in another way, so a lesson does not begin by downloading this. */
-export const loadRounds = () => import('../../diagrams/timeline/model/focusedTimeline');
+export const loadRounds = () => import('../../diagrams/timeline/model/focusedTimeline.ts');
 
 /** A click on a column shows its messages, and one on a fold pans. Neither changes the run. */
 export function useSlideColumnClicks(

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
 import { getForecast } from '#engine/session/views/forecast';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel';
+import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import {
   isPageSession,
   useDiagramSession,
   useSession,
   useSessionPart,
-} from '../../hooks/useSession';
-import { buildSlidePlan, buildWhatIfPlan, findLastSlideOfPlan } from './slidePlan';
+} from '../../hooks/useSession.ts';
+import { buildSlidePlan, buildWhatIfPlan, findLastSlideOfPlan } from './slidePlan.ts';
 
 /** What a growing timeline will grow into. Null for any other timeline. */
 export function useSlidePlan(

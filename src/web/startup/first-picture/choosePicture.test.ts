@@ -2,9 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { fakeHistory } from '#testing/web/services/browser.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { loadBundledScenario } from '../../services/scenarios/loadScenario';
-import { parseUrlOptions } from '../../services/url/urlHash';
-import { getPictureLink, getStartTheme, HOME_LINK, type StoredState } from './choosePicture';
+import { loadBundledScenario } from '../../services/scenarios/loadScenario.ts';
+import { parseUrlOptions } from '../../services/url/urlHash.ts';
+import { getPictureLink, getStartTheme, HOME_LINK, type StoredState } from './choosePicture.ts';
 
 const LESSON = '#view=stage&scenario=course/02-two-phases';
 const NOTHING: StoredState = { preferences: {}, hasProgress: false, restoresSession: () => false };

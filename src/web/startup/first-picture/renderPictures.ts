@@ -2,21 +2,21 @@
 
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import type { Size } from '#lib/geometry';
-import { fixedHistory } from '../../screens/presentation/embed/isolation';
-import { startBrowserTimer } from '../../services/browser';
-import { createBrowserSaving } from '../../services/saving/savingEnvironment';
+import { fixedHistory } from '../../screens/presentation/embed/isolation.ts';
+import { startBrowserTimer } from '../../services/browser.ts';
+import { createBrowserSaving } from '../../services/saving/savingEnvironment.ts';
 import {
   type FetchText,
   loadBundledScenario,
   loadCatalogue,
-} from '../../services/scenarios/loadScenario';
-import { createWorkerChecker } from '../../services/trace/workerChecker';
-import { parseUrlOptions } from '../../services/url/urlHash';
-import { createWorkerExplorer } from '../../services/workerExplorer';
-import { createPageSession } from '../createPageSession';
-import { mountApp, preloadView, whenViewPreloaded } from '../mount';
-import { getLessonLink, HOME_LINK } from './choosePicture';
-import type { FirstPicture } from './types';
+} from '../../services/scenarios/loadScenario.ts';
+import { createWorkerChecker } from '../../services/trace/workerChecker.ts';
+import { parseUrlOptions } from '../../services/url/urlHash.ts';
+import { createWorkerExplorer } from '../../services/workerExplorer.ts';
+import { createPageSession } from '../createPageSession.ts';
+import { mountApp, preloadView, whenViewPreloaded } from '../mount.tsx';
+import { getLessonLink, HOME_LINK } from './choosePicture.ts';
+import type { FirstPicture } from './types.ts';
 
 declare const happyDOM: { setViewport(size: Size): void };
 

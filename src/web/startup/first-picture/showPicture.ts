@@ -1,21 +1,21 @@
 // A small script of its own, which runs while the page's script is still downloading.
 
-import { BREAKPOINTS } from '../../design-system/breakpoints';
-import { browserLayoutStorage, browserPreferenceStorage } from '../../services/browser';
-import { readProgressText } from '../../services/course/courseProgress';
-import { hasPlaylistToContinue } from '../../services/course/playlistProgress';
-import { getFileUrl } from '../../services/scenarios/bundledFiles';
-import { loadTabState } from '../browserTabState';
+import { BREAKPOINTS } from '../../design-system/breakpoints.ts';
+import { browserLayoutStorage, browserPreferenceStorage } from '../../services/browser.ts';
+import { readProgressText } from '../../services/course/courseProgress.ts';
+import { hasPlaylistToContinue } from '../../services/course/playlistProgress.ts';
+import { getFileUrl } from '../../services/scenarios/bundledFiles.ts';
+import { loadTabState } from '../browserTabState.ts';
 import {
   getPictureLink,
   getStartTheme,
   HOME_LINK,
   readOptions,
   type StoredState,
-} from './choosePicture';
-import { explainSandbox } from './explainSandbox';
-import { keepPlaceIn } from './takeOver';
-import type { FirstPicture, PicturedScreen } from './types';
+} from './choosePicture.ts';
+import { explainSandbox } from './explainSandbox.ts';
+import { keepPlaceIn } from './takeOver.ts';
+import type { FirstPicture, PicturedScreen } from './types.ts';
 
 // scripts/build/firstPictures.mjs defines these.
 declare const SCREENS: readonly PicturedScreen[];

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { useSessionPart } from '../../hooks/useSession';
-import { getLinkHash } from '../../services/url/pageUrl';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { getLinkHash } from '../../services/url/pageUrl.ts';
 import './notices.css';
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;

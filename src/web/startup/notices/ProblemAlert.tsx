@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
 import type { Problem as Trouble } from '#engine/session/state/state';
 import { findViolation } from '#engine/snapshot/violations';
-import { SaveRunButton } from '../../components/buttons/SaveRunButton';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { showViolationProof } from '../../services/safetyPanelStore';
-import { isPageReachable } from '../../services/scenarios/bundledFiles';
+import { SaveRunButton } from '../../components/buttons/SaveRunButton.tsx';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { showViolationProof } from '../../services/safetyPanelStore.ts';
+import { isPageReachable } from '../../services/scenarios/bundledFiles.ts';
 import './notices.css';
 
 /**

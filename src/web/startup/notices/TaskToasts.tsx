@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useSession, useSessionPart } from '../../hooks/useSession';
-import { slideSaving } from '../../screens/presentation/deck/slideSaving';
-import type { TaskProgress } from '../../services/taskProgress';
+import { useSession, useSessionPart } from '../../hooks/useSession.ts';
+import { slideSaving } from '../../screens/presentation/deck/slideSaving.ts';
+import type { TaskProgress } from '../../services/taskProgress.ts';
 import './notices.css';
 
 /** Shows the progress of checking a log and of saving slides, each with a Cancel button. */

@@ -1,15 +1,15 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { isTooLarge } from '#engine/scenario/sharing/link/codec';
-import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton';
-import { useDownload } from '../../hooks/useDownload';
-import { useSessionPart } from '../../hooks/useSession';
-import { hasUnsavedWork, type SavingState } from '../../services/saving/runSaver';
-import { isStoredDraft } from '../../services/saving/savedRun';
-import { unsavedTexts } from '../../services/storage';
+import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton.tsx';
+import { useDownload } from '../../hooks/useDownload.ts';
+import { useSessionPart } from '../../hooks/useSession.ts';
+import { hasUnsavedWork, type SavingState } from '../../services/saving/runSaver.ts';
+import { isStoredDraft } from '../../services/saving/savedRun.ts';
+import { unsavedTexts } from '../../services/storage.ts';
 import './notices.css';
 
-const loadRecentRuns = () => import('../../dialogs/recent-runs/RecentRunsDialog');
+const loadRecentRuns = () => import('../../dialogs/recent-runs/RecentRunsDialog.tsx');
 
 /** Marks every screen for as long as any work, progress or score is not stored. */
 export function UnsavedWork(): ReactElement {

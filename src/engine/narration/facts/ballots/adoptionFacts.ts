@@ -1,10 +1,10 @@
 import type { ClusterOutcome } from '#protocols/api/world';
 import { describeMessage } from '#protocols/registry/presenters';
 import { NO_OP } from '#protocols/shared/value';
-import type { AdoptionFact } from '../facts';
-import type { RunSource } from '../recentEvents';
-import { getAdoptedBallot } from '../valueRoute';
-import { findLatestContest } from './contest';
+import type { AdoptionFact } from '../facts.ts';
+import type { RunSource } from '../recentEvents.ts';
+import { getAdoptedBallot } from '../valueRoute.ts';
+import { findLatestContest } from './contest.ts';
 
 /** Whether a proposer had to propose an earlier vote's value in this slot. */
 export const isAdopted = ({ explanations }: ClusterOutcome, slot: number): boolean =>

@@ -10,17 +10,21 @@ import { type Ballot, compareBallots, formatBallot, isSameBallot } from '#protoc
 import { NO_OP, type Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
-import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
-import type { Attempt } from '../../../history/attemptTrace';
-import { getMessageFateAt, type NotableEvent, type TracedMessage } from '../../../history/runTrace';
-import type { ProposalEvent, SlotEvent } from '../../../history/slotTrace';
-import type { Snapshot } from '../../../scenario/run';
-import { getHighestSlot } from '../../../snapshot/logCells';
-import { explainRun } from '../explainRun';
-import { getRequestedAt } from '../openRound';
-import { isRepair, type RunSource } from '../recentEvents';
-import { listMessagesSentAt } from '../traceSelections';
-import { type BallotProposal, findSlotBallot } from './slotVotes';
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex.ts';
+import type { Attempt } from '../../../history/attemptTrace.ts';
+import {
+  getMessageFateAt,
+  type NotableEvent,
+  type TracedMessage,
+} from '../../../history/runTrace.ts';
+import type { ProposalEvent, SlotEvent } from '../../../history/slotTrace.ts';
+import type { Snapshot } from '../../../scenario/run.ts';
+import { getHighestSlot } from '../../../snapshot/logCells.ts';
+import { explainRun } from '../explainRun.ts';
+import { getRequestedAt } from '../openRound.ts';
+import { isRepair, type RunSource } from '../recentEvents.ts';
+import { listMessagesSentAt } from '../traceSelections.ts';
+import { type BallotProposal, findSlotBallot } from './slotVotes.ts';
 
 /** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
 export interface Contest {

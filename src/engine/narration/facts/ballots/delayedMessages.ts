@@ -1,7 +1,7 @@
 import { bisectRight } from 'd3-array';
-import type { Action } from '../../../history/externalEvents';
-import type { TracedMessage } from '../../../history/runTrace';
-import type { RunSource } from '../recentEvents';
+import type { Action } from '../../../history/externalEvents.ts';
+import type { TracedMessage } from '../../../history/runTrace.ts';
+import type { RunSource } from '../recentEvents.ts';
 
 /** Whether a message that has arrived was overdue, was held, or was in flight while the user chose the order of deliveries. */
 export function wasDelayed(

@@ -11,13 +11,13 @@ import { majoritySize } from '#protocols/shared/quorum';
 import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
-import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
-import { countSent } from '../../../history/traceQueries';
-import type { Snapshot } from '../../../scenario/run';
-import type { RunSource } from '../recentEvents';
-import { getBallotFacts } from './ballotFacts';
-import { type Contest, type ContestBallot, findReply, listDecisions } from './contest';
-import { selectCountedPromises } from './countedPromises';
+import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace.ts';
+import { countSent } from '../../../history/traceQueries.ts';
+import type { Snapshot } from '../../../scenario/run.ts';
+import type { RunSource } from '../recentEvents.ts';
+import { getBallotFacts } from './ballotFacts.ts';
+import { type Contest, type ContestBallot, findReply, listDecisions } from './contest.ts';
+import { selectCountedPromises } from './countedPromises.ts';
 
 /** One broadcast of a ballot, with what each acceptor did about it. */
 export interface BallotPhase {

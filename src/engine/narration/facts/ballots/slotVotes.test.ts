@@ -10,9 +10,9 @@ import { start } from '#testing/engine/scenario/cluster.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
-import { findContest } from './contest';
-import { isCountedPromise, listPhases } from './phases';
-import { getSlotVotes, type SlotBallot } from './slotVotes';
+import { findContest } from './contest.ts';
+import { isCountedPromise, listPhases } from './phases.ts';
+import { getSlotVotes, type SlotBallot } from './slotVotes.ts';
 
 function openAtSlide(id: string, slide: number) {
   const { session } = createTestSession(loadBundled(id));

@@ -7,10 +7,10 @@ import { getMessageBallot, getMessageCategory } from '#protocols/registry/messag
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
-import { type Attempt, getAttemptAt } from '../../../history/attemptTrace';
-import { type Lag, type LearnedSlot, listLagsBetween } from '../../../history/lagTrace';
-import type { RunTrace, TracedRequest } from '../../../history/runTrace';
-import { isPresent } from '../../../history/slotTrace';
+import { type Attempt, getAttemptAt } from '../../../history/attemptTrace.ts';
+import { type Lag, type LearnedSlot, listLagsBetween } from '../../../history/lagTrace.ts';
+import type { RunTrace, TracedRequest } from '../../../history/runTrace.ts';
+import { isPresent } from '../../../history/slotTrace.ts';
 import {
   countRequests,
   getStanding,
@@ -20,11 +20,11 @@ import {
   listSentBetween,
   type Position,
   sliceBetween,
-} from '../../../history/traceQueries';
-import { getCurrentAcceptors } from '../../../snapshot/cutOff';
-import { getMessageSlot } from '../../../snapshot/messageTitles';
-import { isLongCatchUp } from '../slots/catchUps';
-import { type LostProposal, listLostProposals } from './lostProposals';
+} from '../../../history/traceQueries.ts';
+import { getCurrentAcceptors } from '../../../snapshot/cutOff.ts';
+import { getMessageSlot } from '../../../snapshot/messageTitles.ts';
+import { isLongCatchUp } from '../slots/catchUps.ts';
+import { type LostProposal, listLostProposals } from './lostProposals.ts';
 
 interface Period {
   readonly start: number;

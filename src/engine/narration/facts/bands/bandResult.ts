@@ -1,18 +1,18 @@
 /* What had come of a band's attempt when the band ended. */
 
 import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
-import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
-import type { Attempt, TracedChoice } from '../../../history/attemptTrace';
-import type { RunTrace } from '../../../history/runTrace';
-import type { SlotEvent } from '../../../history/slotTrace';
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex.ts';
+import type { Attempt, TracedChoice } from '../../../history/attemptTrace.ts';
+import type { RunTrace } from '../../../history/runTrace.ts';
+import type { SlotEvent } from '../../../history/slotTrace.ts';
 import {
   getStanding,
   listBetween,
   listFaultsBetween,
   type Position,
-} from '../../../history/traceQueries';
-import { lacksMajority } from './activities';
-import { type Band, countTries, isDuelBand } from './divideIntoBands';
+} from '../../../history/traceQueries.ts';
+import { lacksMajority } from './activities.ts';
+import { type Band, countTries, isDuelBand } from './divideIntoBands.ts';
 
 export type AttemptResult =
   | { readonly kind: 'waits'; readonly hole: number }

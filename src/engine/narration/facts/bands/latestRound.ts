@@ -1,4 +1,4 @@
-import { divideIntoBands } from './divideIntoBands';
+import { divideIntoBands } from './divideIntoBands.ts';
 
 /** The first event of the run's latest round. It is 0 if no other round came before that one. */
 export function findLatestRoundStart(position: Parameters<typeof divideIntoBands>[0]): number {

@@ -6,15 +6,15 @@ import {
   getMessageFateAt,
   type TracedMessage,
   type TracedRequest,
-} from '../../../history/runTrace';
+} from '../../../history/runTrace.ts';
 import {
   getStanding,
   listBetween,
   type Position,
   sliceBetween,
-} from '../../../history/traceQueries';
-import { getMessageSlot } from '../../../snapshot/messageTitles';
-import { listMessagesSentAt } from '../traceSelections';
+} from '../../../history/traceQueries.ts';
+import { getMessageSlot } from '../../../snapshot/messageTitles.ts';
+import { listMessagesSentAt } from '../traceSelections.ts';
 
 export interface LostProposal {
   readonly request: TracedRequest;

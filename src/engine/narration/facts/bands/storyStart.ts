@@ -5,14 +5,14 @@
  */
 
 import { getProtocol } from '#protocols/registry/protocols';
-import { listLagsBetween } from '../../../history/lagTrace';
+import { listLagsBetween } from '../../../history/lagTrace.ts';
 import {
   getMessageFateAt,
   type RunTrace,
   type TracedMessage,
   type TracedRequest,
-} from '../../../history/runTrace';
-import { isPresent } from '../../../history/slotTrace';
+} from '../../../history/runTrace.ts';
+import { isPresent } from '../../../history/slotTrace.ts';
 import {
   getStanding,
   listActionsBetween,
@@ -21,9 +21,9 @@ import {
   listSentBetween,
   type Position,
   sliceBetween,
-} from '../../../history/traceQueries';
-import { getCutOffByPartition } from '../../../snapshot/cutOff';
-import { getRequestedAt } from '../openRound';
+} from '../../../history/traceQueries.ts';
+import { getCutOffByPartition } from '../../../snapshot/cutOff.ts';
+import { getRequestedAt } from '../openRound.ts';
 
 /** How many of the latest requests are searched for the one at which the timeline begins. It bounds the work in a long run. */
 const MAX_REQUESTS = 120;

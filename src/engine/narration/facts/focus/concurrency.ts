@@ -1,12 +1,12 @@
 import { getProtocol } from '#protocols/registry/protocols';
 import { NO_OP } from '#protocols/shared/value';
-import type { ProposalEvent } from '../../../history/slotTrace';
+import type { ProposalEvent } from '../../../history/slotTrace.ts';
 import {
   countRequests,
   getStanding,
   listRecentSlotEvents,
   type Position,
-} from '../../../history/traceQueries';
+} from '../../../history/traceQueries.ts';
 
 /** How the latest proposals have got in each other's way. */
 export interface Concurrency {

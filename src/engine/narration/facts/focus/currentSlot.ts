@@ -1,10 +1,10 @@
-import { getHighestSlot } from '../../../snapshot/logCells';
-import { findLatestContest } from '../ballots/contest';
-import { explainRun } from '../explainRun';
-import { findLaterSlot } from '../openRound';
-import type { RunSource } from '../recentEvents';
-import { findConcurrency } from './concurrency';
-import type { PictureName } from './pictures';
+import { getHighestSlot } from '../../../snapshot/logCells.ts';
+import { findLatestContest } from '../ballots/contest.ts';
+import { explainRun } from '../explainRun.ts';
+import { findLaterSlot } from '../openRound.ts';
+import type { RunSource } from '../recentEvents.ts';
+import { findConcurrency } from './concurrency.ts';
+import type { PictureName } from './pictures.ts';
 
 /**
  * The slot that the given timeline view currently shows. *Ballots* stays on a slot with competing

@@ -1,10 +1,10 @@
-import { createBranch } from '../../../history/branch';
-import type { Scenario } from '../../../scenario/format';
-import { createRun } from '../../../scenario/run';
-import { isManualExperiment } from '../../../scenario/runKinds';
-import { findDuel } from '../../../snapshot/duel';
-import { findConcurrency } from './concurrency';
-import type { TimelinePicture } from './pictures';
+import { createBranch } from '../../../history/branch.ts';
+import type { Scenario } from '../../../scenario/format/index.ts';
+import { createRun } from '../../../scenario/run.ts';
+import { isManualExperiment } from '../../../scenario/runKinds.ts';
+import { findDuel } from '../../../snapshot/duel.ts';
+import { findConcurrency } from './concurrency.ts';
+import type { TimelinePicture } from './pictures.ts';
 
 /** Each experiment's picture, cached because every change of the session's state reads it. */
 const PICTURES = new WeakMap<Scenario, TimelinePicture>();

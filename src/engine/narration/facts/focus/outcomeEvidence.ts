@@ -1,10 +1,10 @@
 /* The evidence that several outcomes share. */
 
-import { citeMessage, type Evidence } from '../evidence';
-import type { RequestRoute } from '../explainRequest';
-import { getCause, type RunSource } from '../recentEvents';
-import type { Adoption, Choice } from '../valueRoute';
-import type { Takeover } from './outcomeScope';
+import { citeMessage, type Evidence } from '../evidence.ts';
+import type { RequestRoute } from '../explainRequest.ts';
+import { getCause, type RunSource } from '../recentEvents.ts';
+import type { Adoption, Choice } from '../valueRoute.ts';
+import type { Takeover } from './outcomeScope.ts';
 
 export const getAnswerEvidence = ({ answer, choice }: RequestRoute): Evidence => ({
   server: answer?.from ?? null,

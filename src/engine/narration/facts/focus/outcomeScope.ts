@@ -1,19 +1,19 @@
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { isSameBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import type { Action } from '../../../history/externalEvents';
-import type { DecisionEvent, SlotEvent, StatusEvent } from '../../../history/slotTrace';
-import { listBetween, listRecentSlotEvents } from '../../../history/traceQueries';
-import type { Run } from '../../../scenario/run';
-import { getLeaders } from '../../../snapshot/requestOutlook';
-import { listDecisions } from '../ballots/contest';
-import { findLastAction } from '../busyRunQueries';
-import type { RequestRoute } from '../explainRequest';
-import { type ExplainedRun, isHit } from '../explainRun';
-import { getRecentEvents } from '../recentEvents';
-import { type CatchUp, listCatchUps } from '../slots/catchUps';
-import { type Adoption, findAdoptions } from '../valueRoute';
-import { findConcurrency } from './concurrency';
+import type { Action } from '../../../history/externalEvents.ts';
+import type { DecisionEvent, SlotEvent, StatusEvent } from '../../../history/slotTrace.ts';
+import { listBetween, listRecentSlotEvents } from '../../../history/traceQueries.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { getLeaders } from '../../../snapshot/requestOutlook.ts';
+import { listDecisions } from '../ballots/contest.ts';
+import { findLastAction } from '../busyRunQueries.ts';
+import type { RequestRoute } from '../explainRequest.ts';
+import { type ExplainedRun, isHit } from '../explainRun.ts';
+import { getRecentEvents } from '../recentEvents.ts';
+import { type CatchUp, listCatchUps } from '../slots/catchUps.ts';
+import { type Adoption, findAdoptions } from '../valueRoute.ts';
+import { findConcurrency } from './concurrency.ts';
 
 /**
  * The part of a run that its closing caption is about: the latest requests or, if the user has

@@ -3,13 +3,13 @@ import { getMessageCategory, isRejection } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import { formatBallot } from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';
-import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
-import type { ScriptHighlightTarget } from '../../../scenario/format';
-import { getMessageSlot, isHeartbeat } from '../../../snapshot/messageTitles';
-import { type Citation, citeCopies, citeMessage, MAX_CITATIONS } from '../evidence';
-import type { RunSource } from '../recentEvents';
-import { prefer } from '../rounds';
-import { resolveSlideHighlight } from './slideHighlight';
+import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace.ts';
+import type { ScriptHighlightTarget } from '../../../scenario/format/index.ts';
+import { getMessageSlot, isHeartbeat } from '../../../snapshot/messageTitles.ts';
+import { type Citation, citeCopies, citeMessage, MAX_CITATIONS } from '../evidence.ts';
+import type { RunSource } from '../recentEvents.ts';
+import { prefer } from '../rounds.ts';
+import { resolveSlideHighlight } from './slideHighlight.ts';
 
 /** What a script's caption points at, and the event at which it does. */
 export interface ScriptPoint {

@@ -1,16 +1,16 @@
 import { getPresenter } from '#protocols/registry/presenters';
 import { isProposingInSlot } from '#protocols/registry/serverQueries';
-import type { Branch } from '../../../history/branch';
-import type { RunTrace } from '../../../history/runTrace';
-import { getFirstChosenSlot } from '../../../safety/recordFacts';
-import type { Snapshot } from '../../../scenario/run';
-import { getHighestSlot } from '../../../snapshot/logCells';
-import { getMessageSlot } from '../../../snapshot/messageTitles';
-import { getProtocolLabels } from '../../../snapshot/protocolLabels';
-import type { SelectionTarget } from '../../../snapshot/selectionTarget';
-import type { EventLookup } from '../highlight';
-import { findCurrentSlot } from './currentSlot';
-import type { PictureName } from './pictures';
+import type { Branch } from '../../../history/branch.ts';
+import type { RunTrace } from '../../../history/runTrace.ts';
+import { getFirstChosenSlot } from '../../../safety/recordFacts.ts';
+import type { Snapshot } from '../../../scenario/run.ts';
+import { getHighestSlot } from '../../../snapshot/logCells.ts';
+import { getMessageSlot } from '../../../snapshot/messageTitles.ts';
+import { getProtocolLabels } from '../../../snapshot/protocolLabels.ts';
+import type { SelectionTarget } from '../../../snapshot/selectionTarget.ts';
+import type { EventLookup } from '../highlight.ts';
+import { findCurrentSlot } from './currentSlot.ts';
+import type { PictureName } from './pictures.ts';
 
 /**
  * The slot that the cluster, the state machines and the log show: the selected one, otherwise the

@@ -1,9 +1,9 @@
 import { groups } from 'd3-array';
 import { type Address, parseAddress } from '#simulator/address';
-import type { TracedMessage } from '../../../history/runTrace';
-import type { MessagePattern, ScriptHighlightTarget } from '../../../scenario/format';
-import type { Snapshot } from '../../../scenario/run';
-import { findMatchingMessages, matchesMessage } from '../../../scenario/stepEvents';
+import type { TracedMessage } from '../../../history/runTrace.ts';
+import type { MessagePattern, ScriptHighlightTarget } from '../../../scenario/format/index.ts';
+import type { Snapshot } from '../../../scenario/run.ts';
+import { findMatchingMessages, matchesMessage } from '../../../scenario/stepEvents.ts';
 
 /** A slide's highlight targets, resolved against its snapshot. */
 export interface SlideHighlight {

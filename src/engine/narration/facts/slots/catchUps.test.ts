@@ -4,8 +4,8 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { listLackingSlots } from '../../../history/lagTrace';
-import { listCatchUps, listOpenLags } from './catchUps';
+import { listLackingSlots } from '../../../history/lagTrace.ts';
+import { listCatchUps, listOpenLags } from './catchUps.ts';
 
 const SLOW = { tags: ['slow'] };
 const MINORITY = {

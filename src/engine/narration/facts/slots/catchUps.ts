@@ -8,12 +8,12 @@ import {
   type Lag,
   type LearnedSlot,
   listLagsBetween,
-} from '../../../history/lagTrace';
-import type { RunTrace } from '../../../history/runTrace';
-import type { DecisionEvent } from '../../../history/slotTrace';
-import { countSlotEvents, type Position } from '../../../history/traceQueries';
-import { listConnected } from '../../../snapshot/connectedServers';
-import { findLostSlot } from '../../../snapshot/missingSlots';
+} from '../../../history/lagTrace.ts';
+import type { RunTrace } from '../../../history/runTrace.ts';
+import type { DecisionEvent } from '../../../history/slotTrace.ts';
+import { countSlotEvents, type Position } from '../../../history/traceQueries.ts';
+import { listConnected } from '../../../snapshot/connectedServers.ts';
+import { findLostSlot } from '../../../snapshot/missingSlots.ts';
 
 /** The decided slots that a server has missed, and how far it has come in learning them. */
 export interface CatchUp {

@@ -1,8 +1,8 @@
 /* Where a branch first decides a slot or a request, also beyond the cursor. */
 
-import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
-import type { RunTrace, TracedRequest } from '../../../history/runTrace';
-import type { DecisionEvent, SlotEvent } from '../../../history/slotTrace';
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex.ts';
+import type { RunTrace, TracedRequest } from '../../../history/runTrace.ts';
+import type { DecisionEvent, SlotEvent } from '../../../history/slotTrace.ts';
 
 export const isFirstDecision = (event: SlotEvent): event is DecisionEvent =>
   event.kind === 'decision' && event.isFirst;

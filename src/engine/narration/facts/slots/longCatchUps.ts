@@ -2,10 +2,10 @@
 
 import { bisectRight } from 'd3-array';
 import type { Address } from '#simulator/address';
-import type { RunTrace } from '../../../history/runTrace';
-import type { DecisionEvent } from '../../../history/slotTrace';
-import { findLagOf, isLongCatchUp } from './catchUps';
-import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory';
+import type { RunTrace } from '../../../history/runTrace.ts';
+import type { DecisionEvent } from '../../../history/slotTrace.ts';
+import { findLagOf, isLongCatchUp } from './catchUps.ts';
+import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory.ts';
 
 export const isInLongCatchUp = (trace: RunTrace, decision: DecisionEvent): boolean =>
   isLongCatchUp(findLagOf(trace, decision)?.missed.length ?? 0);

@@ -5,10 +5,10 @@
 
 import type { Address } from '#simulator/address';
 import type { Micros } from '#simulator/time';
-import { listLagsBetween } from '../../../history/lagTrace';
-import { getStanding, listBetween } from '../../../history/traceQueries';
-import { getRequestedAt } from '../openRound';
-import type { RunSource } from '../recentEvents';
+import { listLagsBetween } from '../../../history/lagTrace.ts';
+import { getStanding, listBetween } from '../../../history/traceQueries.ts';
+import { getRequestedAt } from '../openRound.ts';
+import type { RunSource } from '../recentEvents.ts';
 
 export interface MinMove {
   readonly server: Address;

@@ -5,9 +5,9 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { isHole } from '#protocols/registry/serverQueries';
 import type { Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
-import type { Snapshot } from '../../../scenario/run';
-import { getHighestMin, getLogProgress } from '../../../snapshot/logMarkers';
-import type { ExplainedRun } from '../explainRun';
+import type { Snapshot } from '../../../scenario/run.ts';
+import { getHighestMin, getLogProgress } from '../../../snapshot/logMarkers.ts';
+import type { ExplainedRun } from '../explainRun.ts';
 
 /** The most slots before a decided one that are searched for holes. */
 const MAX_SLOTS_BACK = 1000;

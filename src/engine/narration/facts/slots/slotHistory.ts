@@ -18,8 +18,8 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import { NO_OP, type Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
-import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex';
-import type { TracedMessage } from '../../../history/runTrace';
+import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex.ts';
+import type { TracedMessage } from '../../../history/runTrace.ts';
 import type {
   ClusterStanding,
   DecisionEvent,
@@ -27,13 +27,13 @@ import type {
   ProposalEvent,
   SlotEvent,
   StatusEvent,
-} from '../../../history/slotTrace';
-import type { Position } from '../../../history/traceQueries';
-import { countSlotEvents } from '../../../history/traceQueries';
-import { listChoices } from '../bands/bandResult';
-import { findLagOf } from './catchUps';
-import { createLaneOrder } from './laneOrder';
-import { isInLongCatchUp, joinLongCatchUps } from './longCatchUps';
+} from '../../../history/slotTrace.ts';
+import type { Position } from '../../../history/traceQueries.ts';
+import { countSlotEvents } from '../../../history/traceQueries.ts';
+import { listChoices } from '../bands/bandResult.ts';
+import { findLagOf } from './catchUps.ts';
+import { createLaneOrder } from './laneOrder.ts';
+import { isInLongCatchUp, joinLongCatchUps } from './longCatchUps.ts';
 
 /**
  * One item in the summary of a run, such as a slot's decision, a catch-up or a crash. The timeline

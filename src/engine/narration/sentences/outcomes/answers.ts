@@ -15,14 +15,14 @@ import {
   nameValue,
 } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { listSentBetween } from '../../../history/traceQueries';
-import { listLatestCalls } from '../../../snapshot/latestCalls';
-import { findObstacleClause, isOrAre } from '../../../snapshot/obstacles';
-import { cite, citeMessage, type Statement } from '../../facts/evidence';
-import type { RequestRoute } from '../../facts/explainRequest';
-import { getAnswerEvidence } from '../../facts/focus/outcomeEvidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { inSlotIfSeveral, type Sentence } from './names';
+import { listSentBetween } from '../../../history/traceQueries.ts';
+import { listLatestCalls } from '../../../snapshot/latestCalls.ts';
+import { findObstacleClause, isOrAre } from '../../../snapshot/obstacles.ts';
+import { cite, citeMessage, type Statement } from '../../facts/evidence.ts';
+import type { RequestRoute } from '../../facts/explainRequest.ts';
+import { getAnswerEvidence } from '../../facts/focus/outcomeEvidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { inSlotIfSeveral, type Sentence } from './names.ts';
 
 export function describeRetry(scope: OutcomeScope): Sentence {
   const { records, snapshot, hasBug } = scope;

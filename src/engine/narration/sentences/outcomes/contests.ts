@@ -11,14 +11,14 @@ import {
   findContest,
   findLatestContest,
   listLosers,
-} from '../../facts/ballots/contest';
-import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/ballots/phases';
-import { cite, citeMessage } from '../../facts/evidence';
-import { findConcurrency } from '../../facts/focus/concurrency';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { getCause } from '../../facts/recentEvents';
-import { describeHigherVote } from '../factWords';
-import { inSlotIfSeveral, type Sentence } from './names';
+} from '../../facts/ballots/contest.ts';
+import { type AcceptorResponse, isCountedPromise, listPhases } from '../../facts/ballots/phases.ts';
+import { cite, citeMessage } from '../../facts/evidence.ts';
+import { findConcurrency } from '../../facts/focus/concurrency.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { getCause } from '../../facts/recentEvents.ts';
+import { describeHigherVote } from '../factWords.ts';
+import { inSlotIfSeveral, type Sentence } from './names.ts';
 
 /**
  * The competing ballots that the closing caption is about, if a value has been chosen in their

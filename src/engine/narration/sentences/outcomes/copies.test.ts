@@ -3,7 +3,7 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { listClicks, openClickedRun, openRun } from '#testing/engine/narration/clicks.testkit';
-import { getText } from '../../../../web/diagrams/timeline/types/marks';
+import { getText } from '../../../../web/diagrams/timeline/types/marks.ts';
 
 const COUNTS_ONCE = 'twice, but it counts only once';
 

@@ -6,14 +6,14 @@ import { encodeOperation } from '#protocols/shared/kv/index';
 import { type Phrase, phrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
-import { isUnscripted } from '../../../scenario/runKinds';
-import { getMessageSlot } from '../../../snapshot/messageTitles';
-import { findReply, isCopy } from '../../facts/ballots/contest';
-import { cite, citeMessage } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { getMessageNoun } from '../faultWords';
-import type { Sentence } from './names';
+import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace.ts';
+import { isUnscripted } from '../../../scenario/runKinds.ts';
+import { getMessageSlot } from '../../../snapshot/messageTitles.ts';
+import { findReply, isCopy } from '../../facts/ballots/contest.ts';
+import { cite, citeMessage } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { getMessageNoun } from '../faultWords.ts';
+import type { Sentence } from './names.ts';
 
 /** The bug under which a proposer counts messages instead of servers. */
 const COUNTS_COPIES = 'count-replies';

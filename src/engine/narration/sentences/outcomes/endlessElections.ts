@@ -1,12 +1,12 @@
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatServers } from '#protocols/shared/ruleText';
 import { isLinkCut } from '#simulator/links';
-import { listConnected } from '../../../snapshot/connectedServers';
-import { canCall } from '../../../snapshot/obstacles';
-import { lookAhead } from '../../../snapshot/requestOutlook';
-import { cite } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import type { Sentence } from './names';
+import { listConnected } from '../../../snapshot/connectedServers.ts';
+import { canCall } from '../../../snapshot/obstacles.ts';
+import { lookAhead } from '../../../snapshot/requestOutlook.ts';
+import { cite } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import type { Sentence } from './names.ts';
 
 /** A slot that is never decided, so that a look-ahead for it runs to its end. */
 const UNUSED_SLOT = Number.MAX_SAFE_INTEGER;

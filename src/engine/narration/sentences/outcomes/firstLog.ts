@@ -6,10 +6,10 @@ import { getServerDataAt, getSlotState } from '#protocols/registry/serverQueries
 import { phrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import type { DecisionEvent } from '../../../history/slotTrace';
-import { cite } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { nameSlots, type Sentence } from './names';
+import type { DecisionEvent } from '../../../history/slotTrace.ts';
+import { cite } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { nameSlots, type Sentence } from './names.ts';
 
 /** Says which accepted values of the log that was set up have since been decided. Null once the user has sent a request. */
 export function describeKeptVotes(scope: OutcomeScope): Sentence {

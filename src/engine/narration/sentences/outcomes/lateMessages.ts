@@ -14,15 +14,15 @@ import { phrase, toPhrase } from '#protocols/shared/phrase';
 import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
-import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace';
-import { getLogProgress } from '../../../snapshot/logMarkers';
-import { getServerView } from '../../../snapshot/serverView';
-import { findReply } from '../../facts/ballots/contest';
-import { listReleased } from '../../facts/ballots/delayedMessages';
-import { listDecisionsSince } from '../../facts/busyRunQueries';
-import { cite, citeMessage, type Evidence } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { inSlotIfSeveral, type Sentence } from './names';
+import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace.ts';
+import { getLogProgress } from '../../../snapshot/logMarkers.ts';
+import { getServerView } from '../../../snapshot/serverView.ts';
+import { findReply } from '../../facts/ballots/contest.ts';
+import { listReleased } from '../../facts/ballots/delayedMessages.ts';
+import { listDecisionsSince } from '../../facts/busyRunQueries.ts';
+import { cite, citeMessage, type Evidence } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { inSlotIfSeveral, type Sentence } from './names.ts';
 
 const listServerNames = (messages: readonly TracedMessage[]): string =>
   formatServers(sort(new Set(messages.map(({ to }) => to))));

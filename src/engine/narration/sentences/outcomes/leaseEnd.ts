@@ -1,10 +1,10 @@
 import { getTimeoutRules } from '#protocols/registry/protocols';
 import { type Address, formatAddress } from '#simulator/address';
-import { getCutOffServers } from '../../../snapshot/obstacles';
-import { cite } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { formatMs } from '../timeoutWords';
-import type { Sentence } from './names';
+import { getCutOffServers } from '../../../snapshot/obstacles.ts';
+import { cite } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { formatMs } from '../timeoutWords.ts';
+import type { Sentence } from './names.ts';
 
 /** The most events that are read to find who had the lease. */
 const MAX_SCANNED = 1000;

@@ -4,14 +4,14 @@ import { getSlotFacts } from '#protocols/api/historyVariables';
 import { phrase } from '#protocols/shared/phrase';
 import { formatServers, nameNewValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { beginsRound } from '../../../history/libraryCalls';
-import { findLatestCall } from '../../../history/traceQueries';
-import { isAboutLibrary } from '../../../scenario/runKinds';
-import { listServers } from '../../../snapshot/connectedServers';
-import { getLogProgress, hasCalledDone } from '../../../snapshot/logMarkers';
-import { cite } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { hasOrHave, type Sentence } from './names';
+import { beginsRound } from '../../../history/libraryCalls.ts';
+import { findLatestCall } from '../../../history/traceQueries.ts';
+import { isAboutLibrary } from '../../../scenario/runKinds.ts';
+import { listServers } from '../../../snapshot/connectedServers.ts';
+import { getLogProgress, hasCalledDone } from '../../../snapshot/logMarkers.ts';
+import { cite } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { hasOrHave, type Sentence } from './names.ts';
 
 /**
  * Says what the round of the latest Start has done for its caller's Min, once the user has called

@@ -1,17 +1,17 @@
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatAddress } from '#simulator/address';
-import { listBetween } from '../../../history/traceQueries';
-import { hasBusyClient } from '../../../history/visibleChanges';
-import { findMinGoalServer } from '../../../scenario/runKinds';
-import { getLogProgress } from '../../../snapshot/logMarkers';
-import { findCarriedDone, findMinStanding } from '../../../snapshot/minStanding';
-import { cite, citeMessage } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { getCause } from '../../facts/recentEvents';
-import { findMinReason } from '../../facts/slots/minFacts';
-import { describeFact } from '../factWords';
-import { nameMessage } from '../faultWords';
-import type { Sentence } from './names';
+import { listBetween } from '../../../history/traceQueries.ts';
+import { hasBusyClient } from '../../../history/visibleChanges.ts';
+import { findMinGoalServer } from '../../../scenario/runKinds.ts';
+import { getLogProgress } from '../../../snapshot/logMarkers.ts';
+import { findCarriedDone, findMinStanding } from '../../../snapshot/minStanding.ts';
+import { cite, citeMessage } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { getCause } from '../../facts/recentEvents.ts';
+import { findMinReason } from '../../facts/slots/minFacts.ts';
+import { describeFact } from '../factWords.ts';
+import { nameMessage } from '../faultWords.ts';
+import type { Sentence } from './names.ts';
 
 /**
  * In a puzzle whose goal names a server's Min, says which message moved that Min, or else why it is

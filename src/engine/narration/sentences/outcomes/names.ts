@@ -2,11 +2,11 @@ import { sort } from 'd3-array';
 import { getProtocol } from '#protocols/registry/protocols';
 import { type PhraseOrString, phrase, toPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
-import { getHighestSlot } from '../../../snapshot/logCells';
-import { getProtocolLabels } from '../../../snapshot/protocolLabels';
-import type { Statement } from '../../facts/evidence';
-import type { OutcomeScope, Takeover } from '../../facts/focus/outcomeScope';
-import { formatSlots } from '../factWords';
+import { getHighestSlot } from '../../../snapshot/logCells.ts';
+import { getProtocolLabels } from '../../../snapshot/protocolLabels.ts';
+import type { Statement } from '../../facts/evidence.ts';
+import type { OutcomeScope, Takeover } from '../../facts/focus/outcomeScope.ts';
+import { formatSlots } from '../factWords.ts';
 
 /**
  * A sentence of a run's closing caption, still without its capital and full stop, with the server,

@@ -6,23 +6,23 @@ import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatServers } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';
-import { MAX_SLOT_EVENTS, sliceBetween } from '../../../history/traceQueries';
-import { listConnected } from '../../../snapshot/connectedServers';
-import { listMissingSlots } from '../../../snapshot/missingSlots';
+import { MAX_SLOT_EVENTS, sliceBetween } from '../../../history/traceQueries.ts';
+import { listConnected } from '../../../snapshot/connectedServers.ts';
+import { listMissingSlots } from '../../../snapshot/missingSlots.ts';
 import {
   describeNetworkFault,
   findObstacleClause,
   getCutOffServers,
   isOrAre,
   isUp,
-} from '../../../snapshot/obstacles';
-import { getLeaders, lookAhead } from '../../../snapshot/requestOutlook';
-import { getServerView } from '../../../snapshot/serverView';
-import { cite, citeCopies, type Statement } from '../../facts/evidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { listMessagesSentAt } from '../../facts/traceSelections';
-import { describeMissingMajority, describeSendOnlyLeader } from '../oneWayCuts';
-import { nameSlots, type Sentence } from './names';
+} from '../../../snapshot/obstacles.ts';
+import { getLeaders, lookAhead } from '../../../snapshot/requestOutlook.ts';
+import { getServerView } from '../../../snapshot/serverView.ts';
+import { cite, citeCopies, type Statement } from '../../facts/evidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { listMessagesSentAt } from '../../facts/traceSelections.ts';
+import { describeMissingMajority, describeSendOnlyLeader } from '../oneWayCuts.ts';
+import { nameSlots, type Sentence } from './names.ts';
 
 export function describeObstacle({ snapshot }: OutcomeScope): Sentence {
   const obstacle = findObstacleClause(snapshot);

@@ -8,30 +8,30 @@ import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { formatServers, nameValue } from '#protocols/shared/ruleText';
 import { NO_OP } from '#protocols/shared/value';
 import { type Address, formatAddress } from '#simulator/address';
-import { listLackingSlots } from '../../../history/lagTrace';
-import type { NotableEvent } from '../../../history/runTrace';
-import { getStanding, MAX_SLOT_EVENTS, sliceBetween } from '../../../history/traceQueries';
-import type { Snapshot } from '../../../scenario/run';
-import { listConnected, listServers } from '../../../snapshot/connectedServers';
-import { hasYetToApply } from '../../../snapshot/logMarkers';
-import { isMissing } from '../../../snapshot/missingSlots';
-import { isUp } from '../../../snapshot/obstacles';
-import { getLeaders } from '../../../snapshot/requestOutlook';
-import { findConnectedLeader } from '../../facts/busyRunQueries';
-import { cite, citeMessage, type Evidence, joinEvidence } from '../../facts/evidence';
-import { getTakeoverEvidence } from '../../facts/focus/outcomeEvidence';
-import type { OutcomeScope } from '../../facts/focus/outcomeScope';
-import { getCause } from '../../facts/recentEvents';
+import { listLackingSlots } from '../../../history/lagTrace.ts';
+import type { NotableEvent } from '../../../history/runTrace.ts';
+import { getStanding, MAX_SLOT_EVENTS, sliceBetween } from '../../../history/traceQueries.ts';
+import type { Snapshot } from '../../../scenario/run.ts';
+import { listConnected, listServers } from '../../../snapshot/connectedServers.ts';
+import { hasYetToApply } from '../../../snapshot/logMarkers.ts';
+import { isMissing } from '../../../snapshot/missingSlots.ts';
+import { isUp } from '../../../snapshot/obstacles.ts';
+import { getLeaders } from '../../../snapshot/requestOutlook.ts';
+import { findConnectedLeader } from '../../facts/busyRunQueries.ts';
+import { cite, citeMessage, type Evidence, joinEvidence } from '../../facts/evidence.ts';
+import { getTakeoverEvidence } from '../../facts/focus/outcomeEvidence.ts';
+import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
+import { getCause } from '../../facts/recentEvents.ts';
 import {
   type CatchUp,
   type CatchUpSource,
   findCatchUpSource,
   listOpenLags,
-} from '../../facts/slots/catchUps';
-import { getDecidedValue } from '../../facts/slots/slotFacts';
-import { describeLostSlot } from '../describeLostSlot';
-import { describeMissingMajority } from '../oneWayCuts';
-import { hasOrHave, nameSlots, nameTakeover, type Sentence } from './names';
+} from '../../facts/slots/catchUps.ts';
+import { getDecidedValue } from '../../facts/slots/slotFacts.ts';
+import { describeLostSlot } from '../describeLostSlot.ts';
+import { describeMissingMajority } from '../oneWayCuts.ts';
+import { hasOrHave, nameSlots, nameTakeover, type Sentence } from './names.ts';
 
 export function describeTakeover(scope: OutcomeScope): Sentence {
   const { takeover, requests } = scope;

@@ -5,11 +5,11 @@ import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit'
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { buildScaledTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { SERVER_COMMANDS } from '../../../../web/services/commands/clusterCommands';
-import { getCommand } from '../../../../web/services/commands/command';
-import { createNetworkScenario } from '../../../session/sandbox/networkRun';
-import { startOver } from '../../../session/sandbox/newRun';
-import { getLeaders } from '../../../snapshot/requestOutlook';
+import { SERVER_COMMANDS } from '../../../../web/services/commands/clusterCommands.ts';
+import { getCommand } from '../../../../web/services/commands/command.ts';
+import { createNetworkScenario } from '../../../session/sandbox/networkRun.ts';
+import { startOver } from '../../../session/sandbox/newRun.ts';
+import { getLeaders } from '../../../snapshot/requestOutlook.ts';
 
 const readCaption = (run) => run.caption().replaceAll('\u00a0', ' ');
 

@@ -1,13 +1,19 @@
 import { sum } from 'd3-array';
-import type { ActorSystem, SystemAction, SystemState } from '../actorSystem';
-import { ensureNonZero } from '../fingerprint';
-import type { SearchLimits } from '../limits';
-import { encodeStep, getStepId, getStepKind, type StateRow, type StateSpace } from '../stateSpace';
-import { createActorTables } from './actorTables';
-import { createRowHasher } from './rowHasher';
-import { createRowWriter, type StepPlan } from './rowWriter';
-import { createStepLister } from './stepLister';
-import { createVerdictCache } from './verdictCache';
+import type { ActorSystem, SystemAction, SystemState } from '../actorSystem.ts';
+import { ensureNonZero } from '../fingerprint.ts';
+import type { SearchLimits } from '../limits.ts';
+import {
+  encodeStep,
+  getStepId,
+  getStepKind,
+  type StateRow,
+  type StateSpace,
+} from '../stateSpace.ts';
+import { createActorTables } from './actorTables.ts';
+import { createRowHasher } from './rowHasher.ts';
+import { createRowWriter, type StepPlan } from './rowWriter.ts';
+import { createStepLister } from './stepLister.ts';
+import { createVerdictCache } from './verdictCache.ts';
 
 export interface ActorSpace<N, M, G> extends StateSpace<SystemAction<M>> {
   /** Decodes a row back into values. */

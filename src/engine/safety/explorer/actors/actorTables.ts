@@ -1,12 +1,12 @@
-import type { ActorSystem } from '../actorSystem';
-import type { SearchLimits } from '../limits';
-import type { ModelBound } from '../stateSpace';
-import { type BudgetCounters, createBudgetCounters } from './budgets';
-import { createEnvelopeTable, type EnvelopeTable } from './envelopeTable';
-import { createFingerprinter } from './fingerprinter';
-import { createGhostTable, type GhostTable } from './ghostTable';
-import { createHandlerCache, type HandlerCache } from './handlerCache';
-import type { Interner } from './interner';
+import type { ActorSystem } from '../actorSystem.ts';
+import type { SearchLimits } from '../limits.ts';
+import type { ModelBound } from '../stateSpace.ts';
+import { type BudgetCounters, createBudgetCounters } from './budgets.ts';
+import { createEnvelopeTable, type EnvelopeTable } from './envelopeTable.ts';
+import { createFingerprinter } from './fingerprinter.ts';
+import { createGhostTable, type GhostTable } from './ghostTable.ts';
+import { createHandlerCache, type HandlerCache } from './handlerCache.ts';
+import type { Interner } from './interner.ts';
 
 /**
  * The interning tables of an actor system and the layout of a row: one id per node, the ghost

@@ -1,6 +1,6 @@
-import { partFingerprint } from '../fingerprint';
-import { BUDGET_KINDS, getBudgetLimit, type SearchLimits } from '../limits';
-import type { BudgetKind, Fingerprint } from '../stateSpace';
+import { partFingerprint } from '../fingerprint.ts';
+import { BUDGET_KINDS, getBudgetLimit, type SearchLimits } from '../limits.ts';
+import type { BudgetKind, Fingerprint } from '../stateSpace.ts';
 
 /**
  * Layout of the counters in a row that track each limited kind of step. Unlimited and forbidden

@@ -1,6 +1,6 @@
-import type { SystemEnvelope } from '../actorSystem';
-import type { Fingerprinter } from './fingerprinter';
-import { createInterner } from './interner';
+import type { SystemEnvelope } from '../actorSystem.ts';
+import type { Fingerprinter } from './fingerprinter.ts';
+import { createInterner } from './interner.ts';
 
 /** Interns messages together with their sender and receiver. */
 export interface EnvelopeTable<M> {

@@ -1,5 +1,5 @@
-import { mixWords, partFingerprint } from '../fingerprint';
-import type { Fingerprint } from '../stateSpace';
+import { mixWords, partFingerprint } from '../fingerprint.ts';
+import type { Fingerprint } from '../stateSpace.ts';
 
 /**
  * Fingerprints plain data, ignoring key order and undefined values. Sub-objects are cached by

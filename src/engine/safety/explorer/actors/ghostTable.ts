@@ -1,8 +1,8 @@
-import type { ActorSystem } from '../actorSystem';
-import { createPairMap } from '../tables/pairMap';
-import type { Fingerprinter } from './fingerprinter';
-import type { CompiledReaction, HandlerCache } from './handlerCache';
-import { createInterner, type Interner } from './interner';
+import type { ActorSystem } from '../actorSystem.ts';
+import { createPairMap } from '../tables/pairMap.ts';
+import type { Fingerprinter } from './fingerprinter.ts';
+import type { CompiledReaction, HandlerCache } from './handlerCache.ts';
+import { createInterner, type Interner } from './interner.ts';
 
 /**
  * Interns ghost states (history variables) and caches the result of each (ghost, reaction) pair.

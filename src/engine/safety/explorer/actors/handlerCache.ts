@@ -1,10 +1,10 @@
 import { sum } from 'd3-array';
-import type { ActorSystem, NodeMove, NodeReaction, NodeTransition } from '../actorSystem';
-import type { Fingerprint } from '../stateSpace';
-import { createPairMap } from '../tables/pairMap';
-import type { EnvelopeTable } from './envelopeTable';
-import type { Fingerprinter } from './fingerprinter';
-import { createInterner, type Interner } from './interner';
+import type { ActorSystem, NodeMove, NodeReaction, NodeTransition } from '../actorSystem.ts';
+import type { Fingerprint } from '../stateSpace.ts';
+import { createPairMap } from '../tables/pairMap.ts';
+import type { EnvelopeTable } from './envelopeTable.ts';
+import type { Fingerprinter } from './fingerprinter.ts';
+import { createInterner, type Interner } from './interner.ts';
 
 /**
  * A reaction in interned form: its changes to a row, and the delta to add to the row's fingerprint.

@@ -1,7 +1,7 @@
-import { mixWords, partFingerprint } from '../fingerprint';
-import type { Fingerprint } from '../stateSpace';
-import { createPairMap } from '../tables/pairMap';
-import type { Fingerprinter } from './fingerprinter';
+import { mixWords, partFingerprint } from '../fingerprint.ts';
+import type { Fingerprint } from '../stateSpace.ts';
+import { createPairMap } from '../tables/pairMap.ts';
+import type { Fingerprinter } from './fingerprinter.ts';
 
 /** Assigns ids to values, starting at 0. Equal plain data gets the same id. */
 export interface Interner<T> {

@@ -1,7 +1,7 @@
-import type { Fingerprint, StateRow } from '../stateSpace';
-import type { ActorTables } from './actorTables';
-import type { CompiledReaction } from './handlerCache';
-import type { Interner } from './interner';
+import type { Fingerprint, StateRow } from '../stateSpace.ts';
+import type { ActorTables } from './actorTables.ts';
+import type { CompiledReaction } from './handlerCache.ts';
+import type { Interner } from './interner.ts';
 
 /** Fingerprints a row, or part of one, by summing the fingerprints of its entries. */
 export interface RowHasher {

@@ -1,7 +1,7 @@
-import type { ActorSystem } from '../actorSystem';
-import { type StateRow, setRowLength } from '../stateSpace';
-import type { ActorTables } from './actorTables';
-import type { CompiledReaction } from './handlerCache';
+import type { ActorSystem } from '../actorSystem.ts';
+import { type StateRow, setRowLength } from '../stateSpace.ts';
+import type { ActorTables } from './actorTables.ts';
+import type { CompiledReaction } from './handlerCache.ts';
 
 /** How to apply a step. These objects are reused between listings. */
 export interface StepPlan {

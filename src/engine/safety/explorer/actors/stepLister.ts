@@ -1,17 +1,17 @@
-import type { MoveKind } from '../actorSystem';
+import type { MoveKind } from '../actorSystem.ts';
 import {
   type BudgetKind,
   encodeStep,
   type Fingerprint,
   type StateRow,
   type StepList,
-} from '../stateSpace';
-import { addStep, createStepList } from '../stepList';
-import type { ActorTables } from './actorTables';
-import { BUDGET_FORBIDDEN, BUDGET_UNLIMITED } from './budgets';
-import type { CompiledReaction } from './handlerCache';
-import type { RowHasher } from './rowHasher';
-import { NO_INDEX, type StepPlan } from './rowWriter';
+} from '../stateSpace.ts';
+import { addStep, createStepList } from '../stepList.ts';
+import type { ActorTables } from './actorTables.ts';
+import { BUDGET_FORBIDDEN, BUDGET_UNLIMITED } from './budgets.ts';
+import type { CompiledReaction } from './handlerCache.ts';
+import type { RowHasher } from './rowHasher.ts';
+import { NO_INDEX, type StepPlan } from './rowWriter.ts';
 
 /**
  * Lists the steps enabled in a row, with the fingerprints of their successors. Each call overwrites

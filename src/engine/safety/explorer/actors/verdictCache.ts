@@ -1,6 +1,6 @@
-import type { ActorSystem } from '../actorSystem';
-import { EMPTY_VERDICT, type StateVerdict } from '../stateSpace';
-import { createPairMap } from '../tables/pairMap';
+import type { ActorSystem } from '../actorSystem.ts';
+import { EMPTY_VERDICT, type StateVerdict } from '../stateSpace.ts';
+import { createPairMap } from '../tables/pairMap.ts';
 
 /** Caches state verdicts by the combined fingerprint of the nodes and the ghost state. */
 export interface VerdictCache<N, G> {

@@ -1,17 +1,17 @@
-import type { ActorSystem, NodeReaction } from '../actorSystem';
+import type { ActorSystem, NodeReaction } from '../actorSystem.ts';
 import {
   clientReceives,
   createClients,
   firstPuts,
   type RegisterClient,
   type RegisterMessage,
-} from './registerClients.testkit';
+} from './registerClients.testkit.ts';
 import {
   createInitialHistory,
   INITIAL_VALUE,
   type RegisterHistory,
   watchClients,
-} from './registerHistory.testkit';
+} from './registerHistory.testkit.ts';
 
 export type AbdNode = Server | RegisterClient;
 export type AbdMessage =

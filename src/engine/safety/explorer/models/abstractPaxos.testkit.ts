@@ -1,5 +1,5 @@
-import type { RowIds, RowModel } from '../rowModel';
-import { leastRow, permutations, sortedBlocks, subsets } from './permutations.testkit';
+import type { RowIds, RowModel } from '../rowModel.ts';
+import { leastRow, permutations, sortedBlocks, subsets } from './permutations.testkit.ts';
 
 /** Each introduces one deliberate bug. */
 export type Mutant =

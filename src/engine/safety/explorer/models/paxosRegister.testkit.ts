@@ -1,11 +1,11 @@
-import type { ActorSystem, NodeReaction } from '../actorSystem';
+import type { ActorSystem, NodeReaction } from '../actorSystem.ts';
 import {
   clientReceives,
   createClients,
   firstPuts,
   type RegisterClient,
   type RegisterMessage,
-} from './registerClients.testkit';
+} from './registerClients.testkit.ts';
 
 /** A write-once register using message-level single-decree Paxos, as in Stateright's `paxos.rs`. */
 export type PaxosNode = Server | RegisterClient;

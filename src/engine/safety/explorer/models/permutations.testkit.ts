@@ -1,4 +1,4 @@
-import type { RowIds } from '../rowModel';
+import type { RowIds } from '../rowModel.ts';
 
 /** All permutations of the numbers below `count`. */
 export function permutations(count: number): number[][] {

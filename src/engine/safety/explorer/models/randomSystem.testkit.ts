@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
-import type { ActorSystem, MoveKind, NodeMove, NodeReaction } from '../actorSystem';
-import type { SearchLimits } from '../limits';
+import type { ActorSystem, MoveKind, NodeMove, NodeReaction } from '../actorSystem.ts';
+import type { SearchLimits } from '../limits.ts';
 
 /**
  * Small random systems. A message triggers only higher-numbered messages and moves are bounded, so

@@ -1,4 +1,4 @@
-import type { NodeReaction, SystemEnvelope } from '../actorSystem';
+import type { NodeReaction, SystemEnvelope } from '../actorSystem.ts';
 
 /** Messages of the register clients, which write once and then read once. */
 export type RegisterMessage =

@@ -1,5 +1,5 @@
-import type { GhostUpdate, NodeTransition } from '../actorSystem';
-import { getClientValue, type RegisterMessage } from './registerClients.testkit';
+import type { GhostUpdate, NodeTransition } from '../actorSystem.ts';
+import { getClientValue, type RegisterMessage } from './registerClients.testkit.ts';
 
 /** The clients' operations, recorded as ghost state. */
 export interface RegisterHistory {

@@ -1,17 +1,17 @@
-import type { ActorSystem } from '../actorSystem';
+import type { ActorSystem } from '../actorSystem.ts';
 import {
   clientReceives,
   createClients,
   firstPuts,
   type RegisterClient,
   type RegisterMessage,
-} from './registerClients.testkit';
+} from './registerClients.testkit.ts';
 import {
   createInitialHistory,
   INITIAL_VALUE,
   type RegisterHistory,
   watchClients,
-} from './registerHistory.testkit';
+} from './registerHistory.testkit.ts';
 
 export type CopyNode = Copy | RegisterClient;
 

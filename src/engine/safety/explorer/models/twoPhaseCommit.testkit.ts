@@ -1,4 +1,4 @@
-import type { RowModel } from '../rowModel';
+import type { RowModel } from '../rowModel.ts';
 
 const [WORKING, PREPARED, COMMITTED, ABORTED] = [0, 1, 2, 3] as const;
 const [COMMIT_SENT, ABORT_SENT] = [1, 2] as const;

@@ -1,6 +1,6 @@
-import type { StateRow } from '../stateSpace';
-import { createIntList } from './intList';
-import { createRowStore } from './rowStore';
+import type { StateRow } from '../stateSpace.ts';
+import { createIntList } from './intList.ts';
+import { createRowStore } from './rowStore.ts';
 
 /**
  * The states waiting to be expanded. Rows are stored only here; after expansion only a state's

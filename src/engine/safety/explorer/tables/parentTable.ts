@@ -1,4 +1,4 @@
-import { createIntList } from './intList';
+import { createIntList } from './intList.ts';
 
 /**
  * Records how each state was first reached, in eight bytes per state, so that paths can be

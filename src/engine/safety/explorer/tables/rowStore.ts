@@ -1,4 +1,4 @@
-import type { StateRow } from '../stateSpace';
+import type { StateRow } from '../stateSpace.ts';
 
 /** Stores rows in one growable typed array, using 16-bit elements while all ids fit. */
 export interface RowStore {

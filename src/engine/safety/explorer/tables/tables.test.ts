@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '#lib/json';
-import { createFingerprinter } from '../actors/fingerprinter';
-import { createInterner } from '../actors/interner';
-import { createStateRow, type StateRow, setRowLength } from '../stateSpace';
-import { createQueueFrontier, createStackFrontier, type Frontier } from './frontier';
-import { createPairMap } from './pairMap';
-import { createVisitedSet } from './visitedSet';
+import { createFingerprinter } from '../actors/fingerprinter.ts';
+import { createInterner } from '../actors/interner.ts';
+import { createStateRow, type StateRow, setRowLength } from '../stateSpace.ts';
+import { createQueueFrontier, createStackFrontier, type Frontier } from './frontier.ts';
+import { createPairMap } from './pairMap.ts';
+import { createVisitedSet } from './visitedSet.ts';
 
 const lane = fc.oneof(fc.integer({ min: -3, max: 3 }), fc.integer());
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { createActorSystemSearch } from '../explore';
-import type { SearchLimits } from '../limits';
-import { paxosRegister } from '../models/paxosRegister.testkit';
-import type { SearchProgress, SearchResult } from '../result';
-import type { Search } from '../search';
-import type { WorkerCommand, WorkerReport } from './messages';
-import { serveSearches } from './serveSearches';
+import { createActorSystemSearch } from '../explore.ts';
+import type { SearchLimits } from '../limits.ts';
+import { paxosRegister } from '../models/paxosRegister.testkit.ts';
+import type { SearchProgress, SearchResult } from '../result.ts';
+import type { Search } from '../search.ts';
+import type { WorkerCommand, WorkerReport } from './messages.ts';
+import { serveSearches } from './serveSearches.ts';
 
 interface Request {
   readonly clients: number;

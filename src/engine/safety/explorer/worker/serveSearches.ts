@@ -1,4 +1,4 @@
-import type { WorkerCommand, WorkerReport } from './messages';
+import type { WorkerCommand, WorkerReport } from './messages.ts';
 
 export interface WorkerSearch<P, R> {
   /** Runs for about `ms` milliseconds. Returns true when finished. */

@@ -4,7 +4,7 @@ import {
   describeJsonValue,
   ParseError,
   parseWithSchema,
-} from '../../format/parseError';
+} from '../../format/parseError.ts';
 
 /**
  * Encodes a value compactly for a link: objects become arrays of their values, without the keys.

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
 import { msToMicros } from '#simulator/time';
-import { decodeScenario, type Scenario } from '../../format';
-import { scenarioToJson } from '../../format/encode';
-import { MAX_TIME_MS, SCENARIO_ID } from '../../format/limits';
-import { appendPointer, ParseError, parseWithSchema } from '../../format/parseError';
-import * as a from '../../format/primitiveSchemas';
-import type { Deviation } from '../deviations';
-import { SHORT_DIGEST_LENGTH } from '../digests';
-import { MAX_RUN_EVENTS, type RunPath } from '../replay';
-import { listCodec, objectCodec, schemaCodec } from './compactCodecs';
-import { clusterEventCodec } from './eventCodec';
+import { scenarioToJson } from '../../format/encode.ts';
+import { decodeScenario, type Scenario } from '../../format/index.ts';
+import { MAX_TIME_MS, SCENARIO_ID } from '../../format/limits.ts';
+import { appendPointer, ParseError, parseWithSchema } from '../../format/parseError.ts';
+import * as a from '../../format/primitiveSchemas.ts';
+import type { Deviation } from '../deviations.ts';
+import { SHORT_DIGEST_LENGTH } from '../digests.ts';
+import { MAX_RUN_EVENTS, type RunPath } from '../replay.ts';
+import { listCodec, objectCodec, schemaCodec } from './compactCodecs.ts';
+import { clusterEventCodec } from './eventCodec.ts';
 
 /** Either a bundled scenario, with its digest when the link was made, or an inline scenario. */
 export type LinkScenarioSource =

@@ -1,11 +1,11 @@
-import { decodePlaylist } from '../../format/playlist';
+import { decodePlaylist } from '../../format/playlist.ts';
 import {
   catchLinkErrors,
   type EncodedLink,
   type LinkError,
   packLinkJson,
   unpackLinkJson,
-} from './codec';
+} from './codec.ts';
 
 /** Encodes the text of a playlist file as the value of `#order=`. */
 export function encodePlaylistLink(file: string): EncodedLink {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../format';
+import type { Scenario } from '../../format/index.ts';
 
 /**
  * The digests that these exercises had while they offered every timer. An attempt from that time may

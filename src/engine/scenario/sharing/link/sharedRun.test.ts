@@ -15,19 +15,19 @@ import {
   toSharedRun,
 } from '#testing/engine/scenario/interactiveRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
-import type { Scenario } from '../../format';
-import { createRun, type Snapshot } from '../../run';
-import { digestSnapshot } from '../digests';
-import { replayRunPath, runGeneratorToEnd } from '../replay';
-import { decodeRunLink } from './codec';
-import type { RunLink } from './linkBody';
+import type { Scenario } from '../../format/index.ts';
+import { createRun, type Snapshot } from '../../run.ts';
+import { digestSnapshot } from '../digests.ts';
+import { replayRunPath, runGeneratorToEnd } from '../replay.ts';
+import { decodeRunLink } from './codec.ts';
+import type { RunLink } from './linkBody.ts';
 import {
   encodeSharedRun,
   matchesSharedSnapshot,
   type ResolvedLink,
   resolveLinkScenario,
   type SharedRun,
-} from './sharedRun';
+} from './sharedRun.ts';
 
 async function textOf(shared: SharedRun<{ kind: 'server'; server: number }>): Promise<string> {
   const encoded = encodeSharedRun(shared, testSelectionSchema);

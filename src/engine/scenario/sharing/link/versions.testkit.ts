@@ -1,5 +1,5 @@
-import type { Deviation, UntimedClusterEvent } from '../deviations';
-import type { RunLink } from './linkBody';
+import type { Deviation, UntimedClusterEvent } from '../deviations.ts';
+import type { RunLink } from './linkBody.ts';
 
 const call = { op: 'append', key: 'k', value: 'é "\u2028', servers: [2, 1] } as const;
 

@@ -13,11 +13,11 @@ import {
   scenarioWithCluster,
 } from '#testing/engine/scenario/interactiveRuns.testkit';
 import { sampleCases, scaleCount, scaleMinimum } from '#testing/lib/scale.testkit';
-import { decodeScenario, type Scenario, type Step } from '../../format';
-import { createRun, type Snapshot } from '../../run';
-import { runToVerdict } from '../../verdict';
-import { runGeneratorToEnd } from '../replay';
-import { type Recording, type RecordingOptions, recordAsScenario } from './recordAsScenario';
+import { decodeScenario, type Scenario, type Step } from '../../format/index.ts';
+import { createRun, type Snapshot } from '../../run.ts';
+import { runToVerdict } from '../../verdict.ts';
+import { runGeneratorToEnd } from '../replay.ts';
+import { type Recording, type RecordingOptions, recordAsScenario } from './recordAsScenario.ts';
 
 function read(text: string): Scenario {
   const decoded = decodeScenario(text);

@@ -1,11 +1,16 @@
-import { decodeScenario, type Scenario, type ScenarioPlayback, type Step } from '../../format';
-import { encodeScenario } from '../../format/encode';
-import { MAX_TITLE_LENGTH } from '../../format/limits';
-import type { Run } from '../../run';
-import { isAuthored, isPuzzle } from '../../runKinds';
-import { markAsContinuable } from '../../savedNetworkRun';
-import { type ReplayEnd, type ReplayedEvent, type RunPath, replayRunPath } from '../replay';
-import { createScriptWriter, type RecordedText } from './scriptWriter';
+import { encodeScenario } from '../../format/encode.ts';
+import {
+  decodeScenario,
+  type Scenario,
+  type ScenarioPlayback,
+  type Step,
+} from '../../format/index.ts';
+import { MAX_TITLE_LENGTH } from '../../format/limits.ts';
+import type { Run } from '../../run.ts';
+import { isAuthored, isPuzzle } from '../../runKinds.ts';
+import { markAsContinuable } from '../../savedNetworkRun.ts';
+import { type ReplayEnd, type ReplayedEvent, type RunPath, replayRunPath } from '../replay.ts';
+import { createScriptWriter, type RecordedText } from './scriptWriter.ts';
 
 export interface RecordingOptions {
   readonly title?: string;

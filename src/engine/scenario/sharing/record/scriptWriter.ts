@@ -2,11 +2,11 @@ import { isJsonEqual } from '#lib/json';
 import type { ClusterEvent } from '#protocols/api/world';
 import { getClusterKernel } from '#protocols/registry/kernels';
 import { type Micros, microsToMs } from '#simulator/time';
-import type { Scenario, Step, StepArgs } from '../../format';
-import type { Run, Snapshot } from '../../run';
-import { getStepAction } from '../../stepEvents';
-import type { ReplayEnd, ReplayedEvent } from '../replay';
-import { eventToStep } from './eventToStep';
+import type { Scenario, Step, StepArgs } from '../../format/index.ts';
+import type { Run, Snapshot } from '../../run.ts';
+import { getStepAction } from '../../stepEvents.ts';
+import type { ReplayEnd, ReplayedEvent } from '../replay.ts';
+import { eventToStep } from './eventToStep.ts';
 
 /** The snapshot after `eventIndex` events. */
 interface RecordedPosition {

@@ -1,6 +1,6 @@
-import type { WorkProgress } from '../../state/state';
-import type { FrameScheduler } from './clock';
-import type { SessionCore } from './sessionCore';
+import type { WorkProgress } from '../../state/state.ts';
+import type { FrameScheduler } from './clock.ts';
+import type { SessionCore } from './sessionCore.ts';
 
 /** The work budget per frame, after which the page renders and handles input. */
 const CHUNK_MS = 12;

@@ -1,9 +1,9 @@
 import { bisectRight } from 'd3-array';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import type { EventMatches, EventSearch, SearchableBranch } from '../../state/eventSearch';
-import type { EventSearchState } from '../../state/state';
-import { startTimeBudget } from './chunkedWork';
-import type { FrameScheduler } from './clock';
+import type { EventMatches, EventSearch, SearchableBranch } from '../../state/eventSearch.ts';
+import type { EventSearchState } from '../../state/state.ts';
+import { startTimeBudget } from './chunkedWork.ts';
+import type { FrameScheduler } from './clock.ts';
 
 export const EMPTY_EVENT_SEARCH: EventSearchState = {
   text: '',

@@ -1,10 +1,10 @@
-import type { Branch } from '../../../history/branch';
-import type { RequestedStop } from '../../../history/slides';
-import type { Stop, StopSearch } from '../../../narration/stops/stops';
-import type { Snapshot } from '../../../scenario/run';
-import { runInFrameChunks } from './chunkedWork';
-import { getRunLimitWarning } from './runLimits';
-import type { SessionCore } from './sessionCore';
+import type { Branch } from '../../../history/branch.ts';
+import type { RequestedStop } from '../../../history/slides.ts';
+import type { Stop, StopSearch } from '../../../narration/stops/stops.ts';
+import type { Snapshot } from '../../../scenario/run.ts';
+import { runInFrameChunks } from './chunkedWork.ts';
+import { getRunLimitWarning } from './runLimits.ts';
+import type { SessionCore } from './sessionCore.ts';
 /**
  * Moves the cursor to a stop, and shows its caption.
  * @param stop null for the start of the run

@@ -1,8 +1,8 @@
-import { type Branch, createBranch } from '../../../history/branch';
-import { type BranchManager, createBranchManager } from '../../../history/branchManager';
-import type { LessonDraft } from '../../../history/lessonDraft';
-import { createUndoHistory, type UndoHistory } from '../../../history/undoHistory';
-import type { Run } from '../../../scenario/run';
+import { type Branch, createBranch } from '../../../history/branch.ts';
+import { type BranchManager, createBranchManager } from '../../../history/branchManager.ts';
+import type { LessonDraft } from '../../../history/lessonDraft.ts';
+import { createUndoHistory, type UndoHistory } from '../../../history/undoHistory.ts';
+import type { Run } from '../../../scenario/run.ts';
 
 /** A run with all that the user has done in it. Opening, replacing and returning swap this one object. */
 export interface OpenRun {

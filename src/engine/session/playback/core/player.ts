@@ -7,8 +7,8 @@ import {
   type PlayerEvent,
   type PlayerState,
   playerMachine,
-} from '../../state/playerMachine';
-import type { SessionState } from '../../state/state';
+} from '../../state/playerMachine.ts';
+import type { SessionState } from '../../state/state.ts';
 
 /** The running player machine. Nothing else writes `player` or `playing` in the session's store. */
 export interface Player {

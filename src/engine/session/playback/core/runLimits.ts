@@ -1,5 +1,5 @@
-import type { Branch } from '../../../history/branch';
-import { MAX_RUN_EVENTS } from '../../../scenario/sharing/replay';
+import type { Branch } from '../../../history/branch.ts';
+import { MAX_RUN_EVENTS } from '../../../scenario/sharing/replay.ts';
 
 /** Whether memory is nearly full; undefined if the browser does not report it. */
 export type MemoryCheck = () => boolean | undefined;

@@ -1,10 +1,10 @@
-import type { CopiedBranches } from '../../../history/branchManager';
-import type { Scenario } from '../../../scenario/format/types';
-import type { Run } from '../../../scenario/run';
-import { type RunPath, replayRunPath } from '../../../scenario/sharing/replay';
-import type { SelectionTarget } from '../../../snapshot/selectionTarget';
-import { runInFrameChunks } from './chunkedWork';
-import type { SessionCore } from './sessionCore';
+import type { CopiedBranches } from '../../../history/branchManager.ts';
+import type { Scenario } from '../../../scenario/format/types.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { type RunPath, replayRunPath } from '../../../scenario/sharing/replay.ts';
+import type { SelectionTarget } from '../../../snapshot/selectionTarget.ts';
+import { runInFrameChunks } from './chunkedWork.ts';
+import type { SessionCore } from './sessionCore.ts';
 
 type StoredRun = Parameters<RunLoader['openRunPath']>;
 

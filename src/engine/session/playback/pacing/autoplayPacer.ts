@@ -1,10 +1,10 @@
 import type { Micros } from '#simulator/time';
-import type { Branch } from '../../../history/branch';
-import type { CaptionTopic, SessionState } from '../../state/state';
-import { type BusyPacer, createBusyPacer } from './busyPacer';
-import { createLegPlayer } from './legPlayer';
-import type { Pacer } from './pacer';
-import { createRunPacer } from './runPacer';
+import type { Branch } from '../../../history/branch.ts';
+import type { CaptionTopic, SessionState } from '../../state/state.ts';
+import { type BusyPacer, createBusyPacer } from './busyPacer.ts';
+import { createLegPlayer } from './legPlayer.ts';
+import type { Pacer } from './pacer.ts';
+import { createRunPacer } from './runPacer.ts';
 
 /** Slows down a message under the pointer, so that it can be clicked. */
 const HOVER_SPEED_FACTOR = 0.15;

@@ -5,9 +5,9 @@ import { says, startsWith } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
-import { formatClerkCall } from '../../../snapshot/keyValue';
-import { ROUND_MS } from './leg';
-import { createReader } from './readingTime';
+import { formatClerkCall } from '../../../snapshot/keyValue.ts';
+import { ROUND_MS } from './leg.ts';
+import { createReader } from './readingTime.ts';
 
 const BACKLOG = /with (\d+) more queued/;
 const TURN = /^C(\d)’s (.+) (?:succeeded|returns .+|finds nothing)\. C1 sends (.+), with/;

@@ -4,15 +4,15 @@
  * Keep sending. Next phase keeps all stops.
  */
 
-import type { Branch, BranchStep } from '../../../history/branch';
-import { findLastAction } from '../../../narration/facts/busyRunQueries';
-import { getRequestedAt } from '../../../narration/facts/openRound';
-import { listCatchUps } from '../../../narration/facts/slots/catchUps';
-import { findLateNews } from '../../../narration/stops/busyNews';
-import { toActionStop } from '../../../narration/stops/busyStops';
-import type { Milestone } from '../../../narration/stops/milestones';
-import { findClusterObstacle } from '../../../snapshot/obstacles';
-import { countQueuedCalls, getQueueLength } from '../../../snapshot/queuedCalls';
+import type { Branch, BranchStep } from '../../../history/branch.ts';
+import { findLastAction } from '../../../narration/facts/busyRunQueries.ts';
+import { getRequestedAt } from '../../../narration/facts/openRound.ts';
+import { listCatchUps } from '../../../narration/facts/slots/catchUps.ts';
+import { findLateNews } from '../../../narration/stops/busyNews.ts';
+import { toActionStop } from '../../../narration/stops/busyStops.ts';
+import type { Milestone } from '../../../narration/stops/milestones.ts';
+import { findClusterObstacle } from '../../../snapshot/obstacles.ts';
+import { countQueuedCalls, getQueueLength } from '../../../snapshot/queuedCalls.ts';
 
 /** Whether Play passes a milestone of the request at the cursor without a caption of its own. */
 export function isPassedInBacklog(milestone: Milestone, branch: Branch): boolean {

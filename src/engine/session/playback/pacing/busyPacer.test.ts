@@ -9,7 +9,7 @@ import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { FRAMES_PER_SECOND, openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { createReader } from './readingTime';
+import { createReader } from './readingTime.ts';
 
 const FRAME_MS = 1000 / FRAMES_PER_SECOND;
 

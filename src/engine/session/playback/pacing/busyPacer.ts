@@ -1,8 +1,8 @@
-import type { Branch, BranchStep } from '../../../history/branch';
-import { findIdleClient } from '../../../history/visibleChanges';
-import { findLastAction } from '../../../narration/facts/busyRunQueries';
-import { getRequestedAt } from '../../../narration/facts/openRound';
-import { awaitsLongCatchUp } from '../../../narration/facts/slots/catchUps';
+import type { Branch, BranchStep } from '../../../history/branch.ts';
+import { findIdleClient } from '../../../history/visibleChanges.ts';
+import { findLastAction } from '../../../narration/facts/busyRunQueries.ts';
+import { getRequestedAt } from '../../../narration/facts/openRound.ts';
+import { awaitsLongCatchUp } from '../../../narration/facts/slots/catchUps.ts';
 import {
   type BusyState,
   type BusyStop,
@@ -11,15 +11,15 @@ import {
   passStop,
   ROUTINE_STATE,
   toActionStop,
-} from '../../../narration/stops/busyStops';
-import { hasPart, resumeMilestones } from '../../../narration/stops/milestones';
-import { findPreviousBusyStop } from '../../../narration/stops/previousBusyStop';
-import { SANDBOX_SPEED } from '../../state/speed';
-import type { CaptionTopic, SessionState } from '../../state/state';
-import { advanceTo } from '../core/moves';
-import { ROUND_MS } from './leg';
-import type { LegPlayer, Way } from './legPlayer';
-import type { Pacer } from './pacer';
+} from '../../../narration/stops/busyStops.ts';
+import { hasPart, resumeMilestones } from '../../../narration/stops/milestones.ts';
+import { findPreviousBusyStop } from '../../../narration/stops/previousBusyStop.ts';
+import { SANDBOX_SPEED } from '../../state/speed.ts';
+import type { CaptionTopic, SessionState } from '../../state/state.ts';
+import { advanceTo } from '../core/moves.ts';
+import { ROUND_MS } from './leg.ts';
+import type { LegPlayer, Way } from './legPlayer.ts';
+import type { Pacer } from './pacer.ts';
 
 /** Plays the stops of Keep sending (`busyStops.ts`), and says when its next requests may be sent. */
 export interface BusyPacer extends Pacer {

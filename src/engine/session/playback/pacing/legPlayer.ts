@@ -1,8 +1,8 @@
 import type { Micros } from '#simulator/time';
-import type { Branch, BranchStep } from '../../../history/branch';
-import type { Run } from '../../../scenario/run';
-import { type Leg, planLeg } from './leg';
-import { createReader } from './readingTime';
+import type { Branch, BranchStep } from '../../../history/branch.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { type Leg, planLeg } from './leg.ts';
+import { createReader } from './readingTime.ts';
 
 /** The way from the cursor to the next stop. */
 export interface Way {

@@ -4,8 +4,8 @@ import {
   createExperimentScenario,
   getExperiments,
   playExperiment,
-} from '../../experiments/experiments';
-import { getReadingMs } from './readingTime';
+} from '../../experiments/experiments.ts';
+import { getReadingMs } from './readingTime.ts';
 
 test('a request ends an experiment that stops only at its captions, so Play gives each phase its reading time', () => {
   const experiment = getExperiments('basic').find(({ id }) => id === 'garbageCollection');

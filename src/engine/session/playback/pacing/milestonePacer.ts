@@ -1,20 +1,20 @@
 import type { Micros } from '#simulator/time';
-import type { Branch, BranchStep } from '../../../history/branch';
-import { getStep } from '../../../history/visibleChanges';
-import type { Milestone, MilestoneFinder } from '../../../narration/stops/milestones';
+import type { Branch, BranchStep } from '../../../history/branch.ts';
+import { getStep } from '../../../history/visibleChanges.ts';
+import type { Milestone, MilestoneFinder } from '../../../narration/stops/milestones.ts';
 import {
   fallTogether,
   hasPart,
   isMilestone,
   resumeMilestones,
-} from '../../../narration/stops/milestones';
-import { getStopsUntilRest } from '../../../narration/stops/rest';
-import type { Stop } from '../../../narration/stops/stops';
-import { stopsOnlyAtCaptions } from '../../../scenario/runKinds';
-import type { CaptionTopic } from '../../state/state';
-import { isPassedInBacklog, turnsToNextRequest } from './backlog';
-import { ROUND_MS } from './leg';
-import type { LegPlayer, Way } from './legPlayer';
+} from '../../../narration/stops/milestones.ts';
+import { getStopsUntilRest } from '../../../narration/stops/rest.ts';
+import type { Stop } from '../../../narration/stops/stops.ts';
+import { stopsOnlyAtCaptions } from '../../../scenario/runKinds.ts';
+import type { CaptionTopic } from '../../state/state.ts';
+import { isPassedInBacklog, turnsToNextRequest } from './backlog.ts';
+import { ROUND_MS } from './leg.ts';
+import type { LegPlayer, Way } from './legPlayer.ts';
 
 /** Follows the milestones that autoplay passes, and finds the way to the next. */
 export interface MilestonePacer {

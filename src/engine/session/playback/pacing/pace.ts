@@ -1,7 +1,7 @@
-import { isExperiment } from '../../../scenario/runKinds';
-import { isClockRunning } from '../../state/playerMachine';
-import { SANDBOX_SPEED } from '../../state/speed';
-import type { SessionState } from '../../state/state';
+import { isExperiment } from '../../../scenario/runKinds.ts';
+import { isClockRunning } from '../../state/playerMachine.ts';
+import { SANDBOX_SPEED } from '../../state/speed.ts';
+import type { SessionState } from '../../state/state.ts';
 
 type PacedState = Pick<SessionState, 'speed' | 'lesson' | 'scenario'>;
 

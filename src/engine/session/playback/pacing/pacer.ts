@@ -1,5 +1,5 @@
 import type { Micros } from '#simulator/time';
-import type { CaptionTopic } from '../../state/state';
+import type { CaptionTopic } from '../../state/state.ts';
 
 /** The real time of one frame. */
 export interface FrameTime {

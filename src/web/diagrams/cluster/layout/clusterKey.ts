@@ -1,6 +1,6 @@
-import { explainSigns, SIGN_GAP } from '../../keySigns';
-import type { ClusterModel } from '../types';
-import type { Scene } from './layoutScene';
+import { explainSigns, SIGN_GAP } from '../../keySigns.ts';
+import type { ClusterModel } from '../types.ts';
+import type { Scene } from './layoutScene.ts';
 
 /** The legend under the cluster diagram, which explains the symbols that are drawn. */
 export function formatClusterKey(model: ClusterModel, { messages, discTexts }: Scene): string {

@@ -1,11 +1,11 @@
 /* What the layout's passes hand on. Each takes the drawing so far, and returns it with more in it. */
 
 import type { Point, Size } from '#lib/geometry';
-import type { ClusterOptions } from '../options';
-import type { MessageModel, QuorumModel, TextLine } from '../types';
-import { type CenteredBox, getDirection, movePoint, type Path } from './geometry';
-import type { Partition } from './partitionLine';
-import type { RouteRoom } from './routes';
+import type { ClusterOptions } from '../options.ts';
+import type { MessageModel, QuorumModel, TextLine } from '../types.ts';
+import { type CenteredBox, getDirection, movePoint, type Path } from './geometry.ts';
+import type { Partition } from './partitionLine.ts';
+import type { RouteRoom } from './routes.ts';
 
 export interface Drawing extends RouteRoom {
   readonly options: ClusterOptions;

@@ -1,7 +1,7 @@
-import { getTextWidth } from '../../textWidth';
-import { type CenteredBox, centeredBoxesOverlap, fitBox, pathCrossesBox } from './geometry';
-import type { Scene } from './layoutScene';
-import type { NodeLayout } from './nodeLayout';
+import { getTextWidth } from '../../textWidth.ts';
+import { type CenteredBox, centeredBoxesOverlap, fitBox, pathCrossesBox } from './geometry.ts';
+import type { Scene } from './layoutScene.ts';
+import type { NodeLayout } from './nodeLayout.ts';
 
 /**
  * The places to try for a line of text, as shares of the picture's width and height. The top

@@ -2,8 +2,8 @@
 
 import { pairs } from 'd3-array';
 import type { Point, Size } from '#lib/geometry';
-import type { MessageModel, TextLine, TextPart } from '../types';
-import { type Arrow, type Drawing, getHeadBox, type Pill, type PillForm } from './drawing';
+import type { MessageModel, TextLine, TextPart } from '../types.ts';
+import { type Arrow, type Drawing, getHeadBox, type Pill, type PillForm } from './drawing.ts';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -19,9 +19,9 @@ import {
   movePoint,
   type Path,
   pathCrossesBox,
-} from './geometry';
-import { getObstacleCost, listArrowRoutes } from './routeArrows';
-import { getLabelSize, getNoteSize, wrapLine } from './textLayout';
+} from './geometry.ts';
+import { getObstacleCost, listArrowRoutes } from './routeArrows.ts';
+import { getLabelSize, getNoteSize, wrapLine } from './textLayout.ts';
 
 /** The positions to try for a label, as fractions of its arrow's length, best first. */
 export const POSITIONS = [0.5, 0.44, 0.56, 0.37, 0.63, 0.3, 0.7, 0.2, 0.8];

@@ -1,7 +1,7 @@
 import { minIndex, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import type { Point, Size } from '#lib/geometry';
-import type { ClusterModel, MessageModel, ServerModel } from '../types';
+import type { ClusterModel, MessageModel, ServerModel } from '../types.ts';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -11,11 +11,11 @@ import {
   getEdgePoint,
   getPointOnPath,
   pathCrossesBox,
-} from './geometry';
-import { layoutNodes } from './layoutNodes';
-import { layoutScene } from './layoutScene';
-import type { PlacedMessage } from './placeMessages';
-import { createCardShape, fitCardContent } from './textLayout';
+} from './geometry.ts';
+import { layoutNodes } from './layoutNodes.ts';
+import { layoutScene } from './layoutScene.ts';
+import type { PlacedMessage } from './placeMessages.ts';
+import { createCardShape, fitCardContent } from './textLayout.ts';
 
 const SANDBOX = { width: 39, height: 24 };
 const SLIDE = { width: 65, height: 24 };

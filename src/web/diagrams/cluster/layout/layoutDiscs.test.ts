@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { centeredBoxesOverlap } from './geometry';
-import { layoutDiscs } from './layoutDiscs';
+import { centeredBoxesOverlap } from './geometry.ts';
+import { layoutDiscs } from './layoutDiscs.ts';
 
 /** The cluster's share of a laptop, a projector and a phone, in em. */
 const SIZES = [

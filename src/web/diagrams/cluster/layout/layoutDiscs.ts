@@ -9,7 +9,7 @@
  */
 
 import type { Size } from '#lib/geometry';
-import { type CenteredBox, centeredBoxesOverlap, distance, fitBox, growBox } from './geometry';
+import { type CenteredBox, centeredBoxesOverlap, distance, fitBox, growBox } from './geometry.ts';
 import {
   CLIENT,
   CLIENT_ROW_HEIGHT,
@@ -21,8 +21,8 @@ import {
   placeClientsInRow,
   placeInCorners,
   placeOnRing,
-} from './nodeLayout';
-import { LINE_HEIGHT } from './textLayout';
+} from './nodeLayout.ts';
+import { LINE_HEIGHT } from './textLayout.ts';
 
 /** The diameters to try for a server's disc, including the ring around it, largest first. */
 const DIAMETERS = [5.8, 5.2, 4.6, 4, 3.5];

@@ -1,9 +1,9 @@
 import { sum } from 'd3-array';
 import type { Size } from '#lib/geometry';
 import { clamp } from '#lib/geometry';
-import { getTextWidth } from '../../textWidth';
-import type { ServerGroup } from '../types';
-import type { CenteredBox } from './geometry';
+import { getTextWidth } from '../../textWidth.ts';
+import type { ServerGroup } from '../types.ts';
+import type { CenteredBox } from './geometry.ts';
 import {
   type CardBox,
   CLIENT,
@@ -12,8 +12,8 @@ import {
   MIN_ZOOM,
   type NodeLayout,
   placeClientsInRow,
-} from './nodeLayout';
-import { type CardShape, createCardShape, getCardLines, PADDINGS } from './textLayout';
+} from './nodeLayout.ts';
+import { type CardShape, createCardShape, getCardLines, PADDINGS } from './textLayout.ts';
 
 const PADDING = 0.6;
 const TITLE_HEIGHT = 1.9;

@@ -1,10 +1,10 @@
 import { extent } from 'd3-array';
 import type { Size } from '#lib/geometry';
 import { clamp } from '#lib/geometry';
-import type { Density } from '../types';
-import { type CenteredBox, centeredBoxesOverlap } from './geometry';
-import { layoutDiscs } from './layoutDiscs';
-import { layoutGroups } from './layoutGroups';
+import type { Density } from '../types.ts';
+import { type CenteredBox, centeredBoxesOverlap } from './geometry.ts';
+import { layoutDiscs } from './layoutDiscs.ts';
+import { layoutGroups } from './layoutGroups.ts';
 import {
   type CardBox,
   CLIENT,
@@ -18,10 +18,10 @@ import {
   placeClientsInRow,
   placeInCorners,
   placeOnRing,
-} from './nodeLayout';
-import { canSplitStraight } from './partitionLine';
-import { seatClients } from './seatClients';
-import { type CardShape, createCardShape, PADDINGS } from './textLayout';
+} from './nodeLayout.ts';
+import { canSplitStraight } from './partitionLine.ts';
+import { seatClients } from './seatClients.ts';
+import { type CardShape, createCardShape, PADDINGS } from './textLayout.ts';
 
 const MIN_CARD_GAP = 0.5;
 /** The length that the links between cards should keep when the text grows or the ring is full. */

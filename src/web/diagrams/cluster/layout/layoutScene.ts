@@ -1,17 +1,17 @@
-import { CLUSTER_OPTIONS, type ClusterOptions } from '../options';
-import type { ClusterModel, Density, QuorumModel, ServerModel } from '../types';
-import { type Drawing, getBoxes, type PlacedNote } from './drawing';
-import { type CenteredBox, growBox, type Path } from './geometry';
-import type { CardBox, NodeLayout } from './nodeLayout';
-import { getPartition, type Partition } from './partitionLine';
-import { placeArrows, placeContextPills } from './placeArrows';
-import { type PlacedLink, placeClientLinks, placeCutNotes, placeLinks } from './placeLinks';
-import { type PlacedMessage, placeMessages } from './placeMessages';
-import { markIfCrossed } from './placeNotes';
-import { placeChosenNotes, placeQuorumNotes } from './placeQuorumNotes';
-import { type DiscText, type PlacedClient, placeClients, placeDiscTexts } from './placeTexts';
-import { getOutline, getQuorumPath, levelFeet, QUORUM_MARGIN } from './quorumGround';
-import { trimCard } from './textLayout';
+import { CLUSTER_OPTIONS, type ClusterOptions } from '../options.ts';
+import type { ClusterModel, Density, QuorumModel, ServerModel } from '../types.ts';
+import { type Drawing, getBoxes, type PlacedNote } from './drawing.ts';
+import { type CenteredBox, growBox, type Path } from './geometry.ts';
+import type { CardBox, NodeLayout } from './nodeLayout.ts';
+import { getPartition, type Partition } from './partitionLine.ts';
+import { placeArrows, placeContextPills } from './placeArrows.ts';
+import { type PlacedLink, placeClientLinks, placeCutNotes, placeLinks } from './placeLinks.ts';
+import { type PlacedMessage, placeMessages } from './placeMessages.ts';
+import { markIfCrossed } from './placeNotes.ts';
+import { placeChosenNotes, placeQuorumNotes } from './placeQuorumNotes.ts';
+import { type DiscText, type PlacedClient, placeClients, placeDiscTexts } from './placeTexts.ts';
+import { getOutline, getQuorumPath, levelFeet, QUORUM_MARGIN } from './quorumGround.ts';
+import { trimCard } from './textLayout.ts';
 
 export interface Scene {
   readonly servers: readonly CardBox[];

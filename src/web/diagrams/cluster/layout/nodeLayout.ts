@@ -1,7 +1,7 @@
 import type { Size } from '#lib/geometry';
-import type { ServerGroup } from '../types';
-import type { CenteredBox } from './geometry';
-import type { CardShape } from './textLayout';
+import type { ServerGroup } from '../types.ts';
+import type { CenteredBox } from './geometry.ts';
+import type { CardShape } from './textLayout.ts';
 
 /**
  * The facts about a cluster that decide where its servers and clients stand. They are constant

@@ -1,8 +1,8 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { isInHull, pathCrossesBox } from './geometry';
-import { layoutNodes } from './layoutNodes';
-import { getPartition } from './partitionLine';
+import { isInHull, pathCrossesBox } from './geometry.ts';
+import { layoutNodes } from './layoutNodes.ts';
+import { getPartition } from './partitionLine.ts';
 
 const servers = [1, 2, 3, 4, 5].map((id) => ({ id }));
 const clients = [

@@ -2,7 +2,7 @@
 
 import { cross, max, min, pairs, range } from 'd3-array';
 import { clamp, type Point } from '#lib/geometry';
-import type { ClusterModel } from '../types';
+import type { ClusterModel } from '../types.ts';
 import {
   type CenteredBox,
   findCrossing,
@@ -13,8 +13,8 @@ import {
   isInHull,
   type Path,
   pathCrossesBox,
-} from './geometry';
-import { MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout';
+} from './geometry.ts';
+import { MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout.ts';
 
 export interface Partition {
   readonly line: Path;

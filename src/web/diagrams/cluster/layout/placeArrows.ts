@@ -1,12 +1,12 @@
 /* Decides in which order the messages get their routes and their pills. */
 
 import { sort } from 'd3-array';
-import type { ClusterModel, MessageModel } from '../types';
-import { type Drawing, getArrows, getHeadBox } from './drawing';
-import { centeredBoxesOverlap } from './geometry';
-import { isCut } from './placeLinks';
-import { placePills, repeatPills } from './placeMessages';
-import { routeArrows } from './routeArrows';
+import type { ClusterModel, MessageModel } from '../types.ts';
+import { type Drawing, getArrows, getHeadBox } from './drawing.ts';
+import { centeredBoxesOverlap } from './geometry.ts';
+import { isCut } from './placeLinks.ts';
+import { placePills, repeatPills } from './placeMessages.ts';
+import { routeArrows } from './routeArrows.ts';
 
 const isPale = ({ isFaint, isMinor }: MessageModel): boolean => Boolean(isFaint || isMinor);
 

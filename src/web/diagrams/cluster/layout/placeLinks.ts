@@ -2,8 +2,8 @@
 
 import { range } from 'd3-array';
 import type { Point } from '#lib/geometry';
-import type { ClusterModel, ServerModel, TextLine } from '../types';
-import { addNote, type Drawing, type PlacedNote } from './drawing';
+import type { ClusterModel, ServerModel, TextLine } from '../types.ts';
+import { addNote, type Drawing, type PlacedNote } from './drawing.ts';
 import {
   type CenteredBox,
   getPointOnPath,
@@ -11,11 +11,11 @@ import {
   isInHull,
   type Path,
   pathCrossesBox,
-} from './geometry';
-import type { Partition } from './partitionLine';
-import { findNote } from './placeNotes';
-import { getLinkLine } from './routes';
-import { getNoteSize } from './textLayout';
+} from './geometry.ts';
+import type { Partition } from './partitionLine.ts';
+import { findNote } from './placeNotes.ts';
+import { getLinkLine } from './routes.ts';
+import { getNoteSize } from './textLayout.ts';
 
 export interface PlacedLink {
   readonly ends: readonly [number, number];

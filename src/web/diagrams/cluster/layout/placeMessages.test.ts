@@ -1,7 +1,7 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { containsPoint } from './geometry';
-import { placeMessages } from './placeMessages';
+import { containsPoint } from './geometry.ts';
+import { placeMessages } from './placeMessages.ts';
 
 /** Level arrows without pills, which lie nearer to each other than a handle is high. */
 const createArrows = (count, length) =>

@@ -2,9 +2,9 @@
 
 import { groups, least, min, range, sort } from 'd3-array';
 import { clamp, type Point } from '#lib/geometry';
-import { type MessageModel, toPlainText } from '../types';
-import { type Arrow, addPill, type Drawing, getArrows, type Pill } from './drawing';
-import { findPill, findPlainLabel, POSITIONS } from './findPill';
+import { type MessageModel, toPlainText } from '../types.ts';
+import { type Arrow, addPill, type Drawing, getArrows, type Pill } from './drawing.ts';
+import { findPill, findPlainLabel, POSITIONS } from './findPill.ts';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -12,7 +12,7 @@ import {
   findCrossing,
   getPointOnPath,
   type Path,
-} from './geometry';
+} from './geometry.ts';
 
 export interface PlacedMessage
   extends Omit<Arrow, 'pill'>,

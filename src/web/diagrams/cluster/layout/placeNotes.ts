@@ -2,8 +2,8 @@ import { mean } from 'd3-array';
 import type { Point, Size } from '#lib/geometry';
 import { isJsonEqual } from '#lib/json';
 import { memoize } from '#lib/memoize';
-import type { TextLine } from '../types';
-import { type Drawing, getHeadBox, type PlacedNote } from './drawing';
+import type { TextLine } from '../types.ts';
+import { type Drawing, getHeadBox, type PlacedNote } from './drawing.ts';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -13,8 +13,8 @@ import {
   isInHull,
   type Path,
   pathCrossesBox,
-} from './geometry';
-import { getNoteSize, wrapLine } from './textLayout';
+} from './geometry.ts';
+import { getNoteSize, wrapLine } from './textLayout.ts';
 
 /** The cost of each line of a note, counted like a distance in em. */
 const WRAP_COST = 2.5;

@@ -1,12 +1,12 @@
 /* The notes that say what is chosen, and what each outlined majority did. */
 
-import type { ChosenModel, QuorumModel } from '../types';
-import { addNote, type Drawing, getBoxes, type PlacedNote } from './drawing';
-import { POSITIONS } from './findPill';
-import { type CenteredBox, getPointOnPath, isInHull, type Path } from './geometry';
-import { placeAmong } from './placeNotes';
-import { TRIANGLE_SIDES } from './routeArrows';
-import { getStraightRoute } from './routes';
+import type { ChosenModel, QuorumModel } from '../types.ts';
+import { addNote, type Drawing, getBoxes, type PlacedNote } from './drawing.ts';
+import { POSITIONS } from './findPill.ts';
+import { type CenteredBox, getPointOnPath, isInHull, type Path } from './geometry.ts';
+import { placeAmong } from './placeNotes.ts';
+import { TRIANGLE_SIDES } from './routeArrows.ts';
+import { getStraightRoute } from './routes.ts';
 
 /** The room kept free at the middle of an arrow's path, where its label usually stands. */
 const PILL_ROOM = { width: 9, height: 2.6 };

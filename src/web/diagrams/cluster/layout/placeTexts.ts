@@ -2,7 +2,7 @@
 
 import { range, sort } from 'd3-array';
 import { clamp } from '#lib/geometry';
-import type { CardRow, ClientModel, ClusterModel, ServerModel, TextLine } from '../types';
+import type { CardRow, ClientModel, ClusterModel, ServerModel, TextLine } from '../types.ts';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -10,10 +10,10 @@ import {
   growBox,
   type Path,
   pathCrossesBox,
-} from './geometry';
-import { placeLineBeside } from './layoutDiscs';
-import { type ClientBox, type LineBox, MARGIN, type NodeLayout } from './nodeLayout';
-import { fitRow, getLineWidth, ICON_WIDTH, LINE_HEIGHT, PART_GAP } from './textLayout';
+} from './geometry.ts';
+import { placeLineBeside } from './layoutDiscs.ts';
+import { type ClientBox, type LineBox, MARGIN, type NodeLayout } from './nodeLayout.ts';
+import { fitRow, getLineWidth, ICON_WIDTH, LINE_HEIGHT, PART_GAP } from './textLayout.ts';
 
 export interface PlacedClient {
   /** The clients in this box. Several share one if there are too many to draw singly. */

@@ -9,7 +9,7 @@ import {
   isLevel,
   pathCrossesBox,
   toSvgPath,
-} from './geometry';
+} from './geometry.ts';
 
 /** How far a quorum's edge is from its members. */
 export const QUORUM_MARGIN = 0.6;

@@ -1,8 +1,8 @@
 /* Messages get their routes before their pills, so that no pill can hide an arrowhead. */
 
 import type { Point } from '#lib/geometry';
-import type { MessageModel } from '../types';
-import { type Arrow, type Drawing, getHeadBox } from './drawing';
+import type { MessageModel } from '../types.ts';
+import { type Arrow, type Drawing, getHeadBox } from './drawing.ts';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -13,8 +13,8 @@ import {
   isLevel,
   type Path,
   pathCrossesBox,
-} from './geometry';
-import { getCore, getStraightRoute, listRoutes, type Route, type RouteRoom } from './routes';
+} from './geometry.ts';
+import { getCore, getStraightRoute, listRoutes, type Route, type RouteRoom } from './routes.ts';
 
 /**
  * The sideways offsets of two arrows that share a link in a slide's triangle of servers, positive

@@ -10,8 +10,8 @@ import {
   interpolate,
   movePoint,
   type Path,
-} from './geometry';
-import { CLIENT } from './nodeLayout';
+} from './geometry.ts';
+import { CLIENT } from './nodeLayout.ts';
 
 type Segment = readonly [Point, Point];
 

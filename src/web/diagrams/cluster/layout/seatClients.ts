@@ -8,12 +8,12 @@ import {
   growBox,
   isInHull,
   pathCrossesBox,
-} from './geometry';
-import { CLIENT, type ClientBox, MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout';
-import { createCutOffTest } from './partitionLine';
-import { MAX_DISC_TEXT_HEIGHT, REQUEST_ROOM } from './placeTexts';
-import { SANDBOX_SIDES } from './routeArrows';
-import { getLinkLine, getStraightRoute } from './routes';
+} from './geometry.ts';
+import { CLIENT, type ClientBox, MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout.ts';
+import { createCutOffTest } from './partitionLine.ts';
+import { MAX_DISC_TEXT_HEIGHT, REQUEST_ROOM } from './placeTexts.ts';
+import { SANDBOX_SIDES } from './routeArrows.ts';
+import { getLinkLine, getStraightRoute } from './routes.ts';
 
 /** The most clients that can each stand near a server. With more clients, all stand in a row. */
 const MAX_SEATS = 2;

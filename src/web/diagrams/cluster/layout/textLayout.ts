@@ -1,8 +1,8 @@
 import type { Size } from '#lib/geometry';
-import { countLines, getTextWidth } from '../../textWidth';
-import type { CardRow, ServerModel, TextLine, TextPart } from '../types';
-import { BOX_LINES, toPlainText, withComma } from '../types';
-import type { CenteredBox } from './geometry';
+import { countLines, getTextWidth } from '../../textWidth.ts';
+import type { CardRow, ServerModel, TextLine, TextPart } from '../types.ts';
+import { BOX_LINES, toPlainText, withComma } from '../types.ts';
+import type { CenteredBox } from './geometry.ts';
 
 // Text is estimated instead of measured, so that the layout is a pure function of the model. The
 // lengths match clusterDiagram.css.

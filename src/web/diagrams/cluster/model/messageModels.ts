@@ -5,7 +5,7 @@ import type { EventLookup } from '#engine/narration/facts/highlight';
 import type { Snapshot } from '#engine/scenario/run';
 import type { ClusterMessage } from '#protocols/api/world';
 import { type Envelope, isHeld } from '#simulator/world';
-import type { MessageModel } from '../types';
+import type { MessageModel } from '../types.ts';
 
 export type SentMessage = Pick<Envelope<ClusterMessage>, 'id' | 'from' | 'to' | 'message'>;
 

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { getSlotFacts } from '#engine/safety/recordFacts';
 import { resolveSlideOptions } from '#engine/session/lesson/slideOptions';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
-import { toPlainText } from '../types';
-import { buildClusterModel } from './clusterModel';
+import { toPlainText } from '../types.ts';
+import { buildClusterModel } from './clusterModel.ts';
 
 const MOMENTS = {
   start: () => true,

@@ -10,8 +10,8 @@ import { majoritySize } from '#protocols/shared/quorum';
 import type { Value } from '#protocols/shared/value';
 import type { ServerView } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
-import type { ChosenModel, ClusterModel, QuorumModel, TextLine } from '../types';
-import { getShownValue, strong, type TextContext } from './serverModels';
+import type { ChosenModel, ClusterModel, QuorumModel, TextLine } from '../types.ts';
+import { getShownValue, strong, type TextContext } from './serverModels.ts';
 
 export interface QuorumOptions {
   readonly snapshot: Snapshot;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeScenario } from '#engine/scenario/format/index';
-import { getRoleGroups } from './roleGroups';
+import { getRoleGroups } from './roleGroups.ts';
 
 function listGroups(peers: number, roles: Record<string, string[]>): string[] {
   const cluster = { protocol: 'pmmc', peers, roles };

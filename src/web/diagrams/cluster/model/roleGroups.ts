@@ -4,8 +4,8 @@ import { ALL_SERVER_ROLES } from '#protocols/shared/presenterHelpers';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import type { ServerRole } from '#protocols/shared/viewModels';
 import { formatAddress } from '#simulator/address';
-import type { ServerGroup } from '../types';
-import { BOX_LINES } from '../types';
+import type { ServerGroup } from '../types.ts';
+import { BOX_LINES } from '../types.ts';
 
 export interface RoleGroup extends ServerGroup {
   readonly roles: readonly ServerRole[];

@@ -10,11 +10,11 @@ import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { findClusterFaults, layOutCluster } from '#testing/web/diagrams/clusterFaults.testkit';
-import { SIGN_GAP } from '../../keySigns';
-import { formatClusterKey } from '../layout/clusterKey';
-import { isInHull } from '../layout/geometry';
-import { toPlainText } from '../types';
-import { buildSandboxCluster, getClusterSource } from './sandboxCluster';
+import { SIGN_GAP } from '../../keySigns.ts';
+import { formatClusterKey } from '../layout/clusterKey.ts';
+import { isInHull } from '../layout/geometry.ts';
+import { toPlainText } from '../types.ts';
+import { buildSandboxCluster, getClusterSource } from './sandboxCluster.ts';
 
 /** The cluster's panel in em, by the window's size. */
 const SIZES = {

@@ -23,15 +23,15 @@ import { isSameBallot } from '#protocols/shared/ballot';
 import { decodeOperation } from '#protocols/shared/kv/index';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { Address } from '#simulator/address';
-import type { ClusterModel, MessageModel } from '../types';
-import { buildClusterModel } from './clusterModel';
+import type { ClusterModel, MessageModel } from '../types.ts';
+import { buildClusterModel } from './clusterModel.ts';
 import {
   type DrawnMessage,
   getDroppedMessages,
   getPendingMessages,
   selectDrawable,
   toEndedMessage,
-} from './messageModels';
+} from './messageModels.ts';
 
 /** All that the picture takes from the session. Its fields keep their identity while they do not change. */
 export interface ClusterSource

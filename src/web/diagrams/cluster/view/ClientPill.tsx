@@ -1,8 +1,8 @@
 import { User } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { PlacedClient } from '../layout/placeTexts';
-import { getBoxStyle, Line } from './Line';
-import { TimerMark } from './ServerCard';
+import type { PlacedClient } from '../layout/placeTexts.ts';
+import { getBoxStyle, Line } from './Line.tsx';
+import { TimerMark } from './ServerCard.tsx';
 
 export function ClientPill({ members, box, parts, hasIcon }: PlacedClient): ReactElement {
   const hasTimedOut = members.some((one) => one.hasTimedOut);

@@ -3,29 +3,29 @@ import { useShallow } from 'zustand/react/shallow';
 import { clamp } from '#lib/geometry';
 import { formatList, formatThousands } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import { useElementSize } from '../../../design-system/useElementSize';
-import { formatClusterKey } from '../layout/clusterKey';
-import { findFreeCorner } from '../layout/findFreeCorner';
-import { layoutNodes } from '../layout/layoutNodes';
-import { layoutScene } from '../layout/layoutScene';
-import type { PlacedMessage } from '../layout/placeMessages';
-import { CLUSTER_OPTIONS } from '../options';
+import { useElementSize } from '../../../design-system/useElementSize.ts';
+import { formatClusterKey } from '../layout/clusterKey.ts';
+import { findFreeCorner } from '../layout/findFreeCorner.ts';
+import { layoutNodes } from '../layout/layoutNodes.ts';
+import { layoutScene } from '../layout/layoutScene.ts';
+import type { PlacedMessage } from '../layout/placeMessages.ts';
+import { CLUSTER_OPTIONS } from '../options.ts';
 import type {
   ClusterHighlight,
   ClusterModel,
   ClusterTarget,
   Density,
   MessageMotion,
-} from '../types';
-import { ClientPill } from './ClientPill';
-import { ClusterTitle } from './ClusterTitle';
-import { Ground } from './Ground';
-import { getBoxStyle, getLook, getPointStyle, Line } from './Line';
-import { MessageArrow, MessageLabel } from './Message';
-import { createMover } from './moveMessage';
-import { ServerCard } from './ServerCard';
-import { ServerDisc } from './ServerDisc';
-import { usePointedReason } from './usePointedReason';
+} from '../types.ts';
+import { ClientPill } from './ClientPill.tsx';
+import { ClusterTitle } from './ClusterTitle.tsx';
+import { Ground } from './Ground.tsx';
+import { getBoxStyle, getLook, getPointStyle, Line } from './Line.tsx';
+import { MessageArrow, MessageLabel } from './Message.tsx';
+import { createMover } from './moveMessage.ts';
+import { ServerCard } from './ServerCard.tsx';
+import { ServerDisc } from './ServerDisc.tsx';
+import { usePointedReason } from './usePointedReason.ts';
 import './clusterDiagram.css';
 
 interface ClusterDiagramProps {

@@ -1,11 +1,11 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { VIOLATION_TITLES } from '#protocols/api/properties/property';
-import { TextWithValues } from '../../../design-system/TextWithValues';
-import { getTextWidth } from '../../textWidth';
-import { getLineWidth, ICON_WIDTH } from '../layout/textLayout';
-import type { ClusterModel } from '../types';
-import { Line } from './Line';
+import { TextWithValues } from '../../../design-system/TextWithValues.tsx';
+import { getTextWidth } from '../../textWidth.ts';
+import { getLineWidth, ICON_WIDTH } from '../layout/textLayout.ts';
+import type { ClusterModel } from '../types.ts';
+import { Line } from './Line.tsx';
 
 interface ClusterTitleProps {
   readonly model: ClusterModel;

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
-import { toSvgPath } from '../layout/geometry';
-import type { Scene } from '../layout/layoutScene';
-import { getLook } from './Line';
+import { toSvgPath } from '../layout/geometry.ts';
+import type { Scene } from '../layout/layoutScene.ts';
+import { getLook } from './Line.tsx';
 
 interface GroundProps {
   readonly scene: Scene;

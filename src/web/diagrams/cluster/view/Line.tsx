@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react';
 import type { Point } from '#lib/geometry';
-import { memoByValue } from '../../../design-system/memoByValue';
-import { ValueChip } from '../../../design-system/ValueChip';
-import type { CenteredBox } from '../layout/geometry';
-import type { TextLine } from '../types';
+import { memoByValue } from '../../../design-system/memoByValue.ts';
+import { ValueChip } from '../../../design-system/ValueChip.tsx';
+import type { CenteredBox } from '../layout/geometry.ts';
+import type { TextLine } from '../types.ts';
 
 const toEm = (length: number): string => `${length.toFixed(2)}em`;
 

@@ -1,11 +1,11 @@
 import type { ButtonHTMLAttributes, CSSProperties, DOMAttributes, ReactNode } from 'react';
 import type { Point } from '#lib/geometry';
-import { ARROWHEAD_LENGTH } from '../layout/drawing';
-import { getDirection, toSvgPath } from '../layout/geometry';
-import type { PlacedMessage } from '../layout/placeMessages';
-import type { MessageModel } from '../types';
-import { getPointStyle, Line } from './Line';
-import { DOT_RADIUS, getShaft, getTranslation, isPillOnLine } from './moveMessage';
+import { ARROWHEAD_LENGTH } from '../layout/drawing.ts';
+import { getDirection, toSvgPath } from '../layout/geometry.ts';
+import type { PlacedMessage } from '../layout/placeMessages.ts';
+import type { MessageModel } from '../types.ts';
+import { getPointStyle, Line } from './Line.tsx';
+import { DOT_RADIUS, getShaft, getTranslation, isPillOnLine } from './moveMessage.ts';
 import './message.css';
 
 interface MessageProps {

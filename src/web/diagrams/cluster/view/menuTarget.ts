@@ -1,4 +1,4 @@
-import type { ClusterTarget } from '../types';
+import type { ClusterTarget } from '../types.ts';
 
 /**
  * The subject of a context menu, stored in an element's `data-menu` as "server:3", "message:17" or

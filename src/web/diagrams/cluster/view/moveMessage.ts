@@ -1,7 +1,7 @@
 /* Moves a message along its arrow between renders. */
 
 import type { Point } from '#lib/geometry';
-import { ARROWHEAD_LENGTH, getHeadBox } from '../layout/drawing';
+import { ARROWHEAD_LENGTH, getHeadBox } from '../layout/drawing.ts';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
@@ -10,9 +10,9 @@ import {
   getPathUpTo,
   getPointOnPath,
   toSvgPath,
-} from '../layout/geometry';
-import type { PlacedMessage } from '../layout/placeMessages';
-import type { MessageMotion } from '../types';
+} from '../layout/geometry.ts';
+import type { PlacedMessage } from '../layout/placeMessages.ts';
+import type { MessageMotion } from '../types.ts';
 
 /** The share of its way, at either end, over which a pill fades. */
 const FADE = 0.3;

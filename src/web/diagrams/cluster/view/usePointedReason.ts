@@ -1,7 +1,7 @@
 import { type DOMAttributes, type SyntheticEvent, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { ClusterTarget } from '../types';
-import { findMenuKey, parseMenuKey } from './menuTarget';
+import type { ClusterTarget } from '../types.ts';
+import { findMenuKey, parseMenuKey } from './menuTarget.ts';
 
 interface PointedReason {
   /** For the diagram's root. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitMinSum, toSumNote } from './fitMinSum';
+import { fitMinSum, toSumNote } from './fitMinSum.ts';
 
 function createSum(known) {
   const lowest = known.includes(null) ? null : Math.min(...known);

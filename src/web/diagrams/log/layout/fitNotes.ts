@@ -1,5 +1,5 @@
-import { countLines, getTextWidth } from '../../textWidth';
-import type { LogNote } from '../types';
+import { countLines, getTextWidth } from '../../textWidth.ts';
+import type { LogNote } from '../types.ts';
 
 /** The factor that corrects the estimated width of a note, whose type is lighter. */
 const NOTE_SHARE = 0.97;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { measureLog } from '../sizes';
-import type { LogCell, LogGridModel } from '../types';
-import { fitCell, fitEntries } from './fitCell';
-import { layoutLogGrid, layoutSharedLog } from './layout';
-import { getDefaultStart } from './selectColumns';
+import { measureLog } from '../sizes.ts';
+import type { LogCell, LogGridModel } from '../types.ts';
+import { fitCell, fitEntries } from './fitCell.ts';
+import { layoutLogGrid, layoutSharedLog } from './layout.ts';
+import { getDefaultStart } from './selectColumns.ts';
 
 function createModel(servers: number): LogGridModel {
   const createField = (id: string, width: number, priority: number) => ({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { PANEL_GAP } from '../../panelSizes';
-import { createStoreField } from '../storeField';
-import { getSumRoom } from './fitMinSum';
-import { layoutPanelsAlone, layoutPanelsBesideLanes } from './layoutPanels';
+import { PANEL_GAP } from '../../panelSizes.ts';
+import { createStoreField } from '../storeField.ts';
+import { getSumRoom } from './fitMinSum.ts';
+import { layoutPanelsAlone, layoutPanelsBesideLanes } from './layoutPanels.ts';
 
 const STORE = { ...createStoreField([{ key: 'a', heading: 'a', width: 5 }]), priority: 1 };
 const MODEL = {

@@ -1,6 +1,6 @@
-import { LINE } from '../sizes';
-import type { LogGridModel } from '../types';
-import { layoutLogGrid } from './layout';
+import { LINE } from '../sizes.ts';
+import type { LogGridModel } from '../types.ts';
+import { layoutLogGrid } from './layout.ts';
 
 /** How much narrower a slide's log is than the box around it, in em. */
 const FRAME_WIDTH = 0.5;

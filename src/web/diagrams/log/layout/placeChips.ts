@@ -2,10 +2,10 @@
 
 import { bisectLeft, bisectRight, range, rollups, sum } from 'd3-array';
 import { clamp } from '#lib/geometry';
-import { getTextWidth } from '../../textWidth';
-import type { LogGridModel, LogOutline, Span, Stretch } from '../types';
-import type { LabelSource } from './placeLabels';
-import { countColumns, type Track } from './selectColumns';
+import { getTextWidth } from '../../textWidth.ts';
+import type { LogGridModel, LogOutline, Span, Stretch } from '../types.ts';
+import type { LabelSource } from './placeLabels.ts';
+import { countColumns, type Track } from './selectColumns.ts';
 
 /** A place in a strip, as shares of the strip's width. */
 export interface Place {

@@ -9,10 +9,10 @@
 
 import { pairs, sort, sum } from 'd3-array';
 import { clamp } from '#lib/geometry';
-import { getLeastCellWidth, NARROW_CELL_WIDTH } from '../sizes';
-import type { LogGridModel, LogOutline, Span } from '../types';
-import type { LogLayout } from './layout';
-import { hasRoomForMins, listEndRooms, measureMinLabels } from './placeMarks';
+import { getLeastCellWidth, NARROW_CELL_WIDTH } from '../sizes.ts';
+import type { LogGridModel, LogOutline, Span } from '../types.ts';
+import type { LogLayout } from './layout.ts';
+import { hasRoomForMins, listEndRooms, measureMinLabels } from './placeMarks.ts';
 import {
   addEmptyColumns,
   type Columns,
@@ -21,7 +21,7 @@ import {
   getUsedWidth,
   type Track,
   toTrack,
-} from './selectColumns';
+} from './selectColumns.ts';
 
 /** The width of a chip with its gap, in em: while none has to narrow, at most, and in the stub. */
 const PITCH = { full: 1.1, most: 1.65, stub: 0.6 };

@@ -1,8 +1,8 @@
 import { cross, pairs, range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
-import { createAnchor, selectWindow } from './columnWindow';
-import { fitCellWidth, hasColumn, listCells } from './selectColumns';
-import { createSlotScale } from './slotScale';
+import { createAnchor, selectWindow } from './columnWindow.ts';
+import { fitCellWidth, hasColumn, listCells } from './selectColumns.ts';
+import { createSlotScale } from './slotScale.ts';
 
 const getRoom = (slotsWidth) => ({ slotsWidth, cellWidth: 5, gap: 0.3, visibleColumns: 3 });
 

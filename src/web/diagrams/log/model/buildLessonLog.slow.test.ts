@@ -10,10 +10,10 @@ import {
 } from '#engine/session/lesson/slideOptions';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { COURSE_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
-import { getSlideState } from '../../../screens/presentation/deck/thumbnailSessions';
-import { measureLog } from '../sizes';
-import { getCellText } from '../types';
-import { buildLessonLog } from './buildLessonLog';
+import { getSlideState } from '../../../screens/presentation/deck/thumbnailSessions.ts';
+import { measureLog } from '../sizes.ts';
+import { getCellText } from '../types.ts';
+import { buildLessonLog } from './buildLessonLog.ts';
 
 const read = (id: string) => JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8'));
 

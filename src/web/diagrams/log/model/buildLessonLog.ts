@@ -12,17 +12,17 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { getNodeKvState } from '#protocols/registry/serverQueries';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import { type Address, formatAddress } from '#simulator/address';
-import type { LogGridModel, LogHighlight } from '../types';
-import { buildLogModel } from './buildLogModel';
-import { describeCalls, describeHoles, describeKeptDecisions } from './logNotes';
-import type { LogFieldId, LogHighlights, NoteWriter } from './logSource';
-import { getDuplicateNotes } from './sandboxNotes';
+import type { LogGridModel, LogHighlight } from '../types.ts';
+import { buildLogModel } from './buildLogModel.ts';
+import { describeCalls, describeHoles, describeKeptDecisions } from './logNotes.ts';
+import type { LogFieldId, LogHighlights, NoteWriter } from './logSource.ts';
+import { getDuplicateNotes } from './sandboxNotes.ts';
 import {
   describeMajorities,
   describeMinRule,
   describeMinWait,
   describeWindows,
-} from './slideNotes';
+} from './slideNotes.ts';
 
 const MIN_COLUMNS = 2;
 /** An exercise or a what-if goes beyond the script, and gets up to this many as it uses them. */

@@ -3,7 +3,7 @@ import { formatBallot } from '#protocols/shared/ballot';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import type { LogCellState } from '#protocols/shared/viewModels';
 import { formatAddress } from '#simulator/address';
-import type { LogCell } from '../types';
+import type { LogCell } from '../types.ts';
 
 /** What a cell's state means, in one sentence. It tells what is chosen only where the log does. */
 export function explainCell(

@@ -21,9 +21,9 @@ import {
   layOutSandboxTimeline,
   PICTURE_BOXES,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getLogMeasures } from '../../../panels/log/sandboxLog';
-import { layoutSharedRows, SANDBOX_ROOM } from '../../rowScale';
-import { hasColumn } from '../layout/selectColumns';
+import { getLogMeasures } from '../../../panels/log/sandboxLog.ts';
+import { layoutSharedRows, SANDBOX_ROOM } from '../../rowScale.ts';
+import { hasColumn } from '../layout/selectColumns.ts';
 
 /** The joined picture beside Details, and in windows of three sizes, in px. */
 const WIDTHS = [880, 980, 1232, 1318];

@@ -13,10 +13,10 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import { formatServers } from '#protocols/shared/ruleText';
 import { getLogEntryLabel } from '#protocols/shared/valueLabels';
 import { type Address, formatAddress } from '#simulator/address';
-import type { LogNote } from '../types';
-import type { LogSource, NoteContext, NoteWriter } from './logSource';
-import { shorten } from './logStore';
-import { shortenKey } from './shortenKey';
+import type { LogNote } from '../types.ts';
+import type { LogSource, NoteContext, NoteWriter } from './logSource.ts';
+import { shorten } from './logStore.ts';
+import { shortenKey } from './shortenKey.ts';
 
 export type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
 

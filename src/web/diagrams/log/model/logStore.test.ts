@@ -5,9 +5,9 @@ import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { buildLogModel } from './buildLogModel';
-import { listStoreKeys } from './logStore';
-import { RUNNING_LOG_OPTIONS } from './runningLog';
+import { buildLogModel } from './buildLogModel.ts';
+import { listStoreKeys } from './logStore.ts';
+import { RUNNING_LOG_OPTIONS } from './runningLog.ts';
 
 function getStore({ snapshot, scenario }, row) {
   const labels = getProtocolLabels(snapshot.protocol);

@@ -2,9 +2,9 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { buildLogModel } from './buildLogModel';
-import { describeKeptEntries } from './minNote';
-import { RUNNING_LOG_OPTIONS } from './runningLog';
+import { buildLogModel } from './buildLogModel.ts';
+import { describeKeptEntries } from './minNote.ts';
+import { RUNNING_LOG_OPTIONS } from './runningLog.ts';
 
 const build = ({ snapshot, scenario }, sumServers) =>
   buildLogModel({

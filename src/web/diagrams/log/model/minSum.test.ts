@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { getLogRow } from './logRow';
-import { findMinSum } from './minSum';
+import { getLogRow } from './logRow.ts';
+import { findMinSum } from './minSum.ts';
 
 /** S1's sum in a new run, if it had heard these numbers and had this Min. */
 function findSum(protocol, heard, firstKept, neededCount?) {

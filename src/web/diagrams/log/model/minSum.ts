@@ -8,9 +8,9 @@ import { getPresenter } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import type { LogRowView } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
-import type { MinSum } from '../types';
-import { getProgressMarker } from './logFields';
-import type { LogSource } from './logSource';
+import type { MinSum } from '../types.ts';
+import { getProgressMarker } from './logFields.ts';
+import type { LogSource } from './logSource.ts';
 
 /** The candidates for the sum: the server that a caption on Min names, the one that acts, and then the others that are connected. */
 export function listSumServers(run: Position, { state, server }: Evidence): readonly Address[] {

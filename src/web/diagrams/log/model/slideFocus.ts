@@ -1,7 +1,7 @@
 /* Gives a slide's log one subject. Whole columns fade and single cells are outlined, so that equal cells of a column keep equal fills. */
 
 import type { ScriptHighlightTarget } from '#engine/scenario/format/index';
-import { getCellText, type LogCell, type LogColumn, type LogGridModel } from '../types';
+import { getCellText, type LogCell, type LogColumn, type LogGridModel } from '../types.ts';
 
 export interface SlideFocus {
   readonly targets: readonly ScriptHighlightTarget[];

@@ -3,10 +3,10 @@
 import type { MinReason } from '#engine/narration/facts/facts';
 import { findMinFormula, findMinReason } from '#engine/narration/facts/slots/minFacts';
 import { listHolders } from '#engine/snapshot/minStanding';
-import type { LogColumn, LogNote } from '../types';
-import { formatFact, formatFactSentence } from './logNotes';
-import type { NoteContext } from './logSource';
-import { findExplainedStanding } from './minNote';
+import type { LogColumn, LogNote } from '../types.ts';
+import { formatFact, formatFactSentence } from './logNotes.ts';
+import type { NoteContext } from './logSource.ts';
+import { findExplainedStanding } from './minNote.ts';
 
 /** For whom the best informed server's Min waits. */
 export function describeMinWait(source: NoteContext): readonly LogNote[] {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { TextWithValues } from '../../../design-system/TextWithValues';
-import { ValueChip } from '../../../design-system/ValueChip';
-import type { Footer } from '../layout/layoutLog';
+import { TextWithValues } from '../../../design-system/TextWithValues.tsx';
+import { ValueChip } from '../../../design-system/ValueChip.tsx';
+import type { Footer } from '../layout/layoutLog.ts';
 
 /** The notes under the log. Those without room are there only for screen readers. */
 export function LogFooter({ notes, texts, reach }: Footer): ReactNode {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { moveInGrid } from './gridNavigation';
+import { moveInGrid } from './gridNavigation.ts';
 
 const size = { rows: 7, columns: 20, page: 5 };
 const press = (key: string, ctrlKey = false) => ({ key, ctrlKey, metaKey: false });

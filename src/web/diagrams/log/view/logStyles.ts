@@ -1,9 +1,9 @@
 /* Hands the log's layout to its stylesheets. */
 
 import type { CSSProperties } from 'react';
-import { getSumSpacing } from '../layout/fitMinSum';
-import type { LogPanels } from '../layout/layoutPanels';
-import type { LabelSource } from '../layout/placeLabels';
+import { getSumSpacing } from '../layout/fitMinSum.ts';
+import type { LogPanels } from '../layout/layoutPanels.ts';
+import type { LabelSource } from '../layout/placeLabels.ts';
 
 const toEm = (length: number): string => `${length.toFixed(3)}em`;
 

@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { useMediaQuery } from '../../../design-system/useMediaQuery';
-import type { LogRow } from '../types';
+import { useMediaQuery } from '../../../design-system/useMediaQuery.ts';
+import type { LogRow } from '../types.ts';
 
 /** However many cells a server applies at once, they and the store take at most a second. */
 const MAX_CELLS_MS = 750;

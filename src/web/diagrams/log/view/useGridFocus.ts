@@ -1,8 +1,8 @@
 import { least } from 'd3-array';
 import { type FocusEvent, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { clamp } from '#lib/geometry';
-import { isFocusedByPointer, restoreFocus } from '../../../design-system/focusTracking';
-import { type GridPosition, moveInGrid } from './gridNavigation';
+import { isFocusedByPointer, restoreFocus } from '../../../design-system/focusTracking.ts';
+import { type GridPosition, moveInGrid } from './gridNavigation.ts';
 
 /** Column 0 holds the row headers. The slots follow, then the fields. */
 interface GridShape {

@@ -1,10 +1,10 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { Size } from '#lib/geometry';
-import { type Anchor, createAnchor, type LogView } from '../layout/columnWindow';
-import { type LogOptions, type LogPicture, layoutLog } from '../layout/layoutLog';
-import { openChip } from '../layout/selectChips';
-import { hasColumn } from '../layout/selectColumns';
-import type { LogGridModel } from '../types';
+import { type Anchor, createAnchor, type LogView } from '../layout/columnWindow.ts';
+import { type LogOptions, type LogPicture, layoutLog } from '../layout/layoutLog.ts';
+import { openChip } from '../layout/selectChips.ts';
+import { hasColumn } from '../layout/selectColumns.ts';
+import type { LogGridModel } from '../types.ts';
 
 /** Browsers limit the width of an element. */
 const MAX_SCROLL_WIDTH = 8_000_000;

@@ -2,11 +2,11 @@ import { cumsum, range } from 'd3-array';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { layoutTimeline } from '../../timeline/layout/layout';
-import { buildFocusedTimeline } from '../../timeline/model/focusedTimeline';
-import { getText } from '../../timeline/types/marks';
-import { describeSegment, placeMapLabels } from './mapLabels';
-import { findCurrentRequest, findSegment, listOutages, listSegments } from './segments';
+import { layoutTimeline } from '../../timeline/layout/layout.ts';
+import { buildFocusedTimeline } from '../../timeline/model/focusedTimeline.ts';
+import { getText } from '../../timeline/types/marks.ts';
+import { describeSegment, placeMapLabels } from './mapLabels.ts';
+import { findCurrentRequest, findSegment, listOutages, listSegments } from './segments.ts';
 
 function playDemo() {
   const run = openRun({});

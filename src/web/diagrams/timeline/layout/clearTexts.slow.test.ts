@@ -6,11 +6,11 @@ import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { playWithFaults } from '#testing/engine/playWithFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { hasPanel } from '../types/columns';
-import { getText } from '../types/marks';
-import { LINE_HEIGHT } from './geometry/geometry';
-import { placeStubLabel } from './placeStubLabel';
-import { getTokenBox, placeTokens } from './placeTokens';
+import { hasPanel } from '../types/columns.ts';
+import { getText } from '../types/marks.ts';
+import { LINE_HEIGHT } from './geometry/geometry.ts';
+import { placeStubLabel } from './placeStubLabel.ts';
+import { getTokenBox, placeTokens } from './placeTokens.ts';
 
 const BOXES = {
   usual: PICTURE_BOXES['1366×768'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { findTarget } from './findTarget';
+import { findTarget } from './findTarget.ts';
 
 test.each(['basic', 'multi', 'pmmc'])(
   'a point on an arrow of %s hits it, however many others are within reach',

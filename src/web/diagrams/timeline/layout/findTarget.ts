@@ -1,15 +1,15 @@
 import { least } from 'd3-array';
 import { boxesOverlap, clamp, type Point, type Segment } from '#lib/geometry';
 import { isJsonEqual } from '#lib/json';
-import type { Pointer, TimelineTarget } from '../types/targets';
-import type { PlacedBand } from './bands/placeBands';
+import type { Pointer, TimelineTarget } from '../types/targets.ts';
+import type { PlacedBand } from './bands/placeBands.ts';
 import {
   findColumnTarget,
   getColumnTargetPoint,
   listColumnTargets,
-} from './columns/findColumnTarget';
-import { getLoopHeight } from './geometry/geometry';
-import type { TimelineLayout } from './layout';
+} from './columns/findColumnTarget.ts';
+import { getLoopHeight } from './geometry/geometry.ts';
+import type { TimelineLayout } from './layout.ts';
 
 /**
  * The distance from an arrow's tip within which a click still hits the arrow, in em. A near miss

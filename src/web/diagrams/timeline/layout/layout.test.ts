@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap, segmentCrossesBox } from '#lib/geometry';
-import { getText, type TimelineArrow } from '../types/marks';
-import type { TimelineModel } from '../types/timelineModel';
-import { LINE_HEIGHT } from './geometry/geometry';
-import { layoutTimeline } from './layout';
+import { getText, type TimelineArrow } from '../types/marks.ts';
+import type { TimelineModel } from '../types/timelineModel.ts';
+import { LINE_HEIGHT } from './geometry/geometry.ts';
+import { layoutTimeline } from './layout.ts';
 
 /** Messages back and forth, each sent at the given time and delivered 10 ms later. */
 function createModel(times: number[], slotOf = (_: number) => 'slot 1'): TimelineModel {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap } from '#lib/geometry';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { getBoxDistance } from './geometry/geometry';
-import { placeInvitation } from './placeInvitation';
-import { placeTokens } from './placeTokens';
+import { getBoxDistance } from './geometry/geometry.ts';
+import { placeInvitation } from './placeInvitation.ts';
+import { placeTokens } from './placeTokens.ts';
 
 const SIZE = { width: 8, height: 1.5 };
 

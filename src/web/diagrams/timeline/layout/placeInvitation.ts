@@ -1,9 +1,9 @@
 import { type Box, boxesOverlap, type Size } from '#lib/geometry';
-import type { TimelineArrow } from '../types/marks';
-import { getBoxDistance } from './geometry/geometry';
-import type { PlacedArrow } from './labels/placement';
-import type { TimelineLayout } from './layout';
-import { getPointOnRoute, listTakenBoxes, type Tokens } from './placeTokens';
+import type { TimelineArrow } from '../types/marks.ts';
+import { getBoxDistance } from './geometry/geometry.ts';
+import type { PlacedArrow } from './labels/placement.ts';
+import type { TimelineLayout } from './layout.ts';
+import { getPointOnRoute, listTakenBoxes, type Tokens } from './placeTokens.ts';
 
 // All lengths are in em.
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap } from '#lib/geometry';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { getBoxDistance } from './geometry/geometry';
-import { placeQueues } from './placeQueues';
-import { placeTokens } from './placeTokens';
+import { getBoxDistance } from './geometry/geometry.ts';
+import { placeQueues } from './placeQueues.ts';
+import { placeTokens } from './placeTokens.ts';
 
 function place(run, requests: string[], length = requests.length) {
   const layout = run.layout();

@@ -1,8 +1,8 @@
 import { range, sort } from 'd3-array';
 import { type Box, boxesOverlap, segmentCrossesBox } from '#lib/geometry';
-import { getTextWidth } from '../../textWidth';
-import type { TimelineLayout } from './layout';
-import { listTakenBoxes, type Tokens } from './placeTokens';
+import { getTextWidth } from '../../textWidth.ts';
+import type { TimelineLayout } from './layout.ts';
+import { listTakenBoxes, type Tokens } from './placeTokens.ts';
 
 // All lengths are in em.
 

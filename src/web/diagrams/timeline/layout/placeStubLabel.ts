@@ -1,7 +1,7 @@
 import { type Box, boxesOverlap, segmentCrossesBox } from '#lib/geometry';
-import { getTextWidth } from '../../textWidth';
-import type { TimelineLayout } from './layout';
-import { placeStub } from './phases/placeStubs';
+import { getTextWidth } from '../../textWidth.ts';
+import type { TimelineLayout } from './layout.ts';
+import { placeStub } from './phases/placeStubs.ts';
 
 /** The size of the label of a message to a crashed server, and its distances from its line and from other labels, in em. */
 const LABEL = { gap: 0.55, height: 1, clearance: 1.1 };

@@ -7,14 +7,14 @@ import {
   type Segment,
   segmentCrossesBox,
 } from '#lib/geometry';
-import type { Journey, LabelPart } from '../types/marks';
-import { getLabelWidth, getPartWidth } from './geometry/geometry';
-import { getTravelState, type Hop } from './geometry/motion';
-import { getCrashBoxes } from './labels/crashMarks';
-import type { PlacedLabel } from './labels/placement';
-import type { TimelineLayout } from './layout';
-import { getStarBox, placeStars } from './phases/placeStars';
-import { placeStubLabel } from './placeStubLabel';
+import type { Journey, LabelPart } from '../types/marks.ts';
+import { getLabelWidth, getPartWidth } from './geometry/geometry.ts';
+import { getTravelState, type Hop } from './geometry/motion.ts';
+import { getCrashBoxes } from './labels/crashMarks.ts';
+import type { PlacedLabel } from './labels/placement.ts';
+import type { TimelineLayout } from './layout.ts';
+import { getStarBox, placeStars } from './phases/placeStars.ts';
+import { placeStubLabel } from './placeStubLabel.ts';
 
 /** A message's way through the picture, from its sender to its receiver or its cross. */
 export interface Route extends Segment {

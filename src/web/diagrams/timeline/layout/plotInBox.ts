@@ -1,10 +1,10 @@
 /* Joins the pixels of a timeline's container to the em of its layout. */
 
 import type { Size } from '#lib/geometry';
-import type { SharedRows } from '../../rowScale';
-import type { TimelineLane } from '../types/marks';
-import type { LayoutOptions } from './axis/layoutOptions';
-import { measurePlot } from './geometry/geometry';
+import type { SharedRows } from '../../rowScale.ts';
+import type { TimelineLane } from '../types/marks.ts';
+import type { LayoutOptions } from './axis/layoutOptions.ts';
+import { measurePlot } from './geometry/geometry.ts';
 
 /** The size of a timeline's container and, as `em`, the smallest allowed text size, in px. */
 export interface TimelineBox extends Size {

@@ -5,8 +5,8 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { playWithFaults } from '#testing/engine/playWithFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { describeArrow } from '../types/marks';
-import { listInReadingOrder } from './readingOrder';
+import { describeArrow } from '../types/marks.ts';
+import { listInReadingOrder } from './readingOrder.ts';
 
 const BOX = PICTURE_BOXES['1366×768'];
 /** The words for a server, a client, the row of values, or what concerns all lanes. */

@@ -3,10 +3,10 @@ import { boxesOverlap } from '#lib/geometry';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getText } from '../types/marks';
-import { DOT_SPACING } from '../types/tally';
-import { getLabelWidth } from './geometry/geometry';
-import { getTallyNameWidth } from './phases/placePhases';
+import { getText } from '../types/marks.ts';
+import { DOT_SPACING } from '../types/tally.ts';
+import { getLabelWidth } from './geometry/geometry.ts';
+import { getTallyNameWidth } from './phases/placePhases.ts';
 
 /** In this picture, seven lanes are so close together that their notes stand on them. */
 const BOX = { width: 1090, height: 320, em: 14 };

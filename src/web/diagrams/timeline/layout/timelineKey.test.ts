@@ -7,8 +7,8 @@ import {
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getTextWidth } from '../../textWidth';
-import { formatTimelineKey } from './timelineKey';
+import { getTextWidth } from '../../textWidth.ts';
+import { formatTimelineKey } from './timelineKey.ts';
 
 const WIDE = { width: 2400, height: 600, em: 14 };
 const NARROW = { width: 800, height: 500, em: 14 };

@@ -3,8 +3,8 @@ import { says } from '#testing/captions.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { placeStubLabel } from '../layout/placeStubLabel';
-import { getText } from '../types/marks';
+import { placeStubLabel } from '../layout/placeStubLabel.ts';
+import { getText } from '../types/marks.ts';
 
 describe.each([
   ['basic', [1], [2, 3]],

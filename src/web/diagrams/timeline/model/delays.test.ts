@@ -4,7 +4,7 @@ import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit'
 import { listClicks, openClickedRun, openRun } from '#testing/engine/narration/clicks.testkit';
 import { start } from '#testing/engine/scenario/cluster.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { placeTokens } from '../layout/placeTokens';
+import { placeTokens } from '../layout/placeTokens.ts';
 
 describe.each(PROTOCOL_NAMES)('any message of a Put in %s', (protocol) => {
   test('looks held two requests later, and is drawn and told after its release', {

@@ -12,11 +12,11 @@ import { resolveCaption } from '#engine/session/views/caption';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { formatAddress } from '#simulator/address';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import { measurePlot } from '../layout/geometry/geometry';
-import { layoutTimeline } from '../layout/layout';
-import { getText } from '../types/marks';
-import { buildBallotsTimeline, buildInstancesTimeline } from './columns/columnTimeline';
-import { buildFocusedTimeline, ROUND_OPTIONS } from './focusedTimeline';
+import { measurePlot } from '../layout/geometry/geometry.ts';
+import { layoutTimeline } from '../layout/layout.ts';
+import { getText } from '../types/marks.ts';
+import { buildBallotsTimeline, buildInstancesTimeline } from './columns/columnTimeline.ts';
+import { buildFocusedTimeline, ROUND_OPTIONS } from './focusedTimeline.ts';
 
 const filter = { slot: null, showsRoutine: false, showsPolls: false };
 /** The panel in a window of 1280×720. */

@@ -3,10 +3,10 @@
 import { flattenCondition } from '#engine/scenario/evaluateCondition';
 import type { Condition } from '#engine/scenario/format/index';
 import { NO_OP, type Value } from '#protocols/shared/value';
-import { getParts, type TimelineArrow, type TimelineNote } from '../types/marks';
-import type { TimelineModel } from '../types/timelineModel';
-import { getValuePart } from './arrows/labelParts';
-import type { TimelineSource } from './arrows/timelineSource';
+import { getParts, type TimelineArrow, type TimelineNote } from '../types/marks.ts';
+import type { TimelineModel } from '../types/timelineModel.ts';
+import { getValuePart } from './arrows/labelParts.ts';
+import type { TimelineSource } from './arrows/timelineSource.ts';
 
 /** The values that a condition wants chosen, proposed or learned, or wants not to be. */
 export function listGoalValues(condition: Condition): readonly Value[] {

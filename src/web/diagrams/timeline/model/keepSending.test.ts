@@ -9,7 +9,7 @@ import {
   LOW_BOX,
   layOutSandboxTimeline,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getText } from '../types/marks';
+import { getText } from '../types/marks.ts';
 
 const build = ({ session }) => buildSandboxTimeline(session);
 const layOutLow = ({ session }) => layOutSandboxTimeline(session, LOW_BOX);

@@ -7,9 +7,9 @@ import { concernsSlot, listMessagesSentAt } from '#engine/narration/facts/traceS
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageCategory } from '#protocols/registry/messages';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import type { TimelineOptions } from './arrows/buildTimelineModel';
-import type { TimelineSource } from './arrows/timelineSource';
-import { getVisibleEvents } from './arrows/visibleEvents';
+import type { TimelineOptions } from './arrows/buildTimelineModel.ts';
+import type { TimelineSource } from './arrows/timelineSource.ts';
+import { getVisibleEvents } from './arrows/visibleEvents.ts';
 
 /** A resend of one of these undoes the player's drop, so it is drawn even where it changes nothing. */
 const ROUND_REQUESTS: readonly MessageCategory[] = ['prepare', 'accept'];

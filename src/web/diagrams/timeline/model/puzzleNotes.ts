@@ -3,10 +3,10 @@
 import type { Violation } from '#protocols/api/properties/property';
 import { VOCABULARIES } from '#protocols/shared/vocabulary';
 import { microsToMs } from '#simulator/time';
-import type { Label, TimelineNote } from '../types/marks';
-import { getValuePart } from './arrows/labelParts';
-import { describeDecision } from './arrows/stateChanges';
-import type { TimelineSource } from './arrows/timelineSource';
+import type { Label, TimelineNote } from '../types/marks.ts';
+import { getValuePart } from './arrows/labelParts.ts';
+import { describeDecision } from './arrows/stateChanges.ts';
+import type { TimelineSource } from './arrows/timelineSource.ts';
 
 /** The usual notes up to the event `lastStep`, with those on refused values and on what a bug has done. */
 export function addPuzzleNotes(

@@ -4,7 +4,7 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { checkRoundLabels, LAPTOP } from '#testing/web/diagrams/singleRound.testkit';
-import { getText } from '../types/marks';
+import { getText } from '../types/marks.ts';
 
 test.each([3, 5])('among rivals on %i servers, each label of a phase keeps its ballot', (peers) => {
   const run = openRun({ protocol: 'basic', peers });

@@ -7,7 +7,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { buildScaledTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { checkTimerCaption } from './timerClaims.testkit';
+import { checkTimerCaption } from './timerClaims.testkit.ts';
 
 const MAX_PRESSES = 8;
 const MAX_FRAMES = 200;

@@ -10,10 +10,10 @@ import { microsToMs } from '#simulator/time';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { attachPlan, planTimeline } from '../../../panels/timeline/planTimeline';
-import { DEFAULT_SETTINGS, getTimelineOptions } from '../../../panels/timeline/timelineOptions';
-import { layoutTimeline } from '../layout/layout';
-import { placeTokens } from '../layout/placeTokens';
+import { attachPlan, planTimeline } from '../../../panels/timeline/planTimeline.ts';
+import { DEFAULT_SETTINGS, getTimelineOptions } from '../../../panels/timeline/timelineOptions.ts';
+import { layoutTimeline } from '../layout/layout.ts';
+import { placeTokens } from '../layout/placeTokens.ts';
 
 const MAX_PRESSES = 8;
 const MAX_FRAMES = 200;

@@ -15,7 +15,7 @@ import { getTimeouts } from '#engine/snapshot/timeouts';
 import type { ClerkCall } from '#protocols/api/clerkCalls';
 import { type Micros, msToMicros } from '#simulator/time';
 import { hasSlowServer, type PendingTimer } from '#simulator/world';
-import type { TimelineSource } from './arrows/timelineSource';
+import type { TimelineSource } from './arrows/timelineSource.ts';
 
 export interface TimersView {
   readonly from: Micros;

@@ -4,14 +4,14 @@ import { isPuzzle } from '#engine/scenario/runKinds';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import type { TimelineArrow } from '../types/marks';
-import type { TimelineModel } from '../types/timelineModel';
-import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel';
-import type { TimelineSource } from './arrows/timelineSource';
-import type { Emphasis } from './arrows/timelineStyle';
-import { keepGoalValues } from './goalValues';
-import { listBugMessages, listPuzzleMessages } from './puzzleMessages';
-import { addPuzzleNotes } from './puzzleNotes';
+import type { TimelineArrow } from '../types/marks.ts';
+import type { TimelineModel } from '../types/timelineModel.ts';
+import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel.ts';
+import type { TimelineSource } from './arrows/timelineSource.ts';
+import type { Emphasis } from './arrows/timelineStyle.ts';
+import { keepGoalValues } from './goalValues.ts';
+import { listBugMessages, listPuzzleMessages } from './puzzleMessages.ts';
+import { addPuzzleNotes } from './puzzleNotes.ts';
 
 /**
  * A puzzle with two proposers is won by clicks on both of their rounds. Bands would squeeze the

@@ -4,7 +4,7 @@ import {
   type LabelPart,
   type TimelineArrow,
   type TimelineNote,
-} from './marks';
+} from './marks.ts';
 
 export interface TimelineBand {
   /** A `block` stands for bands that repeat, and `earlier` for those that have no room. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getTallyAt } from './tally';
+import { getTallyAt } from './tally.ts';
 
 const DOTS = [
   { place: 2, step: 4, isLate: false },

@@ -1,4 +1,4 @@
-import type { Label, Tally } from './marks';
+import type { Label, Tally } from './marks.ts';
 
 /** From the middle of one dot to that of the next, in em. */
 export const DOT_SPACING = 0.8;

@@ -1,5 +1,5 @@
 import type { ReactElement, SVGProps } from 'react';
-import { memoByValue } from '../../../design-system/memoByValue';
+import { memoByValue } from '../../../design-system/memoByValue.ts';
 
 interface ArrowViewProps {
   /** The points of the arrow's line, and of its head or cross. */

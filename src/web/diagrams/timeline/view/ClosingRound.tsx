@@ -1,8 +1,8 @@
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
-import type { TimelineLayout } from '../layout/layout';
-import { getArrowLook, getArrowTone } from '../types/marks';
-import type { ToPixels } from './LabelText';
-import { getArrowPoints } from './paths';
+import type { TimelineLayout } from '../layout/layout.ts';
+import { getArrowLook, getArrowTone } from '../types/marks.ts';
+import type { ToPixels } from './LabelText.tsx';
+import { getArrowPoints } from './paths.ts';
 
 interface ClosingRoundProps {
   readonly layout: TimelineLayout;

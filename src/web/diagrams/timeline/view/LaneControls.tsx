@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
-import type { LaneScale } from '../layout/geometry/geometry';
-import type { TimelineLane } from '../types/marks';
-import { createToPixels } from './LabelText';
+import type { LaneScale } from '../layout/geometry/geometry.ts';
+import type { TimelineLane } from '../types/marks.ts';
+import { createToPixels } from './LabelText.tsx';
 
 interface LaneControlsProps {
   readonly lanes: readonly TimelineLane[];

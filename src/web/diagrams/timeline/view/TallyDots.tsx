@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import type { ReactElement } from 'react';
-import { getLook, type Tally } from '../types/marks';
-import type { ToPixels } from './LabelText';
+import { getLook, type Tally } from '../types/marks.ts';
+import type { ToPixels } from './LabelText.tsx';
 
 interface TallyDotsProps {
   readonly tally: Tally;

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
-import type { TimelineLayout } from '../layout/layout';
-import { placeTimelineKey } from '../layout/timelineKey';
+import type { TimelineLayout } from '../layout/layout.ts';
+import { placeTimelineKey } from '../layout/timelineKey.ts';
 
 interface TimelineKeyProps {
   readonly layout: TimelineLayout;

@@ -1,9 +1,9 @@
 import { scaleLinear } from 'd3-scale';
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
-import type { TimelineMotion } from '../layout/geometry/motion';
-import type { TimelineLayout } from '../layout/layout';
-import type { TimelineWait } from '../types/marks';
-import type { ToPixels } from './LabelText';
+import type { TimelineMotion } from '../layout/geometry/motion.ts';
+import type { TimelineLayout } from '../layout/layout.ts';
+import type { TimelineWait } from '../types/marks.ts';
+import type { ToPixels } from './LabelText.tsx';
 
 interface TimerProgressProps {
   readonly layout: TimelineLayout;

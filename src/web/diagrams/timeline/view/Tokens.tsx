@@ -7,18 +7,23 @@ import {
   useRef,
 } from 'react';
 import { boxesOverlap, type Point } from '#lib/geometry';
-import { getPartWidth } from '../layout/geometry/geometry';
-import { advanceShare, getHopLeg, type Hop, type TimelineMotion } from '../layout/geometry/motion';
-import type { TimelineLayout } from '../layout/layout';
+import { getPartWidth } from '../layout/geometry/geometry.ts';
+import {
+  advanceShare,
+  getHopLeg,
+  type Hop,
+  type TimelineMotion,
+} from '../layout/geometry/motion.ts';
+import type { TimelineLayout } from '../layout/layout.ts';
 import {
   CHIP_HEIGHT,
   getPointOnRoute,
   getTokenBox,
   listRoutes,
   type PlacedToken,
-} from '../layout/placeTokens';
-import { getArrowLook, getArrowTone, getLook } from '../types/marks';
-import { BASELINE, type ToPixels } from './LabelText';
+} from '../layout/placeTokens.ts';
+import { getArrowLook, getArrowTone, getLook } from '../types/marks.ts';
+import { BASELINE, type ToPixels } from './LabelText.tsx';
 import './tokens.css';
 
 export interface TokensHandle {

@@ -1,4 +1,4 @@
-import { getText, type Label } from '../types/marks';
+import { getText, type Label } from '../types/marks.ts';
 
 /**
  * Puts a control's whole visible label before its name, so that speech control finds the control by

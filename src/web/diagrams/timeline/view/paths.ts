@@ -1,6 +1,6 @@
-import { getLoopHeight, type LaneLayout } from '../layout/geometry/geometry';
-import type { PlacedArrow } from '../layout/labels/placement';
-import type { ToPixels } from './LabelText';
+import { getLoopHeight, type LaneLayout } from '../layout/geometry/geometry.ts';
+import type { PlacedArrow } from '../layout/labels/placement.ts';
+import type { ToPixels } from './LabelText.tsx';
 
 // Shapes are polylines because changing a path's `d` makes the browser recompute its style.
 

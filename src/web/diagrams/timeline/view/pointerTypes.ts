@@ -1,7 +1,7 @@
 import type { RefObject } from 'react';
-import type { TimelineLayout } from '../layout/layout';
-import type { Pointer, TimelineTarget } from '../types/targets';
-import type { TokensHandle } from './Tokens';
+import type { TimelineLayout } from '../layout/layout.ts';
+import type { Pointer, TimelineTarget } from '../types/targets.ts';
+import type { TokensHandle } from './Tokens.tsx';
 
 /** What a click will do, and the label that says so beforehand. */
 export interface TimelineAction {

@@ -2,14 +2,14 @@ import type { FocusEvent, KeyboardEvent, MouseEvent, PointerEvent, SyntheticEven
 import { useRef, useState } from 'react';
 import { createStore } from 'zustand';
 import { isJsonEqual } from '#lib/json';
-import { awaitSecondClick } from '../../../design-system/doubleClick';
-import { isTouch } from '../../../design-system/isTouch';
-import { useWindowKeys } from '../../../design-system/useWindowKeys';
-import { findTappedLane, findTarget } from '../layout/findTarget';
-import type { Pointer, TimelineTarget } from '../types/targets';
-import { getTargetKey } from '../types/targets';
-import { PointerLabel } from './PointerLabel';
-import type { Aim, Plot, TimelinePointerProps } from './pointerTypes';
+import { awaitSecondClick } from '../../../design-system/doubleClick.ts';
+import { isTouch } from '../../../design-system/isTouch.ts';
+import { useWindowKeys } from '../../../design-system/useWindowKeys.ts';
+import { findTappedLane, findTarget } from '../layout/findTarget.ts';
+import type { Pointer, TimelineTarget } from '../types/targets.ts';
+import { getTargetKey } from '../types/targets.ts';
+import { PointerLabel } from './PointerLabel.tsx';
+import type { Aim, Plot, TimelinePointerProps } from './pointerTypes.ts';
 
 /** In em. */
 const REACH = { mouse: 0.45, touch: 0.9 };

@@ -10,7 +10,7 @@ import { type Phrase, phrase, renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { isSameVote } from '#protocols/shared/vote';
 import { formatAddress } from '#simulator/address';
-import type { VoteCell, VoteRow, VotesModel } from '../types';
+import type { VoteCell, VoteRow, VotesModel } from '../types.ts';
 
 export interface SlotVotesOptions {
   /** Gives the values their colours. */

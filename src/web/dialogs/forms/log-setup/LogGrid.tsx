@@ -15,8 +15,8 @@ import { LOG_GRID } from '#engine/scenario/format/limits';
 import { getProtocol } from '#protocols/registry/protocols';
 import { phrase, toPhrase } from '#protocols/shared/phrase';
 import { type Address, formatAddress } from '#simulator/address';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
-import { getCell, getCellLooks, type LogDraft, withCell, withPastedRows } from './logDraft';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
+import { getCell, getCellLooks, type LogDraft, withCell, withPastedRows } from './logDraft.ts';
 import '../../../design-system/badges.css';
 
 interface LogGridProps {

@@ -9,9 +9,9 @@ import { createLogCluster, createLogScenario, openLogRun } from '#engine/session
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatAddress } from '#simulator/address';
-import { Dialog } from '../../../design-system/Dialog';
-import { usePageSession, useSession } from '../../../hooks/useSession';
-import { LogGrid } from './LogGrid';
+import { Dialog } from '../../../design-system/Dialog.tsx';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
+import { LogGrid } from './LogGrid.tsx';
 import {
   getFirstDraft,
   LEADER_PROTOCOL,
@@ -19,7 +19,7 @@ import {
   type LogDraft,
   toDraft,
   toTypedLog,
-} from './logDraft';
+} from './logDraft.ts';
 import './logSetupForm.css';
 
 /** Each run's unfinished grid, so that Escape or a click beside the dialog loses no typing. *Cancel* discards it. */

@@ -3,7 +3,7 @@ import { parseRows } from '#coursework/log-setup/spelling';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { buildScenario, typeLog } from '#testing/engine/randomLogs.testkit';
-import { getCellLooks, getFirstDraft, toDraft, toTypedLog, withPastedRows } from './logDraft';
+import { getCellLooks, getFirstDraft, toDraft, toTypedLog, withPastedRows } from './logDraft.ts';
 
 const FIRST = { server: 1, column: 0 };
 const listTexts = (draft) => toTypedLog(draft).rows.map((row) => row.map(({ text }) => text));

@@ -1,9 +1,12 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { renderWithSession, stepTimes } from '../../../../testing/web/services/renderPage.testkit';
-import { LogPanel } from '../../../panels/log/LogPanel';
-import { TimelinePanel } from '../../../panels/timeline/TimelinePanel';
-import { ImageExportMenu } from './ImageExportMenu';
+import {
+  renderWithSession,
+  stepTimes,
+} from '../../../../testing/web/services/renderPage.testkit.tsx';
+import { LogPanel } from '../../../panels/log/LogPanel.tsx';
+import { TimelinePanel } from '../../../panels/timeline/TimelinePanel.tsx';
+import { ImageExportMenu } from './ImageExportMenu.tsx';
 
 const HOSTILE = '"><script>alert(1)</script><image href="https://elsewhere.invalid/"/>';
 

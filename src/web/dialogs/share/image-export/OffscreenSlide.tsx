@@ -2,14 +2,14 @@ import { type ReactElement, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { isOwnRun } from '#engine/scenario/runKinds';
-import { RichText } from '../../../components/RichText';
-import { useLessonDraft } from '../../../hooks/useLessonDraft';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { RunHeading, RunPicture, SheetHeading } from '../../../slides/RunSlide';
-import { Sheet, waitUntilDrawn } from '../../../slides/Sheet';
-import { SlideFigure } from '../../../slides/SlideFigure';
-import { useDraftDisplay } from '../../../slides/useDraftDisplay';
-import { useSlideDisplay } from '../../../slides/useSlideDisplay';
+import { RichText } from '../../../components/RichText.tsx';
+import { useLessonDraft } from '../../../hooks/useLessonDraft.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { RunHeading, RunPicture, SheetHeading } from '../../../slides/RunSlide.tsx';
+import { Sheet, waitUntilDrawn } from '../../../slides/Sheet.tsx';
+import { SlideFigure } from '../../../slides/SlideFigure.tsx';
+import { useDraftDisplay } from '../../../slides/useDraftDisplay.ts';
+import { useSlideDisplay } from '../../../slides/useSlideDisplay.ts';
 
 export interface OffscreenSlideProps {
   /** Everything that *Present* shows, or only the servers and messages. */

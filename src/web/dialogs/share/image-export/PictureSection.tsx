@@ -1,6 +1,6 @@
 import { Image } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import type { ImageFormat } from './downloadImage';
+import type { ImageFormat } from './downloadImage.ts';
 import './imageExport.css';
 
 const FORMATS: readonly ImageFormat[] = ['svg', 'png'];

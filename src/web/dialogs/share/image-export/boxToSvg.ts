@@ -3,10 +3,10 @@ import {
   type CornerRadii,
   fitCornerRadii,
   getRoundedBoxPath,
-} from '../../../design-system/roundedBox';
-import { getPaintAttributes, parsePaint, type SvgPaint } from './paint';
-import type { StripePatterns } from './stripePatterns';
-import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode';
+} from '../../../design-system/roundedBox.ts';
+import { getPaintAttributes, parsePaint, type SvgPaint } from './paint.ts';
+import type { StripePatterns } from './stripePatterns.ts';
+import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode.ts';
 
 interface BorderSide {
   readonly width: number;

@@ -1,16 +1,16 @@
-import { copySvgElement } from './copySvgElement';
-import { getEmbeddedFontCss, withPortableFallback } from './fonts';
-import { type HtmlToSvgContext, htmlToSvg } from './htmlToSvg';
+import { copySvgElement } from './copySvgElement.ts';
+import { getEmbeddedFontCss, withPortableFallback } from './fonts.ts';
+import { type HtmlToSvgContext, htmlToSvg } from './htmlToSvg.ts';
 import {
   createSvgDocument,
   type ImageCaptions,
   type ImageTheme,
   layoutImage,
   type SvgFragment,
-} from './imageLayout';
-import { createStripePatterns, type StripePatterns } from './stripePatterns';
-import { type SvgNode, serializeSvg } from './svgNode';
-import { createTextMeasurer } from './textMeasurer';
+} from './imageLayout.ts';
+import { createStripePatterns, type StripePatterns } from './stripePatterns.ts';
+import { type SvgNode, serializeSvg } from './svgNode.ts';
+import { createTextMeasurer } from './textMeasurer.ts';
 
 export type ExportablePanel = 'Timeline' | 'Log';
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
-import { copySvgElement } from './copySvgElement';
-import { serializeSvg } from './svgNode';
+import { copySvgElement } from './copySvgElement.ts';
+import { serializeSvg } from './svgNode.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 

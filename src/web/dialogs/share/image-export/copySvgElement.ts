@@ -1,6 +1,6 @@
-import { withPortableFallback } from './fonts';
-import { getPaintAttributes, parsePaint } from './paint';
-import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode';
+import { withPortableFallback } from './fonts.ts';
+import { getPaintAttributes, parsePaint } from './paint.ts';
+import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode.ts';
 
 /** The attributes that are copied. All others (names, roles, handlers, URLs) are dropped. */
 const GEOMETRY_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {

@@ -1,14 +1,14 @@
-import { downloadFile } from '../../../design-system/downloadFile';
-import { createExportFileName } from '../../../services/saving/sessionExport';
+import { downloadFile } from '../../../design-system/downloadFile.ts';
+import { createExportFileName } from '../../../services/saving/sessionExport.ts';
 import {
   captureElement,
   capturePanel,
   captureSlide,
   type ExportablePanel,
   type SvgImage,
-} from './captureImage';
-import type { ImageCaptions } from './imageLayout';
-import { svgToPng } from './svgToPng';
+} from './captureImage.ts';
+import type { ImageCaptions } from './imageLayout.ts';
+import { svgToPng } from './svgToPng.ts';
 
 export type ImageFormat = 'svg' | 'png';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseUnicodeRanges } from './fonts';
+import { parseUnicodeRanges } from './fonts.ts';
 
 test('parses a font’s unicode ranges', () => {
   expect(parseUnicodeRanges('U+0-FF, U+131, u+4??, U+2000-206F')).toEqual([

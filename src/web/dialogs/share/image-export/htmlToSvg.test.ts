@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { type HtmlToSvgContext, htmlToSvg } from './htmlToSvg';
-import { createStripePatterns } from './stripePatterns';
-import { createSvgNode, serializeSvg } from './svgNode';
+import { type HtmlToSvgContext, htmlToSvg } from './htmlToSvg.ts';
+import { createStripePatterns } from './stripePatterns.ts';
+import { createSvgNode, serializeSvg } from './svgNode.ts';
 
 const context = (): HtmlToSvgContext => ({
   patterns: createStripePatterns(),

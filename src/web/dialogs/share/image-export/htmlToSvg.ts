@@ -1,10 +1,10 @@
 import type { Box } from '#lib/geometry';
-import { boxToSvg, parsePx } from './boxToSvg';
-import { copySvgElement, getFontAttributes } from './copySvgElement';
-import { getPaintAttributes, parsePaint } from './paint';
-import type { StripePatterns } from './stripePatterns';
-import { createSvgNode, type SvgNode } from './svgNode';
-import { getRenderedTextLines, type TextClip } from './textLines';
+import { boxToSvg, parsePx } from './boxToSvg.ts';
+import { copySvgElement, getFontAttributes } from './copySvgElement.ts';
+import { getPaintAttributes, parsePaint } from './paint.ts';
+import type { StripePatterns } from './stripePatterns.ts';
+import { createSvgNode, type SvgNode } from './svgNode.ts';
+import { getRenderedTextLines, type TextClip } from './textLines.ts';
 
 export interface HtmlToSvgContext {
   readonly patterns: StripePatterns;

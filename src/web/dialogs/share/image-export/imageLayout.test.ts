@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createSvgDocument, layoutImage } from './imageLayout';
-import { createSvgNode, serializeSvg } from './svgNode';
+import { createSvgDocument, layoutImage } from './imageLayout.ts';
+import { createSvgNode, serializeSvg } from './svgNode.ts';
 
 const INK = { background: '#fff', ink: '#111', mutedColour: '#444', font: 'sans-serif', scale: 1 };
 const CAPTIONS = {

@@ -1,5 +1,5 @@
-import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode';
-import { type TextMeasurer, wrapText } from './textMeasurer';
+import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode.ts';
+import { type TextMeasurer, wrapText } from './textMeasurer.ts';
 
 /** The text around an exported image. */
 export interface ImageCaptions {

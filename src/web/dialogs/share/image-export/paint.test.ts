@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getPaintAttributes, parsePaint } from './paint';
+import { getPaintAttributes, parsePaint } from './paint.ts';
 
 describe('a computed colour', () => {
   test.each([

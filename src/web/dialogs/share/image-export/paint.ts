@@ -1,4 +1,4 @@
-import type { SvgAttributes } from './svgNode';
+import type { SvgAttributes } from './svgNode.ts';
 
 /** A hex colour and an opacity, which every SVG viewer understands. */
 export interface SvgPaint {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createStripePatterns } from './stripePatterns';
-import { serializeSvg } from './svgNode';
+import { createStripePatterns } from './stripePatterns.ts';
+import { serializeSvg } from './svgNode.ts';
 
 const CLEAR = 'rgba(0, 0, 0, 0)';
 const FALLING = `repeating-linear-gradient(135deg, ${CLEAR} 0px, ${CLEAR} 6px, rgba(255, 255, 255, 0.32) 6px, rgba(255, 255, 255, 0.32) 9px)`;

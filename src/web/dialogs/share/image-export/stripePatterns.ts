@@ -1,5 +1,5 @@
-import { getPaintAttributes, parsePaint } from './paint';
-import { createSvgNode, type SvgNode } from './svgNode';
+import { getPaintAttributes, parsePaint } from './paint.ts';
+import { createSvgNode, type SvgNode } from './svgNode.ts';
 
 /** Collects an image's SVG patterns, defining each only once. */
 export interface StripePatterns {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createSvgNode, serializeSvg } from './svgNode';
+import { createSvgNode, serializeSvg } from './svgNode.ts';
 
 describe('an SVG node', () => {
   test('is serialized as XML', () => {

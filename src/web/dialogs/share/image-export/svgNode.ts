@@ -1,5 +1,5 @@
 import { escapeXml, escapeXmlAttribute } from '#lib/xml';
-import { formatSvgNumber } from '../../../design-system/roundedBox';
+import { formatSvgNumber } from '../../../design-system/roundedBox.ts';
 
 /**
  * An element of an exported image. Serialized by this module instead of the browser, so that

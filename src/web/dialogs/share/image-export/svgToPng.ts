@@ -1,4 +1,4 @@
-import type { SvgImage } from './captureImage';
+import type { SvgImage } from './captureImage.ts';
 
 /** Double resolution, so that it is sharp on a slide. */
 const PNG_SCALE = 2;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { wrapText } from './textMeasurer';
+import { wrapText } from './textMeasurer.ts';
 
 const lines = (text: string, width: number, max: number) =>
   wrapText(text, width, max, (part) => part.length);

@@ -4,10 +4,10 @@ import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { getMessageLabel } from '#engine/narration/sentences/messageLabel';
 import type { ClusterMessage } from '#protocols/api/world';
 import type { Value } from '#protocols/shared/value';
-import { ValueChip } from '../../../design-system/ValueChip';
-import { fitEntryLabel } from '../../../diagrams/fitEntryLabel';
-import { useSession } from '../../../hooks/useSession';
-import { useProtocolTerms } from '../../../hooks/useVocabulary';
+import { ValueChip } from '../../../design-system/ValueChip.tsx';
+import { fitEntryLabel } from '../../../diagrams/fitEntryLabel.ts';
+import { useSession } from '../../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 
 /** In em. A chip with this much text fits into a row of the messages in flight. */
 const MAX_TEXT_WIDTH = 6.4;

@@ -2,8 +2,8 @@ import { sum } from 'd3-array';
 import type { LineValue } from '#engine/session/views/lineValues';
 import type { StepLine } from '#engine/session/views/roleStep';
 import { clamp, type Size } from '#lib/geometry';
-import { getTextWidth } from '../../../diagrams/textWidth';
-import { foldHandlersThatRan, foldLines, type ShownLine } from './foldLines';
+import { getTextWidth } from '../../../diagrams/textWidth.ts';
+import { foldHandlersThatRan, foldLines, type ShownLine } from './foldLines.ts';
 
 /** All lengths are in em of the Inspector's text, and follow codeListing.css and roleStep.css. */
 const CHARACTER_WIDTH = 0.53;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { getPseudocode } from '#protocols/registry/pseudocode';
-import { foldHandlersThatRan, foldLines } from './foldLines';
+import { foldHandlersThatRan, foldLines } from './foldLines.ts';
 
 const LINES = [0, 1, 1, 2, 1, 1, 0, 1].map((indent, index) => {
   const text = 'abcdefgh'[index];

@@ -6,9 +6,9 @@ import {
 } from '#engine/snapshot/messageTitles';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { formatAddress } from '#simulator/address';
-import { InlineMessageIcon } from '../../../design-system/InlineMessageIcon';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
-import { SelectionLink } from './SelectionLink';
+import { InlineMessageIcon } from '../../../design-system/InlineMessageIcon.tsx';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
+import { SelectionLink } from './SelectionLink.tsx';
 
 /** A link that selects a message. Shows its icon, title, sender, receiver and slot. */
 export function MessageLink({ message }: { message: TracedMessage }) {

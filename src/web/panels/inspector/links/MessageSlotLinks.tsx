@@ -1,6 +1,6 @@
 import type { TracedMessage } from '#engine/history/runTrace';
 import { getMessageSlots } from '#protocols/registry/messages';
-import { SelectionLink } from './SelectionLink';
+import { SelectionLink } from './SelectionLink.tsx';
 
 /** Links to a message's slot, or to the first and last of its slots. */
 export function MessageSlotLinks({ message: { message } }: { message: TracedMessage }) {

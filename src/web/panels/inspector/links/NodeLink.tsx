@@ -1,7 +1,7 @@
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
-import { useSession } from '../../../hooks/useSession';
-import { SelectionLink } from './SelectionLink';
+import { useSession } from '../../../hooks/useSession.ts';
+import { SelectionLink } from './SelectionLink.tsx';
 
 /** A server's name, linked to its state in the given slot. A clerk's name is plain text. */
 export function NodeLink({ address, seq }: { address: Address; seq: number | null }) {

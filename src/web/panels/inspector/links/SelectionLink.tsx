@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
-import { useSessionPart } from '../../../hooks/useSession';
+import { useSessionPart } from '../../../hooks/useSession.ts';
 
 /** Highlights its target in all views on hover, and selects it on click. */
 export function SelectionLink({

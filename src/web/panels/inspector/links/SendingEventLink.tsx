@@ -1,6 +1,6 @@
 import type { TracedMessage } from '#engine/history/runTrace';
-import { useNarrationLookup } from '../../../hooks/useVocabulary';
-import { SelectionLink } from './SelectionLink';
+import { useNarrationLookup } from '../../../hooks/useVocabulary.ts';
+import { SelectionLink } from './SelectionLink.tsx';
 
 /** The headline of the event that sent a message, linked to that event. */
 export function SendingEventLink({ message }: { message: TracedMessage }) {

@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { type Box, clamp, type Point } from '#lib/geometry';
-import { formatSvgNumber } from '../../../design-system/roundedBox';
-import { getCentre } from './machineLayout';
+import { formatSvgNumber } from '../../../design-system/roundedBox.ts';
+import { getCentre } from './machineLayout.ts';
 
 /** An arrow stops this far from a pill. All lengths are in em. */
 const CLEARANCE = 0.2;

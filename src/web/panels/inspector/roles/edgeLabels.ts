@@ -2,9 +2,9 @@ import { greatest, groups, pairs } from 'd3-array';
 import type { StatechartTransition } from '#engine/session/views/statecharts';
 import type { Point } from '#lib/geometry';
 import type { ChartPlan, Route } from '#protocols/shared/chartPlan';
-import { getTextWidth } from '../../../diagrams/textWidth';
-import type { PlacedLabel } from './machineLayout';
-import { formatMachineEvent } from './statechartLabels';
+import { getTextWidth } from '../../../diagrams/textWidth.ts';
+import type { PlacedLabel } from './machineLayout.ts';
+import { formatMachineEvent } from './statechartLabels.ts';
 
 /** One line of an edge's label, with the transitions that it describes. */
 export interface EdgeLabel extends Omit<PlacedLabel, 'isTaken'> {

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { getReachableTransitions, getStatecharts } from '#engine/session/views/statecharts';
 import { boxesOverlap } from '#lib/geometry';
 import { getChartPlan } from '#protocols/registry/chartPlans';
-import { getDistanceFromPill } from './edgeGeometry';
-import { DISC_CAPACITY, fitStatechart, getDiscRoom, layoutStatechart } from './statechartLayout';
+import { getDistanceFromPill } from './edgeGeometry.ts';
+import { DISC_CAPACITY, fitStatechart, getDiscRoom, layoutStatechart } from './statechartLayout.ts';
 
 const CHARTS = (['basic', 'multi', 'pmmc'] as const).flatMap(getStatecharts);
 const SETTINGS = cross(

@@ -10,9 +10,9 @@ import type {
   Route,
   Side,
 } from '#protocols/shared/chartPlan';
-import { getLoopPoints, trimToPills } from './edgeGeometry';
-import { type EdgeLabel, placeEdgeLabels } from './edgeLabels';
-import { getCentre, getMarksBox, PILL_HEIGHT, type PlacedState } from './machineLayout';
+import { getLoopPoints, trimToPills } from './edgeGeometry.ts';
+import { type EdgeLabel, placeEdgeLabels } from './edgeLabels.ts';
+import { getCentre, getMarksBox, PILL_HEIGHT, type PlacedState } from './machineLayout.ts';
 
 interface ChartState extends PlacedState {
   readonly discSide: Side;

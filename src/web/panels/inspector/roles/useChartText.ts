@@ -1,5 +1,5 @@
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
-import { useSession } from '../../../hooks/useSession';
+import { useSession } from '../../../hooks/useSession.ts';
 
 /** Charts and pseudo-code contain no user text, so they are translated as a whole. */
 export function useChartText(): (text: string) => string {

@@ -6,9 +6,9 @@ import { getRoleDiscs, type RoleDisc } from '#engine/session/views/roleDiscs';
 import type { RoleView } from '#engine/session/views/roleViews';
 import type { StripSubject } from '#engine/session/views/subject';
 import type { Address } from '#simulator/address';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { useTransitionFrame } from '../../../hooks/useTransition';
-import { useProtocolTraits } from '../../../hooks/useVocabulary';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { useTransitionFrame } from '../../../hooks/useTransition.ts';
+import { useProtocolTraits } from '../../../hooks/useVocabulary.ts';
 
 /** Whose discs a machine shows, and what a click on one does. */
 export interface DiscOptions {

@@ -1,8 +1,8 @@
 import type { ServerSlot } from '#engine/session/views/inspector';
 import { describeRoleVariables } from '#engine/session/views/roleVariables';
 import { getServerView } from '#engine/snapshot/serverView';
-import { useSessionPart } from '../../../hooks/useSession';
-import { useProtocolTerms } from '../../../hooks/useVocabulary';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 
 /** Returns a function that states the values of a role's variables just after the event. */
 export function useRoleVariables(

@@ -2,16 +2,16 @@ import { Bug, X } from 'lucide-react';
 import { getBugTitles } from '#engine/narration/sentences/bugLabels';
 import { isExperiment } from '#engine/scenario/runKinds';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useDownload } from '../../../hooks/useDownload';
-import { usePageSession, useSession } from '../../../hooks/useSession';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
-import { showDetailsTab } from '../../../services/layout';
-import { requestSafetyQuestion, SAFETY_QUESTION } from '../../../services/safetyPanelStore';
-import { disableAllBugs, setBugEnabled } from './toggleBugs';
+import { useDownload } from '../../../hooks/useDownload.ts';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
+import { showDetailsTab } from '../../../services/layout.ts';
+import { requestSafetyQuestion, SAFETY_QUESTION } from '../../../services/safetyPanelStore.ts';
+import { disableAllBugs, setBugEnabled } from './toggleBugs.ts';
 import './activeBugsBanner.css';
 
 const NONE: readonly string[] = [];
-const loadCompanions = () => import('./RunWithoutBugButton');
+const loadCompanions = () => import('./RunWithoutBugButton.tsx');
 
 /**
  * Lists the bugs enabled at the cursor. The banner stays visible if a bug is enabled anywhere on

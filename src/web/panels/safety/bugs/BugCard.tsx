@@ -2,13 +2,13 @@ import { BookOpen, ChevronDown, ShieldQuestion, ShieldX, Snail } from 'lucide-re
 import { Switch } from 'radix-ui';
 import { memo, useId, useState } from 'react';
 import { findPropertyById } from '#engine/safety/properties/lookup';
-import { MissingSetting } from '../../../components/MissingSetting';
-import { Subscripts } from '../../../design-system/Subscripts';
-import { usePageSession } from '../../../hooks/useSession';
-import { requestSafetyQuestion, SAFETY_QUESTION } from '../../../services/safetyPanelStore';
-import { openBugLesson } from '../../../services/scenarios/openBugLesson';
-import type { BugListing } from './bugListings';
-import { setBugEnabled } from './toggleBugs';
+import { MissingSetting } from '../../../components/MissingSetting.tsx';
+import { Subscripts } from '../../../design-system/Subscripts.tsx';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { requestSafetyQuestion, SAFETY_QUESTION } from '../../../services/safetyPanelStore.ts';
+import { openBugLesson } from '../../../services/scenarios/openBugLesson.ts';
+import type { BugListing } from './bugListings.ts';
+import { setBugEnabled } from './toggleBugs.ts';
 
 /**
  * A bug's switch and name. When expanded or enabled, it also shows what the bug does and breaks, and

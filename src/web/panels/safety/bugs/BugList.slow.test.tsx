@@ -4,9 +4,9 @@ import {
   getByAccessibleName,
   renderWithSession,
   stepTimes,
-} from '../../../../testing/web/services/renderPage.testkit';
-import { ActiveBugsBanner } from './ActiveBugsBanner';
-import { BugList } from './BugList';
+} from '../../../../testing/web/services/renderPage.testkit.tsx';
+import { ActiveBugsBanner } from './ActiveBugsBanner.tsx';
+import { BugList } from './BugList.tsx';
 
 const script = [
   { start: { peer: 'S1', seq: 0, value: 'x' } },

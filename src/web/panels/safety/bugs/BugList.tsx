@@ -1,9 +1,9 @@
 import { sum } from 'd3-array';
 import { Search } from 'lucide-react';
 import { useId, useMemo, useRef, useState } from 'react';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { BugCard } from './BugCard';
-import { getBugListingGroups } from './bugListings';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { BugCard } from './BugCard.tsx';
+import { getBugListingGroups } from './bugListings.ts';
 import './bugList.css';
 
 const NONE: readonly string[] = [];

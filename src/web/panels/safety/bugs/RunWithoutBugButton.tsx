@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { isExperiment } from '#engine/scenario/runKinds';
 import { playExperiment } from '#engine/session/experiments/experiments';
 import { createRunWithoutBug, findFeaturedLesson } from '#engine/session/experiments/withoutBug';
-import { usePageSession, useSession } from '../../../hooks/useSession';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
 
 /** Leads from a featured bug's run to the same run with correct servers. */
 export function RunWithoutBugButton(): ReactNode {

@@ -7,7 +7,7 @@ import type { ClusterSettings } from '#engine/scenario/format/index';
 import { BUG_DESCRIPTIONS } from '#protocols/registry/bugDescriptions';
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import type { CatalogueEntry } from '../../../services/scenarios/loadScenario';
+import type { CatalogueEntry } from '../../../services/scenarios/loadScenario.ts';
 
 type Protocol = ClusterSettings['protocol'];
 

@@ -3,9 +3,9 @@ import { describeBugChange, getBugTitles } from '#engine/narration/sentences/bug
 import { renderPhrase } from '#protocols/shared/phrase';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
-import type { CatalogueEntry } from '../../../services/scenarios/loadScenario';
-import { getBugListingGroups } from './bugListings';
-import { setBugEnabled } from './toggleBugs';
+import type { CatalogueEntry } from '../../../services/scenarios/loadScenario.ts';
+import { getBugListingGroups } from './bugListings.ts';
+import { setBugEnabled } from './toggleBugs.ts';
 
 const ONE = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 2000 }], { seed: 3 });
 const CATALOGUE: readonly CatalogueEntry[] = [

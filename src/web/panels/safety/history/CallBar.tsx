@@ -1,5 +1,5 @@
-import { BAR_THICKNESS, type HistoryGeometry } from './historyGeometry';
-import type { CallBarLayout } from './historyLayout';
+import { BAR_THICKNESS, type HistoryGeometry } from './historyGeometry.ts';
+import type { CallBarLayout } from './historyLayout.ts';
 
 interface CallBarProps {
   readonly bar: CallBarLayout;

@@ -6,17 +6,17 @@ import { formatThousands } from '#protocols/shared/ruleText';
 import type { Address } from '#simulator/address';
 import { formatAddress } from '#simulator/address';
 import { microsToMs } from '#simulator/time';
-import { useElementSize } from '../../../design-system/useElementSize';
-import { CallBar } from './CallBar';
-import { CallBarPatterns } from './CallBarPatterns';
+import { useElementSize } from '../../../design-system/useElementSize.ts';
+import { CallBar } from './CallBar.tsx';
+import { CallBarPatterns } from './CallBarPatterns.tsx';
 import {
   createColumnGeometry,
   createRowGeometry,
   FONT_SIZE,
   TEXT_BASELINE,
-} from './historyGeometry';
-import { layoutHistory } from './historyLayout';
-import { LinearizationMarker } from './LinearizationMarker';
+} from './historyGeometry.ts';
+import { layoutHistory } from './historyLayout.ts';
+import { LinearizationMarker } from './LinearizationMarker.tsx';
 
 export type CallRef = Pick<TimedCall, 'clerk' | 'id'>;
 

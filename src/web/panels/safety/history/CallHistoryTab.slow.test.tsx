@@ -1,8 +1,11 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
 import { LOCAL_READ_CLUSTER, STALE_READ_SCRIPT } from '#testing/engine/session/safety.testkit';
-import { pressKey, renderWithSession } from '../../../../testing/web/services/renderPage.testkit';
-import { CallHistoryTab } from './CallHistoryTab';
+import {
+  pressKey,
+  renderWithSession,
+} from '../../../../testing/web/services/renderPage.testkit.tsx';
+import { CallHistoryTab } from './CallHistoryTab.tsx';
 
 const SERVICE = { clerks: 2, seed: 5, delivery: 'auto' };
 const CALLS = [

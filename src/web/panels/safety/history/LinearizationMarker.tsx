@@ -1,4 +1,4 @@
-import { getMarkerWidth } from './historyGeometry';
+import { getMarkerWidth } from './historyGeometry.ts';
 
 interface LinearizationMarkerProps {
   /** The call's position in the linearization. */

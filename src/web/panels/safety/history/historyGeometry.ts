@@ -2,9 +2,9 @@ import { max, sort, sum } from 'd3-array';
 import type { CallView } from '#engine/session/views/linearizabilityView';
 import type { Box, Point, Size } from '#lib/geometry';
 import type { Address } from '#simulator/address';
-import { getMonospaceWidth, getTextWidth } from '../../../diagrams/textWidth';
-import type { CallBarLayout, HistorySpacing } from './historyLayout';
-import { wrapLabel } from './wrapLabel';
+import { getMonospaceWidth, getTextWidth } from '../../../diagrams/textWidth.ts';
+import type { CallBarLayout, HistorySpacing } from './historyLayout.ts';
+import { wrapLabel } from './wrapLabel.ts';
 
 /** Turns positions along the time axis into places in the drawing. Sizes are in pixels at scale 1. */
 export interface HistoryGeometry extends HistorySpacing {

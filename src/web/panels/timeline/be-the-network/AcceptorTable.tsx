@@ -5,10 +5,10 @@ import { getAcceptorState } from '#engine/snapshot/singleValue';
 import { isJsonEqual, type Json } from '#lib/json';
 import { formatBallot } from '#protocols/shared/ballot';
 import { type Address, formatAddress } from '#simulator/address';
-import type { SharedRows } from '../../../diagrams/rowScale';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { useTransitionFrame } from '../../../hooks/useTransition';
-import { useProtocolTerms } from '../../../hooks/useVocabulary';
+import type { SharedRows } from '../../../diagrams/rowScale.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { useTransitionFrame } from '../../../hooks/useTransition.ts';
+import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 import '../../../design-system/badges.css';
 import './acceptorTable.css';
 

@@ -1,11 +1,11 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { BarePanelsContext } from '../../../components/Panel';
-import { TimelineWithLog } from '../../../diagrams/TimelineWithLog';
-import { useSession } from '../../../hooks/useSession';
-import { TimelinePanel } from '../TimelinePanel';
-import { AcceptorTable } from './AcceptorTable';
-import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom';
+import { BarePanelsContext } from '../../../components/Panel.tsx';
+import { TimelineWithLog } from '../../../diagrams/TimelineWithLog.tsx';
+import { useSession } from '../../../hooks/useSession.ts';
+import { TimelinePanel } from '../TimelinePanel.tsx';
+import { AcceptorTable } from './AcceptorTable.tsx';
+import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom.ts';
 import '../timelineAndLogPanel.css';
 import './networkPicture.css';
 

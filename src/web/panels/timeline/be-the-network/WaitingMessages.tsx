@@ -10,12 +10,12 @@ import {
 import { handleMessage } from '#engine/session/sandbox/networkRun';
 import { listWaitingMessages, nameWaitingMessage } from '#engine/snapshot/singleValue';
 import type { Box } from '#lib/geometry';
-import { Menu, MenuItem } from '../../../design-system/Menu';
-import { withLabel } from '../../../diagrams/timeline/types/marks';
-import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline';
-import { usePageSession, useSession } from '../../../hooks/useSession';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
-import { listWaitingBoxes, listWaitingFolds, type WaitingFold } from './waitingTargets';
+import { Menu, MenuItem } from '../../../design-system/Menu.tsx';
+import { withLabel } from '../../../diagrams/timeline/types/marks.ts';
+import type { TimelineDrawing } from '../../../diagrams/timeline/view/Timeline.tsx';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
+import { listWaitingBoxes, listWaitingFolds, type WaitingFold } from './waitingTargets.ts';
 import './waitingMessages.css';
 
 /** The buttons that lie on the waiting boxes of *Ballots*, and on the folds that hide some. */

@@ -27,23 +27,23 @@ import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { layOutCluster } from '#testing/web/diagrams/clusterFaults.testkit';
 import { PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { fitCardContent } from '../../../diagrams/cluster/layout/textLayout';
+import { fitCardContent } from '../../../diagrams/cluster/layout/textLayout.ts';
 import {
   buildSandboxCluster,
   getClusterSource,
-} from '../../../diagrams/cluster/model/sandboxCluster';
-import { toPlainText } from '../../../diagrams/cluster/types';
-import { layoutSharedRows } from '../../../diagrams/rowScale';
-import { layoutTimeline } from '../../../diagrams/timeline/layout/layout';
-import { fitPlotInBox } from '../../../diagrams/timeline/layout/plotInBox';
-import { checkTimes } from '../../../diagrams/timeline/model/columns/columnTimes.testkit';
-import { checkBallots } from '../../../diagrams/timeline/model/columns/columnTruth.testkit';
-import { getText } from '../../../diagrams/timeline/types/marks';
-import { planTimeline } from '../planTimeline';
-import { DEFAULT_SETTINGS, getTimelineOptions } from '../timelineOptions';
-import { checkNetworkPicture } from './networkPicture.testkit';
-import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom';
-import { listWaitingBoxes, listWaitingFolds } from './waitingTargets';
+} from '../../../diagrams/cluster/model/sandboxCluster.ts';
+import { toPlainText } from '../../../diagrams/cluster/types.ts';
+import { layoutSharedRows } from '../../../diagrams/rowScale.ts';
+import { layoutTimeline } from '../../../diagrams/timeline/layout/layout.ts';
+import { fitPlotInBox } from '../../../diagrams/timeline/layout/plotInBox.ts';
+import { checkTimes } from '../../../diagrams/timeline/model/columns/columnTimes.testkit.ts';
+import { checkBallots } from '../../../diagrams/timeline/model/columns/columnTruth.testkit.ts';
+import { getText } from '../../../diagrams/timeline/types/marks.ts';
+import { planTimeline } from '../planTimeline.ts';
+import { DEFAULT_SETTINGS, getTimelineOptions } from '../timelineOptions.ts';
+import { checkNetworkPicture } from './networkPicture.testkit.ts';
+import { NETWORK_ROOM, TABLE_MEASURES } from './networkRoom.ts';
+import { listWaitingBoxes, listWaitingFolds } from './waitingTargets.ts';
 
 const SANDBOX = PICTURE_BOXES['1280×720'];
 const PRESENTED = { width: 1220, height: 440, em: 18 };

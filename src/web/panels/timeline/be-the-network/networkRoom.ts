@@ -1,5 +1,5 @@
-import type { LogMeasures } from '../../../diagrams/log/sizes';
-import { SANDBOX_ROOM, type TimelineRoom } from '../../../diagrams/rowScale';
+import type { LogMeasures } from '../../../diagrams/log/sizes.ts';
+import { SANDBOX_ROOM, type TimelineRoom } from '../../../diagrams/rowScale.ts';
 
 /** The table has a fixed fifth. Nothing but the columns' headings stands above the lanes, so they get the rest of the height. */
 export const NETWORK_ROOM: TimelineRoom = {

@@ -1,9 +1,9 @@
 /* Where the waiting messages of a picture can be clicked. Each is in one box or in one fold. */
 
 import type { Box } from '#lib/geometry';
-import { getTextWidth } from '../../../diagrams/textWidth';
-import type { TimelineLayout } from '../../../diagrams/timeline/layout/layout';
-import { getText } from '../../../diagrams/timeline/types/marks';
+import { getTextWidth } from '../../../diagrams/textWidth.ts';
+import type { TimelineLayout } from '../../../diagrams/timeline/layout/layout.ts';
+import { getText } from '../../../diagrams/timeline/types/marks.ts';
 
 export interface WaitingBox {
   /** A request's box keeps it when it offers the reply, and so keeps the focus. */

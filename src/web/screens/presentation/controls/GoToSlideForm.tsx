@@ -1,7 +1,7 @@
 import type { FormEvent, KeyboardEvent } from 'react';
 import { parseWholeNumber } from '#lib/typedNumber';
-import { useSessionPart } from '../../../hooks/useSession';
-import { useSlideProgress } from '../hooks/useSlideProgress';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { useSlideProgress } from '../hooks/useSlideProgress.ts';
 
 interface GoToSlideFormProps {
   /** The digits typed before the form opened. */

@@ -1,22 +1,22 @@
 import { ArrowLeft, Pause, Play, Undo2 } from 'lucide-react';
 import { useStore } from 'zustand';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
-import { useDeckSlide } from '../../../hooks/useDeckSlide';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useDeckSlide } from '../../../hooks/useDeckSlide.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 import {
   formatPresentationTooltip,
   type PresentationContext,
-} from '../../../services/commands/presentationCommands';
-import { useSlideMode } from '../hooks/slideMode';
-import { useAttempt } from '../hooks/useAttempt';
-import { usePointerIdle } from '../hooks/usePointerIdle';
-import { useSlideProgress } from '../hooks/useSlideProgress';
-import { GoToSlideForm } from './GoToSlideForm';
-import { isTourDeck } from './isTourDeck';
-import { PresentationNext } from './PresentationNext';
-import { PresentationNote } from './PresentationNote';
-import { PresentationTitle } from './PresentationTitle';
-import { PresentationTools } from './PresentationTools';
+} from '../../../services/commands/presentationCommands.ts';
+import { useSlideMode } from '../hooks/slideMode.ts';
+import { useAttempt } from '../hooks/useAttempt.ts';
+import { usePointerIdle } from '../hooks/usePointerIdle.ts';
+import { useSlideProgress } from '../hooks/useSlideProgress.ts';
+import { GoToSlideForm } from './GoToSlideForm.tsx';
+import { isTourDeck } from './isTourDeck.ts';
+import { PresentationNext } from './PresentationNext.tsx';
+import { PresentationNote } from './PresentationNote.tsx';
+import { PresentationTitle } from './PresentationTitle.tsx';
+import { PresentationTools } from './PresentationTools.tsx';
 
 interface PresentationControlsProps {
   readonly presentation: PresentationContext;

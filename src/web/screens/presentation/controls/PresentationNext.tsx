@@ -7,10 +7,10 @@ import {
   type NumberedLesson,
 } from '#engine/scenario/course/course';
 import { isTourScenario } from '#engine/scenario/course/tour';
-import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
-import { useReturnToLesson } from '../../../hooks/useReturnToLesson';
-import { useSessionPart } from '../../../hooks/useSession';
-import { useIsLessonOver } from '../hooks/useIsLessonOver';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
+import { useReturnToLesson } from '../../../hooks/useReturnToLesson.ts';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { useIsLessonOver } from '../hooks/useIsLessonOver.ts';
 import './presentationNext.css';
 
 interface NextOption {

@@ -2,8 +2,8 @@ import { ChevronDown } from 'lucide-react';
 import { useStore } from 'zustand';
 import { formatChapter } from '#engine/scenario/course/tour';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
-import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 import './presentationNext.css';
 
 /** The tour names its current chapter instead, also in an embed. */

@@ -1,23 +1,23 @@
 import { ChevronDown, Code, FlaskConical, type LucideIcon } from 'lucide-react';
 import { type ComponentProps, type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
-import type { MenuOpener } from '../../../design-system/Menu';
-import { useDownload, usePrefetch } from '../../../hooks/useDownload';
-import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
-import { usePageSession } from '../../../hooks/useSession';
+import type { MenuOpener } from '../../../design-system/Menu.tsx';
+import { useDownload, usePrefetch } from '../../../hooks/useDownload.ts';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
+import { usePageSession } from '../../../hooks/useSession.ts';
 import {
   formatPresentationTooltip,
   getPresentationCommand,
   type PresentationCommandId,
   type PresentationContext,
-} from '../../../services/commands/presentationCommands';
-import { FullPageLink } from '../embed/FullPageLink';
-import { useSlideMode } from '../hooks/slideMode';
-import { useIsLessonOver } from '../hooks/useIsLessonOver';
-import { WhyButton } from '../reading/WhyButton';
-import { isTourDeck } from './isTourDeck';
+} from '../../../services/commands/presentationCommands.ts';
+import { FullPageLink } from '../embed/FullPageLink.tsx';
+import { useSlideMode } from '../hooks/slideMode.ts';
+import { useIsLessonOver } from '../hooks/useIsLessonOver.ts';
+import { WhyButton } from '../reading/WhyButton.tsx';
+import { isTourDeck } from './isTourDeck.ts';
 
-const loadMenu = () => import('./PresentMenu');
+const loadMenu = () => import('./PresentMenu.tsx');
 
 /** Code, the way out to the sandbox or the full page, and a menu of the presenter's tools. */
 export function PresentationTools({

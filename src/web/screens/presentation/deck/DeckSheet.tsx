@@ -1,22 +1,22 @@
 import { memo, type ReactNode } from 'react';
 import { findLesson } from '#engine/scenario/course/course';
 import { isRunSlide, type TextSlide } from '#engine/session/lesson/playlistSlides';
-import { LessonPicture } from '../../../design-system/LessonPicture';
-import { SessionProvider } from '../../../hooks/useSession';
-import { RunHeading, RunPicture, SheetHeading } from '../../../slides/RunSlide';
-import { Sheet } from '../../../slides/Sheet';
-import { SlideFigure } from '../../../slides/SlideFigure';
-import { useSlideDisplay } from '../../../slides/useSlideDisplay';
-import { Figure } from '../figures/Figure';
-import { FigureCaption } from '../figures/FigureCaption';
-import { LECTURE_MODE, SlideModeContext } from '../hooks/slideMode';
-import { TextSlideBody } from '../lecture/TextSlideBody';
-import { PresentationCaption } from '../PresentationCaption';
-import { SlideHeading } from '../SlideHeading';
-import { continueLongText } from './continueText';
-import type { DeckPage } from './deck';
-import { isStopSlide } from './runStops';
-import { SlideScope } from './SlideThumbnail';
+import { LessonPicture } from '../../../design-system/LessonPicture.tsx';
+import { SessionProvider } from '../../../hooks/useSession.ts';
+import { RunHeading, RunPicture, SheetHeading } from '../../../slides/RunSlide.tsx';
+import { Sheet } from '../../../slides/Sheet.tsx';
+import { SlideFigure } from '../../../slides/SlideFigure.tsx';
+import { useSlideDisplay } from '../../../slides/useSlideDisplay.ts';
+import { Figure } from '../figures/Figure.tsx';
+import { FigureCaption } from '../figures/FigureCaption.tsx';
+import { LECTURE_MODE, SlideModeContext } from '../hooks/slideMode.ts';
+import { TextSlideBody } from '../lecture/TextSlideBody.tsx';
+import { PresentationCaption } from '../PresentationCaption.tsx';
+import { SlideHeading } from '../SlideHeading.tsx';
+import { continueLongText } from './continueText.ts';
+import type { DeckPage } from './deck.ts';
+import { isStopSlide } from './runStops.ts';
+import { SlideScope } from './SlideThumbnail.tsx';
 import '../presentationTextSlide.css';
 
 /**

@@ -3,16 +3,16 @@ import { type FormEvent, type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Problem } from '#engine/session/state/state';
 import { isJsonEqual } from '#lib/json';
-import { Dialog } from '../../../design-system/Dialog';
-import { usePageSession } from '../../../hooks/useSession';
-import { printPage } from '../../../services/frameSandbox';
-import type { Deck } from './deck';
-import { Handout } from './Handout';
-import { type HandoutOptions, handoutOptions } from './handoutOptions';
-import { RangeFields, readRange } from './RangeFields';
-import { FIRST_RANGE, MAX_SLIDES, type SlideRange } from './slideRange';
-import { useDeck } from './useDeck';
-import { useIsPrinting } from './useIsPrinting';
+import { Dialog } from '../../../design-system/Dialog.tsx';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { printPage } from '../../../services/frameSandbox.ts';
+import type { Deck } from './deck.ts';
+import { Handout } from './Handout.tsx';
+import { type HandoutOptions, handoutOptions } from './handoutOptions.ts';
+import { RangeFields, readRange } from './RangeFields.tsx';
+import { FIRST_RANGE, MAX_SLIDES, type SlideRange } from './slideRange.ts';
+import { useDeck } from './useDeck.ts';
+import { useIsPrinting } from './useIsPrinting.ts';
 
 type Option = keyof HandoutOptions;
 

@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { parseWholeNumber } from '#lib/typedNumber';
-import { MAX_SLIDES, type SlideRange } from './slideRange';
+import { MAX_SLIDES, type SlideRange } from './slideRange.ts';
 import './rangeFields.css';
 
 /** Asks which slides of a long run to take. The browser refuses to submit an impossible range. */

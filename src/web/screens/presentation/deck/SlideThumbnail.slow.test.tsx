@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { getSlides } from '#engine/history/slides';
 import { COURSE_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
-import { renderWithSession } from '../../../../testing/web/services/renderPage.testkit';
-import { SlideThumbnail } from './SlideThumbnail';
+import { renderWithSession } from '../../../../testing/web/services/renderPage.testkit.tsx';
+import { SlideThumbnail } from './SlideThumbnail.tsx';
 
 /** This run has all four diagrams, so every sample includes it. */
 const FULLEST_ID = 'course/10-takeover';

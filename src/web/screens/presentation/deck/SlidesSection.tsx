@@ -1,13 +1,13 @@
 import { Download, Presentation, Printer } from 'lucide-react';
 import { type FormEvent, type ReactElement, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { usePageSession } from '../../../hooks/useSession';
-import { loadCode } from '../../../services/loadCode';
-import { hasBundledSlides } from '../../../services/url/privateParts';
-import { handoutOptions } from './handoutOptions';
-import { RangeFields, readRange } from './RangeFields';
-import type { SlideRange } from './slideRange';
-import { NOT_SAVING, slideSaving } from './slideSaving';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { loadCode } from '../../../services/loadCode.ts';
+import { hasBundledSlides } from '../../../services/url/privateParts.ts';
+import { handoutOptions } from './handoutOptions.ts';
+import { RangeFields, readRange } from './RangeFields.tsx';
+import type { SlideRange } from './slideRange.ts';
+import { NOT_SAVING, slideSaving } from './slideSaving.ts';
 
 /** The row of Share that saves a slide for each press of Next, as a .pptx or by printing a PDF. */
 export function SlidesSection(): ReactElement {
@@ -23,7 +23,7 @@ export function SlidesSection(): ReactElement {
   }
 
   function save(range: SlideRange | null): void {
-    loadCode(() => import('./pptx/saveSlides')).then(
+    loadCode(() => import('./pptx/saveSlides.tsx')).then(
       ({ saveSlides }) => saveSlides(page, range),
       ({ message }: Error) => slideSaving.setState({ result: `${message}.` }),
     );

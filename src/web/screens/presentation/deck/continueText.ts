@@ -3,7 +3,7 @@
  * Where a line ends is known only after layout, so this works on copies of the drawn elements.
  */
 
-import { shrinkToFit } from '../../../slides/FittedHeading';
+import { shrinkToFit } from '../../../slides/FittedHeading.tsx';
 
 const TEXT_BOX = ':scope > :is(.slide-heading, .presentation-text)';
 

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { getAnsweredQuestionsAtSlide } from '#engine/history/questions';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { toSharedPlaylist } from '../../../services/url/privateParts';
-import { getSpeakerNotes } from '../lecture/slideExtras';
-import { getDeck, getDeckPages } from './deck';
-import { FIRST_RANGE } from './slideRange';
+import { toSharedPlaylist } from '../../../services/url/privateParts.ts';
+import { getSpeakerNotes } from '../lecture/slideExtras.ts';
+import { getDeck, getDeckPages } from './deck.ts';
+import { FIRST_RANGE } from './slideRange.ts';
 
 const createLesson = (steps, name) => ({
   format: 'paxoscope/1',

@@ -7,13 +7,13 @@ import {
   isRunSlide,
   type LoadedSlide,
 } from '#engine/session/lesson/playlistSlides';
-import { getPresentedPlaylist } from '../../../services/course/playlists';
-import { hasWrittenSlides } from '../../../services/drafts/editedLesson';
-import { getDraftTitle, startLessonRecording } from '../../../services/drafts/recordDraft';
-import type { PageSession } from '../../../services/pageSession';
-import { getQuestionsAfterSlide, isLastOfRun } from '../lecture/slideExtras';
-import { isStopSlide, listRunStops, type StopSlide } from './runStops';
-import { describeRange, type SlideRange } from './slideRange';
+import { getPresentedPlaylist } from '../../../services/course/playlists.ts';
+import { hasWrittenSlides } from '../../../services/drafts/editedLesson.ts';
+import { getDraftTitle, startLessonRecording } from '../../../services/drafts/recordDraft.ts';
+import type { PageSession } from '../../../services/pageSession.ts';
+import { getQuestionsAfterSlide, isLastOfRun } from '../lecture/slideExtras.ts';
+import { isStopSlide, listRunStops, type StopSlide } from './runStops.ts';
+import { describeRange, type SlideRange } from './slideRange.ts';
 
 export type DeckSlide = LoadedSlide | StopSlide;
 

@@ -5,7 +5,7 @@ import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { listRunStops } from './runStops';
+import { listRunStops } from './runStops.ts';
 
 testSeeds(
   'a takeover’s slides stay to scale from its first timer to its new leader',

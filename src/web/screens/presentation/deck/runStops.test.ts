@@ -7,7 +7,7 @@ import { says } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { findRunStops, listRunStops } from './runStops';
+import { findRunStops, listRunStops } from './runStops.ts';
 
 const readStop = ({ store }) => ({
   event: store.getState().eventIndex,

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { TaskProgress } from '../../../services/taskProgress';
+import type { TaskProgress } from '../../../services/taskProgress.ts';
 
 export interface SlideSaving {
   /** Null unless slides are being saved. */

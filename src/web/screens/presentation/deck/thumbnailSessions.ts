@@ -5,8 +5,8 @@ import type { Snapshot } from '#engine/scenario/run';
 import { createSession, type Session } from '#engine/session/session';
 import { DEFAULT_PREFERENCES, type Preferences } from '#engine/session/state/preferences';
 import type { SessionState } from '#engine/session/state/state';
-import { createLayoutStore } from '../../../services/layout';
-import type { DiagramSession, PageSession } from '../../../services/pageSession';
+import { createLayoutStore } from '../../../services/layout.ts';
+import type { DiagramSession, PageSession } from '../../../services/pageSession.ts';
 
 interface CachedLesson {
   readonly session: Session;

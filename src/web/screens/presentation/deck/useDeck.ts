@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { usePageSession } from '../../../hooks/useSession';
-import { type Deck, getDeck } from './deck';
-import { findRunStops, type StopSlide } from './runStops';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { type Deck, getDeck } from './deck.ts';
+import { findRunStops, type StopSlide } from './runStops.ts';
 
 /** The deck as it was when the component mounted, since the run may play on. It has no slides until a run's stops are found. */
 export function useDeck(): Deck {

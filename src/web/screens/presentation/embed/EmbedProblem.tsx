@@ -1,6 +1,6 @@
 import type { Problem } from '#engine/session/state/state';
-import { getFullPageHash } from '../../../services/url/embedOptions';
-import { EmbedLink } from './EmbedLink';
+import { getFullPageHash } from '../../../services/url/embedOptions.ts';
+import { EmbedLink } from './EmbedLink.tsx';
 
 /** Takes the place of an embed whose address is wrong. */
 export function EmbedProblem({ problem: { title, reason } }: { readonly problem: Problem }) {

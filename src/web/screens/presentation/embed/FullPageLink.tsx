@@ -1,12 +1,12 @@
 import { type ReactElement, useState } from 'react';
-import { onPlainClick } from '../../../design-system/onPlainClick';
-import { usePageSession } from '../../../hooks/useSession';
-import { openTab } from '../../../services/frameSandbox';
-import { getFullPageHash } from '../../../services/url/embedOptions';
-import { getOwnUrl } from '../../../services/url/pageUrl';
-import { encodePlaceLink } from '../../../services/url/placeLink';
-import { getDisplayUrlOptions } from '../../../services/url/urlOptions';
-import { EmbedLink } from './EmbedLink';
+import { onPlainClick } from '../../../design-system/onPlainClick.ts';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { openTab } from '../../../services/frameSandbox.ts';
+import { getFullPageHash } from '../../../services/url/embedOptions.ts';
+import { getOwnUrl } from '../../../services/url/pageUrl.ts';
+import { encodePlaceLink } from '../../../services/url/placeLink.ts';
+import { getDisplayUrlOptions } from '../../../services/url/urlOptions.ts';
+import { EmbedLink } from './EmbedLink.tsx';
 
 /** Continues the embedded lesson or sandbox in a tab of its own. */
 export function FullPageLink(): ReactElement {

@@ -1,5 +1,5 @@
-import type { PageSession } from '../../../services/pageSession';
-import { createDeckNavigation, DECK_COMMANDS, type DeckReply } from './deckNavigation';
+import type { PageSession } from '../../../services/pageSession.ts';
+import { createDeckNavigation, DECK_COMMANDS, type DeckReply } from './deckNavigation.ts';
 
 /** Exchanges navigation messages with the surrounding page. */
 export function connectToHost(page: PageSession): void {

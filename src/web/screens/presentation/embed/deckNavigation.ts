@@ -1,4 +1,4 @@
-import type { PageSession } from '../../../services/pageSession';
+import type { PageSession } from '../../../services/pageSession.ts';
 
 /** The messages between an embed and a slide deck, as listed in docs/hosting.md. */
 export const DECK_COMMANDS = ['first', 'last', 'next', 'previous'] as const;

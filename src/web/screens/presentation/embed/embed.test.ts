@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { COURSE_LESSONS } from '#engine/scenario/course/course';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { createEmbedSnippet, getEmbedChoices } from '../../../dialogs/share/embedSnippet';
-import { getFullPageHash, getSlidesOption } from '../../../services/url/embedOptions';
-import { createDeckNavigation } from './deckNavigation';
-import { openEmbed } from './openEmbed';
+import { createEmbedSnippet, getEmbedChoices } from '../../../dialogs/share/embedSnippet.ts';
+import { getFullPageHash, getSlidesOption } from '../../../services/url/embedOptions.ts';
+import { createDeckNavigation } from './deckNavigation.ts';
+import { openEmbed } from './openEmbed.ts';
 
 const HOLES = 'scenario=course/06-holes';
 const EXERCISE = `${HOLES}-exercise`;

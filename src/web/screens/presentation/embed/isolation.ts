@@ -1,5 +1,5 @@
-import { randomId } from '../../../services/browser';
-import type { BrowserHistory } from '../../../services/url/navigation';
+import { randomId } from '../../../services/browser.ts';
+import type { BrowserHistory } from '../../../services/url/navigation.ts';
 
 /**
  * Gives this window storage that lasts until it is reloaded. Frames share both kinds of storage

@@ -5,9 +5,9 @@ import {
   enterNamedDeck,
   getCurrentPlaylist,
   startPlaylist,
-} from '../../../services/course/playlists';
-import type { PageSession } from '../../../services/pageSession';
-import { parseSlideRange } from '../../../services/url/embedOptions';
+} from '../../../services/course/playlists.ts';
+import type { PageSession } from '../../../services/pageSession.ts';
+import { parseSlideRange } from '../../../services/url/embedOptions.ts';
 
 /**
  * Limits a newly opened page to the embedded slides.

@@ -1,8 +1,8 @@
 import type { ActionVerb } from '#engine/scenario/format/index';
 import { formatList } from '#protocols/shared/ruleText';
-import { useSessionPart } from '../../../hooks/useSession';
-import { type ActionGroup, type ActionRow, getSandboxOnlyVerbs } from './availableActions';
-import { ExerciseButton } from './ExerciseButton';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { type ActionGroup, type ActionRow, getSandboxOnlyVerbs } from './availableActions.ts';
+import { ExerciseButton } from './ExerciseButton.tsx';
 
 interface ActionListProps {
   readonly groups: readonly ActionGroup[];

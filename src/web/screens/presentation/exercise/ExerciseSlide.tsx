@@ -1,21 +1,21 @@
 import { useMemo } from 'react';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
-import { BREAKPOINTS } from '../../../design-system/breakpoints';
-import { useMediaQuery } from '../../../design-system/useMediaQuery';
-import { ClickActionsContext } from '../../../hooks/clickActionsContext';
-import { useSession } from '../../../hooks/useSession';
-import type { ClickActions } from '../../../services/clicks/clickActions';
-import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams';
-import { SlideFigure } from '../../../slides/SlideFigure';
-import { useDiagramSwitch } from '../../../slides/useDiagramSwitch';
-import { useSlideOptions } from '../../../slides/useSlideDisplay';
+import { BREAKPOINTS } from '../../../design-system/breakpoints.ts';
+import { useMediaQuery } from '../../../design-system/useMediaQuery.ts';
+import { ClickActionsContext } from '../../../hooks/clickActionsContext.ts';
+import { useSession } from '../../../hooks/useSession.ts';
+import type { ClickActions } from '../../../services/clicks/clickActions.ts';
+import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams.tsx';
+import { SlideFigure } from '../../../slides/SlideFigure.tsx';
+import { useDiagramSwitch } from '../../../slides/useDiagramSwitch.tsx';
+import { useSlideOptions } from '../../../slides/useSlideDisplay.ts';
 import {
   type ActionGroup,
   getActionGroups,
   getMessageRowKey,
   getServerRowKey,
-} from './availableActions';
-import { ExercisePanel } from './ExercisePanel';
+} from './availableActions.ts';
+import { ExercisePanel } from './ExercisePanel.tsx';
 import './exercise.css';
 
 interface ExerciseSlideProps extends SlideDiagramsProps {

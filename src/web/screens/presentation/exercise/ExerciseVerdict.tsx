@@ -2,9 +2,9 @@ import { formatActionCount } from '#engine/scenario/exercise/attempt';
 import type { DeadEnd } from '#engine/scenario/exercise/findDeadEnd';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { narrateForPresentation } from '#engine/session/views/presentationViews';
-import { RichText } from '../../../components/RichText';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { ExerciseButton } from './ExerciseButton';
+import { RichText } from '../../../components/RichText.tsx';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { ExerciseButton } from './ExerciseButton.tsx';
 
 interface ExerciseVerdictProps {
   readonly attempt: Attempt;

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
-import { useSessionPart } from '../../../hooks/useSession';
-import { ExerciseButton } from './ExerciseButton';
-import { ExploreAnswer } from './ExploreAnswer';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { ExerciseButton } from './ExerciseButton.tsx';
+import { ExploreAnswer } from './ExploreAnswer.tsx';
 
 /** Offers the model checker's answer once the student has tried. */
 export function ExploreQuestion({ attempt }: { readonly attempt: Attempt }) {

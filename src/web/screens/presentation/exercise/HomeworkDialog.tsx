@@ -9,13 +9,13 @@ import {
 import type { Scenario } from '#engine/scenario/format/index';
 import type { RunPath } from '#engine/scenario/sharing/replay';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
-import { FileLinkNote } from '../../../components/FileLinkNote';
-import { copyText } from '../../../design-system/copyText';
-import { Dialog } from '../../../design-system/Dialog';
-import { usePageSession } from '../../../hooks/useSession';
-import { downloadScenario } from '../../../services/saving/saveRecording';
-import { getPageUrl } from '../../../services/url/pageUrl';
-import { createRunHash } from '../../../services/url/urlHash';
+import { FileLinkNote } from '../../../components/FileLinkNote.tsx';
+import { copyText } from '../../../design-system/copyText.ts';
+import { Dialog } from '../../../design-system/Dialog.tsx';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { downloadScenario } from '../../../services/saving/saveRecording.ts';
+import { getPageUrl } from '../../../services/url/pageUrl.ts';
+import { createRunHash } from '../../../services/url/urlHash.ts';
 import '../../../dialogs/share/share.css';
 
 interface HomeworkDialogProps {

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { hasFollowingSlide } from '#engine/session/lesson/playlistPlayer';
-import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
-import { useSessionPart } from '../../../hooks/useSession';
-import { ExerciseButton } from './ExerciseButton';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { ExerciseButton } from './ExerciseButton.tsx';
 
 /** Shown after one press of Next. The key names are those that a clicker sends. */
 export function LeavePrompt({ attempt: { hasBegun, exercise } }: { readonly attempt: Attempt }) {

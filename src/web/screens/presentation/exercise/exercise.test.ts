@@ -7,8 +7,8 @@ import {
   withChallenge,
 } from '#testing/engine/scenario/exercises.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { createPlace } from '../../../services/url/place';
-import { getActionGroups, isStuck } from './availableActions';
+import { createPlace } from '../../../services/url/place.ts';
+import { getActionGroups, isStuck } from './availableActions.ts';
 
 const SIMPLE = { ...MANUAL_EXERCISE, script: MANUAL_EXERCISE.script.slice(1) };
 

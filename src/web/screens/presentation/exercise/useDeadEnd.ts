@@ -3,7 +3,7 @@ import { type DeadEnd, findDeadEnd } from '#engine/scenario/exercise/findDeadEnd
 import type { Snapshot } from '#engine/scenario/run';
 import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
-import { usePageSession } from '../../../hooks/useSession';
+import { usePageSession } from '../../../hooks/useSession.ts';
 
 /** Why the attempt can no longer be won. The click is drawn first, because a search can take a moment. */
 export function useDeadEnd(current: Attempt): DeadEnd | null {

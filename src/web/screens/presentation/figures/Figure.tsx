@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { VALUE_NAMES } from '#coursework/practice/series';
 import type { FigureName } from '#engine/scenario/course/types';
-import { ValueNamesContext } from '../../../design-system/TextWithValues';
-import type { FigureProps } from './figureProps';
-import { FIGURES } from './registry';
+import { ValueNamesContext } from '../../../design-system/TextWithValues.tsx';
+import type { FigureProps } from './figureProps.ts';
+import { FIGURES } from './registry.ts';
 import './figure.css';
 
 export function Figure({ name, ...props }: FigureProps & { readonly name: FigureName }): ReactNode {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { TextSlide } from '#engine/session/lesson/playlistSlides';
-import { TextWithTerms } from '../../../dialogs/help/TextWithTerms';
-import { NoteIfRoom } from '../reading/NoteIfRoom';
+import { TextWithTerms } from '../../../dialogs/help/TextWithTerms.tsx';
+import { NoteIfRoom } from '../reading/NoteIfRoom.tsx';
 import './figureCaption.css';
 
 /** The caption above a fixed figure, laid out like that of a run. */

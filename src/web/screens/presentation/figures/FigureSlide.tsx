@@ -3,14 +3,14 @@ import { useStore } from 'zustand';
 import type { FigureName } from '#engine/scenario/course/types';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
-import { useDownload } from '../../../hooks/useDownload';
-import { useSessionPart } from '../../../hooks/useSession';
+import { useDownload } from '../../../hooks/useDownload.ts';
+import { useSessionPart } from '../../../hooks/useSession.ts';
 
 interface FigureSlideProps {
   readonly figure: FigureName | undefined;
 }
 
-const loadFigures = () => import('./Figure');
+const loadFigures = () => import('./Figure.tsx');
 
 /**
  * The slide's fixed figure, if it has one, in place of a run's diagrams. Few decks have figures, so

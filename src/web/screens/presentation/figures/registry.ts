@@ -1,11 +1,11 @@
 import type { ComponentType } from 'react';
 import type { FigureName } from '#engine/scenario/course/types';
-import { LabLayers } from '../../../diagrams/layers/view/LabLayers';
-import type { FigureProps } from './figureProps';
-import { FIXED_FIGURES } from './fixed/fixedFigures';
-import { ArgumentFigure } from './proof/ArgumentFigure';
-import { CasesFigure } from './proof/CasesFigure';
-import { ChosenFigure, InductionFigure, NotChosenFigure } from './proof/MajorityFigure';
+import { LabLayers } from '../../../diagrams/layers/view/LabLayers.tsx';
+import type { FigureProps } from './figureProps.ts';
+import { FIXED_FIGURES } from './fixed/fixedFigures.tsx';
+import { ArgumentFigure } from './proof/ArgumentFigure.tsx';
+import { CasesFigure } from './proof/CasesFigure.tsx';
+import { ChosenFigure, InductionFigure, NotChosenFigure } from './proof/MajorityFigure.tsx';
 
 /** Each figure fills the box that it is given, on the screen and in thumbnails. */
 export const FIGURES: Readonly<Record<FigureName, ComponentType<FigureProps>>> = {

@@ -1,10 +1,10 @@
 import { createContext, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { BREAKPOINTS } from '../../../design-system/breakpoints';
-import { useMediaQuery } from '../../../design-system/useMediaQuery';
-import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
-import { useIsLinkedLesson } from '../../../hooks/useIsLinkedLesson';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { BREAKPOINTS } from '../../../design-system/breakpoints.ts';
+import { useMediaQuery } from '../../../design-system/useMediaQuery.ts';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
+import { useIsLinkedLesson } from '../../../hooks/useIsLinkedLesson.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 export interface SlideMode {
   readonly layout: 'reading' | 'lecture';

@@ -1,7 +1,7 @@
 import { describeLoneDecision } from '#engine/narration/sentences/describeLoneDecision';
 import { isBeforePaxos } from '#engine/scenario/course/isBeforePaxos';
 import { narrateForPresentation } from '#engine/session/views/presentationViews';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 /** The last event, in the words of the course. */
 export function useEventNarration(): string {

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { usePageSession, useSession } from '../../../hooks/useSession';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
 
 /** Whether the lesson or playlist has ended, including its questions and its last animation. */
 export function useIsLessonOver(): boolean {

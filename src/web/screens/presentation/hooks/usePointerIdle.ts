@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { isFocusedByPointer } from '../../../design-system/focusTracking';
+import { isFocusedByPointer } from '../../../design-system/focusTracking.ts';
 
 const IDLE_MS = 2500;
 const FADING_BUTTON =

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react';
-import { usePageSession } from '../../../hooks/useSession';
+import { usePageSession } from '../../../hooks/useSession.ts';
 
 /** scripts/build/restingPointer.mjs turns every `:hover` rule off inside this attribute. */
 const RESTING = 'data-pointer-resting';

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 /** The slide count and current slide index of the playlist or, without one, of the lesson. */
 export function useSlideProgress(): { readonly slides: number; readonly slide: number } {

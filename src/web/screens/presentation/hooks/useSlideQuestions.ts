@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { getAnsweredQuestionsAtSlide, type QuizQuestion } from '#engine/history/questions';
-import { useDeckSlide } from '../../../hooks/useDeckSlide';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useDeckSlide } from '../../../hooks/useDeckSlide.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 export interface PosedQuestion {
   readonly question: QuizQuestion;

@@ -1,7 +1,7 @@
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
-import { useClickWord } from '../../../design-system/useClickWord';
-import { useDeckSlide } from '../../../hooks/useDeckSlide';
-import { useAttempt } from './useAttempt';
+import { useClickWord } from '../../../design-system/useClickWord.ts';
+import { useDeckSlide } from '../../../hooks/useDeckSlide.ts';
+import { useAttempt } from './useAttempt.ts';
 
 /** How to start a what-if on this slide. Null where none is possible. */
 export function useWhatIfHint(options: SlideOptions): string | null {

@@ -1,16 +1,16 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { usePageSession, useSession } from '../../../hooks/useSession';
-import type { PresentationContext } from '../../../services/commands/presentationCommands';
-import { loadCode } from '../../../services/loadCode';
-import type { SpeakerWindowHandle } from './speaker/useSpeakerSync';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
+import type { PresentationContext } from '../../../services/commands/presentationCommands.ts';
+import { loadCode } from '../../../services/loadCode.ts';
+import type { SpeakerWindowHandle } from './speaker/useSpeakerSync.ts';
 
 interface LectureToolsProps {
   readonly presentation: PresentationContext;
   readonly speaker: SpeakerWindowHandle | null;
 }
 
-const loadDialogs = () => loadCode(() => import('./index'));
+const loadDialogs = () => loadCode(() => import('./index.ts'));
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'];
 
 /**

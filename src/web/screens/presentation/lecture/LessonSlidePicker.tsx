@@ -4,13 +4,13 @@ import { useStore } from 'zustand';
 import { findLesson } from '#engine/scenario/course/course';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
-import { usePageSession } from '../../../hooks/useSession';
-import { getCourseSections } from '../../../services/course/courseSections';
-import { getScenarioGroups } from '../../../services/course/librarySections';
-import { loadDraftSlides, loadLessonSlides } from '../../../services/course/playlistEditing';
-import { isPlaylistDraft } from '../../../services/saving/savedRun';
-import { FIRST_LESSON_ID } from '../../../services/url/initialView';
-import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { getCourseSections } from '../../../services/course/courseSections.ts';
+import { getScenarioGroups } from '../../../services/course/librarySections.ts';
+import { loadDraftSlides, loadLessonSlides } from '../../../services/course/playlistEditing.ts';
+import { isPlaylistDraft } from '../../../services/saving/savedRun.ts';
+import { FIRST_LESSON_ID } from '../../../services/url/initialView.ts';
+import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail.tsx';
 
 /** Tells a draft's id from a scenario's. */
 const DRAFT = 'draft:';

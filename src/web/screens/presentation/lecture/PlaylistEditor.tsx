@@ -12,13 +12,13 @@ import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '#engine/scenario/format/limit
 import { decodePlaylist, MAX_PLAYLIST_SLIDES } from '#engine/scenario/format/playlist';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, startsNewRun, type TextSlide } from '#engine/session/lesson/playlistSlides';
-import { usePageSession } from '../../../hooks/useSession';
-import { normalizeKeyPress } from '../../../services/commands/command';
-import { updatePlaylist } from '../../../services/course/playlistEditing';
-import { serializePlaylist } from '../../../services/course/playlists';
-import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail';
-import { LessonSlidePicker } from './LessonSlidePicker';
-import { PlaylistSelectionBar } from './PlaylistSelectionBar';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { normalizeKeyPress } from '../../../services/commands/command.ts';
+import { updatePlaylist } from '../../../services/course/playlistEditing.ts';
+import { serializePlaylist } from '../../../services/course/playlists.ts';
+import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail.tsx';
+import { LessonSlidePicker } from './LessonSlidePicker.tsx';
+import { PlaylistSelectionBar } from './PlaylistSelectionBar.tsx';
 import {
   getPlaylistBeforeEdit,
   getPlaylistBeforeUndo,
@@ -27,11 +27,11 @@ import {
   recordPlaylistUndo,
   removeSlides,
   type Slides,
-} from './playlistEdits';
-import { SharePlaylistButtons } from './SharePlaylistButtons';
-import { SlidePositionSelect } from './SlidePositionSelect';
-import { getSpeakerNotes } from './slideExtras';
-import { TextSlideFields } from './TextSlideFields';
+} from './playlistEdits.ts';
+import { SharePlaylistButtons } from './SharePlaylistButtons.tsx';
+import { SlidePositionSelect } from './SlidePositionSelect.tsx';
+import { getSpeakerNotes } from './slideExtras.ts';
+import { TextSlideFields } from './TextSlideFields.tsx';
 
 const UNTITLED = 'Untitled playlist';
 

@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
-import { groupByLesson, type Slides } from './playlistEdits';
-import { SlidePositionSelect } from './SlidePositionSelect';
+import { groupByLesson, type Slides } from './playlistEdits.ts';
+import { SlidePositionSelect } from './SlidePositionSelect.tsx';
 
 interface PlaylistSelectionBarProps {
   readonly slides: Slides;

@@ -3,15 +3,15 @@ import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
-import { FileLinkNote } from '../../../components/FileLinkNote';
-import { copyText } from '../../../design-system/copyText';
-import { downloadFile } from '../../../design-system/downloadFile';
-import { usePageSession } from '../../../hooks/useSession';
-import { serializePlaylist } from '../../../services/course/playlists';
-import { createExportFileName } from '../../../services/saving/sessionExport';
-import { getPageUrl } from '../../../services/url/pageUrl';
-import { describePrivateParts, toSharedPlaylist } from '../../../services/url/privateParts';
-import { createPlaylistHash } from '../../../services/url/urlHash';
+import { FileLinkNote } from '../../../components/FileLinkNote.tsx';
+import { copyText } from '../../../design-system/copyText.ts';
+import { downloadFile } from '../../../design-system/downloadFile.ts';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { serializePlaylist } from '../../../services/course/playlists.ts';
+import { createExportFileName } from '../../../services/saving/sessionExport.ts';
+import { getPageUrl } from '../../../services/url/pageUrl.ts';
+import { describePrivateParts, toSharedPlaylist } from '../../../services/url/privateParts.ts';
+import { createPlaylistHash } from '../../../services/url/urlHash.ts';
 
 /** Saves the playlist as a file or copies a link to it. */
 export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist }) {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { COURSE_LESSONS, findLesson, formatPartTitle } from '#engine/scenario/course/course';
 import type { TextSlide } from '#engine/session/lesson/playlistSlides';
 import { parseTextBlocks, splitAtSubheadings } from '#lib/textBlocks';
-import { RichText } from '../../../components/RichText';
+import { RichText } from '../../../components/RichText.tsx';
 import './textSlide.css';
 
 interface TextSlideBodyProps {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { COURSE_PARTS } from '#engine/scenario/course/course';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { getSpeakerNotes } from './slideExtras';
+import { getSpeakerNotes } from './slideExtras.ts';
 
 describe('a bundled playlist', () => {
   test.each(COURSE_PARTS)('presents every lesson of $title, with notes', async (part) => {

@@ -8,7 +8,7 @@ import {
   moveSlides,
   recordEdit,
   recordPlaylistUndo,
-} from './playlistEdits';
+} from './playlistEdits.ts';
 
 const text = { kind: 'text', heading: '', text: 'Own' } as const;
 

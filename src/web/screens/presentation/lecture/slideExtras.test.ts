@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { DEFAULT_PREFERENCES } from '#engine/session/state/preferences';
 import { scenario } from '#testing/engine/scenario/cluster.testkit';
-import { createThumbnailSession } from '../deck/thumbnailSessions';
-import { getQuestionsAfterSlide, getSpeakerNotes } from './slideExtras';
+import { createThumbnailSession } from '../deck/thumbnailSessions.ts';
+import { getQuestionsAfterSlide, getSpeakerNotes } from './slideExtras.ts';
 
 const ask = (question: string) => ({
   ask: { question, options: ['a', 'b'], answer: 0, because: 'So.' },

@@ -1,11 +1,11 @@
 import { Maximize2 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { HeaderTools } from '../../../components/HeaderTools';
-import { BREAKPOINTS } from '../../../design-system/breakpoints';
-import { useMediaQuery } from '../../../design-system/useMediaQuery';
-import type { PresentationContext } from '../../../services/commands/presentationCommands';
-import { PresentationTools } from '../controls/PresentationTools';
-import { useSlideMode } from '../hooks/slideMode';
+import { HeaderTools } from '../../../components/HeaderTools.tsx';
+import { BREAKPOINTS } from '../../../design-system/breakpoints.ts';
+import { useMediaQuery } from '../../../design-system/useMediaQuery.ts';
+import type { PresentationContext } from '../../../services/commands/presentationCommands.ts';
+import { PresentationTools } from '../controls/PresentationTools.tsx';
+import { useSlideMode } from '../hooks/slideMode.ts';
 
 interface LessonHeaderToolsProps {
   readonly presentation: PresentationContext;

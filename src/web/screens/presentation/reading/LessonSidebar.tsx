@@ -10,14 +10,14 @@ import {
 } from '#engine/scenario/course/course';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
-import { LessonLink } from '../../../components/LessonLink';
-import { BackToPuzzleButton } from '../../../components/puzzles/BackToPuzzleButton';
-import { onPlainClick } from '../../../design-system/onPlainClick';
-import { useCourseProgress } from '../../../hooks/useCourseProgress';
-import { useSessionPart } from '../../../hooks/useSession';
-import { listTickedSections } from '../../../services/course/sectionTicks';
-import { createHash, getHomeUrlOptions } from '../../../services/url/urlOptions';
-import { useWhatIfHint } from '../hooks/useWhatIfHint';
+import { LessonLink } from '../../../components/LessonLink.tsx';
+import { BackToPuzzleButton } from '../../../components/puzzles/BackToPuzzleButton.tsx';
+import { onPlainClick } from '../../../design-system/onPlainClick.ts';
+import { useCourseProgress } from '../../../hooks/useCourseProgress.ts';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { listTickedSections } from '../../../services/course/sectionTicks.ts';
+import { createHash, getHomeUrlOptions } from '../../../services/url/urlOptions.ts';
+import { useWhatIfHint } from '../hooks/useWhatIfHint.ts';
 import './lessonSidebar.css';
 
 /** The lesson's title and outline, and the ways on from it. */

@@ -2,11 +2,11 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { isMissed, type QuizAnswers, type QuizQuestion } from '#engine/history/questions';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
-import { RichText } from '../../../components/RichText';
-import { onPlainClick } from '../../../design-system/onPlainClick';
-import { useSessionPart } from '../../../hooks/useSession';
-import { createHash } from '../../../services/url/urlOptions';
-import { getQuestionsAfterSlide } from '../lecture/slideExtras';
+import { RichText } from '../../../components/RichText.tsx';
+import { onPlainClick } from '../../../design-system/onPlainClick.ts';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import { createHash } from '../../../services/url/urlOptions.ts';
+import { getQuestionsAfterSlide } from '../lecture/slideExtras.ts';
 
 interface MissedQuestion {
   readonly question: QuizQuestion;

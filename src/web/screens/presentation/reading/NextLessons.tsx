@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import { COURSE_LESSONS, findNextLesson, formatLessonTitle } from '#engine/scenario/course/course';
 import { PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
 import { isTourScenario } from '#engine/scenario/course/tour';
-import { LessonLink } from '../../../components/LessonLink';
-import { PuzzleLink } from '../../../components/puzzles/PuzzleLink';
-import { SHORT_PATH } from '../../../services/course/courseLength';
+import { LessonLink } from '../../../components/LessonLink.tsx';
+import { PuzzleLink } from '../../../components/puzzles/PuzzleLink.tsx';
+import { SHORT_PATH } from '../../../services/course/courseLength.ts';
 
 /** On a recap: the lesson that follows and, where the short path skips it, that path's next one. The tour also offers the puzzles. */
 export function NextLessons({ deckId }: { readonly deckId: string }): ReactNode {

@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import { useSlideMode } from '../hooks/slideMode';
-import { useSlideQuestions } from '../hooks/useSlideQuestions';
-import { useReaderNote } from './useReaderNote';
+import { useSlideMode } from '../hooks/slideMode.ts';
+import { useSlideQuestions } from '../hooks/useSlideQuestions.ts';
+import { useReaderNote } from './useReaderNote.tsx';
 import './noteIfRoom.css';
 
 /**

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { renderWithSession } from '../../../../testing/web/services/renderPage.testkit';
-import { ChoiceVerdict, SkippedVerdict } from './Verdicts';
+import { renderWithSession } from '../../../../testing/web/services/renderPage.testkit.tsx';
+import { ChoiceVerdict, SkippedVerdict } from './Verdicts.tsx';
 
 const QUESTION = {
   step: 0,

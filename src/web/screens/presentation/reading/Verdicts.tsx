@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { explainAnswer, type QuizQuestion } from '#engine/history/questions';
-import { RichText } from '../../../components/RichText';
-import { VerdictBox } from '../../../design-system/VerdictBox';
+import { RichText } from '../../../components/RichText.tsx';
+import { VerdictBox } from '../../../design-system/VerdictBox.tsx';
 
 interface ChoiceVerdictProps {
   readonly question: QuizQuestion;

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
-import { RichText } from '../../../components/RichText';
-import { Dialog } from '../../../design-system/Dialog';
-import { useSlideProgress } from '../hooks/useSlideProgress';
-import { useSlideQuestions } from '../hooks/useSlideQuestions';
-import { useReaderNote } from './useReaderNote';
+import { RichText } from '../../../components/RichText.tsx';
+import { Dialog } from '../../../design-system/Dialog.tsx';
+import { useSlideProgress } from '../hooks/useSlideProgress.ts';
+import { useSlideQuestions } from '../hooks/useSlideQuestions.ts';
+import { useReaderNote } from './useReaderNote.tsx';
 
 /** Opens the slide's note where the screen has no room for it, after the reason for a skipped answer. */
 export function WhyButton({ className }: { readonly className: string }): ReactNode {

@@ -1,10 +1,10 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
-import { RichText } from '../../../components/RichText';
-import { useDeckSlide } from '../../../hooks/useDeckSlide';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { useAttempt } from '../hooks/useAttempt';
-import { getSpeakerNotes } from '../lecture/slideExtras';
+import { RichText } from '../../../components/RichText.tsx';
+import { useDeckSlide } from '../../../hooks/useDeckSlide.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { useAttempt } from '../hooks/useAttempt.ts';
+import { getSpeakerNotes } from '../lecture/slideExtras.ts';
 
 /**
  * The first paragraph of the slide's notes; the rest is for the lecturer. Null while it could give

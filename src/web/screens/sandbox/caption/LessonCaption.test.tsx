@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { renderWithSession } from '../../../../testing/web/services/renderPage.testkit';
-import { getCaptionSizeClass, getLongestCaptions } from '../../../services/captionSizing';
-import { LessonCaption } from './LessonCaption';
-import { NarrationBar } from './NarrationBar';
+import { renderWithSession } from '../../../../testing/web/services/renderPage.testkit.tsx';
+import { getCaptionSizeClass, getLongestCaptions } from '../../../services/captionSizing.ts';
+import { LessonCaption } from './LessonCaption.tsx';
+import { NarrationBar } from './NarrationBar.tsx';
 
 const LONG = 'Then nothing happens for quite a while, and that is the point.';
 const script = [{ say: 'Here it begins.' }, { run: 10 }, { say: LONG }, { run: 10 }];

@@ -1,5 +1,5 @@
 import { getSlides } from '#engine/history/slides';
-import { useSession } from '../../../hooks/useSession';
+import { useSession } from '../../../hooks/useSession.ts';
 
 /** Whether the sandbox steps through a lesson's slides. Their text is then the caption. */
 export function useShowsSlideCaption(): boolean {

@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { capitalize } from '#protocols/shared/protocolLabels';
-import { TabBar } from '../../../design-system/TabBar';
-import { useSessionPart } from '../../../hooks/useSession';
-import type { PanelTab } from '../../../services/details';
-import { updateDetails } from '../../../services/layout';
+import { TabBar } from '../../../design-system/TabBar.tsx';
+import { useSessionPart } from '../../../hooks/useSession.ts';
+import type { PanelTab } from '../../../services/details.ts';
+import { updateDetails } from '../../../services/layout.ts';
 
 interface PanelTabsProps {
   readonly tabs: readonly PanelTab[];

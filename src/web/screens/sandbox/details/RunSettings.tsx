@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { getProtocol } from '#engine/snapshot/protocolLabels';
 import type { PreemptionPolicy } from '#protocols/shared/preemption';
-import { usePageSession, useSession } from '../../../hooks/useSession';
-import { switchVariant } from '../toolbar/experiments/ClusterPickers';
-import { ScenarioPicker } from './ScenarioPicker';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
+import { switchVariant } from '../toolbar/experiments/ClusterPickers.tsx';
+import { ScenarioPicker } from './ScenarioPicker.tsx';
 
 const POLICY_LABELS: Readonly<Record<PreemptionPolicy, string>> = {
   wait: 'a leader waits',

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { ScenarioOptions } from '../../../components/ScenarioOptions';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { ScenarioOptions } from '../../../components/ScenarioOptions.tsx';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 /** Starts the value of a draft's option. No scenario id has a colon. */
 const DRAFT = 'draft:';

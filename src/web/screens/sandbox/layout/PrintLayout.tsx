@@ -1,11 +1,11 @@
 import type { ComponentType } from 'react';
 import { useStore } from 'zustand';
-import { ErrorBoundary } from '../../../components/ErrorBoundary';
-import { useDownload } from '../../../hooks/useDownload';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import type { PanelName } from '../../../services/layout';
-import { loadDetails } from '../loadDetails';
-import { PANEL_COMPONENTS } from './panelComponents';
+import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx';
+import { useDownload } from '../../../hooks/useDownload.ts';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import type { PanelName } from '../../../services/layout.ts';
+import { loadDetails } from '../loadDetails.ts';
+import { PANEL_COMPONENTS } from './panelComponents.tsx';
 import './printLayout.css';
 
 /** The other panels are lists, which would be cut off on paper. */

@@ -1,12 +1,12 @@
 import type { ComponentType, ReactElement } from 'react';
 import type { RenderPace } from '#engine/session/playback/renderScheduler';
-import { ThrottledRender } from '../../../components/ThrottledRender';
-import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn';
-import { ClusterPanel } from '../../../panels/cluster/ClusterPanel';
-import { KeyValuePanel } from '../../../panels/key-value/KeyValuePanel';
-import { LogPanel } from '../../../panels/log/LogPanel';
-import { TimelinePanel } from '../../../panels/timeline/TimelinePanel';
-import type { PanelName } from '../../../services/layout';
+import { ThrottledRender } from '../../../components/ThrottledRender.tsx';
+import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
+import { ClusterPanel } from '../../../panels/cluster/ClusterPanel.tsx';
+import { KeyValuePanel } from '../../../panels/key-value/KeyValuePanel.tsx';
+import { LogPanel } from '../../../panels/log/LogPanel.tsx';
+import { TimelinePanel } from '../../../panels/timeline/TimelinePanel.tsx';
+import type { PanelName } from '../../../services/layout.ts';
 
 export const throttled = (pace: RenderPace, View: ComponentType) => () => (
   <ThrottledRender pace={pace}>

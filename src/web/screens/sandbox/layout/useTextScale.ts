@@ -1,4 +1,4 @@
-import { useSession } from '../../../hooks/useSession';
+import { useSession } from '../../../hooks/useSession.ts';
 
 const PROJECTOR_TEXT_SCALE = 1.25;
 

@@ -28,7 +28,7 @@ import {
 import {
   buildSandboxCluster,
   getClusterSource,
-} from '../../../diagrams/cluster/model/sandboxCluster';
+} from '../../../diagrams/cluster/model/sandboxCluster.ts';
 
 const BOX = PICTURE_BOXES['1280×720'];
 /** The cluster has two thirds of the picture. In em. */

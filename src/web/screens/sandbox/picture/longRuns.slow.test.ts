@@ -9,7 +9,7 @@ import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testk
 import {
   buildSandboxCluster,
   getClusterSource,
-} from '../../../diagrams/cluster/model/sandboxCluster';
+} from '../../../diagrams/cluster/model/sandboxCluster.ts';
 
 const PICTURES = ['messages', 'ballots', 'instances', 'cluster'];
 

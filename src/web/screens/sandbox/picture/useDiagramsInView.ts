@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react';
-import { POPUP } from '../../../design-system/popups';
-import { useSession } from '../../../hooks/useSession';
+import { POPUP } from '../../../design-system/popups.ts';
+import { useSession } from '../../../hooks/useSession.ts';
 
 /**
  * Scrolls the picture back to its diagrams when the keyboard leaves it, and when a new run opens. In

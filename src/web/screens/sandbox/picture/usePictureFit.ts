@@ -1,8 +1,8 @@
 import type { SessionState } from '#engine/session/state/state';
 import type { Size } from '#lib/geometry';
-import { useSession } from '../../../hooks/useSession';
-import { useTextScale } from '../layout/useTextScale';
-import { fitPicture, type PictureFit } from './fitPicture';
+import { useSession } from '../../../hooks/useSession.ts';
+import { useTextScale } from '../layout/useTextScale.ts';
+import { fitPicture, type PictureFit } from './fitPicture.ts';
 
 /** The lanes that need height of their own: all but the first client's. */
 export const countRows = ({ snapshot: { world } }: SessionState): number =>

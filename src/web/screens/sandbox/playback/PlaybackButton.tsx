@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from 'react';
-import { DockButton } from '../../../components/DockButton';
-import { useCommand } from '../../../hooks/useCommand';
-import type { PageCommandId } from '../../../services/commands/pageCommands';
+import { DockButton } from '../../../components/DockButton.tsx';
+import { useCommand } from '../../../hooks/useCommand.ts';
+import type { PageCommandId } from '../../../services/commands/pageCommands.ts';
 
 interface PlaybackButtonProps {
   readonly command: PageCommandId;

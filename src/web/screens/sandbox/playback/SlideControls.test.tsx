@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import {
   getByAccessibleName,
   renderWithSession,
-} from '../../../../testing/web/services/renderPage.testkit';
-import { SlideControls } from './SlideControls';
+} from '../../../../testing/web/services/renderPage.testkit.tsx';
+import { SlideControls } from './SlideControls.tsx';
 
 const script = [{ run: 5 }, { say: 'A' }, { run: 5 }, { say: 'B' }, { run: 5 }];
 

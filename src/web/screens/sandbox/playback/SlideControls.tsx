@@ -1,8 +1,8 @@
 import { Captions, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { getRunSlideAt } from '#engine/session/lesson/playlistSlides';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { PlaybackButton } from './PlaybackButton';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { PlaybackButton } from './PlaybackButton.tsx';
 
 /** As wide as a digit. Pads the slide number, so that the layout does not shift. */
 const FIGURE_SPACE = '\u2007';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { FOLLOWING, isLookingBack } from '#engine/session/state/lookBack';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 /** A puzzle has no titles' row, so this one button returns from a visit, a pan or another picture. */
 export function BackToResultButton(): ReactNode {

@@ -1,10 +1,10 @@
 import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { PUZZLES_TITLE } from '#engine/scenario/course/puzzles';
-import { PuzzleLink } from '../../../components/puzzles/PuzzleLink';
-import { TextWithValues } from '../../../design-system/TextWithValues';
-import { usePuzzleList } from '../../../hooks/usePuzzleList';
-import { useSessionPart } from '../../../hooks/useSession';
+import { PuzzleLink } from '../../../components/puzzles/PuzzleLink.tsx';
+import { TextWithValues } from '../../../design-system/TextWithValues.tsx';
+import { usePuzzleList } from '../../../hooks/usePuzzleList.ts';
+import { useSessionPart } from '../../../hooks/useSession.ts';
 import './puzzleSidebar.css';
 
 /** In a low window the list scrolls, and the open puzzle must not lie outside it. */

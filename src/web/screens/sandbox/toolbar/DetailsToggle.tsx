@@ -1,8 +1,8 @@
 import { PanelRight } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useCommand } from '../../../hooks/useCommand';
-import { useHasDetails, useSession, useSessionPart } from '../../../hooks/useSession';
-import { showDetailsTab, showPlainSandbox } from '../../../services/layout';
+import { useCommand } from '../../../hooks/useCommand.ts';
+import { useHasDetails, useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { showDetailsTab, showPlainSandbox } from '../../../services/layout.ts';
 
 /** Opens the side panel at its last tab, or closes it. After a violation, it opens on Safety. */
 export function DetailsToggle({ hasIcon = false }: { readonly hasIcon?: boolean }): ReactElement {

@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import { getBugTitles } from '#engine/narration/sentences/bugLabels';
 import { toPhrase } from '#protocols/shared/phrase';
-import { useSession } from '../../../hooks/useSession';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
+import { useSession } from '../../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
 
 /** Takes the form's room in a run without clients, so that the controls below it stay in place. */
 export function RunSummary(): ReactElement {

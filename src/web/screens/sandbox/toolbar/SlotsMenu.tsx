@@ -5,10 +5,10 @@ import type { ReactElement, ReactNode } from 'react';
 import { isFirstDecision } from '#engine/narration/facts/slots/firstDecisions';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { canVisitSlot } from '#engine/session/state/visit';
-import { Menu } from '../../../design-system/Menu';
-import { ValueChip } from '../../../design-system/ValueChip';
-import { usePageSession, useSession } from '../../../hooks/useSession';
-import { useProtocolTerms } from '../../../hooks/useVocabulary';
+import { Menu } from '../../../design-system/Menu.tsx';
+import { ValueChip } from '../../../design-system/ValueChip.tsx';
+import { usePageSession, useSession } from '../../../hooks/useSession.ts';
+import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 import './slotsMenu.css';
 
 /** A phone's log shows about this many slots, and its slider has no room for their labels. */

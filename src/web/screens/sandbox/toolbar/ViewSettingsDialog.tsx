@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
 import type { Preferences } from '#engine/session/state/preferences';
-import { Dialog } from '../../../design-system/Dialog';
-import { useSession, useSessionPart } from '../../../hooks/useSession';
-import { useProtocolTerms, useProtocolTraits } from '../../../hooks/useVocabulary';
+import { Dialog } from '../../../design-system/Dialog.tsx';
+import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
+import { useProtocolTerms, useProtocolTraits } from '../../../hooks/useVocabulary.ts';
 
 const THEMES: Readonly<Record<Preferences['theme'], string>> = {
   system: 'System default',

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { ImportedViolation } from '#coursework/lab-checker/properties/property';
 import { formatLineReference, type ImportedTrace } from '#coursework/lab-checker/trace';
-import { buildCallDiagram } from '../../../services/trace/callDiagramModel';
-import { getSourceLine, type OpenedTrace } from '../../../services/trace/traceState';
-import { ImportedCalls } from './ImportedCalls';
+import { buildCallDiagram } from '../../../services/trace/callDiagramModel.ts';
+import { getSourceLine, type OpenedTrace } from '../../../services/trace/traceState.ts';
+import { ImportedCalls } from './ImportedCalls.tsx';
 
 interface Props {
   readonly imported: OpenedTrace;

@@ -2,8 +2,8 @@ import { useMemo, useState } from 'react';
 import {
   CallHistoryDiagram,
   type CallRef,
-} from '../../../panels/safety/history/CallHistoryDiagram';
-import type { CallDiagramModel } from '../../../services/trace/callDiagramModel';
+} from '../../../panels/safety/history/CallHistoryDiagram.tsx';
+import type { CallDiagramModel } from '../../../services/trace/callDiagramModel.ts';
 import '../../../panels/safety/history/callHistoryDiagram.css';
 
 export function ImportedCalls({ model: { calls, clients } }: { model: CallDiagramModel }) {

@@ -1,8 +1,8 @@
 import { Minus, Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { Panel, PanelTabsContext } from '../../../components/Panel';
-import { getTabPanelProps, TabBar } from '../../../design-system/TabBar';
-import type { DiagramName } from '../model/openingDiagram';
+import { Panel, PanelTabsContext } from '../../../components/Panel.tsx';
+import { getTabPanelProps, TabBar } from '../../../design-system/TabBar.tsx';
+import type { DiagramName } from '../model/openingDiagram.ts';
 
 const ZOOM_LEVELS = [0.2, 0.5, 1, 1.6];
 const DEFAULT_ZOOM_LEVEL = 2;

@@ -6,13 +6,13 @@ import {
 } from '#coursework/lab-checker/verdict/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
-import type { LogCell, LogGridModel, LogRow } from '../../../diagrams/log/types';
-import { LogGrid } from '../../../diagrams/log/view/LogGrid';
-import { getTextWidth } from '../../../diagrams/textWidth';
-import { useSession } from '../../../hooks/useSession';
-import { followFirstKept } from '../model/firstKept';
-import type { ShortNames } from '../model/shortNames';
-import type { StepIndex } from '../model/stepFilters';
+import type { LogCell, LogGridModel, LogRow } from '../../../diagrams/log/types.ts';
+import { LogGrid } from '../../../diagrams/log/view/LogGrid.tsx';
+import { getTextWidth } from '../../../diagrams/textWidth.ts';
+import { useSession } from '../../../hooks/useSession.ts';
+import { followFirstKept } from '../model/firstKept.ts';
+import type { ShortNames } from '../model/shortNames.ts';
+import type { StepIndex } from '../model/stepFilters.ts';
 import '../../../panels/log/logPanel.css';
 
 interface TraceLogProps {

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
-import { useElementSize } from '../../../design-system/useElementSize';
-import { Timeline } from '../../../diagrams/timeline/view/Timeline';
-import type { ShortNames } from '../model/shortNames';
+import { useElementSize } from '../../../design-system/useElementSize.ts';
+import { Timeline } from '../../../diagrams/timeline/view/Timeline.tsx';
+import type { ShortNames } from '../model/shortNames.ts';
 import {
   findCauses,
   type StepIndex,
   selectExplainingSteps,
   sliceAround,
-} from '../model/stepFilters';
-import { buildTraceTimeline, getTraceLanes } from '../model/traceTimelineModel';
+} from '../model/stepFilters.ts';
+import { buildTraceTimeline, getTraceLanes } from '../model/traceTimelineModel.ts';
 
 /** More steps than fit at the default zoom. */
 const STEPS_BEFORE = 60;

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
-import { VotesDiagram } from '../../../diagrams/votes/view/VotesDiagram';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
-import type { ShortNames } from '../model/shortNames';
-import { buildTraceVotes, type VotesExcerpt } from '../model/traceVotesModel';
+import { VotesDiagram } from '../../../diagrams/votes/view/VotesDiagram.tsx';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
+import type { ShortNames } from '../model/shortNames.ts';
+import { buildTraceVotes, type VotesExcerpt } from '../model/traceVotesModel.ts';
 
 interface Props {
   readonly run: CheckedRun;

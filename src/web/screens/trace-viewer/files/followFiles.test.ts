@@ -12,9 +12,9 @@ import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { listWatchedFiles } from '../../../../../bin/watchedFiles.mjs';
-import { getShownRunIndex } from '../../../services/trace/traceState';
-import { followFiles } from './followFiles';
-import { recheckTrace } from './openImportedFiles';
+import { getShownRunIndex } from '../../../services/trace/traceState.ts';
+import { followFiles } from './followFiles.ts';
+import { recheckTrace } from './openImportedFiles.ts';
 
 const sample = (name: string) => readFileSync(`public/foreign/${name}.jsonl`, 'utf8');
 const [right, wrong] = [sample('right'), sample('wrong')];

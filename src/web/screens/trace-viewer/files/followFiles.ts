@@ -2,11 +2,11 @@ import { sum } from 'd3-array';
 import { MAX_TRACE_BYTES, TOO_MANY_BYTES } from '#coursework/lab-checker/input/limits';
 import { LINE_RULE_PRESETS } from '#coursework/lab-checker/lines/lineRulePresets';
 import type { TextFile } from '#coursework/lab-checker/lines/logEntries';
-import { readDocument } from '../../../services/scenarios/readDocument';
-import { loadFilePatterns } from '../../../services/trace/savedPatterns';
-import type { AwaitedFiles, ImportedContent } from '../../../services/trace/traceState';
-import { checkInput, checkNewFiles, type LoadContext, readFiles } from './loadTrace';
-import type { ImportPage } from './openImportedFiles';
+import { readDocument } from '../../../services/scenarios/readDocument.ts';
+import { loadFilePatterns } from '../../../services/trace/savedPatterns.ts';
+import type { AwaitedFiles, ImportedContent } from '../../../services/trace/traceState.ts';
+import { checkInput, checkNewFiles, type LoadContext, readFiles } from './loadTrace.ts';
+import type { ImportPage } from './openImportedFiles.ts';
 
 export interface WatchedFile {
   readonly name: string;

@@ -4,9 +4,9 @@ import type { TextFile } from '#coursework/lab-checker/lines/logEntries';
 import { SlowPatternError } from '#coursework/lab-checker/lines/slowPattern';
 import type { LogBlob } from '#coursework/lab-checker/worker/jobs';
 import type { Problem } from '#engine/session/state/state';
-import type { PageSession } from '../../../services/pageSession';
-import { readDocument } from '../../../services/scenarios/readDocument';
-import { type OpenedHistory, openHistory } from '../../../services/trace/openHistory';
+import type { PageSession } from '../../../services/pageSession.ts';
+import { readDocument } from '../../../services/scenarios/readDocument.ts';
+import { type OpenedHistory, openHistory } from '../../../services/trace/openHistory.ts';
 import {
   getLinkPatterns,
   loadFilePatterns,
@@ -14,9 +14,13 @@ import {
   saveFilePatterns,
   saveRecentPatterns,
   setLinkPatterns,
-} from '../../../services/trace/savedPatterns';
-import type { OpenedTrace, TraceInput, UnrecognizedLog } from '../../../services/trace/traceState';
-import type { JobOptions } from '../../../services/trace/workerChecker';
+} from '../../../services/trace/savedPatterns.ts';
+import type {
+  OpenedTrace,
+  TraceInput,
+  UnrecognizedLog,
+} from '../../../services/trace/traceState.ts';
+import type { JobOptions } from '../../../services/trace/workerChecker.ts';
 
 export type LoadContext = Pick<PageSession, 'checker' | 'notices'> & JobOptions;
 

@@ -1,15 +1,15 @@
 import { SlowPatternError } from '#coursework/lab-checker/lines/slowPattern';
 import type { Problem } from '#engine/session/state/state';
-import type { PageSession } from '../../../services/pageSession';
-import { saveFilePatterns, saveRecentPatterns } from '../../../services/trace/savedPatterns';
-import type { ImportedContent, TraceInput } from '../../../services/trace/traceState';
+import type { PageSession } from '../../../services/pageSession.ts';
+import { saveFilePatterns, saveRecentPatterns } from '../../../services/trace/savedPatterns.ts';
+import type { ImportedContent, TraceInput } from '../../../services/trace/traceState.ts';
 import {
   checkInput,
   checkNewFiles,
   describeSlowPattern,
   type LoadContext,
   readFiles,
-} from './loadTrace';
+} from './loadTrace.ts';
 
 export type ImportPage = Pick<
   PageSession,

@@ -1,5 +1,5 @@
-import type { PageSession } from '../../../services/pageSession';
-import { fetchText } from '../../../services/scenarios/bundledFiles';
+import type { PageSession } from '../../../services/pageSession.ts';
+import { fetchText } from '../../../services/scenarios/bundledFiles.ts';
 
 /** Opens a sample trace in which an acceptor breaks a promise. */
 export async function openSampleTrace({ scenarios, notices }: PageSession): Promise<void> {

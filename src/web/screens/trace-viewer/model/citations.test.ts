@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { citeLines } from '#coursework/lab-checker/properties/sentenceParts';
-import { findCitations } from './citations';
+import { findCitations } from './citations.ts';
 
 const toFiles = (...names) => names.map((name, i) => ({ name, before: 10 * i }));
 

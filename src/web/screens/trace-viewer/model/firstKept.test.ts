@@ -2,8 +2,8 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getImportedCellKey, getImportedLogCells } from '#coursework/lab-checker/verdict/logCells';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
-import { followFirstKept } from './firstKept';
-import { indexSteps } from './stepFilters';
+import { followFirstKept } from './firstKept.ts';
+import { indexSteps } from './stepFilters.ts';
 
 const toStep = (act, peer, position) => ({
   act,

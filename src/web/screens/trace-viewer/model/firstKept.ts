@@ -1,6 +1,6 @@
 import { bisector } from 'd3-array';
 import type { ImportedStep } from '#coursework/lab-checker/trace';
-import type { StepIndex } from './stepFilters';
+import type { StepIndex } from './stepFilters.ts';
 
 /** From this step on, the peer holds nothing in the columns before `column`, an index of the trace's slots. */
 interface Change {

@@ -1,6 +1,6 @@
 import type { ImportedStep, ImportedTrace } from '#coursework/lab-checker/trace';
 import { type Finding, isAboutClients } from '#coursework/lab-checker/verdict/finding';
-import { isDecision, isInVotesDiagram } from './traceVotesModel';
+import { isDecision, isInVotesDiagram } from './traceVotesModel.ts';
 
 export type DiagramName = 'Votes' | 'Timeline' | 'Log' | 'Client calls';
 

@@ -9,9 +9,9 @@ import {
 import { findStateLosses } from '#coursework/lab-checker/verdict/likelyCause';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
 import { isSameBallot } from '#protocols/shared/ballot';
-import { findStepsCitedIn } from './citations';
-import { filterSteps, getCitedSteps, type StepIndex } from './stepFilters';
-import { isRequestFor } from './traceViewModel';
+import { findStepsCitedIn } from './citations.ts';
+import { filterSteps, getCitedSteps, type StepIndex } from './stepFilters.ts';
+import { isRequestFor } from './traceViewModel.ts';
 
 /** The lines that a finding and its cause cite, with the promises and votes that make its sentences true. */
 export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Finding): number[] {

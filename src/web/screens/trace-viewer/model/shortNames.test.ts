@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { shortenPeerNames } from './shortNames';
+import { shortenPeerNames } from './shortNames.ts';
 
 test.each([
   ['10.0.0.#:7000', '10.0.0.1:7000'],

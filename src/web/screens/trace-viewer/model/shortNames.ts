@@ -10,8 +10,8 @@ import { BADGE_STYLE_COUNT } from '#engine/narration/facts/valueBadges';
 import { shortenText, shortenTextAtStart } from '#lib/shortenText';
 import { compareBallots } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import type { VoteValue } from '../../../diagrams/votes/types';
-import { abbreviateValue } from './traceViewModel';
+import type { VoteValue } from '../../../diagrams/votes/types.ts';
+import { abbreviateValue } from './traceViewModel.ts';
 
 /** What a run's values and ballots are called in every sentence and diagram. */
 export interface ShortNames {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkFiles } from '#coursework/lab-checker/checkFiles';
-import { filterSteps, getCitedSteps, indexSteps, selectExplainingSteps } from './stepFilters';
+import { filterSteps, getCitedSteps, indexSteps, selectExplainingSteps } from './stepFilters.ts';
 
 test('an explanation shows what the offender received between its two lines', () => {
   const text = readFileSync(

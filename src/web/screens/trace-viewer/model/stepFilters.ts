@@ -5,8 +5,8 @@ import type { ImportedStep, ImportedTrace } from '#coursework/lab-checker/trace'
 import { findDirectCauses, getCausalHistory } from '#coursework/lab-checker/verdict/causes';
 import { isAboutAcceptor } from '#coursework/lab-checker/verdict/likelyCause';
 import { compareBallots } from '#protocols/shared/ballot';
-import { findStepOnLine } from './citations';
-import { getTraceArrows } from './traceViewModel';
+import { findStepOnLine } from './citations.ts';
+import { getTraceArrows } from './traceViewModel.ts';
 
 // A run may have a million steps, so views work with ascending lists of step indexes.
 

@@ -9,7 +9,7 @@ import { describeOffence, getViolationKind } from '#coursework/lab-checker/verdi
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import { createLabel, getSlotPart } from '../../../diagrams/timeline/model/arrows/labelParts';
+import { createLabel, getSlotPart } from '../../../diagrams/timeline/model/arrows/labelParts.ts';
 import type {
   Label,
   Moment,
@@ -17,11 +17,11 @@ import type {
   TimelineLane,
   TimelineMarker,
   TimelineNote,
-} from '../../../diagrams/timeline/types/marks';
-import type { TimelineModel } from '../../../diagrams/timeline/types/timelineModel';
-import type { ShortNames } from './shortNames';
-import { sliceAround } from './stepFilters';
-import { describeTraceStep, getTraceArrows, type TraceArrow } from './traceViewModel';
+} from '../../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel } from '../../../diagrams/timeline/types/timelineModel.ts';
+import type { ShortNames } from './shortNames.ts';
+import { sliceAround } from './stepFilters.ts';
+import { describeTraceStep, getTraceArrows, type TraceArrow } from './traceViewModel.ts';
 
 /** How many visible steps away the other end of a message is looked for. */
 const PAIRING_RADIUS = 150;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { expectSingleTrace, parseLogText } from '#testing/coursework/lab-checker/logLines.testkit';
-import { describeTraceStep, getTraceArrows } from './traceViewModel';
+import { describeTraceStep, getTraceArrows } from './traceViewModel.ts';
 
 function traceOf(...lines: object[]) {
   return expectSingleTrace(parseLogText(lines.map((line) => JSON.stringify(line)).join('\n')));

@@ -14,8 +14,8 @@ import {
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { isSameBallot } from '#protocols/shared/ballot';
 import { joinPhrases, type Phrase, type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { truncateLongValue } from '../../../diagrams/log/model/truncateLongValue';
-import type { ShortNames } from './shortNames';
+import { truncateLongValue } from '../../../diagrams/log/model/truncateLongValue.ts';
+import type { ShortNames } from './shortNames.ts';
 
 /** A message between two peers. `sent` and `received` are zero-based step indexes. */
 export interface TraceArrow {

@@ -11,9 +11,9 @@ import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
 import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { formatThousands } from '#protocols/shared/ruleText';
-import type { VoteCell, VoteRow, VotesModel } from '../../../diagrams/votes/types';
-import type { ShortNames } from './shortNames';
-import { describeReport } from './traceViewModel';
+import type { VoteCell, VoteRow, VotesModel } from '../../../diagrams/votes/types.ts';
+import type { ShortNames } from './shortNames.ts';
+import { describeReport } from './traceViewModel.ts';
 
 /** Rows that the proof needs are drawn even beyond this. */
 const MAX_ROWS = 3;

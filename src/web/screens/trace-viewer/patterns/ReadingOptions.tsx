@@ -6,12 +6,12 @@ import {
 } from '#coursework/lab-checker/lines/lineRulePresets';
 import { formatLineReference, type ImportedTrace } from '#coursework/lab-checker/trace';
 import { formatThousands } from '#protocols/shared/ruleText';
-import { usePageSession } from '../../../hooks/useSession';
-import { getLinkPatterns } from '../../../services/trace/savedPatterns';
-import type { ImportedContent, OpenedTrace } from '../../../services/trace/traceState';
-import { recheckTrace } from '../files/openImportedFiles';
-import { listMappableNames, MessageMappingFields } from './MessageMappingFields';
-import { SavePatternsButton } from './SavePatternsButton';
+import { usePageSession } from '../../../hooks/useSession.ts';
+import { getLinkPatterns } from '../../../services/trace/savedPatterns.ts';
+import type { ImportedContent, OpenedTrace } from '../../../services/trace/traceState.ts';
+import { recheckTrace } from '../files/openImportedFiles.ts';
+import { listMappableNames, MessageMappingFields } from './MessageMappingFields.tsx';
+import { SavePatternsButton } from './SavePatternsButton.tsx';
 
 const MAX_INVALID_LINES_SHOWN = 100;
 

@@ -1,4 +1,4 @@
-import { downloadFile } from '../../../design-system/downloadFile';
+import { downloadFile } from '../../../design-system/downloadFile.ts';
 
 export function SavePatternsButton({ patterns }: { patterns: string }) {
   return (

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { PatternPreview } from '#coursework/lab-checker/lines/previewPatterns';
-import { useSessionPart } from '../../../hooks/useSession';
+import { useSessionPart } from '../../../hooks/useSession.ts';
 
 const TYPING_PAUSE_MS = 150;
 

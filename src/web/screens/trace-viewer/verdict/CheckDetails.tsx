@@ -8,9 +8,9 @@ import type { RelatedBug } from '#coursework/lab-checker/verdict/relatedBugs';
 import type { RunVerdict } from '#coursework/lab-checker/verdict/verdict';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
 import { toPhrase } from '#protocols/shared/phrase';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
-import { CitingText, type LineLinks } from './CitingText';
-import { LessonLink } from './LessonLink';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
+import { CitingText, type LineLinks } from './CitingText.tsx';
+import { LessonLink } from './LessonLink.tsx';
 
 interface Props {
   readonly run: CheckedRun;

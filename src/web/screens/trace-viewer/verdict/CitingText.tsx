@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatLineReference, type ImportedTrace } from '#coursework/lab-checker/trace';
-import { findCitations } from '../model/citations';
+import { findCitations } from '../model/citations.ts';
 
 export interface LineLinks {
   readonly trace: ImportedTrace;

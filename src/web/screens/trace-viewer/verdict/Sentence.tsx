@@ -1,10 +1,10 @@
 import { Fragment, type ReactNode } from 'react';
 import type { Mention } from '#coursework/lab-checker/properties/sentenceParts';
 import { type PhraseOrString, toPhrase } from '#protocols/shared/phrase';
-import { ValueMention } from '../../../design-system/ValueChip';
-import { usePhraseFormatter } from '../../../hooks/useVocabulary';
-import type { ShortNames } from '../model/shortNames';
-import { CitingText, type LineLinks } from './CitingText';
+import { ValueMention } from '../../../design-system/ValueChip.tsx';
+import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
+import type { ShortNames } from '../model/shortNames.ts';
+import { CitingText, type LineLinks } from './CitingText.tsx';
 
 interface Props {
   readonly text: PhraseOrString;

@@ -12,20 +12,20 @@
  */
 
 import { binarySearchFirst } from '#lib/binarySearch';
-import type { TimelineModel } from '../../types/timelineModel';
-import type { LaneLayout } from '../geometry/geometry';
-import { cutBefore, getMoments } from '../geometry/window';
-import type { Detail, Fit } from '../labels/fit';
-import type { StepScale } from '../labels/labelCandidates';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import { cutBefore, getMoments } from '../geometry/window.ts';
+import type { Detail, Fit } from '../labels/fit.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
 import {
   getLabelRequests,
   LABEL_FORMS,
   type LabelForm,
   type LabelRequest,
   PHASES,
-} from '../labels/labelRequests';
-import { getPhaseRoom } from '../phases/phaseRoom';
-import { type Packing, packTimeline } from './packSteps';
+} from '../labels/labelRequests.ts';
+import { getPhaseRoom } from '../phases/phaseRoom.ts';
+import { type Packing, packTimeline } from './packSteps.ts';
 
 export interface Room {
   /** The width for the arrows, in em. */

@@ -8,13 +8,13 @@
  */
 
 import { scaleLinear } from 'd3-scale';
-import type { TimelineModel } from '../../types/timelineModel';
-import type { LaneLayout } from '../geometry/geometry';
-import { cutBefore, getMoments } from '../geometry/window';
-import type { Fit } from '../labels/fit';
-import { getLabelRequests } from '../labels/labelRequests';
-import { fitToLabels, type Room } from './fitToLabels';
-import type { LayoutOptions } from './layoutOptions';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import { cutBefore, getMoments } from '../geometry/window.ts';
+import type { Fit } from '../labels/fit.ts';
+import { getLabelRequests } from '../labels/labelRequests.ts';
+import { fitToLabels, type Room } from './fitToLabels.ts';
+import type { LayoutOptions } from './layoutOptions.ts';
 
 /**
  * The width in em of a message in flight or a running timer that has no place in the plan, the

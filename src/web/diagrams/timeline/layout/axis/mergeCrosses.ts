@@ -7,10 +7,10 @@
  */
 
 import { groups, max, sort } from 'd3-array';
-import type { TimelineArrow } from '../../types/marks';
-import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
-import type { StepScale } from '../labels/labelCandidates';
-import type { LabelRequest } from '../labels/labelRequests';
+import type { TimelineArrow } from '../../types/marks.ts';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
+import type { LabelRequest } from '../labels/labelRequests.ts';
 import {
   findPosition,
   type Obstacles,
@@ -18,7 +18,7 @@ import {
   type PlacedArrow,
   type PlacedLabel,
   placeArrow,
-} from '../labels/placement';
+} from '../labels/placement.ts';
 
 /** Crosses run into each other if their middles are closer than this, in em. */
 const CROSS_WIDTH = 1;

@@ -8,11 +8,11 @@
  */
 
 import { greatest, range } from 'd3-array';
-import type { TimelineArrow } from '../../types/marks';
-import { getPointDistance, type LaneLayout } from '../geometry/geometry';
-import type { Fit } from '../labels/fit';
-import type { StepScale } from '../labels/labelCandidates';
-import { type PlacedArrow, placeArrow } from '../labels/placement';
+import type { TimelineArrow } from '../../types/marks.ts';
+import { getPointDistance, type LaneLayout } from '../geometry/geometry.ts';
+import type { Fit } from '../labels/fit.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
+import { type PlacedArrow, placeArrow } from '../labels/placement.ts';
 
 /** The distance that a dropped message's cross should keep from other arrows, in em. */
 const CLEARANCE = 0.9;

@@ -12,12 +12,12 @@
  */
 
 import { type Segment, segmentCrossesBox } from '#lib/geometry';
-import type { TimelineArrow, TimelineWait } from '../../types/marks';
-import type { MinSpan, TimelineModel } from '../../types/timelineModel';
-import { getLabelWidth, type LaneLayout } from '../geometry/geometry';
-import { getMoments } from '../geometry/window';
-import { isInlineNote, type StepScale } from '../labels/labelCandidates';
-import type { LabelRequest } from '../labels/labelRequests';
+import type { TimelineArrow, TimelineWait } from '../../types/marks.ts';
+import type { MinSpan, TimelineModel } from '../../types/timelineModel.ts';
+import { getLabelWidth, type LaneLayout } from '../geometry/geometry.ts';
+import { getMoments } from '../geometry/window.ts';
+import { isInlineNote, type StepScale } from '../labels/labelCandidates.ts';
+import type { LabelRequest } from '../labels/labelRequests.ts';
 import {
   findPosition,
   getCost,
@@ -27,7 +27,7 @@ import {
   type PlacedLabel,
   placeArrow,
   STRONG_ARROW_COST,
-} from '../labels/placement';
+} from '../labels/placement.ts';
 
 const MIN_STEP_GAP = 0.3;
 const MIN_GAP_ON_LANE = 0.8;

@@ -2,20 +2,20 @@
 
 import { sort } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { Moment, TimelineSpan } from '../../types/marks';
-import type { TimelineModel, TimelineStory } from '../../types/timelineModel';
-import { fitToPlan } from '../axis/fitToPlan';
-import type { LayoutOptions } from '../axis/layoutOptions';
-import type { LaneLayout } from '../geometry/geometry';
-import { getMoments } from '../geometry/window';
-import type { Fit } from '../labels/fit';
+import type { Moment, TimelineSpan } from '../../types/marks.ts';
+import type { TimelineModel, TimelineStory } from '../../types/timelineModel.ts';
+import { fitToPlan } from '../axis/fitToPlan.ts';
+import type { LayoutOptions } from '../axis/layoutOptions.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import { getMoments } from '../geometry/window.ts';
+import type { Fit } from '../labels/fit.ts';
 import {
   BAND_GAP,
   getWidth,
   type PackedBand,
   packClosedBands,
   packLaterBands,
-} from './packClosedBands';
+} from './packClosedBands.ts';
 
 export interface FittedBand extends PackedBand {
   readonly x1: number;

@@ -5,13 +5,13 @@
 
 import { least } from 'd3-array';
 import { type Box, clamp } from '#lib/geometry';
-import type { LaneLayout } from '../geometry/geometry';
-import type { StepScale } from '../labels/labelCandidates';
-import type { LabelRequest } from '../labels/labelRequests';
-import { listForms } from '../labels/placeLeftovers';
-import { findPosition, type Obstacles, type PlacedLabel } from '../labels/placement';
-import type { Extent } from '../phases/extents';
-import type { PlacedBand } from './placeBands';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
+import type { LabelRequest } from '../labels/labelRequests.ts';
+import { listForms } from '../labels/placeLeftovers.ts';
+import { findPosition, type Obstacles, type PlacedLabel } from '../labels/placement.ts';
+import type { Extent } from '../phases/extents.ts';
+import type { PlacedBand } from './placeBands.ts';
 
 /** The gap between a label that has been moved and the edge of its round, in em. */
 const MARGIN = 0.15;

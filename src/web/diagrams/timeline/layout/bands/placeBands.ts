@@ -2,14 +2,14 @@
 
 import { cross, sort } from 'd3-array';
 import type { Box } from '#lib/geometry';
-import { getTitleTop } from '../../../panelSizes';
-import { joinRows, type TimelineBand } from '../../types/bands';
-import type { Label } from '../../types/marks';
-import type { TimelineModel } from '../../types/timelineModel';
-import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
-import type { StepScale } from '../labels/labelCandidates';
-import { getLabelRequests, type LabelRequest } from '../labels/labelRequests';
-import { listForms } from '../labels/placeLeftovers';
+import { getTitleTop } from '../../../panelSizes.ts';
+import { joinRows, type TimelineBand } from '../../types/bands.ts';
+import type { Label } from '../../types/marks.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
+import { getLabelRequests, type LabelRequest } from '../labels/labelRequests.ts';
+import { listForms } from '../labels/placeLeftovers.ts';
 import {
   findLastResort,
   findPosition,
@@ -18,11 +18,11 @@ import {
   type PlacedArrow,
   type PlacedLabel,
   STRONG_ARROW_COST,
-} from '../labels/placement';
-import type { Extent } from '../phases/extents';
-import { getPhaseRows, type PlacedRound, placePhases } from '../phases/placePhases';
-import type { FittedBand, StoryFit } from './fitStory';
-import { BAND_GAP } from './packClosedBands';
+} from '../labels/placement.ts';
+import type { Extent } from '../phases/extents.ts';
+import { getPhaseRows, type PlacedRound, placePhases } from '../phases/placePhases.ts';
+import type { FittedBand, StoryFit } from './fitStory.ts';
+import { BAND_GAP } from './packClosedBands.ts';
 
 export interface PlacedText {
   readonly rows: readonly Label[];

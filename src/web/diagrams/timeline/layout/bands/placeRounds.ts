@@ -8,17 +8,17 @@
  *   |   ★ chosen     |  ●●○ majority  ●●○ ★ chosen     |
  */
 
-import { getTitleTop } from '../../../panelSizes';
-import type { TimelineBand } from '../../types/bands';
-import type { TimelineModel } from '../../types/timelineModel';
-import type { LaneLayout } from '../geometry/geometry';
-import type { Fit } from '../labels/fit';
-import type { Extent } from '../phases/extents';
-import type { PlacedBracket } from '../phases/placeBrackets';
-import { type PlacedRound, placePhases } from '../phases/placePhases';
-import { BAND_GAP } from './packClosedBands';
-import { indentTitle, type PlacedBand, placeBand, TEXT_MARGIN } from './placeBands';
-import { listRoundsInView, type RoundInView } from './roundSpans';
+import { getTitleTop } from '../../../panelSizes.ts';
+import type { TimelineBand } from '../../types/bands.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import type { Fit } from '../labels/fit.ts';
+import type { Extent } from '../phases/extents.ts';
+import type { PlacedBracket } from '../phases/placeBrackets.ts';
+import { type PlacedRound, placePhases } from '../phases/placePhases.ts';
+import { BAND_GAP } from './packClosedBands.ts';
+import { indentTitle, type PlacedBand, placeBand, TEXT_MARGIN } from './placeBands.ts';
+import { listRoundsInView, type RoundInView } from './roundSpans.ts';
 
 type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 type PlacedRounds = PlacedRound & { readonly bands: readonly PlacedBand[] };

@@ -1,11 +1,11 @@
 /* The widths that a slide's rounds need for their texts, since pale arrows alone are packed too closely for them. */
 
 import { max } from 'd3-array';
-import type { TimelineBand } from '../../types/bands';
-import { getParts } from '../../types/marks';
-import type { MinSpan, TimelineModel } from '../../types/timelineModel';
-import { getLabelWidth } from '../geometry/geometry';
-import { getMoments } from '../geometry/window';
+import type { TimelineBand } from '../../types/bands.ts';
+import { getParts } from '../../types/marks.ts';
+import type { MinSpan, TimelineModel } from '../../types/timelineModel.ts';
+import { getLabelWidth } from '../geometry/geometry.ts';
+import { getMoments } from '../geometry/window.ts';
 
 export interface RoundInView {
   readonly band: TimelineBand;

@@ -1,11 +1,11 @@
-import { SIGN_GAP } from '../../../keySigns';
-import { type ColumnsModel, LATE_MARK, shorten } from '../../types/columns';
-import { getText, type Label } from '../../types/marks';
-import { getLabelWidth } from '../geometry/geometry';
-import type { Rows } from './columnRows';
-import { LOST_REPLY } from './columnWordings';
-import type { PlacedColumn } from './placeColumn';
-import { type PlacedText, placeText } from './placeTexts';
+import { SIGN_GAP } from '../../../keySigns.ts';
+import { type ColumnsModel, LATE_MARK, shorten } from '../../types/columns.ts';
+import { getText, type Label } from '../../types/marks.ts';
+import { getLabelWidth } from '../geometry/geometry.ts';
+import type { Rows } from './columnRows.ts';
+import { LOST_REPLY } from './columnWordings.ts';
+import type { PlacedColumn } from './placeColumn.ts';
+import { type PlacedText, placeText } from './placeTexts.ts';
 
 const CLIENTS_GAP = 1.5;
 /** The most symbols that the key explains. Nobody reads a longer one. */

@@ -1,7 +1,7 @@
 import { type ScaleBand, scaleBand } from 'd3-scale';
-import type { ColumnsModel } from '../../types/columns';
-import { LINE_HEIGHT } from '../geometry/geometry';
-import { BAR_HEIGHT, MARK_HEIGHT, PANEL_GAP, TALLY_HEIGHT, TEXT_OFFSET } from './columnRows';
+import type { ColumnsModel } from '../../types/columns.ts';
+import { LINE_HEIGHT } from '../geometry/geometry.ts';
+import { BAR_HEIGHT, MARK_HEIGHT, PANEL_GAP, TALLY_HEIGHT, TEXT_OFFSET } from './columnRows.ts';
 
 /** The least gap between lanes at which their marks do not touch, in em. */
 const MIN_GAP = 1.9;

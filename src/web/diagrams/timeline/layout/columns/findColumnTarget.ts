@@ -1,9 +1,9 @@
 import { sort } from 'd3-array';
 import { type Box, boxesOverlap, type Point } from '#lib/geometry';
 import { isJsonEqual } from '#lib/json';
-import type { Column, ColumnMark } from '../../types/columns';
-import type { Pointer, TimelineTarget } from '../../types/targets';
-import type { ColumnsLayout } from './layoutColumns';
+import type { Column, ColumnMark } from '../../types/columns.ts';
+import type { Pointer, TimelineTarget } from '../../types/targets.ts';
+import type { ColumnsLayout } from './layoutColumns.ts';
 
 /** How far beyond its edge a mark or text still takes a click, in em. */
 const MARGIN = 0.15;

@@ -5,11 +5,11 @@
  */
 
 import { sum } from 'd3-array';
-import { type ColumnsModel, hasPanel } from '../../types/columns';
-import { PANEL_GAP, type Rows, TOLERANCE } from './columnRows';
-import { type Fullness, measureColumn, UPRIGHT_WIDTH } from './columnWordings';
-import { type FittedColumn, NARROW_PLOT } from './fitColumns';
-import { foldColumns } from './foldColumns';
+import { type ColumnsModel, hasPanel } from '../../types/columns.ts';
+import { PANEL_GAP, type Rows, TOLERANCE } from './columnRows.ts';
+import { type Fullness, measureColumn, UPRIGHT_WIDTH } from './columnWordings.ts';
+import { type FittedColumn, NARROW_PLOT } from './fitColumns.ts';
+import { foldColumns } from './foldColumns.ts';
 
 /**
  * The width of a column in which each server's mark has room for the full words that offer to

@@ -9,7 +9,7 @@
  */
 
 import { groups, range, sort, sum } from 'd3-array';
-import type { Column, ColumnsModel } from '../../types/columns';
+import type { Column, ColumnsModel } from '../../types/columns.ts';
 
 /** A column in view. It shows one of the model's columns or, as a fold, stands for the hidden ones from `first` to `last`. */
 export interface ShownColumn {

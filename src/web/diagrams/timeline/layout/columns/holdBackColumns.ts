@@ -1,6 +1,6 @@
-import { getTravelState, type Hop } from '../geometry/motion';
-import type { ColumnsLayout } from './layoutColumns';
-import type { PlacedMark } from './placeColumn';
+import { getTravelState, type Hop } from '../geometry/motion.ts';
+import type { ColumnsLayout } from './layoutColumns.ts';
+import type { PlacedMark } from './placeColumn.ts';
 
 /**
  * The columns as they are drawn partway through an animated step. A server's mark shows as pending

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { layoutColumns } from './layoutColumns';
+import { layoutColumns } from './layoutColumns.ts';
 
 const LANES = { gap: 5, ys: [5, 10, 15], bottom: 18, yOf: (lane) => 5 * lane };
 const ROOM = { width: 60, height: 20, nameWidth: 3 };

@@ -1,13 +1,13 @@
 /* The bars above the columns, which name the slots. */
 
 import type { Box } from '#lib/geometry';
-import type { Column, ColumnsModel } from '../../types/columns';
-import { getText, type Label } from '../../types/marks';
-import { LINE_HEIGHT } from '../geometry/geometry';
-import { PANEL_GAP, type Rows } from './columnRows';
-import { chooseWording } from './columnWordings';
-import type { ShownColumn } from './foldColumns';
-import { centreText, type Extent, type PlacedText } from './placeTexts';
+import type { Column, ColumnsModel } from '../../types/columns.ts';
+import { getText, type Label } from '../../types/marks.ts';
+import { LINE_HEIGHT } from '../geometry/geometry.ts';
+import { PANEL_GAP, type Rows } from './columnRows.ts';
+import { chooseWording } from './columnWordings.ts';
+import type { ShownColumn } from './foldColumns.ts';
+import { centreText, type Extent, type PlacedText } from './placeTexts.ts';
 
 export interface PlacedBar {
   readonly box: Box;

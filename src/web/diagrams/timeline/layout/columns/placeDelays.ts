@@ -1,7 +1,7 @@
 import { least } from 'd3-array';
-import type { Delay } from '../../types/columns';
-import type { Rows } from './columnRows';
-import type { Extent } from './placeTexts';
+import type { Delay } from '../../types/columns.ts';
+import type { Rows } from './columnRows.ts';
+import type { Extent } from './placeTexts.ts';
 
 export interface PlacedDelay extends Delay, Extent {
   readonly y: number;

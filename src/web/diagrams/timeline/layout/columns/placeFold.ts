@@ -1,19 +1,19 @@
 import { sort } from 'd3-array';
 import { formatServers } from '#protocols/shared/ruleText';
-import type { Column, ColumnsModel } from '../../types/columns';
-import { getText, type Label } from '../../types/marks';
-import { getLabelWidth, LINE_HEIGHT } from '../geometry/geometry';
-import { type Rows, TOLERANCE } from './columnRows';
-import { fitOptional } from './columnWordings';
-import { FOLD_WIDTH } from './fitColumns';
-import type { Fold, ShownColumn } from './foldColumns';
+import type { Column, ColumnsModel } from '../../types/columns.ts';
+import { getText, type Label } from '../../types/marks.ts';
+import { getLabelWidth, LINE_HEIGHT } from '../geometry/geometry.ts';
+import { type Rows, TOLERANCE } from './columnRows.ts';
+import { fitOptional } from './columnWordings.ts';
+import { FOLD_WIDTH } from './fitColumns.ts';
+import type { Fold, ShownColumn } from './foldColumns.ts';
 import {
   centreText,
   type Extent,
   type PlacedText,
   placeHeading,
   placeUprightHeading,
-} from './placeTexts';
+} from './placeTexts.ts';
 
 export interface PlacedFold extends Extent, Fold, Omit<ShownColumn, 'fold'> {
   readonly texts: readonly PlacedText[];

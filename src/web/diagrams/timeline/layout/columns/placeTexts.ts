@@ -1,7 +1,7 @@
 import type { Box } from '#lib/geometry';
-import type { Label } from '../../types/marks';
-import { getLabelWidth, LINE_HEIGHT } from '../geometry/geometry';
-import type { Rows } from './columnRows';
+import type { Label } from '../../types/marks.ts';
+import { getLabelWidth, LINE_HEIGHT } from '../geometry/geometry.ts';
+import type { Rows } from './columnRows.ts';
 
 export interface Extent {
   readonly x1: number;

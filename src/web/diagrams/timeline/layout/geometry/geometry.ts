@@ -7,9 +7,9 @@ import {
   type Size,
   segmentCrossesBox,
 } from '#lib/geometry';
-import { PANEL_GAP } from '../../../panelSizes';
-import { getTextWidth } from '../../../textWidth';
-import type { Label, LabelPart, TimelineArrow, TimelineLane } from '../../types/marks';
+import { PANEL_GAP } from '../../../panelSizes.ts';
+import { getTextWidth } from '../../../textWidth.ts';
+import type { Label, LabelPart, TimelineArrow, TimelineLane } from '../../types/marks.ts';
 
 // All lengths are in em, so that one layout serves every text size.
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { advanceShare, getHopLeg, getTravelState } from './motion';
+import { advanceShare, getHopLeg, getTravelState } from './motion.ts';
 
 const journey = (sent, end, status = 'delivered') => ({
   id: 1,

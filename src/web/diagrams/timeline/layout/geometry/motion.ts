@@ -1,5 +1,5 @@
 import { clamp } from '#lib/geometry';
-import type { Journey } from '../../types/marks';
+import type { Journey } from '../../types/marks.ts';
 
 /**
  * Half of a hop, the part of an animated transition that covers the steps after `from` up to `to`.

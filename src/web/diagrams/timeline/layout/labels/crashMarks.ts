@@ -1,7 +1,7 @@
 import { type Box, getBoxAround } from '#lib/geometry';
-import type { TimelineModel } from '../../types/timelineModel';
-import type { LaneLayout } from '../geometry/geometry';
-import type { StepScale } from './labelCandidates';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import type { StepScale } from './labelCandidates.ts';
 
 /** The size of the middle of a crash's mark, which labels keep off. Its own note begins just outside. */
 const MARK_CORE = { width: 0.88, height: 0.58 };

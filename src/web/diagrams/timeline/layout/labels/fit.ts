@@ -1,8 +1,8 @@
-import type { TimelineArrow } from '../../types/marks';
-import type { TimelineModel } from '../../types/timelineModel';
-import type { StepScale } from './labelCandidates';
-import type { LabelForm, LabelRequest } from './labelRequests';
-import type { PlacedLabel } from './placement';
+import type { TimelineArrow } from '../../types/marks.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { StepScale } from './labelCandidates.ts';
+import type { LabelForm, LabelRequest } from './labelRequests.ts';
+import type { PlacedLabel } from './placement.ts';
 
 /** Where the steps stand on the axis, and the labels for which that leaves room. */
 export interface Fit {

@@ -1,5 +1,5 @@
 import { groups } from 'd3-array';
-import { getParts, getText, type Label, type TimelineArrow } from '../../types/marks';
+import { getParts, getText, type Label, type TimelineArrow } from '../../types/marks.ts';
 
 /** The most messages for different slots that share one label. */
 const MAX_BUNDLED = 3;

@@ -1,10 +1,10 @@
 /* The headings may take the usual places of other labels, which then search further. */
 
 import { cross, least } from 'd3-array';
-import { getParts } from '../../types/marks';
-import type { LaneLayout } from '../geometry/geometry';
-import { getArrowCandidates, type StepScale } from './labelCandidates';
-import { getArrowRequest, type LabelRequest } from './labelRequests';
+import { getParts } from '../../types/marks.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import { getArrowCandidates, type StepScale } from './labelCandidates.ts';
+import { getArrowRequest, type LabelRequest } from './labelRequests.ts';
 import {
   findPosition,
   MISLEADING_COST,
@@ -12,7 +12,7 @@ import {
   type PlacedArrow,
   type PlacedLabel,
   STRONG_ARROW_COST,
-} from './placement';
+} from './placement.ts';
 
 /** The x and y offsets to try for a label that found no place, in em. */
 const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);

@@ -14,15 +14,15 @@
 
 import { cross, least, sort } from 'd3-array';
 import { type Box, boxesOverlap, clamp, type Segment, segmentCrossesBox } from '#lib/geometry';
-import { getParts, getText, type Importance, type TimelineArrow } from '../../types/marks';
+import { getParts, getText, type Importance, type TimelineArrow } from '../../types/marks.ts';
 import {
   getArrowSegment,
   getBoxDistance,
   getPointDistance,
   type LaneLayout,
-} from '../geometry/geometry';
-import type { LabelBox, StepScale } from './labelCandidates';
-import type { LabelRequest } from './labelRequests';
+} from '../geometry/geometry.ts';
+import type { LabelBox, StepScale } from './labelCandidates.ts';
+import type { LabelRequest } from './labelRequests.ts';
 
 export interface PlacedArrow extends Segment {
   readonly arrow: TimelineArrow;

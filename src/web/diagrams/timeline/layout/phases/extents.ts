@@ -1,4 +1,4 @@
-import type { TimelinePhase } from '../../types/marks';
+import type { TimelinePhase } from '../../types/marks.ts';
 
 export interface Extent {
   readonly x1: number;

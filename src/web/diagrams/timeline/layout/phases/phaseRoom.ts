@@ -1,14 +1,14 @@
 /* The room that a round's phases need along the axis, which `packSteps.ts` keeps for them. */
 
 import { cross } from 'd3-array';
-import type { TimelinePhase } from '../../types/marks';
-import type { TimelineModel } from '../../types/timelineModel';
-import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
-import { getMoments } from '../geometry/window';
-import type { LabelRequest } from '../labels/labelRequests';
-import { listHeadingTops } from './placeHeadings';
-import { findChoosingPhase, getPhaseRows, omitRepeatedLabels } from './placePhases';
-import { STAR_RADIUS } from './placeStars';
+import type { TimelinePhase } from '../../types/marks.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
+import { getMoments } from '../geometry/window.ts';
+import type { LabelRequest } from '../labels/labelRequests.ts';
+import { listHeadingTops } from './placeHeadings.ts';
+import { findChoosingPhase, getPhaseRows, omitRepeatedLabels } from './placePhases.ts';
+import { STAR_RADIUS } from './placeStars.ts';
 
 interface PhaseRoom {
   /** The least widths of the phases' arrows, by their ids. */

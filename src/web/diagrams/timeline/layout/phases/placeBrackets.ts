@@ -7,11 +7,11 @@
 
 import { max, min } from 'd3-array';
 import { type Box, clamp } from '#lib/geometry';
-import type { Label, TimelinePhase } from '../../types/marks';
-import type { TimelineModel } from '../../types/timelineModel';
-import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
-import type { StepScale } from '../labels/labelCandidates';
-import type { Extent, PhaseExtent } from './extents';
+import type { Label, TimelinePhase } from '../../types/marks.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
+import type { Extent, PhaseExtent } from './extents.ts';
 
 export interface PlacedBracket extends Extent {
   /** The step at which the bracket's phase begins. */

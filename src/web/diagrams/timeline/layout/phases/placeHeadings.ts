@@ -8,13 +8,13 @@
 
 import { cross, least, sum } from 'd3-array';
 import { type Box, boxesOverlap, clamp, segmentCrossesBox } from '#lib/geometry';
-import type { TimelineModel } from '../../types/timelineModel';
-import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
-import type { StepScale } from '../labels/labelCandidates';
-import { getLabelRequests } from '../labels/labelRequests';
-import { placeArrow } from '../labels/placement';
-import type { Extent, PhaseExtent } from './extents';
-import { placeStub } from './placeStubs';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
+import { getLabelRequests } from '../labels/labelRequests.ts';
+import { placeArrow } from '../labels/placement.ts';
+import type { Extent, PhaseExtent } from './extents.ts';
+import { placeStub } from './placeStubs.ts';
 
 /** The wordings of a phase's heading, from the widest to the narrowest. */
 const HEADING_FORMS = ['heading', 'plainHeading', 'briefHeading'] as const;

@@ -17,14 +17,14 @@ import {
   type TimelineArrow,
   type TimelineNote,
   type TimelinePhase,
-} from '../../types/marks';
-import { DOT_SPACING, describeBriefShortfall, describeShortfall } from '../../types/tally';
-import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry';
-import type { Fit } from '../labels/fit';
-import { getArrowRequest, getNoteRequest, type LabelRequest } from '../labels/labelRequests';
-import type { Extent, PhaseExtent } from './extents';
-import { getBracketBox, getPhaseName, type PlacedBracket, placeBrackets } from './placeBrackets';
-import { type PlacedHeading, placeHeadings } from './placeHeadings';
+} from '../../types/marks.ts';
+import { DOT_SPACING, describeBriefShortfall, describeShortfall } from '../../types/tally.ts';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
+import type { Fit } from '../labels/fit.ts';
+import { getArrowRequest, getNoteRequest, type LabelRequest } from '../labels/labelRequests.ts';
+import type { Extent, PhaseExtent } from './extents.ts';
+import { getBracketBox, getPhaseName, type PlacedBracket, placeBrackets } from './placeBrackets.ts';
+import { type PlacedHeading, placeHeadings } from './placeHeadings.ts';
 
 export interface PlacedPhase extends PhaseExtent, PlacedHeading {
   /** The phase's name, written before its vote count in a picture that is too low for brackets. */

@@ -1,10 +1,10 @@
 import type { Box, Point } from '#lib/geometry';
-import type { LabelPart } from '../../types/marks';
-import type { TimelineModel } from '../../types/timelineModel';
-import type { LaneLayout } from '../geometry/geometry';
-import type { StepScale } from '../labels/labelCandidates';
-import type { PlacedPhase } from './placePhases';
-import { findChoosingPhase } from './placePhases';
+import type { LabelPart } from '../../types/marks.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
+import type { PlacedPhase } from './placePhases.ts';
+import { findChoosingPhase } from './placePhases.ts';
 
 /** The disc on the vote that makes a value chosen. */
 export interface PlacedStar extends Point {

@@ -1,7 +1,7 @@
 import type { Segment } from '#lib/geometry';
-import type { TimelineStub } from '../../types/marks';
-import type { LaneLayout } from '../geometry/geometry';
-import type { StepScale } from '../labels/labelCandidates';
+import type { TimelineStub } from '../../types/marks.ts';
+import type { LaneLayout } from '../geometry/geometry.ts';
+import type { StepScale } from '../labels/labelCandidates.ts';
 
 /** The length of the short line for a message to a crashed server, as a share of the gap between lanes. */
 const STUB_SHARE = 0.42;

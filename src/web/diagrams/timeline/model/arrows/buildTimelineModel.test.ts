@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { createRunTraceBuilder } from '#engine/history/runTrace';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { createRun, type Snapshot } from '#engine/scenario/run';
-import type { TimelineModel } from '../../types/timelineModel';
-import { buildTimelineModel } from './buildTimelineModel';
-import type { TimelineSource } from './timelineSource';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import { buildTimelineModel } from './buildTimelineModel.ts';
+import type { TimelineSource } from './timelineSource.ts';
 
 /** The timeline of the whole run after each of its first events, with the snapshot there. */
 function* play(cluster: object, script: object[], events: number, waitsOf?: Set<number>) {

@@ -7,7 +7,7 @@ import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { type CarriedDone, findCarriedDone } from '#engine/snapshot/minStanding';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
-import type { TimelineSource } from './timelineSource';
+import type { TimelineSource } from './timelineSource.ts';
 
 /** Bounds the search for what a server has heard. */
 const MAX_EARLIER_MESSAGES = 200;

@@ -8,8 +8,8 @@ import {
 import { describeMessage } from '#protocols/registry/presenters';
 import { isSameBallot } from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';
-import type { Label, TimelineArrow } from '../../types/marks';
-import { omitParts } from '../../types/marks';
+import type { Label, TimelineArrow } from '../../types/marks.ts';
+import { omitParts } from '../../types/marks.ts';
 
 type Messages = readonly TracedMessage[];
 

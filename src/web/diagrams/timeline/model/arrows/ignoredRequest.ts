@@ -1,8 +1,8 @@
 import { groups } from 'd3-array';
 import { getNotableKind } from '#engine/history/visibleChanges';
 import { isClerk } from '#protocols/api/clerkCalls';
-import type { TimelineArrow, TimelineNote } from '../../types/marks';
-import type { TimelineSource } from './timelineSource';
+import type { TimelineArrow, TimelineNote } from '../../types/marks.ts';
+import type { TimelineSource } from './timelineSource.ts';
 
 /** Followers ignore every request, which is worth a note only if no copy has reached a leader. One note serves all retries. */
 export function noteIgnoredRequest(

@@ -3,8 +3,8 @@ import type { Scenario } from '#engine/scenario/format/index';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import type { Value } from '#protocols/shared/value';
 import { shortenEntryLabel } from '#protocols/shared/valueLabels';
-import type { Label, LabelPart, Moment } from '../../types/marks';
-import { DEFAULT_STYLE, type TimelineStyle } from './timelineStyle';
+import type { Label, LabelPart, Moment } from '../../types/marks.ts';
+import { DEFAULT_STYLE, type TimelineStyle } from './timelineStyle.ts';
 
 export interface LabelContext {
   readonly scenario: Scenario;

@@ -3,7 +3,7 @@ import { createBranch } from '#engine/history/branch';
 import { getMainViolationPerStep } from '#engine/safety/mainViolation';
 import { createRun } from '#engine/scenario/run';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
-import { markLapse } from './lapseMarker';
+import { markLapse } from './lapseMarker.ts';
 
 const { load } = getBundledScenarios('bugs');
 const getMoment = (step: number) => ({ step, time: 0 });

@@ -4,8 +4,8 @@ import { summarizeViolation } from '#engine/narration/sentences/violationSummari
 import { getMainHarm } from '#engine/safety/mainViolation';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
-import type { Moment, TimelineMarker } from '../../types/marks';
-import type { TimelineSource } from './timelineSource';
+import type { Moment, TimelineMarker } from '../../types/marks.ts';
+import type { TimelineSource } from './timelineSource.ts';
 
 /**
  * The markers of the violations, in which only the lapse stands for a broken rule once there is

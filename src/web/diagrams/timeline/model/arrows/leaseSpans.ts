@@ -1,9 +1,9 @@
 import type { Snapshot } from '#engine/scenario/run';
 import { getPresenter } from '#protocols/registry/presenters';
 import type { Address } from '#simulator/address';
-import type { Moment, TimelineSpan } from '../../types/marks';
-import { MAX_DESCRIBED_STEPS } from './timelineNotes';
-import type { TimelineSource } from './timelineSource';
+import type { Moment, TimelineSpan } from '../../types/marks.ts';
+import { MAX_DESCRIBED_STEPS } from './timelineNotes.ts';
+import type { TimelineSource } from './timelineSource.ts';
 
 const LOOKS = {
   valid: { kind: 'lease', label: 'has the lease' },

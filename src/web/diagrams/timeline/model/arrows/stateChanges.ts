@@ -15,14 +15,14 @@ import type { KvRuleFacts } from '#protocols/shared/kv/ruleFacts';
 import type { LogProgress, MessageCategory } from '#protocols/shared/viewModels';
 import type { Explanation } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Label, LabelPart, NoteKind, TimelineArrow } from '../../types/marks';
+import type { Label, LabelPart, NoteKind, TimelineArrow } from '../../types/marks.ts';
 import {
   createLabel,
   getSlotPart,
   getSlotWord,
   getValuePart,
   type LabelContext,
-} from './labelParts';
+} from './labelParts.ts';
 
 export interface ServerStep extends EventStep {
   readonly server: Address;

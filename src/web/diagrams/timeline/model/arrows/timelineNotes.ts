@@ -5,10 +5,16 @@ import { hasLostDisk, type StatusEvent } from '#engine/history/slotTrace';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { formatBallot } from '#protocols/shared/ballot';
 import type { Address } from '#simulator/address';
-import type { Importance, Label, NoteKind, TimelineArrow, TimelineNote } from '../../types/marks';
-import { getText } from '../../types/marks';
-import { createLabel, type LabelContext } from './labelParts';
-import { describeStateChanges, type NoteLine } from './stateChanges';
+import type {
+  Importance,
+  Label,
+  NoteKind,
+  TimelineArrow,
+  TimelineNote,
+} from '../../types/marks.ts';
+import { getText } from '../../types/marks.ts';
+import { createLabel, type LabelContext } from './labelParts.ts';
+import { describeStateChanges, type NoteLine } from './stateChanges.ts';
 
 export interface NoteSource {
   readonly records: BranchRecords;

@@ -9,9 +9,9 @@ import type { WaitKind } from '#protocols/api/protocol';
 import { isMessageAboutSlot } from '#protocols/registry/messages';
 import { describeMessage, getPresenter } from '#protocols/registry/presenters';
 import { type Micros, microsToMs } from '#simulator/time';
-import type { Moment, TimelineArrow, TimelineWait } from '../../types/marks';
-import type { LabelContext } from './labelParts';
-import type { TimelineSource } from './timelineSource';
+import type { Moment, TimelineArrow, TimelineWait } from '../../types/marks.ts';
+import type { LabelContext } from './labelParts.ts';
+import type { TimelineSource } from './timelineSource.ts';
 
 export type WaitFilter = (wait: TracedWait, kind: WaitKind, matters: boolean) => boolean;
 

@@ -6,9 +6,9 @@ import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { placeTokens } from '../../layout/placeTokens';
-import { getText } from '../../types/marks';
-import { getValuePart } from '../arrows/labelParts';
+import { placeTokens } from '../../layout/placeTokens.ts';
+import { getText } from '../../types/marks.ts';
+import { getValuePart } from '../arrows/labelParts.ts';
 
 const CLIENTS = 3;
 const MAX_STEPS = 400;

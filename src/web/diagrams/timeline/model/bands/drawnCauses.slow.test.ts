@@ -12,7 +12,7 @@ import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import { playImprovisedRun } from '#testing/engine/narration/generatedRuns.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
 import { buildScaledTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getText } from '../../types/marks';
+import { getText } from '../../types/marks.ts';
 
 const FIRST_SEED = 1001;
 const isRequest = ({ category }) => category === 'prepare' || category === 'accept';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { FILTER, openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { buildFocusedTimeline } from '../focusedTimeline';
+import { buildFocusedTimeline } from '../focusedTimeline.ts';
 
 function listDrawn(run, filter = FILTER) {
   const { arrows } = buildFocusedTimeline(run.source(), { filter, drawsBands: true });

@@ -3,8 +3,8 @@ import { getAcceptorsAt } from '#protocols/registry/members';
 import { type Ballot, formatBallot } from '#protocols/shared/ballot';
 import { formatServers } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Label, TallyDot, TimelinePhase } from '../../types/marks';
-import type { TimelineSource } from '../arrows/timelineSource';
+import type { Label, TallyDot, TimelinePhase } from '../../types/marks.ts';
+import type { TimelineSource } from '../arrows/timelineSource.ts';
 
 /**
  * Gives a phase the tally of its leader, if that leader has counted a false vote. A tally otherwise

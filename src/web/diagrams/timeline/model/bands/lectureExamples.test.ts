@@ -9,7 +9,7 @@ import { playImprovisedRun } from '#testing/engine/narration/generatedRuns.testk
 import { testCases } from '#testing/lib/cases.testkit';
 import { describeLog } from '#testing/web/diagrams/describePicture.testkit';
 import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getText } from '../../types/marks';
+import { getText } from '../../types/marks.ts';
 
 const BOX = PICTURE_BOXES['1280×720'];
 const getWorld = (run) => run.state().snapshot.world;

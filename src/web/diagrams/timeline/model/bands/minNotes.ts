@@ -6,9 +6,9 @@ import { findLeapAfterLag } from '#engine/narration/facts/slots/minLeap';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatServers } from '#protocols/shared/ruleText';
-import type { TimelineNote } from '../../types/marks';
-import type { ColumnSource } from '../columns/columnParts';
-import { createLaneNote } from './laneMarks';
+import type { TimelineNote } from '../../types/marks.ts';
+import type { ColumnSource } from '../columns/columnParts.ts';
+import { createLaneNote } from './laneMarks.ts';
 
 const hasMin = ({ snapshot }: ColumnSource): boolean => !getProtocol(snapshot.protocol).hasLeader;
 

@@ -10,8 +10,8 @@ import {
   layOutSandboxTimeline,
   PICTURE_BOXES,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getCrashBoxes } from '../../layout/labels/crashMarks';
-import { getText } from '../../types/marks';
+import { getCrashBoxes } from '../../layout/labels/crashMarks.ts';
+import { getText } from '../../types/marks.ts';
 
 /** Plays so many further requests, and calls `check` once for each event that is shown. */
 function playEvents({ state, playRequests }, count, check) {

@@ -1,6 +1,6 @@
 import { listBetween, listFaultsBetween } from '#engine/history/traceQueries';
 import { type Band, divideIntoBands } from '#engine/narration/facts/bands/divideIntoBands';
-import type { ColumnSource } from '../columns/columnParts';
+import type { ColumnSource } from '../columns/columnParts.ts';
 
 /** This many finished rounds stay under Keep sending. */
 const MAX_PAST_BANDS = 2;

@@ -2,8 +2,8 @@ import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
-import { getBandName } from '../../types/bands';
-import { getText } from '../../types/marks';
+import { getBandName } from '../../types/bands.ts';
+import { getText } from '../../types/marks.ts';
 
 function put(run, count) {
   for (const value of range(count)) {

@@ -5,9 +5,9 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { checkPhases, findFalseTallies, PICTURES } from '#testing/web/diagrams/roundPhases.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { placeStars } from '../../layout/phases/placeStars';
-import { placeTokens } from '../../layout/placeTokens';
-import { getText } from '../../types/marks';
+import { placeStars } from '../../layout/phases/placeStars.ts';
+import { placeTokens } from '../../layout/placeTokens.ts';
+import { getText } from '../../types/marks.ts';
 
 const CLUSTERS = PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => ({ protocol, peers })));
 

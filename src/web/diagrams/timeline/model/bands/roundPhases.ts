@@ -5,14 +5,14 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';
-import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../types/marks';
-import { type ColumnSource, getChip } from '../columns/columnParts';
+import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../types/marks.ts';
+import { type ColumnSource, getChip } from '../columns/columnParts.ts';
 import {
   describeFailure,
   explainBallotName,
   findHigherBallot,
   getPhaseTally,
-} from '../columns/phaseTally';
+} from '../columns/phaseTally.ts';
 
 const REPLIES = { prepare: 'promise', accept: 'accepted' } as const;
 

@@ -16,8 +16,8 @@ import {
   layOutSandboxTimeline,
   PICTURE_BOXES,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { STRONG_ARROW_COST } from '../../layout/labels/placement';
-import { getText } from '../../types/marks';
+import { STRONG_ARROW_COST } from '../../layout/labels/placement.ts';
+import { getText } from '../../types/marks.ts';
 
 function openExperiment(protocol, peers, title) {
   const run = openRun({ protocol });

@@ -16,9 +16,9 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { type Ballot, formatBallot } from '#protocols/shared/ballot';
-import type { TimelineNote } from '../../types/marks';
-import type { TimelineSource } from '../arrows/timelineSource';
-import { createLaneNote } from './laneMarks';
+import type { TimelineNote } from '../../types/marks.ts';
+import type { TimelineSource } from '../arrows/timelineSource.ts';
+import { createLaneNote } from './laneMarks.ts';
 
 export interface StoryMessages {
   /** The messages that were on their way in some band. */

@@ -11,9 +11,9 @@ import {
   buildSandboxTimeline,
   layOutSandboxTimeline,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { findTarget } from '../../layout/findTarget';
-import { layoutTimeline } from '../../layout/layout';
-import { getText } from '../../types/marks';
+import { findTarget } from '../../layout/findTarget.ts';
+import { layoutTimeline } from '../../layout/layout.ts';
+import { getText } from '../../types/marks.ts';
 
 const LAPTOP = { width: 1318, height: 380, em: 14 };
 const LEADERS = { multi: 2, pmmc: 3 };

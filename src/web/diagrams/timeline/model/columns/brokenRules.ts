@@ -17,9 +17,9 @@ import { VIOLATION_TITLES, type Violation } from '#protocols/api/properties/prop
 import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { pluralize } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
-import type { Label } from '../../types/marks';
-import { type ColumnSource, getChip } from './columnParts';
+import type { Column, ColumnMark, ColumnsModel } from '../../types/columns.ts';
+import type { Label } from '../../types/marks.ts';
+import { type ColumnSource, getChip } from './columnParts.ts';
 
 /** What a server did in one column, and what it should have done. */
 interface Breach {

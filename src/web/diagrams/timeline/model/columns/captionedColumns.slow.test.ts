@@ -5,7 +5,7 @@ import { getSubject } from '#engine/session/views/subject';
 import { formatAddress } from '#simulator/address';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { layOutShownColumns } from '#testing/web/diagrams/citedColumns.testkit';
-import { getText } from '../../types/marks';
+import { getText } from '../../types/marks.ts';
 
 /** Steps to the end, and returns the slots that Ballots has been about. */
 function followCaptions(run) {

@@ -9,15 +9,15 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatList } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import type { Column } from '../../types/columns';
-import type { Label } from '../../types/marks';
+import type { Column } from '../../types/columns.ts';
+import type { Label } from '../../types/marks.ts';
 import {
   type ColumnSource,
   formatSorted,
   getChip,
   getDecidedLabel,
   getSquare,
-} from './columnParts';
+} from './columnParts.ts';
 
 /** A longer catch-up is shown by its first and last slots. */
 const MAX_SQUARES = 6;

@@ -5,7 +5,7 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getText } from '../../types/marks';
+import { getText } from '../../types/marks.ts';
 
 const listCatchUps = ({ session }, picture) =>
   buildSandboxTimeline(session, picture)

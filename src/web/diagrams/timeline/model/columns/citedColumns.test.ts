@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { withCitedColumns } from './citedColumns';
-import { buildBallotsTimeline } from './columnTimeline';
+import { withCitedColumns } from './citedColumns.ts';
+import { buildBallotsTimeline } from './columnTimeline.ts';
 
 test('no fold hides the column of a cited message', () => {
   const run = openRun({ clerks: 3 });

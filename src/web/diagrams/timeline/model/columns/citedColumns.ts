@@ -1,6 +1,6 @@
 import type { Evidence } from '#engine/narration/facts/evidence';
-import type { Column, ColumnMark, ColumnsModel } from '../../types/columns';
-import { listMessageIds } from './columnParts';
+import type { Column, ColumnMark, ColumnsModel } from '../../types/columns.ts';
+import { listMessageIds } from './columnParts.ts';
 
 /**
  * Outlines the one column that the caption is about, or that has caused a violation.

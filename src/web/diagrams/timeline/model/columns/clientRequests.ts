@@ -8,10 +8,10 @@ import type { ClerkCall } from '#protocols/api/clerkCalls';
 import { decodeOperation, encodeOperation } from '#protocols/shared/kv/operation';
 import { NO_OP } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
-import type { ClientRequest, Column, ColumnsModel } from '../../types/columns';
-import type { Label, LabelPart } from '../../types/marks';
-import type { TimelineSource } from '../arrows/timelineSource';
-import { isTurningPoint } from './turningPoints';
+import type { ClientRequest, Column, ColumnsModel } from '../../types/columns.ts';
+import type { Label, LabelPart } from '../../types/marks.ts';
+import type { TimelineSource } from '../arrows/timelineSource.ts';
+import { isTurningPoint } from './turningPoints.ts';
 
 /** The store shows a longer result. */
 const MAX_RESULT_LENGTH = 8;

@@ -7,10 +7,10 @@ import { findEvidenceProblems } from '#testing/claims/evidence.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { getMarkTarget } from '../../layout/columns/findColumnTarget';
-import { findTarget } from '../../layout/findTarget';
-import { layoutTimeline } from '../../layout/layout';
-import { getText } from '../../types/marks';
+import { getMarkTarget } from '../../layout/columns/findColumnTarget.ts';
+import { findTarget } from '../../layout/findTarget.ts';
+import { layoutTimeline } from '../../layout/layout.ts';
+import { getText } from '../../types/marks.ts';
 
 /** The joined picture on a laptop and in a window of 1024×768. */
 const PICTURES = [

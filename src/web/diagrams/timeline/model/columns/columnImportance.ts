@@ -10,9 +10,9 @@ import type {
 } from '#engine/narration/facts/slots/slotHistory';
 import { decodeOperation } from '#protocols/shared/kv/index';
 import { NO_OP } from '#protocols/shared/value';
-import type { Column } from '../../types/columns';
-import { isProposedAgain } from './catchUpColumn';
-import type { ColumnSource } from './columnParts';
+import type { Column } from '../../types/columns.ts';
+import { isProposedAgain } from './catchUpColumn.ts';
+import type { ColumnSource } from './columnParts.ts';
 
 type Rank = Pick<Column, 'importance' | 'noise'>;
 

@@ -10,18 +10,18 @@ import { findRoundEnd } from '#engine/narration/facts/openRound';
 import { getHighestSlot } from '#engine/snapshot/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { formatAddress } from '#simulator/address';
-import type { ColumnsModel } from '../../types/columns';
-import type { TimelineModel } from '../../types/timelineModel';
-import { getLaneState } from '../arrows/laneState';
-import type { TimelineSource } from '../arrows/timelineSource';
-import { buildBallotColumns } from './ballotColumns';
-import type { BallotOptions } from './ballotContext';
-import { markBrokenRule } from './brokenRules';
-import { addCitedElections } from './citedElections';
-import { type ColumnSource, goBackTo } from './columnParts';
-import { buildInstanceColumns, type InstanceOptions } from './instanceColumns';
-import { addMovedColumns } from './movedColumns';
-import { addPreemptions } from './preemptions';
+import type { ColumnsModel } from '../../types/columns.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
+import { getLaneState } from '../arrows/laneState.ts';
+import type { TimelineSource } from '../arrows/timelineSource.ts';
+import { buildBallotColumns } from './ballotColumns.ts';
+import type { BallotOptions } from './ballotContext.ts';
+import { markBrokenRule } from './brokenRules.ts';
+import { addCitedElections } from './citedElections.ts';
+import { type ColumnSource, goBackTo } from './columnParts.ts';
+import { buildInstanceColumns, type InstanceOptions } from './instanceColumns.ts';
+import { addMovedColumns } from './movedColumns.ts';
+import { addPreemptions } from './preemptions.ts';
 
 // The two pictures that consist of columns alone.
 

@@ -8,17 +8,17 @@ import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases, scaleCount } from '#testing/lib/scale.testkit';
-import { layoutTimeline } from '../../layout/layout';
-import { buildCaptionedColumns } from './captionedColumns';
-import { PHONE_PLOT } from './columnChecks.testkit';
-import { listMessageIds } from './columnParts';
+import { layoutTimeline } from '../../layout/layout.ts';
+import { buildCaptionedColumns } from './captionedColumns.ts';
+import { PHONE_PLOT } from './columnChecks.testkit.ts';
+import { listMessageIds } from './columnParts.ts';
 import {
   checkBars,
   checkSlots,
   checkStoppedLeaders,
   checkTimes,
   isOutlivedCrash,
-} from './columnTimes.testkit';
+} from './columnTimes.testkit.ts';
 
 /** Faults and repairs strike at any event, so that messages are in flight across them. */
 function playFaults(protocol, seed, onStop) {

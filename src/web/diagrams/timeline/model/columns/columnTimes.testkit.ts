@@ -6,8 +6,8 @@ import { describeMessage, isRoutineMessage } from '#protocols/registry/presenter
 import { compareBallots } from '#protocols/shared/ballot';
 import { decodeOperation } from '#protocols/shared/kv/index';
 import { formatAddress } from '#simulator/address';
-import { getText } from '../../types/marks';
-import { getChip, listMessageIds } from './columnParts';
+import { getText } from '../../types/marks.ts';
+import { getChip, listMessageIds } from './columnParts.ts';
 
 const STATUS_KEY = /^(crash|restart|pause|resume|network|lead) /;
 const DECISION_MARKS = ['decided', 'learned'];

@@ -4,10 +4,10 @@ import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { formatBallot } from '#protocols/shared/ballot';
 import { isLinkCut } from '#simulator/links';
-import { getText } from '../../types/marks';
-import { getChip } from './columnParts';
-import { buildBallotsTimeline, toColumnSource } from './columnTimeline';
-import { buildInstanceColumns } from './instanceColumns';
+import { getText } from '../../types/marks.ts';
+import { getChip } from './columnParts.ts';
+import { buildBallotsTimeline, toColumnSource } from './columnTimeline.ts';
+import { buildInstanceColumns } from './instanceColumns.ts';
 
 // What both column pictures must get right in any run, also with bugs and lost disks. The
 // checks that run for every mark use `node:assert`, because `expect` is many times slower.

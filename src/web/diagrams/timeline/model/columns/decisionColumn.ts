@@ -7,10 +7,10 @@ import { type AcceptorResponse, isVote } from '#engine/narration/facts/ballots/p
 import { listMessagesSentAt } from '#engine/narration/facts/traceSelections';
 import { formatValueLabel } from '#engine/narration/facts/valueBadges';
 import { formatAddress } from '#simulator/address';
-import { type Column, type ColumnMark, LATE_MARK } from '../../types/columns';
-import type { Label } from '../../types/marks';
-import { getJourney } from '../arrows/timelineArrows';
-import type { BallotContext } from './ballotContext';
+import { type Column, type ColumnMark, LATE_MARK } from '../../types/columns.ts';
+import type { Label } from '../../types/marks.ts';
+import { getJourney } from '../arrows/timelineArrows.ts';
+import type { BallotContext } from './ballotContext.ts';
 import {
   announcesDecision,
   getChip,
@@ -19,8 +19,8 @@ import {
   getLostMark,
   getSlotName,
   listAnnouncements,
-} from './columnParts';
-import type { DecisionsEntry, PhaseHistoryEntry } from './phaseHistory';
+} from './columnParts.ts';
+import type { DecisionsEntry, PhaseHistoryEntry } from './phaseHistory.ts';
 
 /** Null if a slide hides all its messages. */
 export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry): Column | null {

@@ -9,9 +9,9 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { hasPanel } from '../../types/columns';
-import { getText } from '../../types/marks';
-import { checkBars, checkSlots, checkTimes } from './columnTimes.testkit';
+import { hasPanel } from '../../types/columns.ts';
+import { getText } from '../../types/marks.ts';
+import { checkBars, checkSlots, checkTimes } from './columnTimes.testkit.ts';
 
 const BOXES = [PICTURE_BOXES['1366×768'], { width: 1620, height: 700, em: 16 }];
 

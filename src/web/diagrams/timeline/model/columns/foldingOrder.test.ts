@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { layoutTimeline } from '../../layout/layout';
-import { buildBallotsTimeline } from './columnTimeline';
+import { layoutTimeline } from '../../layout/layout.ts';
+import { buildBallotsTimeline } from './columnTimeline.ts';
 
 const PLOT = { width: 56, height: 24, zoom: 1, maxStretch: 4, spacing: 'even' };
 

@@ -10,9 +10,9 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { renderPhrase, toPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
-import { type Column, type ColumnMark, type ColumnsModel, LATE_MARK } from '../../types/columns';
-import type { Journey, Label } from '../../types/marks';
-import { getJourney } from '../arrows/timelineArrows';
+import { type Column, type ColumnMark, type ColumnsModel, LATE_MARK } from '../../types/columns.ts';
+import type { Journey, Label } from '../../types/marks.ts';
+import { getJourney } from '../arrows/timelineArrows.ts';
 import {
   type ColumnSource,
   getChip,
@@ -21,8 +21,8 @@ import {
   getSlotName,
   insertColumn,
   listMessageIds,
-} from './columnParts';
-import { cutAtTurningPoints, type TimedMark } from './turningPoints';
+} from './columnParts.ts';
+import { cutAtTurningPoints, type TimedMark } from './turningPoints.ts';
 
 export function addMessageColumns(
   source: ColumnSource,

@@ -4,28 +4,28 @@ import { countSlotEvents } from '#engine/history/traceQueries';
 import type { AcceptorResponse, BallotPhase } from '#engine/narration/facts/ballots/phases';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
-import { type Column, type ColumnLine, shorten } from '../../types/columns';
-import { getText, type Label, type Tally } from '../../types/marks';
-import { countMissing, describeBriefShortfall, describeShortfall } from '../../types/tally';
-import type { BallotContext } from './ballotContext';
-import { getChip, getSlotName } from './columnParts';
-import { getPhaseHeading, PHASE_TONES } from './phaseHeading';
-import type { PhaseEntry } from './phaseHistory';
+import { type Column, type ColumnLine, shorten } from '../../types/columns.ts';
+import { getText, type Label, type Tally } from '../../types/marks.ts';
+import { countMissing, describeBriefShortfall, describeShortfall } from '../../types/tally.ts';
+import type { BallotContext } from './ballotContext.ts';
+import { getChip, getSlotName } from './columnParts.ts';
+import { getPhaseHeading, PHASE_TONES } from './phaseHeading.ts';
+import type { PhaseEntry } from './phaseHistory.ts';
 import {
   getPhaseImportance,
   hasEndedInPhase1,
   isSupersededElection,
   isUneventfulPrepare,
   stopsLeader,
-} from './phaseImportance';
-import { isHiddenPhase, listPhaseMarks } from './phaseMarks';
+} from './phaseImportance.ts';
+import { isHiddenPhase, listPhaseMarks } from './phaseMarks.ts';
 import {
   agrees,
   describeFailure,
   explainBallotName,
   findHigherBallot,
   getPhaseTally,
-} from './phaseTally';
+} from './phaseTally.ts';
 
 /** What a phase has achieved by the end of a column. */
 interface PhaseResult {

@@ -8,10 +8,10 @@ import type { BallotPhase } from '#engine/narration/facts/ballots/phases';
 import { describeMessage } from '#protocols/registry/presenters';
 import { compareBallots } from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';
-import type { Column } from '../../types/columns';
-import type { BallotContext } from './ballotContext';
-import type { PhaseEntry, PhaseHistoryEntry } from './phaseHistory';
-import { findHigherBallot } from './phaseTally';
+import type { Column } from '../../types/columns.ts';
+import type { BallotContext } from './ballotContext.ts';
+import type { PhaseEntry, PhaseHistoryEntry } from './phaseHistory.ts';
+import { findHigherBallot } from './phaseTally.ts';
 
 /** Two ballots take this many columns, which a reader can still take in at once. */
 const MAX_EQUAL_PHASES = 4;

@@ -13,10 +13,10 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { isProposing, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
-import type { Label, Tally } from '../../types/marks';
-import { getValuePart } from '../arrows/labelParts';
-import type { TimelineSource } from '../arrows/timelineSource';
-import { wasGivenUp } from './rejections';
+import type { Label, Tally } from '../../types/marks.ts';
+import { getValuePart } from '../arrows/labelParts.ts';
+import type { TimelineSource } from '../arrows/timelineSource.ts';
+import { wasGivenUp } from './rejections.ts';
 
 // *Messages* and *Ballots* name and count a phase in the same way.
 

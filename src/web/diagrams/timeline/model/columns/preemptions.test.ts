@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { describeMessage } from '#protocols/registry/presenters';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
-import { buildBallotsTimeline } from './columnTimeline';
+import { buildBallotsTimeline } from './columnTimeline.ts';
 
 const MAX_STEPS = 500;
 

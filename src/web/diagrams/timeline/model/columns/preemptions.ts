@@ -5,15 +5,15 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { type Ballot, formatBallot } from '#protocols/shared/ballot';
 import { renderPhrase, toPhrase } from '#protocols/shared/phrase';
 import { type Address, formatAddress } from '#simulator/address';
-import type { Column, ColumnMark, ColumnsModel, Stretch } from '../../types/columns';
-import type { Label } from '../../types/marks';
+import type { Column, ColumnMark, ColumnsModel, Stretch } from '../../types/columns.ts';
+import type { Label } from '../../types/marks.ts';
 import {
   type ColumnSource,
   countBegun,
   getColumnMessage,
   insertColumnAt,
   listMessageIds,
-} from './columnParts';
+} from './columnParts.ts';
 
 /** Adds a column where a leader steps down because of a message that has no mark, such as a heartbeat. */
 export function addPreemptions(source: ColumnSource, model: ColumnsModel): ColumnsModel {

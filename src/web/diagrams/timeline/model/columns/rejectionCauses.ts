@@ -1,4 +1,4 @@
-import { type ColumnMark, type ColumnsModel, getMarkStep } from '../../types/columns';
+import { type ColumnMark, type ColumnsModel, getMarkStep } from '../../types/columns.ts';
 
 /** If an acceptor rejects a request at this step, outlines its promise or vote for the ballot that it saw. */
 export function outlineRejectionCause(model: ColumnsModel, step: number): ColumnsModel {

@@ -5,10 +5,10 @@ import { describeMessage } from '#protocols/registry/presenters';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
 import { LOW_BOX, layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
-import { layoutTimeline } from '../../layout/layout';
-import { getBandName } from '../../types/bands';
-import { getText } from '../../types/marks';
-import { checkLayouts } from './columnChecks.testkit';
+import { layoutTimeline } from '../../layout/layout.ts';
+import { getBandName } from '../../types/bands.ts';
+import { getText } from '../../types/marks.ts';
+import { checkLayouts } from './columnChecks.testkit.ts';
 
 // Where a run comes to rest, its picture must still show what happened.
 

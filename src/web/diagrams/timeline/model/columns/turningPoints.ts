@@ -17,7 +17,7 @@ import type { RunSource } from '#engine/narration/facts/recentEvents';
 import { listMessagesSentAt } from '#engine/narration/facts/traceSelections';
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import type { Address } from '#simulator/address';
-import type { Column, ColumnMark } from '../../types/columns';
+import type { Column, ColumnMark } from '../../types/columns.ts';
 
 const TURNING_POINTS: readonly SlotEvent['kind'][] = [
   'crash',

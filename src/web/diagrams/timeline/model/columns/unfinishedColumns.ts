@@ -20,9 +20,9 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { isLeading, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { isSameBallot } from '#protocols/shared/ballot';
 import { type Address, formatAddress } from '#simulator/address';
-import { type Column, type ColumnMark, LATE_MARK } from '../../types/columns';
-import type { Label, LabelPart } from '../../types/marks';
-import { getJourney } from '../arrows/timelineArrows';
+import { type Column, type ColumnMark, LATE_MARK } from '../../types/columns.ts';
+import type { Label, LabelPart } from '../../types/marks.ts';
+import { getJourney } from '../arrows/timelineArrows.ts';
 import {
   type ColumnSource,
   formatSorted,
@@ -32,15 +32,15 @@ import {
   getRoundKey,
   getSlotName,
   goBackTo,
-} from './columnParts';
-import { wasIgnored } from './rejections';
+} from './columnParts.ts';
+import { wasIgnored } from './rejections.ts';
 
 import {
   type ColumnPiece,
   cutAtTurningPoints,
   hasTurningPoint,
   type TimedMark,
-} from './turningPoints';
+} from './turningPoints.ts';
 
 export interface UnfinishedOptions {
   /** A slide that asks what a server will propose must not give the answer away. */

@@ -7,10 +7,10 @@ import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { sampleCases, scaleCount } from '#testing/lib/scale.testkit';
-import { getText } from '../../types/marks';
-import { buildBallotsTimeline, buildInstancesTimeline } from './columnTimeline';
-import { checkBallots, checkInstances } from './columnTruth.testkit';
-import { playUnsafeRun } from './unsafeRuns.testkit';
+import { getText } from '../../types/marks.ts';
+import { buildBallotsTimeline, buildInstancesTimeline } from './columnTimeline.ts';
+import { checkBallots, checkInstances } from './columnTruth.testkit.ts';
+import { playUnsafeRun } from './unsafeRuns.testkit.ts';
 
 // A summary must not assume the properties that a bug or a lost disk breaks.
 

@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react';
 import { clamp, type Size } from '#lib/geometry';
-import { LOST_REPLY } from '../../layout/columns/columnWordings';
-import type { PlacedMark } from '../../layout/columns/placeColumn';
-import { getLabelWidth, getPartWidth, LABEL_PADDING } from '../../layout/geometry/geometry';
-import { isSymbol } from '../../types/columns';
-import { getText, type Label } from '../../types/marks';
-import { createToPixels, LabelText, type ToPixels } from '../LabelText';
-import { getCrossPoints, POWER_SIGN } from '../paths';
+import { LOST_REPLY } from '../../layout/columns/columnWordings.ts';
+import type { PlacedMark } from '../../layout/columns/placeColumn.ts';
+import { getLabelWidth, getPartWidth, LABEL_PADDING } from '../../layout/geometry/geometry.ts';
+import { isSymbol } from '../../types/columns.ts';
+import { getText, type Label } from '../../types/marks.ts';
+import { createToPixels, LabelText, type ToPixels } from '../LabelText.tsx';
+import { getCrossPoints, POWER_SIGN } from '../paths.ts';
 
 interface MarkShapeProps extends PlacedMark {
   readonly fontSize: number;

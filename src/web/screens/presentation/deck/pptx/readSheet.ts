@@ -1,11 +1,11 @@
 /* Turns a drawn sheet into a slide: its words stay text, and its diagrams become one picture. */
 
 import type { Box } from '#lib/geometry';
-import { captureElement } from '../../../../dialogs/share/image-export/captureImage';
-import { parsePaint } from '../../../../dialogs/share/image-export/paint';
-import { svgToPng } from '../../../../dialogs/share/image-export/svgToPng';
-import { getItemNumber } from '../continueText';
-import type { FileSlide, Paragraph, SlidePicture, TextBox, TextRun } from './types';
+import { captureElement } from '../../../../dialogs/share/image-export/captureImage.ts';
+import { parsePaint } from '../../../../dialogs/share/image-export/paint.ts';
+import { svgToPng } from '../../../../dialogs/share/image-export/svgToPng.ts';
+import { getItemNumber } from '../continueText.ts';
+import type { FileSlide, Paragraph, SlidePicture, TextBox, TextRun } from './types.ts';
 
 const TITLE = '.presentation-caption, .text-slide > h2';
 const OTHER_TEXTS =

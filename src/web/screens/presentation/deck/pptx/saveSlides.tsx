@@ -1,21 +1,21 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { parseRichText } from '../../../../components/RichText';
-import { downloadFile } from '../../../../design-system/downloadFile';
-import { SessionProvider } from '../../../../hooks/useSession';
-import type { PageSession } from '../../../../services/pageSession';
-import { createExportFileName } from '../../../../services/saving/sessionExport';
-import { toSharedPlaylist } from '../../../../services/url/privateParts';
-import { SHEET_SIZE, waitUntilDrawn } from '../../../../slides/Sheet';
-import { getSpeakerNotes } from '../../lecture/slideExtras';
-import { DeckSheet } from '../DeckSheet';
-import { type DeckPage, getDeck, getDeckPages, getPresentedQuestions } from '../deck';
-import { findRunStops } from '../runStops';
-import { FIRST_RANGE, MAX_SLIDES, type SlideRange } from '../slideRange';
-import { slideSaving } from '../slideSaving';
-import { readSheet } from './readSheet';
-import type { FileSlide } from './types';
-import { PPTX_TYPE, writePptx } from './writePptx';
+import { parseRichText } from '../../../../components/RichText.tsx';
+import { downloadFile } from '../../../../design-system/downloadFile.ts';
+import { SessionProvider } from '../../../../hooks/useSession.ts';
+import type { PageSession } from '../../../../services/pageSession.ts';
+import { createExportFileName } from '../../../../services/saving/sessionExport.ts';
+import { toSharedPlaylist } from '../../../../services/url/privateParts.ts';
+import { SHEET_SIZE, waitUntilDrawn } from '../../../../slides/Sheet.tsx';
+import { getSpeakerNotes } from '../../lecture/slideExtras.ts';
+import { DeckSheet } from '../DeckSheet.tsx';
+import { type DeckPage, getDeck, getDeckPages, getPresentedQuestions } from '../deck.ts';
+import { findRunStops } from '../runStops.ts';
+import { FIRST_RANGE, MAX_SLIDES, type SlideRange } from '../slideRange.ts';
+import { slideSaving } from '../slideSaving.ts';
+import { readSheet } from './readSheet.ts';
+import type { FileSlide } from './types.ts';
+import { PPTX_TYPE, writePptx } from './writePptx.ts';
 
 interface Saving {
   readonly signal: AbortSignal;

@@ -2,7 +2,7 @@
 
 import type { Box } from '#lib/geometry';
 import { escapeXml, escapeXmlAttribute } from '#lib/xml';
-import type { Paragraph, SlidePicture, TextBox, TextRun } from './types';
+import type { Paragraph, SlidePicture, TextBox, TextRun } from './types.ts';
 
 const EMU_PER_PX = 9525;
 /** Sizes of text are in hundredths of a point. */

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test } from 'vitest';
-import { writePptx } from './writePptx';
+import { writePptx } from './writePptx.ts';
 
 const BOX = { x: 0, y: 0, width: 100.5, height: 50 };
 const SIZE = { width: 1280, height: 720 };

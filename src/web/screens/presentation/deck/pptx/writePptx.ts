@@ -12,8 +12,8 @@ import {
   writeSlideImage,
   writeTextBox,
   writeTitle,
-} from './shapes';
-import type { FileSlide } from './types';
+} from './shapes.ts';
+import type { FileSlide } from './types.ts';
 
 const OFFICE_TYPE = 'application/vnd.openxmlformats-officedocument';
 export const PPTX_TYPE = `${OFFICE_TYPE}.presentationml.presentation`;

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
-import { useElementSize } from '../../../../design-system/useElementSize';
-import type { ClusterModel } from '../../../../diagrams/cluster/types';
-import { ClusterDiagram } from '../../../../diagrams/cluster/view/ClusterDiagram';
-import { measureLog } from '../../../../diagrams/log/sizes';
-import type { LogGridModel } from '../../../../diagrams/log/types';
-import { LogGrid } from '../../../../diagrams/log/view/LogGrid';
-import type { SharedRows } from '../../../../diagrams/rowScale';
-import { TimelineWithLog } from '../../../../diagrams/TimelineWithLog';
-import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
-import { Timeline } from '../../../../diagrams/timeline/view/Timeline';
+import { useElementSize } from '../../../../design-system/useElementSize.ts';
+import type { ClusterModel } from '../../../../diagrams/cluster/types.ts';
+import { ClusterDiagram } from '../../../../diagrams/cluster/view/ClusterDiagram.tsx';
+import { measureLog } from '../../../../diagrams/log/sizes.ts';
+import type { LogGridModel } from '../../../../diagrams/log/types.ts';
+import { LogGrid } from '../../../../diagrams/log/view/LogGrid.tsx';
+import type { SharedRows } from '../../../../diagrams/rowScale.ts';
+import { TimelineWithLog } from '../../../../diagrams/TimelineWithLog.tsx';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel.ts';
+import { Timeline } from '../../../../diagrams/timeline/view/Timeline.tsx';
 import '../../../../slides/slideLayout.css';
 import './fixedDiagrams.css';
 

@@ -8,19 +8,19 @@ import type {
   ServerModel,
   TextLine,
   TextPart,
-} from '../../../../diagrams/cluster/types';
-import { FATE_LINES, toPlainText } from '../../../../diagrams/cluster/types';
-import { createStoreField } from '../../../../diagrams/log/storeField';
-import type { LogCell, LogGridModel, LogValue } from '../../../../diagrams/log/types';
-import { getTextWidth } from '../../../../diagrams/textWidth';
+} from '../../../../diagrams/cluster/types.ts';
+import { FATE_LINES, toPlainText } from '../../../../diagrams/cluster/types.ts';
+import { createStoreField } from '../../../../diagrams/log/storeField.ts';
+import type { LogCell, LogGridModel, LogValue } from '../../../../diagrams/log/types.ts';
+import { getTextWidth } from '../../../../diagrams/textWidth.ts';
 import type {
   Label,
   Moment,
   TimelineArrow,
   TimelineNote,
   Tone,
-} from '../../../../diagrams/timeline/types/marks';
-import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
+} from '../../../../diagrams/timeline/types/marks.ts';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel.ts';
 
 /** Words, and values that are drawn as chips. */
 type Words = readonly (string | LogValue)[];

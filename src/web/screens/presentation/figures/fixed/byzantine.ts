@@ -1,5 +1,5 @@
-import type { ClusterModel } from '../../../../diagrams/cluster/types';
-import { buildCluster, buildQuorum, type FixedCard } from './buildModels';
+import type { ClusterModel } from '../../../../diagrams/cluster/types.ts';
+import { buildCluster, buildQuorum, type FixedCard } from './buildModels.ts';
 
 /** In the colours of the run before it. */
 const APPLE = { text: 'apple', styleIndex: 0 };

@@ -1,6 +1,6 @@
 import { CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
-import type { LogGridModel, LogValue } from '../../../../diagrams/log/types';
-import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel';
+import type { LogGridModel, LogValue } from '../../../../diagrams/log/types.ts';
+import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel.ts';
 import {
   applied,
   buildCluster,
@@ -10,7 +10,7 @@ import {
   type FixedArrow,
   type FixedCell,
   type FixedRow,
-} from './buildModels';
+} from './buildModels.ts';
 
 const X = { text: 'a=x', styleIndex: 0 };
 const Y = { text: 'a=y', styleIndex: 1 };

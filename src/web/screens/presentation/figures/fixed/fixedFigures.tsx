@@ -1,13 +1,18 @@
 import type { ReactNode } from 'react';
 import type { FixedFigureName } from '#engine/scenario/course/types';
-import { BYZANTINE_QUORUMS } from './byzantine';
-import { CROSSED_WRITES, INSTANCES, ONE_LOG, THREE_STORES, TWO_WRITES } from './crossedWrites';
-import { FixedDiagrams } from './FixedDiagrams';
-import { LAST_SEAT, REPLICAS } from './goal';
-import { PAXOS_LOG, RAFT_ELECTION, RAFT_ELECTION_LOG, RAFT_LOG } from './raft';
-import { HISTORY_IN_PAXOS, HISTORY_IN_RAFT, SAME_ELECTION, SAME_ELECTION_LOG } from './sameHistory';
-import { COMPACTED_LOG, FULL_LOG, TRANSFER, TRANSFERRED_LOG } from './snapshots';
-import { BLOCKED, VETO, YES_VOTES } from './twoPhaseCommit';
+import { BYZANTINE_QUORUMS } from './byzantine.ts';
+import { CROSSED_WRITES, INSTANCES, ONE_LOG, THREE_STORES, TWO_WRITES } from './crossedWrites.ts';
+import { FixedDiagrams } from './FixedDiagrams.tsx';
+import { LAST_SEAT, REPLICAS } from './goal.ts';
+import { PAXOS_LOG, RAFT_ELECTION, RAFT_ELECTION_LOG, RAFT_LOG } from './raft.ts';
+import {
+  HISTORY_IN_PAXOS,
+  HISTORY_IN_RAFT,
+  SAME_ELECTION,
+  SAME_ELECTION_LOG,
+} from './sameHistory.ts';
+import { COMPACTED_LOG, FULL_LOG, TRANSFER, TRANSFERRED_LOG } from './snapshots.ts';
+import { BLOCKED, VETO, YES_VOTES } from './twoPhaseCommit.ts';
 
 export const FIXED_FIGURES: Readonly<Record<FixedFigureName, () => ReactNode>> = {
   replicas: () => <FixedDiagrams log={REPLICAS} />,

@@ -1,5 +1,5 @@
 import { CLERK_ADDRESS_BASE } from '#simulator/address';
-import { applied, buildCluster, buildLog } from './buildModels';
+import { applied, buildCluster, buildLog } from './buildModels.ts';
 
 const COMMANDS = [
   { text: 'book Eve', styleIndex: 2 },

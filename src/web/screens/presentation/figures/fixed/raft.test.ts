@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { runToVerdict } from '#engine/scenario/verdict';
-import { PAXOS_LOG } from './raft';
-import { HISTORY_IN_PAXOS } from './sameHistory';
+import { PAXOS_LOG } from './raft.ts';
+import { HISTORY_IN_PAXOS } from './sameHistory.ts';
 
 test.each([
   ['14-any-server-leads', PAXOS_LOG],

@@ -1,5 +1,5 @@
-import type { LogValue } from '../../../../diagrams/log/types';
-import { buildLog, buildTimeline, EMPTY, emphasize, type FixedCell } from './buildModels';
+import type { LogValue } from '../../../../diagrams/log/types.ts';
+import { buildLog, buildTimeline, EMPTY, emphasize, type FixedCell } from './buildModels.ts';
 
 export const W = { text: 'W', styleIndex: 0 };
 export const X = { text: 'X', styleIndex: 1 };

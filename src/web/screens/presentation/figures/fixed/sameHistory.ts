@@ -1,5 +1,5 @@
-import { buildLog, buildTimeline, EMPTY, emphasize } from './buildModels';
-import { entry, vote, W, X, Y } from './raft';
+import { buildLog, buildTimeline, EMPTY, emphasize } from './buildModels.ts';
+import { entry, vote, W, X, Y } from './raft.ts';
 
 /** The log at the end of `course/14-one-history`. */
 export const HISTORY_IN_PAXOS = buildLog({

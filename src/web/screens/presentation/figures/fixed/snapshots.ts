@@ -1,4 +1,4 @@
-import { applied, buildLog, buildTimeline, emphasize, type FixedCell } from './buildModels';
+import { applied, buildLog, buildTimeline, emphasize, type FixedCell } from './buildModels.ts';
 
 const put = (value: string, styleIndex: number) => ({ text: `k=${value}`, styleIndex });
 

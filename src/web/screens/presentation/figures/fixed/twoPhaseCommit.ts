@@ -1,4 +1,4 @@
-import { buildCluster, type FixedCard } from './buildModels';
+import { buildCluster, type FixedCard } from './buildModels.ts';
 
 /** In the colours of the lesson's runs. */
 const COMMIT = { text: 'commit', styleIndex: 0 };

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { TextWithValues } from '../../../../design-system/TextWithValues';
-import { ValueChip } from '../../../../design-system/ValueChip';
-import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram';
-import { useSession } from '../../../../hooks/useSession';
-import { buildThreeCases } from './threeCases';
+import { TextWithValues } from '../../../../design-system/TextWithValues.tsx';
+import { ValueChip } from '../../../../design-system/ValueChip.tsx';
+import { VotesDiagram } from '../../../../diagrams/votes/view/VotesDiagram.tsx';
+import { useSession } from '../../../../hooks/useSession.ts';
+import { buildThreeCases } from './threeCases.ts';
 import './proof.css';
 
 /** A later proposer's three cases, side by side. */

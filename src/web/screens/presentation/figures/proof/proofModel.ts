@@ -9,7 +9,7 @@ import { type Phrase, phrase } from '#protocols/shared/phrase';
 import { majoritySize } from '#protocols/shared/quorum';
 import { formatList } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
-import type { VoteCell, VoteRow, VotesModel, VoteValue } from '../../../../diagrams/votes/types';
+import type { VoteCell, VoteRow, VotesModel, VoteValue } from '../../../../diagrams/votes/types.ts';
 
 export const MAJORITY = majoritySize(PROOF_SIZE);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { buildThreeCases } from './threeCases';
+import { buildThreeCases } from './threeCases.ts';
 
 const cases = buildThreeCases((text) => renderPhrase(text));
 

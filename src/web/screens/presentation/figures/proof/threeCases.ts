@@ -1,8 +1,8 @@
 import { WANTED_VALUE } from '#coursework/practice/proofTables';
 import { type Phrase, phrase } from '#protocols/shared/phrase';
 import { majoritySize } from '#protocols/shared/quorum';
-import type { VoteCell, VotesModel, VoteValue } from '../../../../diagrams/votes/types';
-import { EMPTY_CELL, nameAcceptor, toValue } from './proofModel';
+import type { VoteCell, VotesModel, VoteValue } from '../../../../diagrams/votes/types.ts';
+import { EMPTY_CELL, nameAcceptor, toValue } from './proofModel.ts';
 
 const EARLIER_VALUE = 'Ann';
 const ACCEPTORS = [0, 1, 2];

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { tabStorage } from '../../../../services/storage';
+import { tabStorage } from '../../../../services/storage.ts';
 
 const START_TIME_KEY = 'speaker.began';
 

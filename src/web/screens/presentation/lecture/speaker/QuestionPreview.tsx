@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import type { QuizQuestion } from '#engine/history/questions';
 import type { LoadedSlide } from '#engine/session/lesson/playlistSlides';
-import { LessonTextScope } from '../../deck/SlideThumbnail';
+import { LessonTextScope } from '../../deck/SlideThumbnail.tsx';
 
 interface QuestionPreviewProps {
   readonly question: QuizQuestion;

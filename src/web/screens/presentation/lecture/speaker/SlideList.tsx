@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { type LoadedSlide, startsNewRun } from '#engine/session/lesson/playlistSlides';
-import { SlideText } from '../../deck/SlideThumbnail';
+import { SlideText } from '../../deck/SlideThumbnail.tsx';
 
 interface SlideListProps {
   readonly slides: readonly LoadedSlide[];

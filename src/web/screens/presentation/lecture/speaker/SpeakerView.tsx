@@ -2,17 +2,17 @@ import { ArrowLeft, ArrowRight, MonitorOff } from 'lucide-react';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { type LoadedSlide, startsNewRun } from '#engine/session/lesson/playlistSlides';
 import { formatList } from '#protocols/shared/ruleText';
-import { useWindowKeys } from '../../../../design-system/useWindowKeys';
+import { useWindowKeys } from '../../../../design-system/useWindowKeys.ts';
 import {
   findSpeakerCommand,
   type SpeakerCommandId,
-} from '../../../../services/commands/presentationCommands';
-import { LessonTextScope, SlideText, SlideThumbnail } from '../../deck/SlideThumbnail';
-import { getQuestionsAfterSlide, getSpeakerNotes } from '../slideExtras';
-import { LectureClock } from './LectureClock';
-import { QuestionPreview } from './QuestionPreview';
-import { SlideList } from './SlideList';
-import type { MessageFromSpeaker, PresentationStatus } from './speakerMessages';
+} from '../../../../services/commands/presentationCommands.ts';
+import { LessonTextScope, SlideText, SlideThumbnail } from '../../deck/SlideThumbnail.tsx';
+import { getQuestionsAfterSlide, getSpeakerNotes } from '../slideExtras.ts';
+import { LectureClock } from './LectureClock.tsx';
+import { QuestionPreview } from './QuestionPreview.tsx';
+import { SlideList } from './SlideList.tsx';
+import type { MessageFromSpeaker, PresentationStatus } from './speakerMessages.ts';
 import './speakerView.css';
 
 export type SendSpeakerCommand = (what: NonNullable<MessageFromSpeaker['does']>) => void;

@@ -2,20 +2,20 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { getRunSlideAt } from '#engine/session/lesson/playlistSlides';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import type { Preferences } from '#engine/session/state/preferences';
-import { ErrorBoundary } from '../../../../components/ErrorBoundary';
-import { SessionProvider } from '../../../../hooks/useSession';
-import { useApplyTheme } from '../../../../hooks/useTheme';
-import { createThumbnailSession } from '../../deck/thumbnailSessions';
-import { type SendSpeakerCommand, SpeakerView } from './SpeakerView';
+import { ErrorBoundary } from '../../../../components/ErrorBoundary.tsx';
+import { SessionProvider } from '../../../../hooks/useSession.ts';
+import { useApplyTheme } from '../../../../hooks/useTheme.ts';
+import { createThumbnailSession } from '../../deck/thumbnailSessions.ts';
+import { type SendSpeakerCommand, SpeakerView } from './SpeakerView.tsx';
 import {
   applyPresentationMessage,
   createPing,
   describeAbsence,
   NO_CONNECTION,
   type SpeakerConnection,
-} from './speakerConnection';
-import type { MessageFromPresentation, MessageFromSpeaker } from './speakerMessages';
-import { openWindowChannel, type WindowChannel } from './windowChannel';
+} from './speakerConnection.ts';
+import type { MessageFromPresentation, MessageFromSpeaker } from './speakerMessages.ts';
+import { openWindowChannel, type WindowChannel } from './windowChannel.ts';
 import './speakerView.css';
 
 const PING_INTERVAL_MS = 1000;

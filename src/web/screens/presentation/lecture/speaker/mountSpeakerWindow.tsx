@@ -1,8 +1,8 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Preferences } from '#engine/session/state/preferences';
-import { startAnnouncer } from '../../../../design-system/announcer';
-import { SpeakerWindow } from './SpeakerWindow';
+import { startAnnouncer } from '../../../../design-system/announcer.ts';
+import { SpeakerWindow } from './SpeakerWindow.tsx';
 
 /** Renders the speaker window instead of the app. */
 export function mountSpeakerWindow(

@@ -5,8 +5,8 @@ import {
   createPing,
   isConnectionLost,
   NO_CONNECTION,
-} from './speakerConnection';
-import type { MessageFromPresentation, PresentationStatus } from './speakerMessages';
+} from './speakerConnection.ts';
+import type { MessageFromPresentation, PresentationStatus } from './speakerMessages.ts';
 
 const lecture = (title: string): LoadedPlaylist => ({ title, slides: [] });
 const standing = (at: number): PresentationStatus => ({

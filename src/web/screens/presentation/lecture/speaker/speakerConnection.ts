@@ -3,7 +3,7 @@ import type {
   MessageFromPresentation,
   MessageFromSpeaker,
   PresentationStatus,
-} from './speakerMessages';
+} from './speakerMessages.ts';
 
 /** The speaker window's knowledge of its presentation window. */
 export interface SpeakerConnection {

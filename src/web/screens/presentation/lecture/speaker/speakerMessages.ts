@@ -1,6 +1,6 @@
 import type { Snapshot } from '#engine/scenario/run';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
-import type { SpeakerCommandId } from '../../../../services/commands/presentationCommands';
+import type { SpeakerCommandId } from '../../../../services/commands/presentationCommands.ts';
 
 /**
  * The current position in a lecture. The speaker window replays the same lessons, so it can draw

@@ -1,21 +1,21 @@
 import { useEffect } from 'react';
 import { getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
-import { usePageSession } from '../../../../hooks/useSession';
-import { randomId } from '../../../../services/browser';
+import { usePageSession } from '../../../../hooks/useSession.ts';
+import { randomId } from '../../../../services/browser.ts';
 import {
   type PresentationContext,
   runSpeakerCommand,
-} from '../../../../services/commands/presentationCommands';
-import { getPresentedPlaylist } from '../../../../services/course/playlists';
-import type { PageSession } from '../../../../services/pageSession';
-import { CONNECTION_TIMEOUT_MS } from './speakerConnection';
+} from '../../../../services/commands/presentationCommands.ts';
+import { getPresentedPlaylist } from '../../../../services/course/playlists.ts';
+import type { PageSession } from '../../../../services/pageSession.ts';
+import { CONNECTION_TIMEOUT_MS } from './speakerConnection.ts';
 import type {
   MessageFromPresentation,
   MessageFromSpeaker,
   PresentationStatus,
-} from './speakerMessages';
-import { openWindowChannel, type WindowChannel } from './windowChannel';
+} from './speakerMessages.ts';
+import { openWindowChannel, type WindowChannel } from './windowChannel.ts';
 
 export interface SpeakerWindowHandle {
   /** The id that both windows share. */

@@ -1,4 +1,4 @@
-import { randomId } from '../../../../services/browser';
+import { randomId } from '../../../../services/browser.ts';
 
 /** A message channel between two windows of one browser. */
 export interface WindowChannel<Message> {

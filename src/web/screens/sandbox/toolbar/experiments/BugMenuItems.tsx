@@ -3,10 +3,10 @@ import { getBugLessonId } from '#engine/scenario/bugLesson';
 import { playExperiment } from '#engine/session/experiments/experiments';
 import { getFeaturedBugs } from '#engine/session/experiments/featuredBugs';
 import { toPhrase } from '#protocols/shared/phrase';
-import { MenuGroup, MenuItem } from '../../../../design-system/Menu';
-import { usePageSession, useSession } from '../../../../hooks/useSession';
-import { usePhraseFormatter } from '../../../../hooks/useVocabulary';
-import { showDetailsTab, showPanel } from '../../../../services/layout';
+import { MenuGroup, MenuItem } from '../../../../design-system/Menu.tsx';
+import { usePageSession, useSession } from '../../../../hooks/useSession.ts';
+import { usePhraseFormatter } from '../../../../hooks/useVocabulary.ts';
+import { showDetailsTab, showPanel } from '../../../../services/layout.ts';
 
 /** A few bugs, each of which plays a run in which it does harm, and the way to all the others. */
 export function BugMenuItems(): ReactElement {
