@@ -1,5 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, globSync } from 'node:fs';
 
 const WILDCARD = /[*?]/;
 
@@ -15,42 +14,10 @@ export function expandWildcards(paths) {
 
 /** @param {string} path */
 function expand(path) {
-  const matches = findMatches(path);
+  if (existsSync(path) || !WILDCARD.test(path)) return [path];
+  // Only `*` and `?` are wildcards, so the rest of the glob syntax is switched off. Node has no way
+  // to escape an opening brace, so any one character matches in its place.
+  const pattern = path.replace(/[[(]/g, '[$&]').replaceAll('{', '?').replace(/\*+/g, '*');
+  const matches = globSync(pattern).sort();
   return matches.length > 0 ? matches : [path];
-}
-
-/**
- * @param {string} path
- * @returns {string[]}
- */
-function findMatches(path) {
-  if (existsSync(path)) return [path];
-  if (!WILDCARD.test(path) || dirname(path) === path) return [];
-  const name = basename(path);
-  return findMatches(dirname(path)).flatMap((folder) => {
-    const names = WILDCARD.test(name) ? listFolder(folder).filter(matcherFor(name)).sort() : [name];
-    return names.map((match) => join(folder, match)).filter((match) => existsSync(match));
-  });
-}
-
-/**
- * As in a Unix shell, a wildcard does not match the dot of a hidden file.
- * @param {string} name
- * @returns {(name: string) => boolean}
- */
-function matcherFor(name) {
-  const escaped = name.replace(/[.+^${}()|[\]\\]/g, '\\$&');
-  const source = escaped.replace(/\*+/g, '.*').replaceAll('?', '.');
-  const flags = process.platform === 'win32' ? 'i' : '';
-  const pattern = new RegExp(`^${name.startsWith('.') ? '' : '(?!\\.)'}${source}$`, flags);
-  return (other) => pattern.test(other);
-}
-
-/** @param {string} folder */
-function listFolder(folder) {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
 }

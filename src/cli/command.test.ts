@@ -3,6 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
+import { expandWildcards } from '../../bin/expandWildcards.mjs';
 import { EXERCISE, fixture, writeFolder } from './submissions/submissions.testkit.ts';
 
 test.each([['scenario'], ['explore'], ['linearizable'], ['grade', EXERCISE]])(
@@ -17,6 +18,17 @@ test.each([['scenario'], ['explore'], ['linearizable'], ['grade', EXERCISE]])(
     );
   },
 );
+
+test.each(['[ab]', '{a,b}', '+(a)', '!a', '#a'])('%s in a pattern is part of a name', (name) => {
+  const folder = writeFolder({
+    [`${name}/${name}1.txt`]: '',
+    'a/a1.txt': '',
+    [`${name}/a1.txt`]: '',
+  });
+  expect(expandWildcards([join(folder, name, `${name}*.txt`)])).toEqual([
+    join(folder, name, `${name}1.txt`),
+  ]);
+});
 
 test.each([[[]], [['watch']]])('the help of paxoscope %j suits any shell', (command) => {
   const args = ['bin/paxoscope.mjs', ...command, '--help'];
@@ -34,7 +46,7 @@ test.each([
   '%s prints the same in a process of its own',
   { tags: ['slow'] },
   async (command, status, args) => {
-    const entry = ['--import', 'tsx', `src/cli/${command}.ts`];
+    const entry = [`src/cli/${command}.ts`];
     const spawned = spawnSync(process.execPath, [...entry, ...args], { encoding: 'utf8' });
     const { lines, errors } = await runCli(command, ...args);
     expect(spawned).toMatchObject({ status, stdout: `${lines.join('\n')}\n`, stderr: errors });
