@@ -188,17 +188,23 @@ test('one status region says how many results there are', async ({ page }) => {
   await expect(sheet(page).getByRole('status').locator('*')).toHaveCount(0);
 });
 
-test('what is typed while Search is on its way begins the query', async ({ page }) => {
+test('no key is lost while the code and the summaries of Search are on their way', async ({
+  page,
+}) => {
+  await page.goto('./#view=sandbox');
+  const search = page.getByRole('button', { name: 'Search', exact: true });
+  await expect(page.getByRole('region', { name: 'Timeline', exact: true })).toBeVisible();
   const { promise: arrival, resolve: arrive } = Promise.withResolvers();
-  await page.route(/LibraryDialog.*\.js$/, (route) => arrival.then(() => route.continue()));
-  const field = await openSearch(page);
-  await page.keyboard.type('garbage c');
+  await page.route(/\.(js|css|json)$/, (route) => arrival.then(() => route.continue()));
+  await search.click();
+  await page.keyboard.type('bugs/smal-quorumx');
+  await page.keyboard.press('Backspace');
+  for (const _ of '-quorum') await page.keyboard.press('ArrowLeft');
+  await page.keyboard.type('l');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('bugs/small-quorum');
   arrive();
-  await expect(field).toBeFocused();
-  await page.keyboard.type('ollection');
-  await expect(field).toHaveValue('garbage collection');
-  // G is the shortcut of Go to event.
-  await expect(page.getByRole('dialog')).toHaveCount(1);
+  await expect(page).toHaveURL(/scenario=bugs\/small-quorum/);
 });
 
 test('an input method keeps its keys while it composes', async ({ page }) => {

@@ -6,30 +6,22 @@ interface WindowKeyOptions {
   readonly capture?: boolean;
   /** A selector for elements that handle their own keys, such as dialogs and text fields. */
   readonly ignoreIn?: string;
-  /** Silences all other listeners of this kind, as a modal dialog would. */
-  readonly isExclusive?: boolean;
 }
-
-let exclusiveCount = 0;
 
 /** Listens for keys in the whole window, starting before the first paint so that none is lost. */
 export function useWindowKeys(
   handler: (event: KeyboardEvent) => void,
-  { type = 'keydown', capture = false, ignoreIn, isExclusive = false }: WindowKeyOptions = {},
+  { type = 'keydown', capture = false, ignoreIn }: WindowKeyOptions = {},
 ): void {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
-    if (isComposing(event) || (exclusiveCount > 0 && !isExclusive)) return;
+    if (isComposing(event)) return;
     if (!ignoreIn || !isInside(event.target, ignoreIn)) handler(event);
   });
   useLayoutEffect(() => {
     const listener = (event: KeyboardEvent) => onKey(event);
     window.addEventListener(type, listener, { capture });
-    if (isExclusive) exclusiveCount++;
-    return () => {
-      window.removeEventListener(type, listener, { capture });
-      if (isExclusive) exclusiveCount--;
-    };
-  }, [type, capture, isExclusive]);
+    return () => window.removeEventListener(type, listener, { capture });
+  }, [type, capture]);
 }
 
 /** The key code of a key that an input method has handled. */

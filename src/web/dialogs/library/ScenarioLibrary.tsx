@@ -1,33 +1,19 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useWindowKeys } from '../../design-system/useWindowKeys.ts';
-import { useDownload, usePrefetch } from '../../hooks/useDownload.ts';
+import { usePrefetch } from '../../hooks/useDownload.ts';
 import { useSessionPart } from '../../hooks/useSession.ts';
-import type { LibraryMode } from '../../services/layout.ts';
+import { LibraryDialog } from './LibraryDialog.tsx';
 import { loadSearchCommands } from './useSearchCommands.ts';
 
-export const loadLibraryDialog = () => import('./LibraryDialog.tsx');
-
-/** Shows the library dialog when it is requested. No first screen needs it, so it is downloaded in the background. */
+/**
+ * Shows the Search dialog while it is open. The dialog is part of the first download, so its field
+ * takes every key at once. Only the commands and summaries that it searches arrive later.
+ */
 export function ScenarioLibrary(): ReactNode {
   const layout = useSessionPart('layout');
   const from = useStore(layout, (present) => present.libraryMode);
-  usePrefetch(loadLibraryDialog);
   usePrefetch(loadSearchCommands);
-  return from && <Search from={from} onClose={() => layout.setState({ libraryMode: null })} />;
-}
-
-/** What is typed before the dialog has arrived begins its query, and presses no shortcut. */
-function Search(props: { readonly from: LibraryMode; onClose(): void }): ReactNode {
-  const code = useDownload(loadLibraryDialog, props.onClose);
-  const [typed, setTyped] = useState('');
-  function type(event: KeyboardEvent): void {
-    if (event.key === 'Escape') props.onClose();
-    if (event.key.length > 1 || event.ctrlKey || event.metaKey) return;
-    event.preventDefault();
-    event.stopPropagation();
-    setTyped((text) => text + event.key);
-  }
-  useWindowKeys((event) => !code && type(event), { capture: true, isExclusive: !code });
-  return code && <code.LibraryDialog {...props} typed={typed} />;
+  return (
+    from && <LibraryDialog from={from} onClose={() => layout.setState({ libraryMode: null })} />
+  );
 }

@@ -1,16 +1,8 @@
 import type { ReactNode } from 'react';
-import { loadLibraryDialog } from '../../dialogs/library/ScenarioLibrary.tsx';
-import { preloadPart, useDownload } from '../../hooks/useDownload.ts';
+import { useDownload } from '../../hooks/useDownload.ts';
 import { usePageSession } from '../../hooks/useSession.ts';
 
-/** Search comes with the editor, because it lists the drafts and saves them as files. */
-async function loadEditor(): Promise<typeof import('./EditorLayout.tsx')> {
-  const [{ EditorLayout }] = await Promise.all([
-    import('./EditorLayout.tsx'),
-    preloadPart(loadLibraryDialog),
-  ]);
-  return { EditorLayout };
-}
+const loadEditor = () => import('./EditorLayout.tsx');
 
 /** Downloads the editor when it is first opened. If that fails, the previous view returns. */
 export function LessonEditor({ menu }: { readonly menu: ReactNode }): ReactNode {
