@@ -1,5 +1,5 @@
 import { defineConfig, devices } from '@playwright/test';
-import { launchOptions, recordedBrowser } from './scripts/browser/record.mjs';
+import { launchOptions, recordedBrowser } from './scripts/browser/record.ts';
 
 // Tests run against the production build, including its Content-Security-Policy.
 const port = Number(process.env.E2E_PORT ?? 4317);
@@ -18,7 +18,7 @@ export default defineConfig({
   // A test often waits for a frame or a poll, so it takes three to keep two cores busy.
   workers: 3,
   reporter: [
-    ['./scripts/test/browserSample.mjs'],
+    ['./scripts/test/browserSample.ts'],
     ['list'],
     ['json', { outputFile: 'test-results/playwright.json' }],
   ],
@@ -36,7 +36,7 @@ export default defineConfig({
     },
   ],
   webServer: {
-    command: 'node scripts/start.mjs',
+    command: 'node scripts/start.ts',
     url: baseURL,
     env: { PORT: String(port), BROWSER: 'none' },
     reuseExistingServer: false,

@@ -3,7 +3,7 @@ import { measureLateEventCost } from './callScaling.ts';
 import { printReport } from './report.ts';
 import { measureSyncCost } from './syncCost.ts';
 
-// `npm run bench:calls`: checks that an event costs no more after thousands of client calls, and
+// `npm run bench -- calls`: checks that an event costs no more after thousands of client calls, and
 // compares the two ways in which Multi-Paxos can sync.
 
 printReport([

@@ -6,7 +6,7 @@ import { median } from 'd3-array';
 import { printComparison, printTable, show } from './report.ts';
 import { type TraceWorkload, writeTrace } from './traceWorkload.ts';
 
-// `npm run bench:check`: measures `paxoscope check` on traces of 1× and 10× size. With the
+// `npm run bench -- check`: measures `paxoscope check` on traces of 1× and 10× size. With the
 // `dist-commands` folder of another build as its argument, it compares the two at 4×.
 
 /** At 1×. */
@@ -24,11 +24,11 @@ const WORKLOADS: Readonly<Record<string, TraceWorkload>> = {
 };
 
 // Builds in another process, because on Linux a child's peak memory starts at its parent's size.
-const build = "import('./scripts/build/build.mjs').then((build) => build.buildCommands())";
+const build = "import('./scripts/build/build.ts').then((build) => build.buildCommands())";
 execFileSync(process.execPath, ['--eval', build]);
 
 const [otherCommands] = process.argv.slice(2);
-const reportUsage = new URL('reportUsage.mjs', import.meta.url).href;
+const reportUsage = new URL('reportUsage.ts', import.meta.url).href;
 const folder = mkdtempSync(join(tmpdir(), 'paxoscope-bench-'));
 
 function measure(workload: TraceWorkload, commands = 'dist-commands') {

@@ -4,8 +4,8 @@ import { parseArgs } from 'node:util';
 import { median } from 'd3-array';
 import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
-import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
-import { buildPage } from '../scripts/build/build.mjs';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.ts';
+import { buildPage } from '../scripts/build/build.ts';
 import { decodeScenario } from '../src/engine/scenario/format/index.ts';
 import { runToVerdict } from '../src/engine/scenario/verdict.ts';
 import { comparePlayback } from './page/comparison.ts';
@@ -14,7 +14,7 @@ import { measureLateFrames } from './page/lateFrames.ts';
 import { openPlaybackDriver } from './page/playbackDriver.ts';
 import { type ComparedMetric, printComparison } from './report.ts';
 
-const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--details] [--lessons] [--put]
+const USAGE = `Usage: npm run bench -- compare OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--details] [--lessons] [--put]
 
 Compares this build's sandbox with the #view=bench layout of the build in OTHER_DIST, and their lessons' transitions.
   --dist FOLDER  use this existing build instead of building the page

@@ -7,7 +7,7 @@ import { naiveSearch } from '../src/testing/engine/safety/naive.testkit.ts';
 import { getCpuTimeMs } from './cpu.ts';
 import { printReport } from './report.ts';
 
-// `npm run bench:explorer`: measures state-space search speed on a three-server Paxos register. Two
+// `npm run bench -- explorer`: measures state-space search speed on a three-server Paxos register. Two
 // clients are searched by both the explorer and the naive reference, three clients in a worker. The
 // ratio is comparable across machines.
 
@@ -29,11 +29,8 @@ function interned(): number {
 
 const plain = () => naiveSearch(paxosRegister(3, 2)).states;
 
-/** A worker does not inherit the loader that reads TypeScript. */
 function inWorker(): Promise<SearchResult<unknown>> {
-  const file = new URL('./explorerWorker.ts', import.meta.url).href;
-  const load = `import('tsx/esm/api').then((tsx) => { tsx.register(); return import('${file}'); });`;
-  const worker = new Worker(load, { eval: true });
+  const worker = new Worker(new URL('./explorerWorker.ts', import.meta.url));
   return new Promise((resolve, reject) => {
     worker.once('message', resolve);
     worker.once('error', reject);

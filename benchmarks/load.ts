@@ -8,11 +8,11 @@ import { gzipSync } from 'node:zlib';
 import { median } from 'd3-array';
 import { type Browser, chromium } from 'playwright-core';
 import { CONTENT_TYPES } from '../bin/fileServer.mjs';
-import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
-import { listFiles } from '../scripts/build/pageFiles.mjs';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.ts';
+import { listFiles } from '../scripts/build/pageFiles.ts';
 import { printTable, show } from './report.ts';
 
-const USAGE = `Usage: npm run bench:load -- DIST OTHER_DIST [--samples N]
+const USAGE = `Usage: npm run bench -- load DIST OTHER_DIST [--samples N]
 
 Compares first visits to two builds on an emulated phone: 1.6 Mbit/s, 150 ms, a CPU four times
 slower, and gzip. Reports medians of N visits (default 5).`;

@@ -1,4 +1,4 @@
-// The slowest table for the solver of the Practice screen, and the reasons for its noes: `npm run bench:reachable`.
+// The slowest table for the solver of the Practice screen, and the reasons for its noes: `npm run bench -- reachable`.
 
 import { cpus } from 'node:os';
 import { range } from 'd3-array';

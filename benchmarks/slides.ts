@@ -1,10 +1,10 @@
-// `npm run bench:slides [-- DIST]`: what saving and printing a deck cost.
+// `npm run bench -- slides [DIST]`: what saving and printing a deck cost.
 
 import { max } from 'd3-array';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
-import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
-import { buildPage } from '../scripts/build/build.mjs';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.ts';
+import { buildPage } from '../scripts/build/build.ts';
 import { type CpuMs, createPageMeter } from './page/meter.ts';
 import { printTable, show } from './report.ts';
 

@@ -2,8 +2,8 @@ import { parseArgs } from 'node:util';
 import { greatest } from 'd3-array';
 import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
-import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
-import { buildPage } from '../scripts/build/build.mjs';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.ts';
+import { buildPage } from '../scripts/build/build.ts';
 import type { Branch } from '../src/engine/history/branch.ts';
 import { encodeSharedRun } from '../src/engine/scenario/sharing/link/sharedRun.ts';
 import { UNHEALTHY_RUNS } from '../src/testing/engine/unhealthyRuns.testkit.ts';
@@ -11,7 +11,7 @@ import { selectionTargetSchema } from '../src/web/services/url/sessionLink.ts';
 import { type OpenRun, openRun, type StepCosts, VIEWS, type View } from './page/stepCosts.ts';
 import { printTable, show } from './report.ts';
 
-// `npm run bench:steps`: checks that a step, a seek and a frame cost no more in a run of ten times the usual length.
+// `npm run bench -- steps`: checks that a step, a seek and a frame cost no more in a run of ten times the usual length.
 //   --only PATTERN  measure only the rows whose name matches, such as "duel.*ballots"
 //   --samples N     seeks in each view, with twice as many steps and four times as many frames (default 4)
 //   --dist FOLDER   use this existing build instead of building the page

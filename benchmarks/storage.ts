@@ -1,10 +1,10 @@
-// `npm run bench:storage [-- DIST...]`: what saving an action and opening Recent runs cost beside many stored runs.
+// `npm run bench -- storage [DIST...]`: what saving an action and opening Recent runs cost beside many stored runs.
 
 import { median, range } from 'd3-array';
 import { chromium, type Page } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
-import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
-import { buildPage } from '../scripts/build/build.mjs';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.ts';
+import { buildPage } from '../scripts/build/build.ts';
 import { createPageMeter } from './page/meter.ts';
 import { printTable, show } from './report.ts';
 

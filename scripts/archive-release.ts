@@ -1,12 +1,11 @@
 /**
- * `npm run archive -- COMMIT`: keeps the links of a release working. It records the run that each of
+ * `node scripts/archive-release.ts COMMIT`: keeps the links of a release working. It records the run that each of
  * the commit's scenario digests names, for the tests. Then, for all recorded releases, it writes
  * each scenario whose run has changed to `public/released/DIGEST.json`.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { decodeScenario, type Scenario } from '../src/engine/scenario/format/index.ts';
 import {
   digestRun,
@@ -18,11 +17,11 @@ import {
 /** By scenario id. */
 type Digests = Record<string, [scenario: string, run: string]>;
 
-const root = fileURLToPath(new URL('..', import.meta.url));
+const root = join(import.meta.dirname, '..');
 const records = join(root, 'fixtures', 'releases');
 const [commit] = process.argv.slice(2);
 if (!commit) {
-  console.error('Usage: npm run archive -- COMMIT');
+  console.error('Usage: node scripts/archive-release.ts COMMIT');
   process.exit(2);
 }
 

@@ -1,16 +1,15 @@
 /** `npm run schema`: generates the JSON schemas, the scenario index and the linter's layer rules. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { estimateEventCount } from '../src/engine/scenario/estimateLength.ts';
 import { buildCatalogue, withoutSearchTexts } from '../src/engine/scenario/format/catalogue.ts';
 import {
   buildPlaylistJsonSchema,
   buildScenarioJsonSchema,
 } from '../src/engine/scenario/format/jsonSchema.ts';
-import { LAYER_RULES } from './lint/layers.mjs';
+import { LAYER_RULES } from './lint/layers.ts';
 
-const root = fileURLToPath(new URL('../public', import.meta.url));
+const root = join(import.meta.dirname, '../public');
 const folder = join(root, 'scenarios');
 
 const ids = readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -25,7 +24,7 @@ write(join(root, 'order.schema.json'), buildPlaylistJsonSchema());
 const scenarios = buildCatalogue(files, estimateEventCount);
 write(join(folder, 'index.json'), { scenarios });
 write(join(root, 'short-index.json'), { scenarios: withoutSearchTexts(scenarios) });
-write(fileURLToPath(new URL('lint/layers.json', import.meta.url)), LAYER_RULES);
+write(join(import.meta.dirname, 'lint/layers.json'), LAYER_RULES);
 
 function write(path: string, content: object): void {
   writeFileSync(path, `${laidOut(JSON.parse(JSON.stringify(content)), '')}\n`);

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
+import { launchOptions, recordedBrowser } from '../../scripts/browser/record.ts';
 import { getExperiments } from '../../src/engine/session/experiments/experiments.ts';
 import { PROTOCOL_NAMES } from '../../src/protocols/registry/protocols.ts';
 import { anyOf, says } from '../../src/testing/captions.testkit.ts';

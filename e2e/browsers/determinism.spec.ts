@@ -4,7 +4,7 @@ import { expect, test } from '../support/test.ts';
 
 /** The hash the CLI reports for a bundled scenario. */
 function hashInNode(id: string): string {
-  const cli = ['--import', 'tsx', 'src/cli/scenario.ts'];
+  const cli = ['src/cli/scenario.ts'];
   const line = execFileSync(process.execPath, [...cli, `public/scenarios/${id}.json`, '--json']);
   return (JSON.parse(line.toString()) as { hash: string }).hash;
 }

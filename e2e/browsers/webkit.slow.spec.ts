@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { test as base, expect } from '@playwright/test';
-import { findCommand } from '../../scripts/browser/system.mjs';
+import { findCommand } from '../../scripts/browser/system.ts';
 
 // Playwright cannot drive an ordinary WebKitGTK, so these tests speak WebDriver.
 

@@ -69,7 +69,7 @@ test.describe('installed from a packed file', () => {
       expect((await page.request.get(path)).status()).toBe(404);
 
     await test.step('a scenario, as the checkout does', async () => {
-      const command = ['--import', 'tsx', 'src/cli/scenario.ts', OPENING];
+      const command = ['src/cli/scenario.ts', OPENING];
       const output = execFileSync(process.execPath, command, { cwd: CHECKOUT_DIR }).toString();
       expect(output).toMatch(/^pass /);
       const expected = { status: 0, output, errors: '' };

@@ -1,8 +1,8 @@
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildCommands } from '../../scripts/build/build.mjs';
-import { freePort } from '../../scripts/test/freePort.mjs';
+import { buildCommands } from '../../scripts/build/build.ts';
+import { freePort } from '../../scripts/test/freePort.ts';
 import { CHECKOUT_DIR, type RunningServer, serve } from '../support/installedPackage.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { test as base, expect } from '../support/test.ts';

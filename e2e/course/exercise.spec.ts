@@ -53,7 +53,7 @@ test('an exercise is solved by keyboard, survives a reload, and its link is grad
   await button(page, 'Homework').click();
   const attempt = await page.getByLabel('Link to the attempt').inputValue();
   const homework = await page.getByLabel('Link to the homework').inputValue();
-  const grade = ['--import', 'tsx', 'src/cli/grade.ts', `public/scenarios/${ID}.json`, attempt];
+  const grade = ['src/cli/grade.ts', `public/scenarios/${ID}.json`, attempt];
   const output = execFileSync(process.execPath, grade, { cwd: CHECKOUT_DIR }).toString();
   expect(output).toMatch(/^solved .* 4 actions, par 4/);
 
@@ -82,7 +82,7 @@ test('a solved homework is handed in, and graded against its link', async ({ pag
   await button(page, 'Hand in').click();
   const attempt = await page.getByLabel('Link to the attempt').inputValue();
   await expect(page.getByLabel('Link to the homework')).toBeHidden();
-  const grade = ['--import', 'tsx', 'src/cli/grade.ts', homework, attempt];
+  const grade = ['src/cli/grade.ts', homework, attempt];
   const output = execFileSync(process.execPath, grade, { cwd: CHECKOUT_DIR }).toString();
   expect(output).toMatch(/^solved .* 4 actions, par 4/);
 });

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { launchOptions, recordedBrowser } from '../../scripts/browser/record.mjs';
+import { launchOptions, recordedBrowser } from '../../scripts/browser/record.ts';
 import { getSlides } from '../../src/engine/history/slides.ts';
 import { TOUR } from '../../src/engine/scenario/course/tour.ts';
 import { says } from '../../src/testing/captions.testkit.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { toolScript } from '../../scripts/test/runNode.mjs';
+import { toolScript } from '../../scripts/test/runNode.ts';
 
 const MANUAL = new URL('../../docs/sandbox.md', import.meta.url);
 

@@ -130,7 +130,7 @@ async function commitCheckout(repository: string): Promise<void> {
  */
 async function commitCopyingBuild(clone: string): Promise<void> {
   writeFileSync(
-    join(clone, 'scripts', 'build', 'build.mjs'),
+    join(clone, 'scripts', 'build', 'build.ts'),
     `import { cpSync } from 'node:fs';
     const copy = (name) => cpSync(${JSON.stringify(clone)} + '/' + name, name, { recursive: true });
     export const buildPage = () => copy('dist');

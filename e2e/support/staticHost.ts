@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { CONTENT_TYPES, fileServer } from '../../bin/fileServer.mjs';
 import { OFFLINE_MARKER } from '../../bin/offlineMarker.mjs';
-import { listFiles } from '../../scripts/build/pageFiles.mjs';
+import { listFiles } from '../../scripts/build/pageFiles.ts';
 import { CHECKOUT_DIR } from './installedPackage.ts';
 
 const DIST = join(CHECKOUT_DIR, 'dist');

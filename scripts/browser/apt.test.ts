@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { installWithApt } from './apt.mjs';
+import { CHROMIUM_PACKAGES, installWithApt } from './apt.ts';
 
 async function install(machine, succeeds = (_line, _earlier) => true) {
   const commands = [];
@@ -9,7 +9,7 @@ async function install(machine, succeeds = (_line, _earlier) => true) {
     commands.push(line);
     return succeeded;
   };
-  const installed = await installWithApt({
+  const installed = await installWithApt(CHROMIUM_PACKAGES, {
     hasApt: true,
     isRoot: false,
     ask: null,

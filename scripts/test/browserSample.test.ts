@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { sampleTests } from './browserSample.mjs';
-import { SAMPLE_COUNT } from './sample.mjs';
+import { sampleTests } from './browserSample.ts';
+import { SAMPLE_COUNT } from './sample.ts';
 
 const declare = (file, title, tags = []) => ({ titlePath: () => [file, title], tags });
 const declareMany = (file, count, tags = []) =>

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { findCommitSampleNumber, parseSampleNumber } from './sample.mjs';
+import { findCommitSampleNumber, parseSampleNumber } from './sample.ts';
 
 test('TEST_SAMPLE is one digit, or empty', () => {
   expect(['0', '9', ''].map((text) => parseSampleNumber(text))).toEqual([0, 9, undefined]);

@@ -1,8 +1,16 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { formatCosts, formatTally, playwrightTally, sum, tally, vitestTally } from './tally.mjs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import {
+  formatCosts,
+  formatTally,
+  playwrightTally,
+  requireFile,
+  sum,
+  tally,
+  vitestTally,
+} from './tally.ts';
 
 function reportFile(report) {
   const folder = mkdtempSync(join(tmpdir(), 'paxoscope-tally-'));
@@ -72,4 +80,15 @@ test('the ten costliest files are listed, each with the sum of its runs and retr
   const lines = formatCosts(sum([cheap, unit, unit, playwrightTally(report, true)])).split('\n');
   expect(lines.slice(0, 2)).toEqual(['    4.0 s  e2e/a.spec.ts', '    3.0 s  a.test.ts']);
   expect(lines).toHaveLength(10);
+});
+
+test.each([
+  ['expected', 0],
+  ['skipped', 1],
+  [undefined, 1],
+])('a required file whose test is %s adds %d failures', (status, failed) => {
+  vi.spyOn(console, 'error').mockImplementation(() => {});
+  const specs = status ? [{ file: 'a.spec.ts', tests: [{ status, results: [] }] }] : [];
+  const ran = playwrightTally(reportFile({ stats: {}, suites: [{ specs }] }), true);
+  expect(requireFile(ran, 'e2e/a.spec.ts').failed).toBe(failed);
 });

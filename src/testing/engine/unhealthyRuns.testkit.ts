@@ -1,4 +1,4 @@
-/* Runs that stay unhealthy for as long as one likes. `npm run bench:steps` times them, and tests count their work. */
+/* Runs that stay unhealthy for as long as one likes. `npm run bench -- steps` times them, and tests count their work. */
 
 import { buildLog } from '#coursework/log-setup/buildLog';
 import { PRESETS, type Preset } from '#coursework/log-setup/presets';

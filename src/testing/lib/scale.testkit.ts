@@ -1,5 +1,5 @@
 import { range, sort } from 'd3-array';
-import { parseSampleNumber, takeTenth } from '../../../scripts/test/sample.mjs';
+import { parseSampleNumber, takeTenth } from '../../../scripts/test/sample.ts';
 
 /** The share of each slow sweep's seeds that runs. `.ci/run` lowers it, and everything else runs at full depth. */
 export const TEST_SCALE: number = Number(process.env.TEST_SCALE ?? 1);

@@ -4,7 +4,7 @@ import { registerRoute } from 'workbox-routing';
 import { OFFLINE_MARKER } from '../../../bin/offlineMarker.mjs';
 import { isLocalUrl } from '../services/url/pageUrl.ts';
 
-/** Defined by scripts/build/serviceWorker.mjs. */
+/** Defined by scripts/build/serviceWorker.ts. */
 declare const BUILD: {
   readonly id: string;
   readonly files: readonly string[];

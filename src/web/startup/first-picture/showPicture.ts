@@ -17,7 +17,7 @@ import { explainSandbox } from './explainSandbox.ts';
 import { keepPlaceIn } from './takeOver.ts';
 import type { FirstPicture, PicturedScreen } from './types.ts';
 
-// scripts/build/firstPictures.mjs defines these.
+// scripts/build/firstPictures.ts defines these.
 declare const SCREENS: readonly PicturedScreen[];
 declare const VIEW_SCRIPTS: readonly (readonly [view: string, scripts: readonly string[]])[];
 

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { usePageSession } from '../../../hooks/useSession.ts';
 
-/** scripts/build/restingPointer.mjs turns every `:hover` rule off inside this attribute. */
+/** scripts/build/restingPointer.ts turns every `:hover` rule off inside this attribute. */
 const RESTING = 'data-pointer-resting';
 
 /**

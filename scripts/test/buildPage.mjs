@@ -1,4 +1,0 @@
-// Builds the page for the browser tests, as `npm start` would.
-import { buildPage } from '../build/build.mjs';
-
-await buildPage('start');
