@@ -3,8 +3,9 @@ import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { isKnownBug } from './bugCatalogue.ts';
 
 /**
- * If several protocols share a bug id, the lesson id includes the protocol name for all but the
- * first.
+ * Returns the id of the scenario that demonstrates a bug, such as `bugs/amnesia-np`. If several
+ * protocols share the bug id, all but the first protocol add their name, as in
+ * `bugs/multi-amnesia-np`.
  */
 export function getBugLessonId(protocol: ProtocolName, id: string): string {
   const first = PROTOCOL_NAMES.find((name) => isKnownBug(name, id));

@@ -6,7 +6,10 @@ import type { ClerkName } from './format/index.ts';
 
 /** The checks that DSLabs' `PaxosTest` makes on client results. */
 
-/** The longest wait for one reply by this clerk, or by any clerk. Outstanding calls count. */
+/**
+ * Returns the longest time that `clerk` has waited for one reply, or that any clerk has if `clerk`
+ * is omitted. A call that is still outstanding counts as waiting until `now`.
+ */
 export function getLongestWaitMs(
   { calls }: HistoryVariables,
   now: Micros,
@@ -20,8 +23,9 @@ export function getLongestWaitMs(
 }
 
 /**
- * DSLabs' ALL_RESULTS_SAME: every clerk has a completed get, and their last ones all returned the
- * same value.
+ * Whether each of the clerks has completed a Get, and their latest Gets all returned the same
+ * value. This is DSLabs' ALL_RESULTS_SAME check.
+ * @param clerks the clerks to compare, or `true` for all `count` of them
  */
 export function haveSameResults(
   { calls }: HistoryVariables,
@@ -41,7 +45,11 @@ export function haveSameResults(
 
 const isReturnedGet = ({ op, returnedAt }: ClerkCall) => op === 'get' && returnedAt !== null;
 
-/** DSLabs' APPENDS_LINEARIZABLE. Looks only at results, ignoring timing and unanswered appends. */
+/**
+ * Whether the results of the Appends to `key` fit one order: each result ends with the value
+ * appended and extends the previous result. This is DSLabs' APPENDS_LINEARIZABLE check, which
+ * ignores timing and unanswered Appends.
+ */
 export function appendsAreOrdered({ calls }: HistoryVariables, key: string): boolean {
   const appends = calls.filter(
     (call) => call.op === 'append' && call.key === key && call.returnedAt !== null,

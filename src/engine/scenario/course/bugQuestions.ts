@@ -1,4 +1,7 @@
-/** Completes "What if", for the bugs that the course tries or links to. By bug id. */
+/**
+ * Maps a bug id to the clause that completes the question "What if …?". It covers the bugs that the
+ * course demonstrates or links to.
+ */
 const CONDITIONS: Readonly<Record<string, string>> = {
   'accept-keeps-np': 'accepting did not raise the promise',
   'amnesia-np': 'the promise were not saved to disk',
@@ -55,6 +58,9 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   'stale-promise': 'a promise for an older ballot counted',
 };
 
-/** A bug's title reads like a rule of Paxos, so the course puts it as a question. */
+/**
+ * Returns a "What if …?" question that names the bug. The course shows this instead of the bug's
+ * title, which could be mistaken for a rule of Paxos.
+ */
 export const getBugQuestion = (id: string, title: string): string =>
   CONDITIONS[id] ? `What if ${CONDITIONS[id]}?` : `What if we tried “${title}”?`;

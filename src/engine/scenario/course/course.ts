@@ -12,19 +12,22 @@ export const COURSE_PARTS: readonly CoursePart[] = [
   BEYOND_PAXOS,
 ];
 
-/** The slides of a lesson, as they are now or as a release had them. */
+/** One version of a lesson's slides: either the current version or one from an earlier release. */
 export interface LessonVersion extends LessonContent {
-  /** Its name in playlists, embeds and progress: its first scenario that no earlier version has. */
+  /**
+   * Identifies this version in playlists, embeds and saved progress. It is the id of the version's
+   * first scenario that no earlier version contains.
+   */
   readonly id: string;
 }
 
 export interface NumberedLesson extends CourseLesson {
-  /** The id of its first scenario. */
+  /** The lesson's id, which is the id of its first scenario. */
   readonly id: string;
-  /** From 1. */
+  /** The lesson's position in the course, counting from 1. */
   readonly number: number;
   readonly part: CoursePart;
-  /** Oldest first. The last is the current one. */
+  /** All versions of the lesson, oldest first. The last one is the current version. */
   readonly versions: readonly LessonVersion[];
 }
 
@@ -51,31 +54,43 @@ function listVersions(lesson: CourseLesson): LessonVersion[] {
 export const getTextsAfter = ({ textAfter }: LessonContent, scenarioId: string): SlideText[] =>
   [textAfter?.[scenarioId] ?? []].flat();
 
-/** The text slides between the title and the recap, in order. */
+/** Returns a lesson's text slides in order, without its title slide and its recap. */
 export const listTexts = (content: LessonContent): SlideText[] => [
   ...(content.textFirst ?? []),
   ...content.scenarios.flatMap((id) => getTextsAfter(content, id)),
 ];
 
-/** The lesson that a scenario is or was part of. */
+/** Returns the course lesson that contains this scenario, either now or in an earlier version. */
 export const findLesson = (scenarioId: string | null | undefined): NumberedLesson | undefined =>
   COURSE_LESSONS.find(({ versions }) =>
     versions.some(({ scenarios }) => scenarios.some((id) => id === scenarioId)),
   );
 
-/** The versions of the lesson, or of the tour, that a scenario is or was part of. */
+/**
+ * Returns all versions of the course lesson, or of the introductory tour, that contains or once
+ * contained this scenario.
+ */
 export const listDeckVersions = (scenarioId: string): readonly LessonVersion[] =>
   isTourScenario(scenarioId) ? TOUR_VERSIONS : (findLesson(scenarioId)?.versions ?? []);
 
-/** The version that a playlist or embed means by a scenario's id: the first one that had it. */
+/**
+ * Returns the lesson version that a playlist or embed refers to when it names this scenario. That
+ * is the earliest version that contains the scenario.
+ */
 export const findNamedVersion = (scenarioId: string): LessonVersion | undefined =>
   listDeckVersions(scenarioId).find(({ scenarios }) => scenarios.includes(scenarioId));
 
-/** The version in which a scenario is presented: the last one that has it. */
+/**
+ * Returns the latest lesson version that contains this scenario. The scenario is presented as part
+ * of that version.
+ */
 export const findLatestVersion = (scenarioId: string): LessonVersion | undefined =>
   listDeckVersions(scenarioId).findLast(({ scenarios }) => scenarios.includes(scenarioId));
 
-/** The lesson after a deck of the course. The first one follows the tour. */
+/**
+ * Returns the course lesson that follows the lesson `deckId`. If `deckId` is the introductory tour,
+ * it returns the first lesson.
+ */
 export function findNextLesson(deckId: string | undefined): NumberedLesson | undefined {
   if (isTourScenario(deckId)) return COURSE_LESSONS[0];
   const lesson = findLesson(deckId);

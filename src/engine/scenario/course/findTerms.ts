@@ -6,20 +6,27 @@ export interface TermMatch {
   readonly end: number;
 }
 
-/** Longest first, so that "late rejection" wins over "rejection". */
+/**
+ * Every spelling of every glossary term, with its entry. The longest come first, so that "late
+ * rejection" matches before "rejection".
+ */
 const NAMES = GLOSSARY.flatMap((entry) =>
   [entry.term, ...(entry.synonyms ?? []), ...(entry.forms ?? [])].map((name) => ({ name, entry })),
 ).sort((a, b) => b.name.length - a.name.length);
 
-/** One group per name. Hyphens and spaces are optional, so "noop" is "no-op". */
+/**
+ * Matches any glossary name, with one capture group for each item of `NAMES`. Hyphens and spaces
+ * are optional, so "noop" matches "no-op".
+ */
 const PATTERN = new RegExp(
   `\\b(?:${NAMES.map(({ name }) => `(${name.replace(/[ -]/g, '[ -]?')})`).join('|')})s?\\b`,
   'gi',
 );
 
 /**
- * All glossary terms in a text.
- * @param ignoresCase also takes "done" for Done, as in a search query
+ * Returns every occurrence of a glossary term in the text.
+ * @param ignoresCase whether a lower-case word also matches a capitalized term, as "done" does for
+ *   Done in a search query
  */
 export function findTerms(text: string, ignoresCase = false): TermMatch[] {
   return [...text.matchAll(PATTERN)].flatMap((match) => {

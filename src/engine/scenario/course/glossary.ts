@@ -1,16 +1,20 @@
 export interface GlossaryEntry {
   readonly term: string;
-  /** Other names that papers and labs use. */
+  /** Other names that papers and labs use for the term. */
   readonly synonyms?: readonly string[];
-  /** Other grammatical forms, apart from plurals in -s. They are recognized but not displayed. */
+  /**
+   * Other grammatical forms of the term, apart from plurals in -s. They are recognized in text but
+   * not displayed.
+   */
   readonly forms?: readonly string[];
-  /** The number of the lesson that teaches it. */
+  /** The number of the lesson that teaches the term. */
   readonly lesson: number;
 }
 
 /**
- * Every term of the course. In captions, a name with a capital letter must match in case. Every screen
- * needs the names, so the definitions are apart, in `definitions.ts`, and are downloaded later.
+ * Every term that the course teaches. In captions, a capitalized name such as Done matches only if
+ * it is not written in lower case. The definitions are kept separately in `definitions.ts` and
+ * downloaded later, because every screen needs the names at once.
  */
 export const GLOSSARY: readonly GlossaryEntry[] = [
   { term: 'consensus', synonyms: ['agreement'], lesson: 1 },

@@ -1,6 +1,9 @@
 import { findBug } from '../bugCatalogue.ts';
 import type { Scenario } from '../format/index.ts';
 
-/** Its servers decide without voting, so its slides do not use the terms of Paxos. */
+/**
+ * Whether the scenario has a bug that makes its servers decide without voting. The slides of such a
+ * scenario avoid Paxos terminology.
+ */
 export const isBeforePaxos = ({ cluster }: Scenario): boolean =>
   cluster.broken.some((id) => findBug(cluster.protocol, id)?.skipsVoting);

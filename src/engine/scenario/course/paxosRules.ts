@@ -24,7 +24,10 @@ export const SAFETY_ARGUMENT: SlideText = {
     'This is an induction over ballot numbers, not over time. Step 3 needs the last two runs: a ballot has only one value, and a vote is never replaced by one in a lower ballot.',
 };
 
-/** A rule in words, the bug lesson that breaks without it, and the rule in the MIT lab's notation. */
+/**
+ * One rule of Paxos on the summary slide: the rule in words, the id of the bug that shows what
+ * breaks without it, and the rule in the MIT lab's notation.
+ */
 type Rule = readonly [words: string, bug: string, notation: string];
 
 const PROPOSER: readonly Rule[] = [

@@ -4,26 +4,38 @@ import type { ProcessName } from '../format/index.ts';
 
 export const PUZZLES_TITLE = 'Try to break it';
 
-/** The first message of this kind between two nodes that is due after the fault before it. */
+/**
+ * Selects the message that a fault applies to: the first message of this kind from `from` to `to`
+ * that is due after the previous fault.
+ */
 export interface FirstMessage {
   readonly kind: string;
   readonly from: ProcessName;
   readonly to: ProcessName;
 }
 
-/** A message is dropped, or its receiver crashes just after it has arrived. */
+/**
+ * A fault in a puzzle's solution: either a message is dropped, or its receiver crashes just after
+ * the message arrives.
+ */
 export type Fault = { readonly drop: FirstMessage } | { readonly crashAfter: FirstMessage };
 
 export interface Puzzle {
-  /** The id of its scenario. */
+  /** The id of the puzzle's scenario. */
   readonly id: string;
-  /** Its heading in the list. */
+  /** The heading under which the puzzle appears in the list of puzzles. */
   readonly group: string;
-  /** The values that its title names, which a browser's translator must leave alone. */
+  /**
+   * The proposed values, such as "pear", that appear in the puzzle's title. They are marked so that
+   * the browser does not translate them.
+   */
   readonly titleValues?: readonly string[];
-  /** Where the course explains it. Both numbers count from 1. */
+  /** The lesson and slide of the course that explain the puzzle. Both numbers count from 1. */
   readonly lesson: { readonly number: number; readonly slide: number };
-  /** A solution at par or, if the puzzle has none, the attempt that shows why. */
+  /**
+   * The faults that solve the puzzle in par (the target number of moves). If the puzzle has no
+   * solution, these faults show why.
+   */
   readonly faults: readonly Fault[];
 }
 

@@ -1,13 +1,15 @@
 import { THE_PROBLEM } from './tourProblem.ts';
 import type { FigureName, LessonContent, SlideText } from './types.ts';
 
-/** The tour is named after its first scenario, as a lesson is. */
+/** The id of the introductory tour. As for a lesson, it is the id of the first scenario. */
 export const TOUR_ID = 'why-paxos';
 export const TOUR_TITLE = 'Paxos in ten minutes';
 
 interface Chapter {
   readonly title: string;
-  /** A chapter has either runs or fixed figures. */
+  /**
+   * The ids of the scenarios that the chapter plays. A chapter has either `scenarios` or `figures`.
+   */
   readonly scenarios?: readonly string[];
   readonly figures?: readonly SlideText[];
 }
@@ -19,7 +21,10 @@ interface TourVersion extends Required<LessonContent> {
 
 const FIRST_CHAPTER: Chapter = { title: 'The problem', figures: THE_PROBLEM };
 
-/** Each mechanism comes after the failure that it prevents. */
+/**
+ * The chapters of the introductory tour. Each mechanism of Paxos is introduced after the failure
+ * that it prevents.
+ */
 const CHAPTERS: readonly Chapter[] = [
   FIRST_CHAPTER,
   { title: 'Voting', scenarios: [TOUR_ID, 'why-paxos/split-vote'] },
@@ -76,16 +81,25 @@ function createVersion(chapters: readonly Chapter[], recap: SlideText): TourVers
   };
 }
 
-/** The tour is presented like a lesson, but is no part of the course. */
+/**
+ * The current version of the introductory tour. It is presented like a lesson, but is not part of
+ * the course.
+ */
 export const TOUR: TourVersion = createVersion(CHAPTERS, RECAP);
 
-/** Released links, playlists and embeds name this version's slides by number. */
+/**
+ * The previous version of the introductory tour. It is kept because published links, playlists and
+ * embeds refer to its slides by number.
+ */
 export const FORMER_TOUR: TourVersion = createVersion(FORMER_CHAPTERS, FORMER_RECAP);
 
-/** The oldest comes first. */
+/** All versions of the introductory tour, oldest first. */
 export const TOUR_VERSIONS: readonly TourVersion[] = [FORMER_TOUR, TOUR];
 
-/** Whether a scenario, or the deck that is named after it, belongs to any version of the tour. */
+/**
+ * Whether this id is a scenario of any version of the introductory tour. That includes the tour's
+ * own id, which is the id of its first scenario.
+ */
 export const isTourScenario = (id: string | null | undefined): boolean =>
   TOUR_VERSIONS.some(({ scenarios }) => scenarios.some((one) => one === id));
 
@@ -94,14 +108,19 @@ interface TourSlide {
   readonly figure?: FigureName;
 }
 
-/** Empty for any deck but the tour. */
+/**
+ * Returns the chapters of the tour version with this id, or an empty list for any other slide deck.
+ */
 export const listChapters = (deckId: string | undefined): readonly Chapter[] =>
   TOUR_VERSIONS.find(({ id }) => id === deckId)?.chapters ?? [];
 
 export const isInChapter = (slide: TourSlide, { scenarios = [], figures = [] }: Chapter): boolean =>
   scenarios.some((id) => id === slide.id) || figures.some(({ figure }) => figure === slide.figure);
 
-/** Such as "Chapter 2 · Voting". Null outside the tour, and for a slide that is in no chapter, such as the recap. */
+/**
+ * Returns the label of the tour chapter that contains the slide, such as "Chapter 2 · Voting".
+ * Returns null outside the tour, and for a slide that is in no chapter, such as the recap.
+ */
 export function formatChapter(deckId: string | undefined, slide: TourSlide): string | null {
   const chapters = listChapters(deckId);
   const index = chapters.findIndex((one) => isInChapter(slide, one));

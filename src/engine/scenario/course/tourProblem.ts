@@ -2,7 +2,10 @@ import type { SlideText } from './types.ts';
 
 const WRITES = ['a=x', 'a=y'];
 
-/** The tour's first chapter. Its servers do not run Paxos yet, so it has figures in place of a run. */
+/**
+ * The slides of the first chapter of the introductory tour. Its servers do not run Paxos yet, so it
+ * shows fixed figures instead of a simulation.
+ */
 export const THE_PROBLEM: readonly SlideText[] = [
   {
     heading: 'Three copies',

@@ -1,4 +1,7 @@
-/** The fixed pictures in `src/web/screens/presentation/figures/registry.ts`, as playlists name them. */
+/**
+ * The names by which playlists refer to the fixed figures in
+ * `src/web/screens/presentation/figures/registry.ts`.
+ */
 export const FIGURE_NAMES = [
   'replicas',
   'last-seat',
@@ -27,36 +30,50 @@ export const FIGURE_NAMES = [
 
 export type FigureName = (typeof FIGURE_NAMES)[number];
 
-/** The figures that are only models of the shared diagrams. */
+/**
+ * The names of the figures in `FIXED_FIGURES`, which only pass fixed data to the shared diagram
+ * components.
+ */
 export type FixedFigureName = Exclude<FigureName, `proof-${string}` | 'lab-layers'>;
 
-/** A slide without a run, in the Markdown subset of a playlist's text slides. */
+/**
+ * A slide that shows text or a fixed figure instead of a simulation. It is written in the same
+ * Markdown subset as a playlist's text slides.
+ */
 export interface SlideText {
   readonly heading: string;
   readonly text: string;
   readonly notes: string;
-  /** Fills the slide. `text` is then its caption, and `heading` is for screen readers. */
+  /**
+   * A figure that fills the slide. If it is set, `text` becomes the figure's caption and `heading`
+   * is only for screen readers.
+   */
   readonly figure?: FigureName;
-  /** The figure's values that the caption marks, in the order of their colours. */
+  /**
+   * The values in the figure, such as "a=x", that are coloured where the caption mentions them.
+   * Their order determines their colours.
+   */
   readonly values?: readonly string[];
-  /** How often Next changes the figure before it leaves the slide. */
+  /**
+   * How many presses of *Next* advance the figure before *Next* moves on to the following slide.
+   */
   readonly steps?: number;
 }
 
 /** The slides of a lesson between its title and its recap. */
 export interface LessonContent {
-  /** Scenario ids. The first one opens the lesson. */
+  /** The ids of the lesson's scenarios, in the order in which they are presented. */
   readonly scenarios: readonly string[];
-  /** Text slides right after the title. */
+  /** The text slides that come right after the title slide. */
   readonly textFirst?: readonly SlideText[];
-  /** Text slides, by the id of the scenario that they follow. */
+  /** Maps the id of a scenario to the text slides that follow that scenario. */
   readonly textAfter?: Readonly<Record<string, SlideText | readonly SlideText[]>>;
 }
 
 /** An entry of a lesson's outline. */
 export interface LessonSection {
   readonly title: string;
-  /** Its first slide, numbered from 1 as in links. */
+  /** The number of the section's first slide, counting from 1 as links do. */
   readonly slide: number;
 }
 
@@ -66,28 +83,34 @@ export interface CourseLesson extends LessonContent {
   /** The question that the lesson answers, in one sentence. */
   readonly summary: string;
   /**
-   * Its released versions, oldest first, if slides have been added, removed or reordered since.
-   * Playlists and embeds that name those versions keep their slides. For a version without text
-   * slides, the `scenarios` are enough.
+   * The lesson's earlier released versions, oldest first, if slides have been added, removed or
+   * reordered since. Playlists and embeds that refer to one of those versions keep showing its
+   * slides. A version without text slides can be given as just its list of scenario ids.
    */
   readonly formerly?: readonly (LessonContent | readonly string[])[];
-  /** Up to seven. The outline adds the recap. */
+  /**
+   * The sections of the lesson's outline, at most seven. The outline adds an entry for the recap by
+   * itself.
+   */
   readonly sections: readonly LessonSection[];
   /** What to remember, in two to four sentences. Shown on the last slide. */
   readonly recap: readonly string[];
-  /** Ids of library scenarios that go further. */
+  /** The ids of scenarios in the library that explore the lesson's topic further. */
   readonly related: readonly string[];
-  /** Its recap also links to *Be the network*. */
+  /** Whether the lesson's recap slide also links to the *Be the network* game. */
   readonly offersBeTheNetwork?: true;
-  /** Whether its recap leads to the sandbox's *Paxos library alone*. */
+  /**
+   * Whether the lesson's recap slide has a button that opens the sandbox in its *Paxos library
+   * alone* mode.
+   */
   readonly offersLibrary?: true;
 }
 
 export interface CoursePart {
   readonly title: string;
-  /** The lab that this part prepares for. */
+  /** The programming lab that this part of the course prepares students for. */
   readonly lab?: string;
-  /** The name of its lecture playlist in `public/playlists`, without `.json`. */
+  /** The file name of this part's lecture playlist in `public/playlists`, without `.json`. */
   readonly playlist: string;
   readonly lessons: readonly CourseLesson[];
 }

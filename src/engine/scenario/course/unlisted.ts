@@ -24,7 +24,10 @@ const REPLACED_BY_THE_COURSE = [
 
 const REPLACED_BY_THE_TOUR = ['tour', ...FORMER_TOUR.scenarios];
 
-/** Their diagrams do not make their point without someone to explain it. */
+/**
+ * Scenarios that are hidden from the library because their diagrams do not make their point unless
+ * someone explains them.
+ */
 const UNCLEAR = [
   'lost-decision',
   'opening',
@@ -42,7 +45,10 @@ const UNCLEAR = [
   'pmmc/window-1',
 ];
 
-/** Bug lessons, each with the listed one that shows nearly the same mistake. */
+/**
+ * Maps each bug lesson that is hidden from the library to the listed lesson that shows nearly the
+ * same mistake.
+ */
 export const NEAR_DUPLICATES: Readonly<Record<string, string>> = {
   'bugs/first-reply-wins': 'bugs/lowest-ballot-wins',
   'bugs/lower-ballot-accepted': 'bugs/no-promise-check',
@@ -67,7 +73,10 @@ export const NEAR_DUPLICATES: Readonly<Record<string, string>> = {
   'bugs/wish-beats-accepted': 'bugs/ignore-P1B',
 };
 
-/** Left out of the library and of search. Links and playlists still open them. */
+/**
+ * The ids of the scenarios that are left out of the library and of search results. Links and
+ * playlists can still open them.
+ */
 export const UNLISTED_IDS: ReadonlySet<string> = new Set([
   ...RETIRED_FROM_LESSONS,
   ...REPLACED_BY_THE_COURSE,

@@ -6,12 +6,15 @@ import type { ActionVerb, Challenge } from '../format/index.ts';
 import type { Run, Snapshot } from '../run.ts';
 import type { Exercise } from './exercise.ts';
 
-/** The state of an attempt after some events. */
+/** How far a student's attempt at an exercise has got after some events. */
 export interface AttemptProgress {
-  /** The actions used so far, or until the goal was reached. */
+  /** The number of actions that the student has used. Counting stops when the goal is reached. */
   readonly actions: number;
   readonly hasReachedGoal: boolean;
-  /** The first thing done that the exercise does not allow. */
+  /**
+   * A message that describes the first action that the exercise does not allow, or null if there
+   * was none.
+   */
   readonly forbidden: string | null;
 }
 
@@ -20,7 +23,10 @@ export const NO_PROGRESS: AttemptProgress = { actions: 0, hasReachedGoal: false,
 export const isSolved = ({ hasReachedGoal, forbidden }: AttemptProgress): boolean =>
   hasReachedGoal && forbidden === null;
 
-/** Judges one more event of an attempt. The page and the command line share this rule. */
+/**
+ * Returns the progress of a student's attempt after one more event. The web page and the command
+ * line both grade with this function.
+ */
 export function advanceAttempt(
   { run, challenge }: Pick<Exercise, 'run' | 'challenge'>,
   progress: AttemptProgress,
@@ -35,7 +41,11 @@ export function advanceAttempt(
   return { actions, hasReachedGoal: run.isGoalReached(after), forbidden };
 }
 
-/** Null for an event that is free: time passing, or what the network does by itself. */
+/**
+ * Returns the kind of student action that an event counts as, such as 'kill' for a crash. Returns
+ * null for an event that does not count as an action: time passing, or an event that was due to
+ * happen anyway.
+ */
 export function getActionVerb(run: Run, before: Snapshot, event: ClusterEvent): ActionVerb | null {
   const scheduled = run.nextUnscripted(before);
   if (scheduled && run.sameEvent(scheduled, event)) return null;
@@ -81,11 +91,14 @@ function findForbidden(
     : null;
 }
 
-/** How long a run continues by itself after the last action. */
+/** How long a run continues by itself after the student's last action, in virtual milliseconds. */
 const SETTLE_MS = 10_000;
 const MAX_SETTLE_EVENTS = 5000;
 
-/** The events that happen without further actions. There are none with manual delivery. */
+/**
+ * Yields the events that follow a snapshot if the student takes no further action, for up to
+ * `SETTLE_MS`. With manual delivery there are no such events.
+ */
 export function* settle(
   run: Run,
   from: Snapshot,
@@ -102,7 +115,8 @@ export function* settle(
 }
 
 /**
- * Replays the events from the start of the exercise, then lets the run continue by itself.
+ * Returns the outcome of a student's attempt. It replays the events from the start of the exercise,
+ * and then lets the run continue by itself in case that reaches the goal.
  * @throws ImpossibleEvent
  */
 export function judgeAttempt(exercise: Exercise, events: Iterable<ClusterEvent>): AttemptProgress {

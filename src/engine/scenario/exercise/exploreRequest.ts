@@ -2,7 +2,11 @@ import type { ExploreRequest, SearchTarget } from '../explore/types.ts';
 import type { ActionVerb, Condition } from '../format/index.ts';
 import type { Exercise } from './exercise.ts';
 
-/** Every order of deliveries from the start, with each allowed kind of fault at most once. */
+/**
+ * Returns a model-checker request that looks for the shortest solution to an exercise. It tries
+ * every order of deliveries from the exercise's start, using each allowed kind of fault at most
+ * once.
+ */
 export function createExploreRequest({ run, start, challenge }: Exercise): ExploreRequest {
   const once = (verb: ActionVerb) => (challenge.allow.includes(verb) ? 1 : 0);
   const bounds = {

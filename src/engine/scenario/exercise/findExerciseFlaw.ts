@@ -3,7 +3,11 @@ import { createRun, type ScenarioError } from '../run.ts';
 import { type AttemptProgress, judgeAttempt } from './attempt.ts';
 import { createExercise, type Exercise, findScriptFailure, playSteps } from './exercise.ts';
 
-/** Checks an exercise for its author. Returns null if it is sound, or if there is none. */
+/**
+ * Returns the first mistake that an author has made in an exercise's setup, solution or decoys
+ * (tempting wrong solutions). Returns null if the exercise is sound, or if the scenario is not an
+ * exercise.
+ */
 export function findExerciseFlaw(scenario: Scenario): ScenarioError | null {
   const exercise = scenario.challenge && createExercise(createRun(scenario));
   if (!exercise) return null;
@@ -15,7 +19,10 @@ export function findExerciseFlaw(scenario: Scenario): ScenarioError | null {
   return findSetupFlaw(exercise) ?? findSolutionFlaw(exercise) ?? decoyFlaws.find(Boolean) ?? null;
 }
 
-/** A flaw that makes it pointless to grade anything. */
+/**
+ * Returns a flaw in an exercise that makes grading pointless: its script fails, or its goal is
+ * reached by doing nothing. Returns null if there is none.
+ */
 export function findSetupFlaw(exercise: Exercise): ScenarioError | null {
   const { run, start } = exercise;
   const failure = findScriptFailure(run, start);

@@ -1,13 +1,19 @@
 export interface FoundRecordings {
-  /** Each keeps its line and column, so that an error in it can be found in the whole text. */
+  /**
+   * The JSON text of each recording found. Each is padded with whitespace to its original line and
+   * column, so that a parse error points to the right place in the whole text.
+   */
   readonly recordings: readonly string[];
-  /** The text outside them. */
+  /** The text that remains when the recordings are removed. */
   readonly rest: string;
 }
 
 const FORMAT = /"format"\s*:\s*"paxoscope/;
 
-/** Finds up to `max` recordings in a text, which may add a name, a greeting or a code fence. */
+/**
+ * Finds up to `max` recordings (runs saved as scenario JSON) in a text. The text may contain other
+ * things too, such as a name, a greeting or a code fence.
+ */
 export function findRecordings(text: string, max: number): FoundRecordings {
   if (!FORMAT.test(text)) return { recordings: [], rest: text };
   const recordings: string[] = [];
@@ -26,7 +32,10 @@ export function findRecordings(text: string, max: number): FoundRecordings {
   return { recordings, rest: rest + text.slice(taken) };
 }
 
-/** An object that is never closed ends with the text. */
+/**
+ * Returns the index just after the JSON object that begins at `start`, or the length of the text if
+ * the object is never closed.
+ */
 function findObjectEnd(text: string, start: number): number {
   let [depth, isInString] = [0, false];
   for (let i = start; i < text.length; i++) {

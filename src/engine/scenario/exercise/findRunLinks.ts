@@ -1,23 +1,40 @@
 import { parseLinkText } from '../sharing/link/linkText.ts';
 
-/** Values of `run=`. */
+/**
+ * The links to runs that were found in a text. Each is given as the value of its `run=` parameter.
+ */
 export interface FoundLinks {
   /** The distinct links whose checksum is right. */
   readonly intact: readonly string[];
-  /** The first other one that is not just the shortened label of an intact link. */
+  /**
+   * The first link whose checksum is wrong, ignoring any that is only the shortened label of an
+   * intact link.
+   */
   readonly damaged: string | undefined;
 }
 
 const LINK = /run=(\d{1,6}\.[\w-]+\.[\da-f]{6})/g;
-/** A mail filter writes `*` for `#`, and HTML writes `&amp;` for `&`. */
+/**
+ * Matches the beginning of a link's `run=` value, even if the link is damaged. It accepts `*` and
+ * `;` before `run=`, because a mail filter writes `*` for `#`, and HTML writes `&amp;` for `&`.
+ */
 const LINK_START = /[#&*;]run=([\w-]*(?:\.[\w-]+){0,2})/g;
-/** Enough to tell two links apart. */
+/**
+ * The number of leading characters that are compared to recognize a shortened label of a link. It
+ * is enough to distinguish two links.
+ */
 const LABEL_LENGTH = 24;
 
-/** What wrapping, quoting and Markdown's escapes put into a link. None of it occurs in a run. */
+/**
+ * Matches the characters that line wrapping, quoting and Markdown escapes insert into a link. None
+ * of them occurs in a valid `run=` value.
+ */
 const INSERTED = /[\s>|!\\\p{Cf}]+/gu;
 
-/** Each undoes one way in which links are rewritten. The checksum tells whether it was the right one. */
+/**
+ * Functions that each undo one way in which mail software or an editor rewrites links. The link's
+ * checksum shows which repair, if any, was right.
+ */
 const REPAIRS: readonly ((text: string) => string)[] = [
   // Quoted-printable mail.
   (text) => rejoin(decodeHex(text.replace(/=\r?\n/g, ''), /=([\dA-F]{2})/g)),
@@ -43,7 +60,10 @@ export function findRunLinks(text: string, max: number): FoundLinks {
 const findAll = (text: string, pattern: RegExp): string[] =>
   Array.from(text.matchAll(pattern), ([, value = '']) => value);
 
-/** Each redirect percent-encodes a link once more. */
+/**
+ * Removes the characters that wrapping and quoting insert into links, and undoes percent-encoding.
+ * It decodes several layers, because each redirect encodes a link once more.
+ */
 function rejoin(text: string): string {
   const decoded = decodeHex(text.replace(INSERTED, ''), /%(?:25){0,4}([\da-f]{2})/gi);
   return decoded.replace(INSERTED, '');

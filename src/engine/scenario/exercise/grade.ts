@@ -5,7 +5,9 @@ import { findRunLinks } from './findRunLinks.ts';
 import { type Grade, type GradedRun, gradeRun } from './gradeRun.ts';
 import { invalid, readLink, readRecording } from './readSubmission.ts';
 
-/** One text of a submission, or the reason why a file gave none. */
+/**
+ * One file of a student's submission: its text, or the reason why no text could be read from it.
+ */
 export type SubmissionPart = { readonly file: string } & (
   | { readonly text: string }
   | { readonly reason: string }
@@ -15,9 +17,15 @@ interface Finding extends GradedRun {
   readonly file: string;
 }
 
-/** In one text. More of them are refused without being replayed. */
+/**
+ * The maximum number of links and recordings in one text. A text with more is rejected without
+ * replaying any of them.
+ */
 const MAX_RUNS = 10;
-/** A student may hand in both the link and the recording. More files suggest several students. */
+/**
+ * The maximum number of files in one submission that may contain an attempt. A student may hand in
+ * both the link and the recording, but more files suggest several students.
+ */
 const MAX_FILES_WITH_ATTEMPT = 2;
 
 const SEVERAL: GradedRun = {
@@ -26,8 +34,8 @@ const SEVERAL: GradedRun = {
 };
 
 /**
- * Gives one verdict for all that a student handed in. Anything beside the attempt is ignored, such
- * as other files or the quoted homework.
+ * Returns one grade for everything that a student handed in. Anything other than the student's
+ * attempt is ignored, such as other files or a quoted homework link.
  */
 export function gradeSubmission(
   exercise: Exercise,
@@ -69,7 +77,12 @@ function mergeAttempts(attempts: readonly Finding[]): Grade {
     : SEVERAL.grade;
 }
 
-/** What could not be read comes first, because the attempt may be in it. */
+/**
+ * Returns the grade for a submission in which no attempt was found. If some files could not be
+ * read, it reports up to three of those errors, because the student's attempt may be in one of
+ * those files.
+ * @param namesFiles whether to start each error with the name of its file
+ */
 function explainMissingAttempt(findings: readonly Finding[], namesFiles: boolean): Grade {
   const reasons = findings.flatMap(({ file, grade }) =>
     grade.verdict === 'invalid' ? `${namesFiles ? `${file}: ` : ''}${grade.message}` : [],
@@ -78,7 +91,10 @@ function explainMissingAttempt(findings: readonly Finding[], namesFiles: boolean
   return findings[0]?.grade ?? invalid('expected a recording, or a link that contains "run="');
 }
 
-/** Null if the text has no trace of a run. */
+/**
+ * Grades the link or recording that a text contains. Returns null if nothing in the text looks like
+ * either.
+ */
 function gradeText(exercise: Exercise, text: string): GradedRun | null {
   const { scenario } = exercise.run;
   const { recordings, rest } = findRecordings(text, MAX_RUNS + 1);

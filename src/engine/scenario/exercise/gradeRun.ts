@@ -10,7 +10,10 @@ export type Grade =
 
 export interface GradedRun {
   readonly grade: Grade;
-  /** False for the untouched homework and for a run of another exercise, as a reply may quote them. */
+  /**
+   * Whether the run is the student's attempt at this exercise. It is false for the untouched
+   * homework and for a run of another exercise, because a student's reply may quote those.
+   */
   readonly isAttempt: boolean;
 }
 
@@ -25,7 +28,10 @@ const notSolved = (message: string, isAttempt = true): GradedRun => ({
   isAttempt,
 });
 
-/** Judges the events of a recording or a link by the instructor's own goal and rules. */
+/**
+ * Grades the events of a submitted recording or link. It uses the goal and rules of the
+ * instructor's copy of the exercise, not those in the submission.
+ */
 export function gradeRun(exercise: Exercise, submitted: SubmittedRun): GradedRun {
   const change = findSetupChange(exercise, submitted);
   if (change !== null) {
@@ -51,7 +57,11 @@ export function gradeRun(exercise: Exercise, submitted: SubmittedRun): GradedRun
   };
 }
 
-/** Compares events rather than scripts, because a recording rewrites its script. */
+/**
+ * Describes how a submitted run differs from the exercise's cluster settings or setup events, or
+ * returns null if it does not. It compares events rather than scripts, because a recording rewrites
+ * its script.
+ */
 function findSetupChange(
   { run, setup }: Exercise,
   { cluster, events }: SubmittedRun,

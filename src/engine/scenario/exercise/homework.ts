@@ -7,14 +7,24 @@ import { encodeSharedRun } from '../sharing/link/sharedRun.ts';
 import { type Recording, recordAsScenario } from '../sharing/record/recordAsScenario.ts';
 import { type RunPath, replayRunPath, runGeneratorToEnd } from '../sharing/replay.ts';
 
-/** The exercise without anything that gives the answer away. */
+/**
+ * Returns the version of an exercise to hand out to students, without anything that gives the
+ * answer away. A scenario without a challenge is returned unchanged.
+ */
 export const toHomework = (scenario: Scenario): Scenario =>
   scenario.challenge ? withoutPrivateParts(scenario) : scenario;
 
-/** The slides of a playlist belong to one run only if they have the same scenario object. */
+/**
+ * Caches the results of `withoutPrivateParts`, so that it always returns the same object for a
+ * scenario. This matters because the slides of a playlist belong to one run only if they share the
+ * scenario object.
+ */
 const publicScenarios = new WeakMap<Scenario, Scenario>();
 
-/** The scenario without its solution, decoys and notes. It is the same object if it has none. */
+/**
+ * Returns the scenario without its solution, decoys (tempting wrong solutions) and speaker notes.
+ * Returns the same object if it has none of these.
+ */
 export function withoutPrivateParts(scenario: Scenario): Scenario {
   const known = publicScenarios.get(scenario);
   if (known) return known;
@@ -39,13 +49,19 @@ function withoutNotes(step: Step): Step {
   return notes ? { ...step, arg } : step;
 }
 
-/** Drops what comes after `length` events, such as actions that were undone. */
+/**
+ * Shortens a run's path to `length` events, dropping any later actions, such as those that were
+ * undone.
+ */
 export const truncatePath = ({ deviations }: RunPath, length: number): RunPath => ({
   deviations: deviations.filter(({ eventIndex }) => eventIndex < length),
   length,
 });
 
-/** Contains the scenario itself, because a bundled scenario's id would bring the solution along. */
+/**
+ * Encodes a link to an exercise without its solution. The link contains the whole scenario rather
+ * than an id, because the id of a bundled scenario would load the solution too.
+ */
 export function encodeHomeworkLink(original: Scenario, path: RunPath): EncodedLink {
   const scenario = toHomework(original);
   const { snapshot } = runGeneratorToEnd(

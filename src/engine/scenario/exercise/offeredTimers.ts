@@ -5,11 +5,14 @@ import type { Challenge } from '../format/index.ts';
 import type { Snapshot } from '../run.ts';
 
 export interface OfferedTimer extends PendingTimer {
-  /** The author's words for firing it. */
+  /** The label that the exercise's author gave to the button that fires this timer. */
   readonly label?: string;
 }
 
-/** The timers that have a button now. An attempt may fire the others too, in the sandbox. */
+/**
+ * Returns the pending timers for which the exercise currently shows a button. A student can still
+ * fire the other timers in the sandbox, and that counts as a valid attempt.
+ */
 export function getOfferedTimers({ allow, timers }: Challenge, snapshot: Snapshot): OfferedTimer[] {
   const { world } = snapshot;
   const pending = world.timers.filter(

@@ -9,10 +9,13 @@ import { matchesSharedSnapshot, resolveLinkScenario } from '../sharing/link/shar
 import { replayRunPath } from '../sharing/replay.ts';
 import { MAX_EXERCISE_EVENTS, playScript } from './exercise.ts';
 
-/** What happened in a submitted run, from its beginning. Nothing else in it is judged. */
+/**
+ * The settings and events of a run that a student submitted, from the run's beginning. Grading
+ * ignores everything else in the submission.
+ */
 export interface SubmittedRun {
   readonly form: 'link' | 'file';
-  /** Of the exercise that it claims to be for. */
+  /** The title of the exercise that the submission claims to be for. */
   readonly title: string;
   readonly cluster: ClusterSettings;
   readonly events: readonly ClusterEvent[];
@@ -33,7 +36,8 @@ export function readRecording(text: string): SubmittedRun | RefusedSubmission {
   const { challenge: _challenge, ...scenario } = decoded.scenario;
   const error = findScenarioError(scenario);
   if (error) return invalid(formatParseError(error));
-  // Lenient, as in the page: the submission's own expectations decide nothing.
+  // Run leniently, as the web page does, so that the submission's own `expect` steps cannot affect
+  // the grade.
   const run = createRun(scenario, { lenient: true });
   const { events, end } = playScript(run);
   const isCutOff = !run.isFinished(end) && events.length === MAX_EXERCISE_EVENTS;
@@ -42,8 +46,10 @@ export function readRecording(text: string): SubmittedRun | RefusedSubmission {
 }
 
 /**
- * @param text the value of `run=`
- * @param original the instructor's scenario, for a link that only names its scenario
+ * Decodes and replays a link that a student submitted. Returns its events, or the reason why it is
+ * refused.
+ * @param text the value of the link's `run=` parameter
+ * @param original the instructor's scenario, which is used if the link has only a scenario id
  */
 export function readLink(text: string, original: Scenario): SubmittedRun | RefusedSubmission {
   const decoded = decodeRunLink(text, v.unknown());

@@ -9,15 +9,27 @@ import type { UntimedClusterEvent } from '../sharing/deviations.ts';
 import type { Exercise } from './exercise.ts';
 import { getOfferedTimers } from './offeredTimers.ts';
 
-/** The search runs after each click, on the page's own thread. */
+/**
+ * The maximum number of states that the search queues before it gives up. The limit is low because
+ * the search runs on the main thread after each click.
+ */
 const MAX_STEPS = 3000;
-/** A run with more timeouts is taken for one that can retry without end. */
+/**
+ * The maximum number of timeouts on one path of the search. If a path has more, the search assumes
+ * that the servers can retry forever, and gives up.
+ */
 const MAX_FIRINGS = 3;
 
-/** A drop is never tried: it leads nowhere that leaving the message in flight does not. */
+/**
+ * The actions that an exercise may allow for the search to apply. The search never actually tries a
+ * drop, because leaving the message in flight reaches the same outcomes.
+ */
 const SEARCHED_VERBS: readonly ActionVerb[] = ['deliver', 'drop', 'fire', 'kill', 'restart'];
 
-/** These depend on times, on the order of events or on earlier states, which the search does not tell apart. */
+/**
+ * The kinds of condition that the search cannot evaluate. They depend on times, on the order of
+ * events or on earlier states, and the search merges states that differ only in those.
+ */
 const ORDER_KEYS: readonly (keyof Condition)[] = [
   'waited',
   'safe',
@@ -32,13 +44,14 @@ const ORDER_KEYS: readonly (keyof Condition)[] = [
 
 export interface OutcomeSearch {
   isFound(snapshot: Snapshot): boolean;
-  /** Nothing after such a snapshot can be found. */
+  /** Whether no snapshot after this one can satisfy `isFound`, so that the search can skip it. */
   isHopeless(snapshot: Snapshot): boolean;
 }
 
 /**
- * Tries every order of the offered actions. Unlike Explore, it answers at once, and knows which
- * timers are offered.
+ * Tries every order of the actions that an exercise offers, looking for a snapshot that satisfies
+ * `isFound`. Unlike the *Explore* model checker, it answers synchronously and fires only the timers
+ * that the exercise offers.
  */
 export function searchOutcomes(
   { run, challenge }: Exercise,
@@ -103,13 +116,20 @@ const isAboutChoices = ({ goal, timers }: Challenge): boolean =>
     .flatMap(Object.keys)
     .every((key) => ['chosen', 'all', 'any'].includes(key));
 
-/** A state is not new if an earlier one differs from it only by having more messages in flight. */
+/**
+ * Returns a function that records a snapshot and reports whether its state is new to the search. A
+ * state is not new if an earlier state was the same, apart from having additional messages in
+ * flight.
+ */
 function createVisitedSet(): (snapshot: Snapshot) => boolean {
   const numbers = new Map<string, number>();
   const known = new WeakMap<object, number>();
   const visited = new Map<string, number[][]>();
 
-  /** Equal contents get equal numbers. */
+  /**
+   * Returns a number that identifies `contents` by its JSON, so equal contents get equal numbers.
+   * The result is cached per `owner`.
+   */
   function toNumber(owner: object, contents: unknown = owner): number {
     let number = known.get(owner);
     if (number !== undefined) return number;
@@ -140,7 +160,7 @@ function createVisitedSet(): (snapshot: Snapshot) => boolean {
   };
 }
 
-/** Both lists are sorted, and repeats count. */
+/** Whether `list` contains all of `items`, counting repeats. Both lists must be sorted. */
 function includesAll(list: readonly number[], items: readonly number[]): boolean {
   let found = 0;
   for (const item of list) if (item === items[found]) found++;

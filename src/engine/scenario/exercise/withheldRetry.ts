@@ -7,12 +7,15 @@ import type { Snapshot } from '../run.ts';
 import type { Exercise } from './exercise.ts';
 import { getOfferedTimers } from './offeredTimers.ts';
 
-/** A leader or follower lets a timeout or two pass before it sends anything again. */
+/**
+ * How many times a timer is fired to see whether it causes a resend. A leader or follower lets one
+ * or two timeouts pass before it resends anything.
+ */
 const MAX_FIRINGS = 3;
 
 /**
- * Whether an event wasted a message, and its sender or receiver would try again on a timeout that the
- * exercise does not offer.
+ * Whether the event between two snapshots used up a message without effect, and the message's
+ * sender or receiver would retry on a timeout that the exercise does not let the student fire.
  */
 export function isRetryWithheld(
   { run, challenge }: Exercise,

@@ -13,8 +13,9 @@ export interface BugEffectTracker extends NodeSimulator {
 }
 
 /**
- * Runs both versions until they first differ. Both start from `present`, which includes any earlier
- * effects of the bugs.
+ * Creates a simulator that runs each step both with and without the enabled bugs, until the two
+ * results first differ. Both versions start from `present`, which includes any earlier effects of
+ * the bugs.
  */
 export function createBugEffectTracker(
   kernel: ClusterKernel,

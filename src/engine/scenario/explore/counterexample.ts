@@ -5,8 +5,9 @@ import type { Run, Snapshot } from '../run.ts';
 import { eventToStep } from '../sharing/record/eventToStep.ts';
 
 /**
- * Builds a scenario from the script as played, the events found and a final expectation. `never`
- * steps are removed, because the search may have found exactly what they forbid.
+ * Builds a scenario that reproduces what a search found. Its script is the original script, then
+ * the events found, then the final expectation `end`. `never` steps are removed, because the search
+ * may have found exactly what they forbid.
  * @throws Error if an event cannot be expressed as a script step
  */
 export function createCounterexampleScenario(

@@ -10,15 +10,19 @@ import type { ClusterSettings } from '../format/index.ts';
 import { playUntilHarm, type RunPoint } from './runPoint.ts';
 import type { SearchBounds } from './types.ts';
 
-/** One search of the ladder. Its budgets count work, not time, so every machine gives the same answer. */
+/**
+ * One in the sequence of searches that answers "Is it still safe?". Its limits count states and
+ * walks rather than time, so every computer gives the same answer.
+ */
 export interface LadderSearch extends Pick<SmallSearch, 'title' | 'start' | 'walks'> {
   readonly from: RunPoint;
   readonly bounds: SearchBounds;
 }
 
 /**
- * The small clusters have the protocol, variants and bugs of `cluster`, but not its size or timing.
- * @param own the user's run, if it is to be searched first
+ * Returns the sequence of searches that answers "Is it still safe?". Most of them use small
+ * clusters that have the protocol, variants and bugs of `cluster`, but not its size or timing.
+ * @param own the user's own run, if it should be searched first
  */
 export function createLadder(
   cluster: ClusterSettings,
@@ -50,10 +54,16 @@ function prepareSmallSearch(users: ClusterSettings, search: SmallSearch): Ladder
   return { title, start, walks, from, bounds: { ...faults, states } };
 }
 
-/** The budgets for a run of one slot. */
+/**
+ * The numbers of states and random walks allowed for searching the user's own run, if it has one
+ * slot and three servers. Larger runs get fewer.
+ */
 const OWN_BUDGETS = { states: 4000, walks: 20 };
 
-/** A state holds the whole history, so a longer run gets fewer of them. */
+/**
+ * Returns the search that starts from the user's own run. A longer run is allowed fewer states,
+ * because each state holds the whole history.
+ */
 function prepareOwnSearch(from: RunPoint): LadderSearch {
   const { world, facts } = from.snapshot;
   const slots = world.nodes.map(({ state }) => (state ? getLastKnownSlot(state) : 0));
@@ -63,7 +73,8 @@ function prepareOwnSearch(from: RunPoint): LadderSearch {
     start: `your run has reached event ${from.path.length}`,
     walks: Math.floor(OWN_BUDGETS.walks / size),
     from,
-    // A log that was set up has no message in flight, and an election takes two checks.
+    // A run that starts from a typed-in log has no message in flight, and starting an election
+    // takes two timeouts.
     bounds: {
       timeouts: from.run.scenario.prelude ? 2 : 1,
       states: Math.ceil(OWN_BUDGETS.states / size),

@@ -12,7 +12,10 @@ import type { NodeReaction, SystemEnvelope } from '../../safety/explorer/actorSy
 
 /** The complete state of a server or clerk, including its pending timers. */
 export interface ExplorerNodeState extends SimNode<unknown> {
-  /** Sorted timer names. The search decides when they fire. */
+  /**
+   * The names of the node's pending timers, sorted. They have no due times, because the search
+   * decides when they fire.
+   */
   readonly timers: readonly string[];
 }
 
@@ -22,7 +25,7 @@ export interface ExplorerNodeState extends SimNode<unknown> {
  * results.
  */
 export interface NodeSimulator {
-  /** Servers in order, then clerks. */
+  /** Returns the states of all nodes: the servers in order, then the clerks. */
   nodesOf(world: ClusterWorld): readonly ExplorerNodeState[];
   envelopesOf(world: ClusterWorld): readonly SystemEnvelope<ClusterMessage>[];
   receive(node: ExplorerNodeState, from: number, message: ClusterMessage): ClusterReaction;
@@ -42,10 +45,16 @@ export type NodeAction =
   | { readonly type: 'crash' | 'restart' }
   | { readonly type: 'call'; readonly request: ClusterCall };
 
-/** No random loss or delay: the search decides those. */
+/**
+ * Network conditions with no random loss, duplication or delay. The search decides what happens to
+ * each message instead.
+ */
 export const PERFECT_NETWORK = { delay: [0, 0], loss: 0, replyLoss: 0, duplicate: 0 } as const;
 
-/** @param present the starting world, whose links, bugs and storage settings stay fixed */
+/**
+ * Creates a simulator that steps one server or clerk at a time, for the model checker.
+ * @param present the starting world, whose links, bugs and storage settings stay fixed
+ */
 export function createNodeSimulator(kernel: ClusterKernel, present: ClusterWorld): NodeSimulator {
   const servers = present.nodes.length;
   const empty: ClusterWorld = {
@@ -86,7 +95,10 @@ export function createNodeSimulator(kernel: ClusterKernel, present: ClusterWorld
     };
   }
 
-  /** The other nodes keep their starting state, since a step depends only on the node's own. */
+  /**
+   * Returns a world in which to step one node. The other nodes keep their starting state, because a
+   * step depends only on the state of the node that takes it.
+   */
   function isolatedWorld({ timers, ...node }: ExplorerNodeState): ClusterWorld {
     const pending = timers.map((name) => ({ node: node.address, name, at: 0 }));
     const { address } = node;

@@ -4,7 +4,10 @@ import { createRun, type Run, type Snapshot } from '../run.ts';
 import { findDeviation } from '../sharing/deviations.ts';
 import type { RunPath } from '../sharing/replay.ts';
 
-/** A moment of a run, with the way there: where a search starts, or what it has found. */
+/**
+ * A point in a run, together with the path of events that leads to it. It describes where a search
+ * starts, or what a search has found.
+ */
 export interface RunPoint {
   readonly run: Run;
   readonly path: RunPath;
@@ -14,10 +17,16 @@ export interface RunPoint {
 export const hasHarm = ({ snapshot }: RunPoint): boolean =>
   snapshot.violations.some(({ kind }) => kind === 'outcome');
 
-/** Ends a script that other bugs keep from finishing. */
+/**
+ * The maximum number of events that `playUntilHarm` plays. It ends a script that never finishes
+ * because additional bugs are enabled.
+ */
 const MAX_EVENTS = 2000;
 
-/** Plays a script until it ends or does harm. Steps that a bug makes impossible are skipped. */
+/**
+ * Plays a script until it ends or causes harm (a wrong outcome, such as two chosen values). Steps
+ * that a bug makes impossible are skipped.
+ */
 export function playUntilHarm(scenario: Scenario): RunPoint {
   const run = createRun(scenario, { lenient: true });
   let point: RunPoint = { run, path: { deviations: [], length: 0 }, snapshot: run.initial };
@@ -29,7 +38,7 @@ export function playUntilHarm(scenario: Scenario): RunPoint {
   return point;
 }
 
-/** The point after one more event. */
+/** Applies one more event to a point in a run, and returns the resulting point. */
 export function advance({ run, path, snapshot }: RunPoint, event: ClusterEvent): RunPoint {
   const deviation = findDeviation(run, snapshot, event, path.length);
   const deviations = deviation ? [...path.deviations, deviation] : path.deviations;

@@ -10,9 +10,9 @@ import { createLadder, type LadderSearch } from './ladder.ts';
 import { advance, hasHarm, playUntilHarm, type RunPoint } from './runPoint.ts';
 import type { ExploreRequest, SearchResult, SearchTarget } from './types.ts';
 
-/** A run that breaks a rule or does harm. */
+/** A run that breaks a protocol rule or reaches a wrong outcome, such as two chosen values. */
 export interface Counterexample extends RunPoint {
-  /** The search that found it; null for a bug's lesson. */
+  /** The search that found this run, or null if the run is the lesson that demonstrates a bug. */
   readonly search: LadderSearch | null;
   readonly lapse: Lapse | null;
 }
@@ -27,14 +27,18 @@ function toCounterexample(point: RunPoint, search: LadderSearch | null): Counter
 export interface FinishedSearch {
   readonly search: LadderSearch;
   readonly states: number;
-  /** `exhausted` means that it tried every order, and found no harm. */
+  /**
+   * How the search ended. `harm` means that it found a wrong outcome, `exhausted` that it tried
+   * every order without finding one, and `cutOff` that it reached a limit first.
+   */
   readonly ending: 'exhausted' | 'cutOff' | 'harm';
 }
 
 /** The answer to "Is it still safe?". */
 export interface SafetyAnswer {
   /**
-   * The harm that the counterexample shows or, without one, that a single bug declares. Otherwise:
+   * The kind of damage that the counterexample shows. Without a counterexample, it is the kind that
+   * the single enabled bug declares, or one of these:
    * - `correct`: no bug is enabled.
    * - `noEffect`: every enabled bug needs a setting that is off.
    * - `unknown`: several bugs are enabled, and no run with all of them shows a violation.
@@ -46,19 +50,20 @@ export interface SafetyAnswer {
   readonly searched: readonly FinishedSearch[];
 }
 
-/** What answering needs from its surroundings. */
+/** The callbacks that `answerIsItSafe` uses to load lessons, run searches and report progress. */
 export interface SafetyTools {
-  /** Resolves to null if the lesson cannot be loaded. */
+  /** Loads the scenario that demonstrates a bug. Resolves to null if it cannot be loaded. */
   loadLesson(id: string): Promise<Scenario | null>;
   explore(request: ExploreRequest): Promise<SearchResult>;
-  /** Called before each search of the ladder, with the answer so far. */
+  /** Called before each search, with the total number of searches and the answer so far. */
   onSearch(search: LadderSearch, count: number, soFar: SafetyAnswer): void;
 }
 
 /**
- * Plays the lessons of the cluster's bugs, and then runs the ladder until a search has found the
- * shortest harm so far.
- * @param own the user's run, if anything can happen there
+ * Answers "Is it still safe?" for a cluster's settings. It first plays the lessons of the enabled
+ * bugs. It then runs a fixed sequence of searches, and stops when one finds a wrong outcome in
+ * fewer events than any run so far.
+ * @param own the user's own run, which is searched first, or null if nothing can happen in it
  */
 export async function answerIsItSafe(
   cluster: ClusterSettings,
@@ -93,7 +98,10 @@ function toAnswer(
   return { verdict: counterexample ? 'rule' : declared, bugs, counterexample, searched };
 }
 
-/** Harm goes before a broken rule, and then the shorter run. Of equals, the first stays. */
+/**
+ * Returns the best counterexample among the runs that have a violation. A wrong outcome is better
+ * than a mere broken rule, and then a shorter run is better. The first run wins a tie.
+ */
 function chooseBest(runs: readonly (Counterexample | null)[]): Counterexample | null {
   const [best = null] = runs
     .flatMap((run) => (run?.snapshot.violations.length ? run : []))
@@ -101,7 +109,10 @@ function chooseBest(runs: readonly (Counterexample | null)[]): Counterexample | 
   return best;
 }
 
-/** Each lesson is played with all the enabled bugs, since one bug can mask another. */
+/**
+ * Plays the lesson of each bug that can cause a violation, and returns the best counterexample
+ * among them. Each lesson is played with all the enabled bugs, because one bug can mask another.
+ */
 async function playLessons(
   { protocol, broken }: ClusterSettings,
   bugs: readonly BugCard[],
@@ -116,7 +127,11 @@ async function playLessons(
   return chooseBest(lessons.map((lesson) => lesson && play(lesson)));
 }
 
-/** A violation that no enabled bug accounts for, such as that of a lost disk, says nothing about the protocol. */
+/**
+ * Whether to search from the user's own run. This is true if the run has no violation yet, or if an
+ * enabled bug has broken a rule without causing a wrong outcome so far. A violation with another
+ * cause, such as a lost disk, says nothing about the protocol.
+ */
 function isWorthSearching(own: RunPoint, bugs: readonly BugCard[]): boolean {
   const violated = own.snapshot.violations.map(({ property }) => property);
   const isByBug = bugs.some(({ breaks }) => breaks !== null && violated.includes(breaks));
@@ -124,15 +139,19 @@ function isWorthSearching(own: RunPoint, bugs: readonly BugCard[]): boolean {
 }
 
 /**
- * Whether a property that assumes right clocks is violated, and no bug accounts for that. A search
- * fires timers in any order, and the user's run may have fired one early.
+ * Whether the run violates a property that assumes correct clocks, and no enabled bug accounts for
+ * that. This can happen because a search fires timers in any order, and because the user may have
+ * fired a timer early.
  */
 const needsWrongClock = ({ snapshot }: RunPoint, bugs: readonly BugCard[]): boolean =>
   snapshot.violations.some(
     ({ property }) => assumesClocks(property) && !bugs.some(({ breaks }) => breaks === property),
   );
 
-/** Looks for any violation until one is known, and from then on only for harm. */
+/**
+ * Runs one search and reports how it ended. It looks for any violation until a broken rule is
+ * known, and from then on only for a wrong outcome, such as two chosen values.
+ */
 async function runSearch(
   search: LadderSearch,
   { counterexample, bugs }: SafetyAnswer,

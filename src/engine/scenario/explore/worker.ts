@@ -16,8 +16,8 @@ const scope = globalThis as unknown as WorkerScope;
 const now = () => performance.now();
 
 /**
- * Yields with a message to itself, which queues behind incoming messages and is not throttled like
- * a timer.
+ * A channel through which the worker yields by sending a message to itself. That message queues
+ * behind incoming messages, and is not throttled as a timer would be.
  */
 const channel = new MessageChannel();
 let next: (() => void) | null = null;

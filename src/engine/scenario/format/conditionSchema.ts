@@ -25,7 +25,7 @@ const messageFields = {
   ballot: optional(a.ballot),
 };
 
-/** Selects all messages with these fields. */
+/** The schema of a pattern that selects all messages with the given fields. */
 export const messagePattern = object(messageFields);
 
 export const match = v.pipe(

@@ -1,14 +1,20 @@
 import { MAX_EXPRESSION_LENGTH } from './limits.ts';
 import { ParseError } from './parseError.ts';
 
-/** The counters of the enclosing repeats, innermost first. */
+/**
+ * The counter variables of the `repeat` steps that enclose a script step, as a linked list with the
+ * innermost first.
+ */
 export interface RepeatScope {
   readonly name: string;
   readonly value: number;
   readonly outer: RepeatScope | null;
 }
 
-/** Runs `work` and appends the counter values to any parse error: " (with i = 3)". */
+/**
+ * Runs `work`. If it throws a parse error, the current values of the `repeat` counters are appended
+ * to the message, as in " (with i = 3)".
+ */
 export function withRepeatContext<T>(scope: RepeatScope | null, work: () => T): T {
   try {
     return work();

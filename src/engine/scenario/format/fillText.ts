@@ -1,12 +1,16 @@
 import { MAX_SCRIPT_STEPS } from './limits.ts';
 
-/** The filler text that {"fill": length} stands for at this step of a script. */
+/**
+ * Returns the filler text that the value `{"fill": length}` expands to at the given step of a
+ * script.
+ */
 export function createFillText(length: number, step: number): string {
   return `fill ${step} `.slice(0, length).padEnd(length, 'x');
 }
 
 /**
- * Returns null for any other text, and for fills so short that writing them literally is no longer.
+ * Returns the length and step from which `createFillText` produced this text. Returns null for any
+ * other text, and for filler text so short that the `{"fill": …}` form would save no space.
  */
 export function parseFillText(
   text: string,

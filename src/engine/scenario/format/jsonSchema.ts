@@ -7,7 +7,7 @@ import { inlineScenarioSchema, playlistFileSchema } from './playlist.ts';
 import * as atoms from './primitiveSchemas.ts';
 import { createRepeatSchema, firstSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas.ts';
 
-/** Lets editors autocomplete and validate scenario files. */
+/** Builds the JSON Schema of scenario files, which lets editors autocomplete and validate them. */
 export function buildScenarioJsonSchema(): JsonSchema {
   const { $defs, ...schema } = toJsonSchema(createScenarioFileSchema(step), {
     target: 'draft-2020-12',
@@ -97,8 +97,8 @@ function stepWith(entries: v.ObjectEntries): v.GenericSchema {
 type Definitions = Record<string, JsonSchema>;
 
 /**
- * Inside a repeat, a number or name may also be a string with a counter, so every definition needs
- * a second variant.
+ * Returns the schema definitions together with a second variant of each, for use inside a `repeat`
+ * step. There, a number or a name may also be a string that refers to a counter, such as "$i".
  */
 function withRepeated({ repeatedStep: _placeholder, ...definitions }: Definitions): Definitions {
   const repeated = Object.entries(definitions).map(([name, schema]) => [

@@ -10,7 +10,11 @@ import type { Challenge, ClusterSettings, Step } from './types.ts';
 import { unrollScript } from './unroll.ts';
 import type { ValueResolver } from './valueResolver.ts';
 
-/** Refuses any move that a puzzle cannot allow. It runs before the schema, whose advice lists all actions of an exercise. */
+/**
+ * Throws a `ParseError` if a puzzle allows any action other than "drop" and "kill". This runs
+ * before schema validation, whose error message would list all the actions that an exercise can
+ * allow.
+ */
 export function checkPuzzleMoves(raw: unknown): void {
   const challenge = isObject(raw) ? raw.challenge : undefined;
   if (!isObject(challenge) || !Array.isArray(challenge.allow)) return;
@@ -20,7 +24,12 @@ export function checkPuzzleMoves(raw: unknown): void {
     throw new ParseError(`/challenge/allow/${otherMove}`, 'a puzzle allows only "drop" and "kill"');
 }
 
-/** @param texts the script's resolver, so that the goal can refer to the script's fills */
+/**
+ * Validates a scenario's `challenge` and converts it to an exercise (if it has a `goal`) or a
+ * puzzle (if it has a `checklist`).
+ * @param texts the value resolver that was used for the script, so that the goal can refer to the
+ *   script's `{"fill": n}` values
+ */
 export function parseChallenge(
   { goal, checklist, ...rest }: RawChallenge,
   cluster: ClusterSettings,
@@ -110,7 +119,10 @@ function parseExercise(
   };
 }
 
-/** A search looks at single states, not at the path to them. It can also check properties. */
+/**
+ * Whether the model checker can search for this goal. The goal must be either a lone safety
+ * violation, or a condition that depends only on a single state and not on the path to it.
+ */
 function isSearchable(goal: RawCondition): boolean {
   const isViolation = goal.violated !== undefined || goal.safe === false;
   return isViolation ? Object.keys(goal).length === 1 : !dependsOnPath(goal);

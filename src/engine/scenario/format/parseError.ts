@@ -20,7 +20,10 @@ function oneLine(text: string): string {
   return flat.length > 300 ? `${flat.slice(0, 299)}…` : flat;
 }
 
-/** "/cluster/peers: expected …". An error about the whole file has no pointer. */
+/**
+ * Formats an error as "/cluster/peers: expected …". An error about the whole file has no pointer,
+ * so only its reason is returned.
+ */
 export function formatParseError({
   pointer,
   reason,

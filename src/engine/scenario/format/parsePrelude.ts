@@ -8,7 +8,11 @@ import { createValueResolver } from './valueResolver.ts';
 
 const VERBS: readonly ScriptVerb[] = ['start', 'propose', 'deliver', 'fire', 'kill', 'restart'];
 
-/** @throws ParseError if the list has a step that is not allowed in a prelude */
+/**
+ * Validates and converts a scenario's prelude (the hidden steps that lead to the run's first
+ * state).
+ * @throws ParseError if the list has a step that is not allowed in a prelude
+ */
 export function parsePrelude(raw: readonly unknown[], cluster: ClusterSettings): readonly Step[] {
   const unrolled = unrollScript(raw, '/prelude');
   if (unrolled.length > MAX_PRELUDE_STEPS)

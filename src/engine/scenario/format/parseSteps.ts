@@ -30,7 +30,10 @@ export function parseSteps(
   });
 }
 
-/** A script may name a bug by any alias, but runs use its id. */
+/**
+ * Replaces the bug aliases in a `broken` step with bug ids. A script may name a bug by any alias,
+ * but runs use its id.
+ */
 function withBugIds(step: Step, { protocol }: ClusterSettings): Step {
   return step.verb === 'broken' ? { ...step, arg: resolveBugIds(protocol, step.arg) } : step;
 }

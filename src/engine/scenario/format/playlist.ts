@@ -19,11 +19,14 @@ import type { Scenario } from './types.ts';
 export const PLAYLIST_FORMAT = 'paxoscope-order/1';
 export const MAX_PLAYLIST_SLIDES = 500;
 
-/** One slide of a scenario, or all of them. */
+/** A playlist entry that shows one slide of a scenario, or all of its slides. */
 export interface ScenarioEntry {
   /** The id of a bundled scenario, or an inline scenario. */
   readonly scenario: string | Scenario;
-  /** 1-based slide number. */
+  /**
+   * The number of the slide to show, counting from 1. If it is omitted, all of the scenario's
+   * slides are shown.
+   */
   readonly beat?: number;
   /** Speaker notes that replace the scenario's own. */
   readonly notes?: string;
@@ -47,7 +50,10 @@ export type DecodePlaylistResult =
 const SCENARIO =
   'expected the id of a scenario that comes with the page, a whole scenario, or a number in "scenarios"';
 
-/** Validated later by the scenario decoder. */
+/**
+ * The schema of a whole scenario inside a playlist. It accepts any object, because the scenario
+ * decoder validates the contents later.
+ */
 export const inlineScenarioSchema = v.record(v.string(), v.unknown());
 
 const notes = optional(
@@ -142,7 +148,10 @@ export const playlistFileSchema = createFileSchema(
   v.union([scenarioEntrySchema, lessonEntrySchema, titleEntrySchema, textEntrySchema]),
 );
 
-/** Choosing the schema by the entry's keys gives more precise errors than trying all four. */
+/**
+ * Returns the schema for a playlist entry, chosen by the keys that the entry has. This gives more
+ * precise errors than trying all four schemas.
+ */
 function getEntrySchema(entry: unknown) {
   const has = (key: string) => isObject(entry) && key in entry;
   if (has('scenario')) return scenarioEntrySchema;
@@ -152,8 +161,8 @@ function getEntrySchema(entry: unknown) {
 }
 
 /**
- * Like the scenario decoder, it limits size, validates strictly, evaluates nothing and never
- * throws.
+ * Parses and validates the text of a playlist file. Like the scenario decoder, it limits size,
+ * validates strictly, evaluates nothing and never throws.
  */
 export function decodePlaylist(input: string): DecodePlaylistResult {
   try {
@@ -175,7 +184,10 @@ function parsePlaylist(raw: unknown): Playlist {
   const known = new Map<string, Scenario>();
   let steps = 0;
 
-  /** Identical inline scenarios share one object, so that their slides play in sequence. */
+  /**
+   * Parses an inline scenario. Identical inline scenarios return the same object, so that their
+   * slides play in sequence as one run.
+   */
   function scenarioAt(written: Readonly<Record<string, unknown>>, pointer: string): Scenario {
     const key = JSON.stringify(written);
     const found = known.get(key) ?? readAt(written, pointer);

@@ -3,7 +3,10 @@ import { MAX_FILE_BYTES } from './limits.ts';
 import { appendPointer, describeJsonValue, ParseError } from './parseError.ts';
 import { isObject } from './primitiveSchemas.ts';
 
-/** Limits the size and rejects keys that could pollute a prototype. */
+/**
+ * Parses JSON from an untrusted source. It limits the size, and rejects keys that could pollute a
+ * prototype.
+ */
 export function parseUntrustedJson(input: string): unknown {
   if (exceedsSizeLimit(input)) throw new ParseError('', 'expected at most 5 MiB');
   const parsed = parse(input);

@@ -3,7 +3,10 @@ import { MAX_INTERPOLATED_CHARS, MAX_UNROLLED_PARTS } from './limits.ts';
 import { appendPointer, ParseError } from './parseError.ts';
 import { isObject } from './primitiveSchemas.ts';
 
-/** The amount generated so far by expanding repeats. */
+/**
+ * How many JSON values and characters the expansion of a script's `repeat` steps has generated so
+ * far.
+ */
 export interface UnrollBudget {
   parts: number;
   characters: number;
@@ -16,12 +19,20 @@ export function spendUnrollBudget(budget: UnrollBudget, pointer: string): void {
   }
 }
 
-/** Keys that expect a string, so an integer result is converted to one. */
+/**
+ * The keys of a step that expect a string. If a counter or an expression under such a key evaluates
+ * to an integer, it is converted to a string.
+ */
 const STRING_KEYS = new Set(
   'say text note notes question options because reasons key timer violated'.split(' '),
 );
 
-/** Replaces the counters of `scope` in `node`, which is found at `pointer` under `key`. */
+/**
+ * Returns a copy of a JSON value in which references to `repeat` counters, such as "$i", are
+ * replaced by their values in `scope`.
+ * @param key the key under which `node` appears in its parent
+ * @param pointer the location of `node` in the file
+ */
 export function substituteCounters(
   node: unknown,
   key: string,
@@ -60,8 +71,9 @@ function valueIn(
 }
 
 /**
- * "x$i" becomes "x3", and "x$ith" becomes "x3th". Names that are not counters are left alone, so
- * text may contain dollar signs.
+ * Replaces each `repeat` counter in a text with its value. With i = 3, "x$i" becomes "x3", and
+ * "x$ith" becomes "x3th". Names that are not counters are left alone, so the text may contain
+ * dollar signs.
  */
 function interpolate(text: string, scope: RepeatScope): string {
   return text.replace(/\$([A-Za-z_][A-Za-z0-9_]{0,30})/g, (whole, name: string) => {

@@ -2,7 +2,10 @@ import { microsToMs, msToMicros } from '#simulator/time';
 import { ParseError } from './parseError.ts';
 import type { Step } from './types.ts';
 
-/** Checks that time never runs backwards, as far as that is known without running the script. */
+/**
+ * Returns a function to call with each step of a script in order. It throws if a step's `at` would
+ * make time run backwards, as far as that is known without running the script.
+ */
 export function createTimeOrderCheck(): (step: Step, pointer: string) => void {
   let earliest = 0;
   return (step, pointer) => {

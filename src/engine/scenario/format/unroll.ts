@@ -5,10 +5,10 @@ import { isObject } from './primitiveSchemas.ts';
 import { repeatSchema } from './stepSchemas.ts';
 import { spendUnrollBudget, substituteCounters, type UnrollBudget } from './substitute.ts';
 
-/** An expanded step that has not been validated yet. */
+/** A script step after `repeat` steps have been expanded, but before it has been validated. */
 export interface UnrolledStep {
   readonly raw: unknown;
-  /** Its location in the file. */
+  /** A JSON pointer to the step's source in the file. */
   readonly pointer: string;
   readonly scope: RepeatScope | null;
 }
@@ -17,7 +17,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const TOO_LONG = `the unrolled script has more than ${MAX_SCRIPT_STEPS} steps`;
 
-/** Expands every repeat. */
+/** Returns a script's steps with every `repeat` step expanded. */
 export function unrollScript(script: readonly unknown[], pointer: string): readonly UnrolledStep[] {
   if (minStepCount(script) > MAX_SCRIPT_STEPS) throw new ParseError(pointer, TOO_LONG);
   const steps: UnrolledStep[] = [];
@@ -80,7 +80,8 @@ export function unrollScript(script: readonly unknown[], pointer: string): reado
 }
 
 /**
- * A lower bound computed in one pass, so that huge repeats are rejected before anything is built.
+ * Returns a lower bound on the number of steps that a script expands to. It takes only one pass, so
+ * huge repeats are rejected before anything is built.
  */
 function minStepCount(script: unknown): number {
   if (!Array.isArray(script)) return 0;
