@@ -10,23 +10,38 @@ import {
 import './timelineWithLog.css';
 
 interface TimelineWithLogProps {
-  /** The ids of the lanes from top to bottom: the clients, then the servers. */
+  /**
+   * The ids of the timeline's lanes (one row for each client or server), from top to bottom. The
+   * clients come first.
+   */
   readonly lanes: readonly number[];
   readonly serverCount: number;
   readonly log: LogMeasures;
-  /** If the timeline needs more than a slide's. */
+  /**
+   * The space that the timeline needs around its lanes. The default is the little that a slide's
+   * timeline needs.
+   */
   readonly room?: TimelineRoom;
   renderTimeline(rows: SharedRows): ReactNode;
   renderLog(rows: SharedRows): ReactNode;
-  /** What lies over the edge between the two. */
+  /**
+   * Renders an overlay on the boundary between the timeline and the log, such as the handle that
+   * resizes them.
+   */
   renderEdge?(rows: SharedRows): ReactNode;
 }
 
 const PROBE_WIDTH_EM = 10;
-/** The size on a slide, for a handout that stays hidden until it is printed. */
+/**
+ * The box size and font size, in px, to assume while the element cannot be measured. This happens
+ * in a handout, which stays hidden until it is printed. The values are those of a slide.
+ */
 const UNMEASURED = { width: 1140, height: 420, em: 18 };
 
-/** One picture of both diagrams: each server's lane runs into its row of the log. */
+/**
+ * Shows the timeline and the log side by side, aligned so that each server's lane in the timeline
+ * continues as its row in the log.
+ */
 export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
   const [box, size] = useElementSize<HTMLDivElement>();
   const [probe, probeSize] = useElementSize<HTMLSpanElement>();
@@ -48,7 +63,8 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     [scale, fontSize, pictureWidth, logShare, panelPadding],
   );
   const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
-  // What a new run offers lies between the last client's lane and the next.
+  // The buttons that an empty run offers are placed between the last client's lane and the next
+  // lane.
   const [upperY = 0, lowerY = upperY + scale.gap] = laneYs.slice(
     Math.max(0, lanes.length - serverCount - 1),
   );

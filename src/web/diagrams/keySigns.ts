@@ -1,13 +1,19 @@
 /* The words of the key line under a picture. */
 
-/** Between signs, a dot would look like another sign. */
+/**
+ * The whitespace between two entries of a diagram's legend. A dot as a separator would look like
+ * one of the symbols that the legend explains.
+ */
 export const SIGN_GAP = '\u00a0'.repeat(5);
 const BALLOT_NAME = /^(?:.* )?((\d+)\.(S\d))\b/;
 
 interface DrawnSigns {
-  /** The picture's texts without its values. The first ballot among them serves as the example. */
+  /**
+   * The texts drawn in the diagram, except for proposed values. The legend uses the first ballot
+   * among them as its example.
+   */
   readonly words: readonly string[];
-  /** The reader's word for "chosen". */
+  /** The word for "chosen" in the vocabulary that the user has selected. */
   readonly chosenTerm: string | undefined;
   readonly hasLoss: boolean;
   readonly hasTally: boolean;

@@ -3,18 +3,28 @@
 export const PANEL_GAP = 0.5;
 export const PANEL_RADIUS = 0.7;
 
-/** The usual width of the legend under the timeline. The log's note may take the rest of its line. */
+/**
+ * The usual width of the legend under the timeline, in em. The note under the log may use the rest
+ * of the legend's line.
+ */
 export const USUAL_KEY_WIDTH = 37;
 export const SLIDE_KEY_WIDTH = 8;
 
-/** The padding between a panel's sides and its cells. It is 0 in the narrowest pictures, where the log has no panel. */
+/**
+ * Returns the padding between the sides of a log panel and its cells, in em. It is 0 if the
+ * timeline and the log together are narrower than `minPictureWidth`, because the log then has no
+ * panel.
+ */
 export function getPanelPadding(pictureWidth: number, minPictureWidth: number): number {
   if (pictureWidth >= 80) return 0.9;
   if (pictureWidth >= 76) return 0.7;
   return pictureWidth >= minPictureWidth ? 0.45 : 0;
 }
 
-/** The distance from a panel's top to its title, which is the same in every panel. */
+/**
+ * Returns the distance from a panel's top edge to its title, in em. All panels use it, so that
+ * their titles line up.
+ */
 export function getTitleTop(firstServerY: number): number {
   if (firstServerY >= 11.5) return 0.9;
   return firstServerY >= 10 ? 0.5 : 0.25;

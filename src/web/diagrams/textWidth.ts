@@ -23,7 +23,10 @@ export const getTextWidth = memoize((text) => {
 /** The width in em of a text in the monospace font. */
 export const getMonospaceWidth = (text: string): number => text.length * 0.61;
 
-/** How many lines items of these widths take when they wrap, with a gap between neighbours. */
+/**
+ * Counts the lines that items of these widths take when they wrap at the width `available`, with
+ * `gap` between neighbours.
+ */
 export function countLines(widths: readonly number[], available: number, gap: number): number {
   let [lines, used] = [1, 0];
   for (const width of widths) {

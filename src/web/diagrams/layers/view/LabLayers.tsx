@@ -10,7 +10,10 @@ const DESCRIPTION = [
   'Only the peers talk to each other, with the RPCs prepare, accept and decided.',
 ].join(' ');
 
-/** The parts of the MIT lab and the calls between them. The servers are alike, so only the first has labels on its calls. */
+/**
+ * A figure of the layers of the MIT lab (client, key/value server and Paxos peer) and the calls
+ * between them. The servers are alike, so only the first has labels on its calls.
+ */
 export function LabLayers(): ReactElement {
   return (
     <div className="lab-layers" role="img" aria-label={DESCRIPTION}>

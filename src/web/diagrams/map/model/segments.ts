@@ -10,24 +10,36 @@ import { findRequestDecision } from '#engine/narration/facts/slots/firstDecision
 export interface MapSource {
   readonly trace: RunTrace;
   readonly records: Pick<BranchRecords, 'eventAt'>;
-  /** The last event on the track. The trace of a run that is being replayed is ahead of it. */
+  /**
+   * The index of the last event on the slider's track. While a run is being replayed, `trace`
+   * already contains later events.
+   */
   readonly length: number;
 }
 
-/** In events. */
+/** A range of the run, given as event indices. */
 export interface Extent {
   readonly from: number;
   readonly to: number;
 }
 
-/** From a request to the next one that does not overlap it. */
+/**
+ * A section of the playback slider's track. It starts at a request, includes the requests that
+ * overlap it, and ends at the next request that does not.
+ */
 export interface Segment extends Extent {
   readonly requests: readonly TracedRequest[];
 }
 
-/** Several busy clients overlap without end, so their requests are cut into segments of so many. */
+/**
+ * The number of requests after which a new segment of the slider starts, even if the requests
+ * overlap. With several busy clients, the overlap would otherwise never end.
+ */
 const STREAM_SEGMENT = 10;
-/** In em. Narrower segments would turn the track into a dotted line. */
+/**
+ * The minimum width of a segment on the slider's track, in em. Narrower segments would turn the
+ * track into a dotted line.
+ */
 const MIN_SEGMENT_WIDTH = 1.2;
 
 const getStandingAt = ({ slotEvents }: RunTrace, eventIndex: number): ClusterStanding =>
@@ -40,7 +52,7 @@ function overlapsPrevious(trace: RunTrace, index: number): boolean {
   if (request.call && request.call.clerk === previous.call?.clerk) return false;
   const decision = findRequestDecision(trace, previous);
   if (decision) return decision.eventIndex > request.eventIndex;
-  // A value that is never decided is over once another one is.
+  // A request that is never decided counts as finished once another value is decided.
   const before = getStandingAt(trace, previous.eventIndex);
   return getStandingAt(trace, request.eventIndex).decidedCount === before.decidedCount;
 }
@@ -50,7 +62,10 @@ function continuesSegment(trace: RunTrace, index: number): boolean {
   return !cutsStream && overlapsPrevious(trace, index);
 }
 
-/** Null before the first request. */
+/**
+ * Returns the segment of the slider's track (a group of overlapping requests) that contains this
+ * event, or null if the event comes before the first request.
+ */
 export function findSegment({ trace, length }: MapSource, eventIndex: number): Segment | null {
   const count = countRequests(trace, length);
   let end = Math.min(count, countRequests(trace, eventIndex));
@@ -65,7 +80,10 @@ export function findSegment({ trace, length }: MapSource, eventIndex: number): S
   };
 }
 
-/** The segments that are wide enough to be told apart. The work depends on the width, in em, and not on the run. */
+/**
+ * Lists the segments of the slider's track that are wide enough to distinguish when the track is
+ * `width` em wide. The running time depends on the width, and not on the length of the run.
+ */
 export function listSegments(source: MapSource, width: number): readonly Segment[] {
   const minLength = (MIN_SEGMENT_WIDTH * source.length) / width;
   const segments: Segment[] = [];
@@ -78,7 +96,7 @@ export function listSegments(source: MapSource, width: number): readonly Segment
   return segments;
 }
 
-/** The times in which some server was down or cut off. */
+/** Lists the ranges of events during which some server was down or cut off by a partition. */
 export function listOutages({ trace, length }: MapSource): readonly Extent[] {
   const outages: Extent[] = [];
   let from: number | null = null;
@@ -90,7 +108,11 @@ export function listOutages({ trace, length }: MapSource): readonly Extent[] {
   return from === null ? outages : [...outages, { from, to: length }];
 }
 
-/** The request that gives a segment its colour: the last to be sent or decided, so that a loser does not keep it. */
+/**
+ * Returns the request whose colour a segment of the slider takes at `eventIndex`. This is the
+ * request that was most recently sent or decided, so that a request that lost a race does not keep
+ * the colour.
+ */
 export function findCurrentRequest(
   { trace }: MapSource,
   { requests }: Segment,

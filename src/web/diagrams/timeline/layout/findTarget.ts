@@ -13,11 +13,14 @@ import type { TimelineLayout } from './layout.ts';
 
 /**
  * The distance from an arrow's tip within which a click still hits the arrow, in em. A near miss
- * would otherwise hit the lane, and crash its server.
+ * would otherwise count as a click on the server's lane, which crashes that server.
  */
 const TIP_REACH = 0.9;
 
-/** What a click on a band's title leads to. Null for the open band, because the run is there already. */
+/**
+ * Returns the click target for the title of a band (the section of the timeline that shows one
+ * round). Returns null for the band that is already open, because clicking it would go nowhere.
+ */
 export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | null {
   if (isOpen) return null;
   return band.kind === 'earlier'
@@ -26,8 +29,9 @@ export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | nu
 }
 
 /**
- * What the pointer is on in the timeline. A column comes first, then a band's title, a label's
- * arrow, the nearest arrow, and last a lane.
+ * Returns the click target under the pointer in the timeline, or null. In order of priority, this
+ * is a column, a round's title, the message whose label is under the pointer, the nearest arrow, or
+ * a server's or client's lane.
  */
 export function findTarget(
   { labels, arrows, lanes, model, columns, bands, findStepAt }: TimelineLayout,
@@ -41,7 +45,7 @@ export function findTarget(
   if (titled) return getBandTarget(titled);
   const label = labels.findLast(({ box }) => boxesOverlap(box, { x, y, width: 0, height: 0 }));
   const named = label?.request.arrow?.id;
-  // The note of an earlier loss may lie across a message in flight, which is the likelier aim.
+  // The label of an earlier loss may overlap a message in flight, which the user more likely means.
   const isOnMessageInFlight =
     label?.request.kind === 'drop' &&
     arrows.some(
@@ -66,13 +70,14 @@ export function findTarget(
   return { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? model.firstStep - 1 };
 }
 
-/** How close a tap has to be to a lane to hit it, in em. */
+/** How close a tap has to be to a lane (a server's horizontal line) to hit it, in em. */
 const TAP_ON_LANE = 0.45;
 const TAP_ON_CROSSING = 0.2;
 
 /**
- * The lane that a finger has tapped directly, unless it hit an arrow that passes through. A finger
- * reaches so far that some arrow or label would otherwise always win.
+ * Returns the lane (a server's horizontal line) that a finger has tapped directly, unless the tap
+ * hit an arrow that passes through the lane. Lanes are tested separately for touch, because a tap's
+ * hit radius is so large that some arrow or label would always win.
  */
 export function findTappedLane(
   { arrows, lanes, model, columns, findStepAt }: TimelineLayout,
@@ -94,7 +99,10 @@ function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): num
   return Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
 }
 
-/** The point at which an arrow, lane, band or column shows its label when the keyboard focuses it. */
+/**
+ * Returns the point at which to show the action label of an arrow, lane, round or column when it
+ * has the keyboard focus.
+ */
 export function getTargetPoint(
   { arrows, lanes, columns, bands, getEdgeAfter }: TimelineLayout,
   target: TimelineTarget,
@@ -107,7 +115,10 @@ export function getTargetPoint(
   return columns && getColumnTargetPoint(columns, target);
 }
 
-/** The targets that the keyboard goes through: the columns with their marks, or the bands and then the arrows. */
+/**
+ * Lists the timeline's click targets in keyboard navigation order. These are either the columns
+ * with their boxes, or the rounds' titles followed by the arrows.
+ */
 export function listTargets({ columns, bands, model }: TimelineLayout): readonly TimelineTarget[] {
   const arrows = model.arrows.map(({ id }): TimelineTarget => ({ kind: 'arrow', id }));
   return columns

@@ -33,8 +33,8 @@ export interface Room {
   readonly zoom: number;
   readonly maxStretch: number;
   /**
-   * Whether other rounds take part of the plot, so that `width` is only the remainder. A small
-   * width then does not switch the labels to the narrow form that a phone uses.
+   * Whether other rounds are drawn beside this one, so that `width` is only what they leave. A
+   * small width then does not switch the labels to the narrow form that is meant for phones.
    */
   readonly isBesideBands?: boolean;
 }
@@ -48,30 +48,42 @@ interface Attempt extends Packing {
 interface Choice {
   readonly detail: Detail;
   /**
-   * The layout of only the steps in focus, with their labels as `detail` has them, if it is known
-   * to fit.
+   * The layout of only the events in focus (the recent ones that must stay visible), with labels as
+   * `detail` specifies. It is set only if that layout is known to fit.
    */
   readonly focus?: Attempt | undefined;
 }
 
 /**
- * The share of the width to keep for the past, which is the steps before those in focus. Labels
- * wrap to two rows if the past would otherwise get less.
+ * The fraction of the width that is kept for earlier events, which precede the ones in focus (those
+ * that must stay visible). Labels wrap to two rows if the earlier events would otherwise get less.
  */
 const PAST_SHARE = 0.3;
-/** The width below which, as on a phone, a round that names its phases gets narrow labels. */
+/**
+ * If a round is narrower than this many em, as on a phone, its messages get the narrowest form of
+ * label. This applies only to timelines that name each phase.
+ */
 const MIN_FULL_ROUND_WIDTH = 29;
-/** How many of the latest labels are kept, even if the first steps in focus are then cut off. */
+/**
+ * The number of most recent message labels that are kept when space is short, even if the timeline
+ * must then cut off events that should stay visible.
+ */
 const MIN_LABELS = 3;
-/** The multiple of the available width beyond which a layout is not widened further for its labels. */
+/**
+ * A layout may be widened to move labels off arrows only until it reaches this multiple of the
+ * available width.
+ */
 const MAX_WIDENED = 1.08;
-/** The factor by which arrows may be squeezed together before any step in focus is cut off. */
+/**
+ * The factor by which the arrows may be squeezed together to fit. Beyond it, the timeline cuts off
+ * even events that are in focus (meant to stay visible).
+ */
 const MAX_SQUEEZE = 1.35;
 
 /**
- * Spaces the events along the axis so that each has room for its labels. The steps in focus, from
- * the model's `focusStep` on, get shorter and then fewer labels until they fit. Earlier steps get
- * the remaining width, and the oldest are cut off.
+ * Spaces the events along the horizontal axis so that each has space for its labels. The events
+ * from the model's `focusStep` on should stay visible, so they get shorter and then fewer labels
+ * until they fit. Earlier events get the remaining width, and the oldest are cut off.
  */
 export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Room): Fit {
   const room = options.width / options.zoom;
@@ -81,7 +93,7 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   function pack(firstStep: number, { form, omitted }: Detail, limit = Infinity): Attempt {
     const model = cutBefore(whole, firstStep);
     const requests = getLabelRequests(model, lanes, form, omitted);
-    // Room that only keeps a label off an arrow is worth less than the name of a phase.
+    // Showing a phase's name matters more than extra width that only keeps a label off an arrow.
     const maxWidth = omitted && whole.namesPhases ? 0 : room * MAX_WIDENED;
     const packed = listPackedLabels(requests);
     const packing = packTimeline(model, packed, lanes, maxWidth, limit * MAX_WIDENED, arrowWidths);
@@ -96,7 +108,8 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
     ),
     whole.keptStep ?? currentStep,
   );
-  // Where the first strong thing is. A message that arrives in the focus is drawn from its send.
+  // The first step with something that is not pale. A message that arrives in the focus is drawn
+  // from where it was sent.
   const start = Math.min(
     pointedStep,
     ...[...whole.notes, ...whole.markers].flatMap(({ at }) =>
@@ -157,8 +170,8 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
 }
 
 /**
- * How far labels reach beyond the last step, counting the full width of one on the right of the
- * last arrow. A squeezed arrow is too steep for that label to fit under it.
+ * Returns how far labels extend beyond the last event. A label to the right of the last arrow
+ * counts with its full width, because a squeezed arrow is too steep for the label to fit under it.
  */
 function getFullOverhang({ labels, xs, end, overhang }: Packing): number {
   const trailing = labels.filter(({ request, box }) => {
@@ -168,7 +181,11 @@ function getFullOverhang({ labels, xs, end, overhang }: Packing): number {
   return Math.max(overhang, ...trailing.map(({ box }) => box.width));
 }
 
-/** Finds the longest form of labels, and then the most labels, with which the steps in focus fit. */
+/**
+ * Chooses how detailed the labels can be so that the events that must stay visible fit into the
+ * width `room`. It tries each of `forms`, longest first. If even the shortest is too wide, it omits
+ * as few labels as possible.
+ */
 function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
   room: number,

@@ -17,17 +17,22 @@ import { fitToLabels, type Room } from './fitToLabels.ts';
 import type { LayoutOptions } from './layoutOptions.ts';
 
 /**
- * The width in em of a message in flight or a running timer that has no place in the plan, the
- * picture that the run will grow into.
+ * The horizontal length, in em, of a message in flight or a running timer that is missing from the
+ * plan (the timeline as it will look once the run has played on).
  */
 const UNPLANNED_WIDTH = 3;
 
-/** The layouts of each plan, the picture that a run will grow into, cached by the picture's size. */
+/**
+ * Caches the layouts of each plan (the timeline as it will look once the run has played on), keyed
+ * by the available size.
+ */
 const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
 
 /**
- * Puts each step where it will stand in the model's plan, the picture that the run will grow into.
- * If there is no plan, or it does not cover the present picture, the model is laid out without one.
+ * Lays out the timeline with each event at the position that it has in the model's plan (the
+ * timeline as it will look once the run has played on), so that arrows do not move as new ones
+ * appear. If there is no plan, or it does not cover the current model, the model is laid out by
+ * itself.
  */
 export function fitToPlan(
   whole: TimelineModel,
@@ -41,8 +46,9 @@ export function fitToPlan(
 }
 
 /**
- * Whether the present picture can take its positions from the layout of a later one. The later picture must
- * begin at or before the current step, and have every message that the caption cites.
+ * Whether the current timeline can take its positions from the layout of a later one. The later
+ * timeline must begin at or before the current step, and contain every message that the caption
+ * cites.
  */
 function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineModel): boolean {
   if (getMoments(plan).length < 2 || currentStep < plan.firstStep) return false;
@@ -51,7 +57,10 @@ function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineMod
   );
 }
 
-/** Puts each step where it stands in `plan`, the layout of the picture that the run will grow into. */
+/**
+ * Lays out the timeline with each event at the position that it has in `plan`, the layout of the
+ * timeline as it will look once the run has played on.
+ */
 export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
   const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));

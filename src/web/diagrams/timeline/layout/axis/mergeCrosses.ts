@@ -20,12 +20,21 @@ import {
   placeArrow,
 } from '../labels/placement.ts';
 
-/** Crosses run into each other if their middles are closer than this, in em. */
+/**
+ * Two crosses (the ✕ that ends a dropped message) overlap if their centres are closer than this, in
+ * em.
+ */
 const CROSS_WIDTH = 1;
-/** The distance from the middle of a cross to its count, in em. */
+/**
+ * The distance, in em, from the centre of a merged cross (one ✕ for several dropped messages) to
+ * the number beside it.
+ */
 const COUNT_GAP = 0.55;
 
-/** Moves each group of overlapping crosses onto its last one. Returns the groups and the adjusted scale. */
+/**
+ * Merges the crosses of dropped messages where they would overlap, by moving each group onto its
+ * rightmost cross. Returns the groups and the adjusted scale.
+ */
 export function mergeCrosses(
   arrows: readonly TimelineArrow[],
   xOf: StepScale,
@@ -56,7 +65,11 @@ function groupNeighbours(row: readonly PlacedArrow[]): PlacedArrow[][] {
   return all;
 }
 
-/** Places the count of each merged cross. It is a bare number if "4 lost" would cover an arrow, or if a label names the loss. */
+/**
+ * Places a count, such as "4 lost", beside each cross that represents several dropped messages. The
+ * count is a bare number if the longer text would cover an arrow, or if another label already
+ * mentions the loss.
+ */
 export function placeCrossCounts(
   merged: readonly (readonly PlacedArrow[])[],
   xOf: StepScale,

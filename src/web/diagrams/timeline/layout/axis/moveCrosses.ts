@@ -17,17 +17,20 @@ import { type PlacedArrow, placeArrow } from '../labels/placement.ts';
 /** The distance that a dropped message's cross should keep from other arrows, in em. */
 const CLEARANCE = 0.9;
 /**
- * How much a pale arrow counts, relative to any other, when a dropped message's cross is moved away
- * from arrows.
+ * The weight of a pale (unimportant) arrow, relative to a normal one, when the cross of a dropped
+ * message is moved to keep clear of arrows.
  */
 const PALE_WEIGHT = 0.1;
 const STRIDE = 0.2;
 const MAX_MOVE = 10;
-/** The sideways moves to try for a cross: the smallest first, and left before right. */
+/**
+ * The horizontal offsets to try for the cross of a dropped message, in em: the smallest first, and
+ * left before right.
+ */
 const MOVES = range(0, MAX_MOVE, STRIDE).flatMap((distance) => [-distance, distance]);
 /**
- * The most dropped messages in view for which the crosses are moved off other arrows. Among more
- * drops, no single cross matters.
+ * The crosses of dropped messages are moved off other arrows only if at most this many are in view.
+ * Among more drops, no single cross matters.
  */
 const MAX_MOVED = 12;
 

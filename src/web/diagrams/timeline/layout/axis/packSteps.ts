@@ -34,22 +34,31 @@ const MIN_GAP_ON_LANE = 0.8;
 /** The least width of a server's downtime, so that it shows even if nothing happened meanwhile. */
 const MIN_OUTAGE_WIDTH = 1.2;
 /**
- * The factor that shrinks the minimum gaps around a step that has no label, and at which only pale
- * arrows begin or end.
+ * The factor that shrinks the minimum gaps around an unimportant event: one that has no label, and
+ * at which only pale arrows begin or end.
  */
 const PALE_GAP_SHARE = 0.4;
 const MIN_ARROW_WIDTH = { past: 1, unlabelled: 1.5, labelled: 2.2 };
-/** The least width of an arrow, as a share of its label's width. */
+/** The minimum horizontal length of an arrow, as a fraction of its label's width. */
 const MIN_SHARE_OF_LABEL = 0.5;
-/** How much further a step may move right to keep its labels off arrows, once they have all found room. */
+/**
+ * Once all labels of an event have a position, the event may move this many em further right to
+ * keep them off arrows.
+ */
 const MAX_SHIFT_FOR_ARROWS = 3;
-/** The distances by which a step tries moving right to make room for its labels. */
+/**
+ * The distances, in em, by which an event is moved right in successive tries to make space for its
+ * labels.
+ */
 const SHIFTS = [0.6, 1.2, 2, 3, 4, 5, 6.5, 8, 11, 15, 22];
 
 export interface Packing {
   readonly xs: ReadonlyMap<number, number>;
   readonly labels: readonly PlacedLabel[];
-  /** The labels that lie on an arrow in focus, and the messages' labels that lie on any arrow. */
+  /**
+   * The labels that overlap an arrow, each with the arrow that it covers. Overlapping a pale arrow
+   * counts only for a message's label.
+   */
   readonly covering: readonly (Pick<PlacedLabel, 'request' | 'box'> & { covered: TimelineArrow })[];
   /** The x position of the last step. */
   readonly end: number;
@@ -58,20 +67,24 @@ export interface Packing {
 }
 
 /**
- * The greatest ratio of widths that is enforced between the bars of a longer timer and a shorter
- * one on the same lane.
+ * Of two timers on the same lane, the longer one must get a proportionally wider bar, but only up
+ * to this ratio of widths.
  */
 const MAX_WAIT_RATIO = 1.6;
 
-/** How many times the layout is repeated with more room for the labels that still lie on arrows. */
+/**
+ * The maximum number of times that the layout is repeated with more space for labels that still
+ * overlap arrows.
+ */
 const MAX_WIDENINGS = 3;
 const WIDENING_SHARE = 0.5;
 
 /**
- * Gives each step an x position. The layout is repeated with more room if a label lies on an arrow,
- * or if a timer's bar would look shorter than that of a shorter timer. A layout wider than
- * `maxWidth` is not widened further, and one wider than `mustFit` may be left unfinished.
- * `arrowWidths` has the least widths of some arrows, by id.
+ * Gives each step (event) of the timeline an x position. The layout is repeated with more space if
+ * a label overlaps an arrow, or if a longer timer would get a shorter bar than a shorter timer.
+ * @param maxWidth a layout wider than this is not widened further
+ * @param mustFit a layout wider than this may be left unfinished
+ * @param arrowWidths the minimum widths of some arrows, by id
  */
 export function packTimeline(
   model: TimelineModel,
@@ -125,17 +138,26 @@ function getMinWaitWidths(
   return minWidths;
 }
 
-/** What has to be placed at one step. */
+/** The arrows and labels that have to be placed at one step (event) of the timeline. */
 interface StepContent {
   readonly step: number;
   readonly ending: { readonly arrow: TimelineArrow; readonly minWidth: number }[];
   readonly due: LabelRequest[];
-  /** The labels for which the step makes room. */
+  /**
+   * The labels that determine how far right this step must move, so that their arrows or timer bars
+   * are long enough for them.
+   */
   readonly measured: LabelRequest[];
-  /** The lanes on which something happens. */
+  /**
+   * The ids of the lanes (server or client rows) on which an arrow begins or ends, or a note is
+   * written, at this step.
+   */
   readonly touched: number[];
   readonly gapShare: number;
-  /** The width that the step keeps free before itself. */
+  /**
+   * Extra width to leave free before this step, in em. It keeps a short outage visible before a
+   * restart.
+   */
   readonly minLead: number;
   readonly minSpans: readonly MinSpan[];
 }
@@ -185,8 +207,9 @@ function getStepContents(
 }
 
 /**
- * The step that is moved to the right until a label fits. It is the label's own step or, for a
- * broadcast, the first arrival of a copy, so that the broadcast's arrows stay together.
+ * Returns the step that is moved right to make space for a label. This is normally the label's own
+ * step. For a broadcast, it is the step at which the first copy arrives, so that the broadcast's
+ * arrows stay together.
  */
 function getRoomStep({ arrow, step }: LabelRequest, { arrows }: TimelineModel): number {
   const copies = arrows.filter(
@@ -199,10 +222,13 @@ function getRoomStep({ arrow, step }: LabelRequest, { arrows }: TimelineModel): 
   return Math.min(step, ...copies.map(({ end }) => end.step));
 }
 
-/** The picture up to and including a step. */
+/**
+ * The partial layout after one step has been placed: that step's position, and all labels and
+ * arrows so far.
+ */
 interface Progress {
   readonly x: number;
-  /** The extra room before the step. */
+  /** The extra space that was inserted before the step, in em. */
   readonly gap: number;
   readonly labels: readonly PlacedLabel[];
   readonly arrows: readonly PlacedArrow[];
@@ -215,13 +241,19 @@ interface Pass extends Packing {
 interface PassOptions {
   readonly gaps: ReadonlyMap<number, number>;
   readonly minWidths?: ReadonlyMap<TimelineWait, number>;
-  /** An earlier pass that differs only in its gaps, whose steps are reused up to the first difference. */
+  /**
+   * An earlier layout pass that differs only in `gaps`. Its positions are reused up to the first
+   * step whose gap differs.
+   */
   readonly previous?: Pass;
-  /** The x position beyond which the pass stops. */
+  /** The layout pass stops early once a step is placed beyond this x position. */
   readonly limit?: number;
 }
 
-/** Puts each step as far left as its labels allow. Anything before the first step is at 0. */
+/**
+ * Runs one layout pass, which puts each step (event) as far left as its labels allow. Anything
+ * before the first step is at x = 0.
+ */
 function packSteps(
   contents: readonly StepContent[],
   lanes: LaneLayout,
@@ -252,7 +284,8 @@ function packSteps(
   const covering: Packing['covering'][number][] = [];
   for (const { request, box } of labels) {
     const minCost = request.kind === 'arrow' ? PAST_ARROW_COST : STRONG_ARROW_COST;
-    // Room that a note took from a message in flight would be given back when that arrives.
+    // A note must not widen the layout for a message in flight, because the width would shrink
+    // again when the message arrives.
     const covered = arrows.find(
       (placed) =>
         !(request.note && placed.arrow.status === 'pending') &&
@@ -275,7 +308,10 @@ function packSteps(
     for (const { from, width } of minSpans) leftmost = Math.max(leftmost, xOf(from) + width);
     leftmost += gap + minLead;
 
-    /** Lays the step out `shift` further right. With `needsClean`, it gives up as soon as a label or an arrow's tip is crossed. */
+    /**
+     * Tries placing the step `shift` em further right, and returns the resulting labels and arrows.
+     * With `needsClean`, it gives up as soon as an arrow crosses a label or another arrow's tip.
+     */
     const tryAt = (shift: number, needsClean: boolean) => {
       xs.set(step, leftmost + shift);
       const added = ending.map(({ arrow }) => placeArrow(arrow, xOf, lanes));
@@ -310,8 +346,8 @@ function packSteps(
 }
 
 /**
- * The least x position of a label's step at which the labelled arrow or timer's bar is long enough
- * for the label.
+ * Returns the minimum x position of a label's step at which the labelled arrow or timer bar is long
+ * enough for the label.
  */
 function getMinX(
   { kind, arrow, wait, rows }: LabelRequest,
@@ -333,7 +369,10 @@ const passesThrough = (arrow: Segment, { x2, y2 }: Segment): boolean =>
   (y2 - arrow.y1) * (y2 - arrow.y2) < 0 &&
   segmentCrossesBox(arrow, { x: x2 - 0.35, y: y2 - 0.1, width: 0.7, height: 0.2 });
 
-/** Moves a label if new arrows cross it or end under it. Returns whether it is now clear of them. */
+/**
+ * Moves the label at `index` to another position if one of the `added` arrows crosses it or ends
+ * under it. Returns whether the label is now clear of those arrows.
+ */
 function moveLabelOff(
   index: number,
   added: readonly PlacedArrow[],

@@ -24,27 +24,33 @@ export interface FittedBand extends PackedBand {
 
 export interface StoryFit {
   /**
-   * The layout of the arrows. Its model covers every round in view, but its labels only the round
-   * that is drawn in full.
+   * The layout of the arrows. Its model covers every round in view, but it has labels only for the
+   * round that is drawn in full.
    */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
   /**
-   * The x position of the left edge of the open band, the round that is drawn in full. `right` is
-   * its right edge.
+   * The x position of the left edge of the open band (the section of the timeline that shows one
+   * round in full), in em. `right` is its right edge.
    */
   readonly left: number;
   readonly right: number;
 }
 
 /**
- * The fraction of a step by which a round's left edge precedes its first step. The crosses of
- * messages dropped in the previous step still lie before that edge.
+ * A round's left edge is placed this fraction of a step before its first event. The fraction is
+ * small enough that the crosses of messages dropped in the previous event still fall before the
+ * edge.
  */
 const EDGE_STEP = 0.25;
-/** The width kept for the open band's faults that came before its first arrow in view. */
+/**
+ * The width, in em, reserved at the left of the fully drawn round for the markers of faults that
+ * happened before its first visible arrow.
+ */
 const MARK_WIDTH = 1.5;
-/** The padding at the right of the open band, which keeps its last label off the edge. */
+/**
+ * The padding at the right of the fully drawn round, in em. It keeps the last label off the edge.
+ */
 const END_PADDING = 0.4;
 const MIN_PADDED_WIDTH = 27;
 

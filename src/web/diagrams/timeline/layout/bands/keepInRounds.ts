@@ -17,8 +17,8 @@ import type { PlacedBand } from './placeBands.ts';
 const MARGIN = 0.15;
 
 /**
- * The horizontal extent of the rounds in which a label's arrow, note or timer lies. A slow message
- * may span several rounds.
+ * Returns the horizontal range of the rounds that a label's arrow, note or timer belongs to. A slow
+ * message may span several rounds.
  */
 function findOwnRounds(
   { arrow, wait, note, step }: LabelRequest,
@@ -26,7 +26,8 @@ function findOwnRounds(
 ): Extent {
   const firstStep = (arrow?.sent ?? wait?.from ?? note?.at)?.step ?? step;
   const lastStep = (arrow?.end ?? wait?.to ?? note?.at)?.step ?? step;
-  // Only the edges between two rounds count. The picture's own are kept by every label.
+  // Only the edges between two rounds count. Every label already stays within the diagram's outer
+  // edges.
   const first = rounds.findLast(({ band }, i) => i > 0 && band.firstStep <= firstStep);
   const last = rounds.find((_, i) => lastStep < (rounds[i + 1]?.band.firstStep ?? -Infinity));
   return {
@@ -41,7 +42,11 @@ const isWithin = ({ x, width }: Box, { x1, x2 }: Extent): boolean => x >= x1 && 
 const isNeeded = ({ importance, arrow }: LabelRequest): boolean =>
   importance === 'evidence' || importance === 'essential' || arrow?.focus === 'pointed';
 
-/** Moves each label that leaves its round to its best place inside, or leaves it out if there is none. */
+/**
+ * Keeps each label of a slide's timeline within the background of its own round. A label that
+ * sticks out moves to the best position inside. If there is none, the label is omitted, unless the
+ * slide needs it.
+ */
 export function keepInRounds(
   rounds: readonly PlacedBand[],
   lanes: LaneLayout,

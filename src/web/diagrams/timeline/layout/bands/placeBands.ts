@@ -34,14 +34,20 @@ export interface PlacedBand {
   readonly isOpen: boolean;
   readonly ground: Box;
   readonly title: PlacedText;
-  /** The result under the band, such as "★ chosen". Null if it has none yet, or if its vote counts say it. */
+  /**
+   * The outcome written under the round, such as "★ chosen". It is null if the round has no outcome
+   * yet, or if the vote counts already show it.
+   */
   readonly result: PlacedText | null;
 }
 
 export const TEXT_MARGIN = 0.2;
 export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
 const MIN_TITLE_INDENT = 0.45;
-/** The room above a closed band's result, so that a label there is not read as its first line. */
+/**
+ * The space kept free above the outcome of a collapsed round, in em, so that a label there is not
+ * read as the outcome's first line.
+ */
 const RESULT_CLEARANCE = 0.3;
 const CROSS_SIZE = 0.6;
 const MARKER_SHIFTS = [-0.3, 0.3, -0.6, 0.6, -0.9, 0.9];
@@ -58,7 +64,8 @@ export function placeBands(
   const open = placeBand(story.open, { x1: left, x2: right }, lanes, titleY, true);
   const { title } = indentTitle(open);
   const round = placePhases(fit, lanes, room, title.box);
-  // In the middle of the band, a second star would seem to mark another moment than the one on the lane.
+  // A second star in the middle of the band would seem to mark a different moment from the star on
+  // the lane.
   const isPlainChoice =
     story.open.kind === 'round' && !story.open.hasFailed && story.open.result.length === 1;
   const repeatsStar =
@@ -72,8 +79,8 @@ export function placeBands(
 }
 
 /**
- * The height of the background behind each round. It covers the legend's line if the rounds'
- * results have to stand there.
+ * Returns the height of the background behind each round, in em. The background extends into the
+ * legend's line if the rounds' outcomes have to be written there.
  */
 export function getPanelHeight(lanes: LaneLayout): number {
   const isInside = getResultY(lanes) + LINE_HEIGHT <= lanes.bottom;
@@ -82,7 +89,10 @@ export function getPanelHeight(lanes: LaneLayout): number {
 
 const getResultY = (lanes: LaneLayout): number => getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
 
-/** Moves a band's title from its middle to its top left corner. */
+/**
+ * Moves the title of a band (the section of the timeline that shows one round) from the centre to
+ * the top left corner.
+ */
 export function indentTitle(placed: PlacedBand): PlacedBand {
   const { ground, title } = placed;
   const x = Math.min(title.box.x, ground.x + Math.max(MIN_TITLE_INDENT, title.box.y));
@@ -101,7 +111,8 @@ export function placeBand(
     const width = Math.max(...rows.map(getLabelWidth));
     return { rows, box: { x: (x1 + x2 - width) / 2, y, width, height: rows.length * LINE_HEIGHT } };
   }
-  // A closed band has no brackets, so its value moves into their row before its name loses a word.
+  // A closed band has no phase brackets, so the value in its title wraps into their row before the
+  // title is shortened.
   const mayStack = !isOpen && (lanes.ys[0] ?? 0) >= titleY + LINE_HEIGHT + TITLE_ROW;
   const titles = band.titles.flatMap((title) => {
     if (!mayStack || title.length === 1) return [[title]];
@@ -126,7 +137,10 @@ export function placeBand(
   };
 }
 
-/** The boxes above the closed bands' results, which the labels of those bands keep clear of. */
+/**
+ * Returns a box above the outcome of each collapsed round. Labels avoid these boxes, so that they
+ * are not read as the outcome's first line.
+ */
 export const getResultClearances = (bands: readonly PlacedBand[]): readonly Box[] =>
   bands.flatMap(({ isOpen, result }) =>
     result && !isOpen
@@ -135,8 +149,8 @@ export const getResultClearances = (bands: readonly PlacedBand[]): readonly Box[
   );
 
 /**
- * Places the labels of the closed bands, the rounds that are drawn narrow. Each label stays in its
- * band if it finds a clear place there, and may otherwise reach into a neighbouring band.
+ * Places the labels of the closed bands (the rounds that are drawn narrow). A label stays in its
+ * own band if it finds a clear position there, and may otherwise extend into a neighbouring band.
  */
 export function placeClosedLabels(
   closed: readonly FittedBand[],
@@ -164,7 +178,8 @@ export function placeClosedLabels(
         (placeClearOfCrosses(request, xOf, inside) ?? placeClearOfCrosses(request, xOf, anywhere));
       if (clearOfCrosses) return clearOfCrosses;
       const within = findPosition(endBefore(x2, request), xOf, inside, STRONG_ARROW_COST);
-      // All arrows of a closed band count as pale, but a label that the story depends on should cover none.
+      // All arrows of a closed band count as pale, but a label that the explanation depends on
+      // should still cover none of them.
       const seeksClearPlace =
         request.arrow?.focus === 'pointed' && within !== null && within.cost >= PAST_ARROW_COST;
       const clear = seeksClearPlace ? findPosition(request, xOf, anywhere, PAST_ARROW_COST) : null;
@@ -188,7 +203,10 @@ export function placeClosedLabels(
   return labels.slice(area.labels.length);
 }
 
-/** Places a marker's label, such as a partition's, so that it hides no dropped message's cross. It may move towards a lane for that. */
+/**
+ * Places the label of a marker, such as a partition's vertical line, so that it hides no dropped
+ * message's cross. The label may shift up or down to achieve that.
+ */
 function placeClearOfCrosses(
   request: LabelRequest,
   xOf: StepScale,
@@ -218,8 +236,9 @@ const getCrossBox = ({ x2, y2 }: PlacedArrow): Box => ({
 });
 
 /**
- * Moves a label's possible positions left to end before `edge`. Only a note, or a label at an end
- * of its arrow, can move along its lane like this.
+ * Returns the label request with its candidate positions moved left, so that they end before the x
+ * position `edge`. Only notes and labels at an end of their arrow are moved, because they can slide
+ * along their lane.
  */
 function endBefore(edge: number, request: LabelRequest): LabelRequest {
   const margin = request.note ? TEXT_MARGIN / 2 : BAND_GAP;
@@ -243,7 +262,10 @@ export const getBoxLeftOf = (x: number, { bottom }: LaneLayout): Box => ({
   height: bottom,
 });
 
-/** Moves a band and its texts to new edges, for one frame of its sliding animation. */
+/**
+ * Moves a band (the section of the timeline that shows one round) and its texts to the edges `x1`
+ * and `x2`, for one frame of a sliding animation.
+ */
 export function moveBand(placed: PlacedBand, x1: number, x2: number): PlacedBand {
   const { ground, title, result } = placed;
   const middleShift = (x1 + x2) / 2 - (ground.x + ground.width / 2);

@@ -24,8 +24,8 @@ type ArrowsFit = Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>;
 type PlacedRounds = PlacedRound & { readonly bands: readonly PlacedBand[] };
 
 /**
- * The greatest distance between a round's left edge and its first arrow, in em. The rest of the gap
- * is left to the labels of the round before.
+ * The maximum distance between a round's left edge and its first arrow, in em. The rest of the gap
+ * between two rounds is left for the labels of the earlier round.
  */
 const MAX_LEAD = 0.9;
 
@@ -44,7 +44,7 @@ export function placeRounds(fit: ArrowsFit, lanes: LaneLayout, width: number): P
   const placed = rounds.map((round, i) => {
     const { band } = round;
     const isLatest = i === rounds.length - 1;
-    // The texts already stand where they will stay once the next round begins.
+    // The texts are already placed where they will stay once the next round begins.
     const next = rounds[i + 1] ?? coming;
     const extent: Extent = {
       x1: i > 0 ? getEdge(round) + BAND_GAP / 2 : 0,
@@ -70,7 +70,10 @@ export function placeRounds(fit: ArrowsFit, lanes: LaneLayout, width: number): P
   };
 }
 
-/** Whether a round's result, such as "★ chosen", only repeats a label on one of its lanes. */
+/**
+ * Whether the outcome under a round, such as "★ chosen", would only repeat a label on one of the
+ * servers' lanes.
+ */
 function repeatsStar(
   { result, firstStep, lastStep }: TimelineBand,
   { notes }: TimelineModel,
@@ -79,7 +82,10 @@ function repeatsStar(
   return result.length === 1 && stars.some(({ at }) => at.step >= firstStep && at.step <= lastStep);
 }
 
-/** Removes a band's title or result if it is wider than the band, as when only a round's end is in view. */
+/**
+ * Removes a round's title or outcome if it is wider than the round's background, as happens when
+ * only the end of the round is in view.
+ */
 function omitWideTexts(placed: PlacedBand): PlacedBand {
   const { ground, title, result } = placed;
   const noTitle = { rows: [], box: { ...title.box, x: ground.x, width: 0 } };

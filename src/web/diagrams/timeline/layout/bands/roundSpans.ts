@@ -9,7 +9,10 @@ import { getMoments } from '../geometry/window.ts';
 
 export interface RoundInView {
   readonly band: TimelineBand;
-  /** The round's first drawn step. `previousStep` is the drawn step before that. */
+  /**
+   * The first step (event) of the round at which something is drawn. `previousStep` is the last
+   * such step before the round.
+   */
   readonly step: number;
   readonly previousStep: number;
 }
@@ -53,8 +56,8 @@ export function getTitleSpans(model: TimelineModel): readonly MinSpan[] {
 }
 
 /**
- * The least widths of the arrows in a slide's phases. A request and its reply each get half of
- * their phase, so that they stay evenly spaced.
+ * Returns the minimum widths of the arrows in the Paxos phases on a slide. A request and its reply
+ * each get half of the phase's width, so that they stay evenly spaced.
  */
 export function getPhaseSpans(model: TimelineModel): readonly MinSpan[] {
   const { phases = [], arrows } = model;
@@ -68,7 +71,10 @@ export function getPhaseSpans(model: TimelineModel): readonly MinSpan[] {
   return [...getWaitingSpans(model), ...forArrows];
 }
 
-/** The least width between the first client's "waiting" note and the first phase, whose bracket would otherwise cover the note. */
+/**
+ * Returns the minimum distance between the first client's "waiting" note and the start of Phase 1
+ * or 2, whichever comes first. The bracket that names the phase would otherwise cover the note.
+ */
 function getWaitingSpans({ phases = [], notes, lanes }: TimelineModel): readonly MinSpan[] {
   const [first] = phases;
   const note = notes.find(({ lane, span }) => lane === lanes[0]?.id && span?.kind === 'calling');

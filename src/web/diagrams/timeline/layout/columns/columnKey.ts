@@ -8,12 +8,12 @@ import type { PlacedColumn } from './placeColumn.ts';
 import { type PlacedText, placeText } from './placeTexts.ts';
 
 const CLIENTS_GAP = 1.5;
-/** The most symbols that the key explains. Nobody reads a longer one. */
+/** The maximum number of symbols that the legend explains. Nobody would read a longer legend. */
 const MAX_SIGNS = 3;
 
 /**
- * Places the clients' requests at the start of the legend's line. Above the columns, they would
- * seem to belong to a slot or a moment.
+ * Places the summary of the clients' current requests ("Now: …") at the start of the legend's line.
+ * Above the columns, the requests would seem to belong to a particular slot or moment.
  */
 export function placeClients(
   { clients = [], namesSlots }: ColumnsModel,
@@ -86,7 +86,8 @@ export function placeKey(
     ...model.key.slice(1),
     ...(columns.some(({ dots }) => dots) ? ['● said yes'] : []),
   ];
-  // Steady columns change places to keep each lane true, so across lanes they are not in the order of time.
+  // In *Be the network*, columns are reordered to keep each lane in order, so across lanes they are
+  // not in the order of time.
   const axisName = model.isSteady ? 'each row in order →' : 'time →';
   const axis = columns.length > 1 && !clients ? [axisName] : [];
   const left = clients ? clients.box.width + CLIENTS_GAP : 0;

@@ -3,11 +3,17 @@ import type { ColumnsModel } from '../../types/columns.ts';
 import { LINE_HEIGHT } from '../geometry/geometry.ts';
 import { BAR_HEIGHT, MARK_HEIGHT, PANEL_GAP, TALLY_HEIGHT, TEXT_OFFSET } from './columnRows.ts';
 
-/** The least gap between lanes at which their marks do not touch, in em. */
+/**
+ * The minimum distance between lanes, in em, at which the boxes on neighbouring lanes of a column
+ * do not touch.
+ */
 const MIN_GAP = 1.9;
 const MAX_GAP = 8;
 
-/** One choice of room for the texts above the first mark and below the last. It is used if the lanes stay at least `gap` apart. */
+/**
+ * One option for the heights reserved for text above the first lane and below the last, in em. The
+ * option is used only if the lanes stay at least `gap` apart.
+ */
 interface Margins {
   readonly top: number;
   readonly bottom: number;
@@ -16,9 +22,9 @@ interface Margins {
 }
 
 /**
- * Positions the lanes of a timeline that has only columns, and no log to share its rows with. As
- * the height shrinks, the lanes take the room of the padding first, then of the vote counts and the
- * legend, of the headings' further rows, and last of the row of values.
+ * Positions the lanes of a column view (*Ballots* or *Instances*) that has no log beside it to
+ * share its rows with. As the height shrinks, it first gives up padding, then the vote counts and
+ * the legend, then the headings' extra rows, and last the row of values such as Min.
  */
 export function createColumnLaneScale(
   lanes: readonly number[],

@@ -5,7 +5,7 @@ import type { Column, ColumnMark } from '../../types/columns.ts';
 import type { Pointer, TimelineTarget } from '../../types/targets.ts';
 import type { ColumnsLayout } from './layoutColumns.ts';
 
-/** How far beyond its edge a mark or text still takes a click, in em. */
+/** How far outside a column's box or text a click still counts as a hit, in em. */
 const MARGIN = 0.15;
 
 const contains = (box: Box, { x, y }: Point): boolean =>
@@ -21,7 +21,10 @@ export function getMarkTarget({ message, own, lane }: ColumnMark): TimelineTarge
   return own ? { kind: 'ownMark', lane, step: own.step } : null;
 }
 
-/** What the pointer is on among the columns: a mark's message, a column, or a group of hidden columns. Null between columns. */
+/**
+ * Returns the click target under the pointer in a column view: the message behind a server's box, a
+ * column, or a placeholder for hidden columns. Returns null if the pointer is on none of them.
+ */
 export function findColumnTarget(layout: ColumnsLayout, pointer: Pointer): TimelineTarget | null {
   const { x, y } = pointer;
   const fold = layout.folds.find(
@@ -38,13 +41,19 @@ export function findColumnTarget(layout: ColumnsLayout, pointer: Pointer): Timel
   return text || isOnLine ? getColumnTarget(column) : null;
 }
 
-/** The event after which a click on a lane acts: the last that the column to its left shows. */
+/**
+ * Returns the event after which a click on a server's lane at `x` takes effect. This is the last
+ * event shown in the column to the left of the click.
+ */
 export function findColumnStepAt({ columns }: ColumnsLayout, x: number): number {
   const left = columns.findLast((placed) => placed.x <= x);
   return left ? left.column.lastStep : (columns[0]?.column.firstStep ?? 1) - 1;
 }
 
-/** The point at which a column or mark shows its label when the keyboard focuses it. */
+/**
+ * Returns the point at which to show the action label of a column, or of a box in it, when it has
+ * the keyboard focus.
+ */
 export function getColumnTargetPoint(layout: ColumnsLayout, target: TimelineTarget): Point | null {
   const isTarget = (other: TimelineTarget | null): boolean => isJsonEqual(other, target);
   const fold = layout.folds.find(
@@ -59,7 +68,10 @@ export function getColumnTargetPoint(layout: ColumnsLayout, target: TimelineTarg
   return null;
 }
 
-/** The columns and marks that the keyboard goes through: from left to right, and within a column from top to bottom. */
+/**
+ * Lists the columns and their boxes in keyboard navigation order: from left to right, and within a
+ * column from top to bottom.
+ */
 export function listColumnTargets({ columns, folds }: ColumnsLayout): readonly TimelineTarget[] {
   return sort([...folds, ...columns], ({ x1 }) => x1).flatMap((placed): TimelineTarget[] => {
     if (!('column' in placed))

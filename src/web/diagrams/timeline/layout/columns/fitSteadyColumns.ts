@@ -12,13 +12,14 @@ import { type FittedColumn, NARROW_PLOT } from './fitColumns.ts';
 import { foldColumns } from './foldColumns.ts';
 
 /**
- * The width of a column in which each server's mark has room for the full words that offer to
- * deliver its reply.
+ * The normal width of a column in *Be the network*, in em. It lets each server's box show the full
+ * text of the action that delivers its reply.
  */
 const USUAL_WIDTH = 7.3;
 /**
- * The width of a narrowed column, by the number of lines in its marks. A one-line mark has the
- * offer to deliver a message beside its own word, and so needs more width.
+ * The width of a column in *Be the network* when space is short, in em, by the number of lines in
+ * its boxes. A one-line box needs more width, because it shows the action that delivers a message
+ * beside its own text.
  */
 const NARROW_WIDTH = { oneLine: 6.2, twoLines: 5.3 };
 
@@ -30,12 +31,15 @@ export function fitSteadyColumns(
   const room = plotWidth + PANEL_GAP;
   const foldWidth = UPRIGHT_WIDTH + PANEL_GAP;
 
-  /** Widens a panel until as many as fit fill the plot, so that no sliver is left. */
+  /**
+   * Increases a column width so that a whole number of columns fills the diagram, leaving no narrow
+   * gap at the end.
+   */
   function stretch(width: number): number {
     const count = Math.max(1, Math.floor(room / (width + PANEL_GAP)));
     return room / count - PANEL_GAP - TOLERANCE;
   }
-  /** The width of each column, with the gap after it. */
+  /** Returns the width of each column, including the gap after it. */
   const measure = (panelWidth: number, faults: Fullness): number[] =>
     model.columns.map((column) => {
       if (!hasPanel(column)) return measureColumn(column, rows, faults) + PANEL_GAP;

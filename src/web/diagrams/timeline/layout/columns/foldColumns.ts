@@ -11,7 +11,10 @@
 import { groups, range, sort, sum } from 'd3-array';
 import type { Column, ColumnsModel } from '../../types/columns.ts';
 
-/** A column in view. It shows one of the model's columns or, as a fold, stands for the hidden ones from `first` to `last`. */
+/**
+ * A visible column. It shows either one of the model's columns or, if `fold` is set, a narrow
+ * placeholder for the hidden columns from `first` to `last`.
+ */
 export interface ShownColumn {
   readonly first: number;
   readonly last: number;
@@ -19,7 +22,10 @@ export interface ShownColumn {
 }
 
 export interface Fold {
-  /** The side to which a click on these hidden columns pans: -1 for earlier, 1 for later. */
+  /**
+   * The direction in which the view pans when the user clicks this placeholder for hidden columns:
+   * -1 for earlier, 1 for later.
+   */
   readonly direction: -1 | 1;
   readonly count: number;
   readonly rows: readonly string[];
@@ -32,17 +38,23 @@ export interface FoldingRoom {
   readonly foldWidth: number;
   readonly width: number;
   /**
-   * Whether the plot is as narrow as a phone's. It then prefers to show neighbouring columns, since
-   * each gap needs a column that stands for it.
+   * Whether the diagram is as narrow as a phone's. It then prefers to keep adjacent columns
+   * visible, because each gap needs a placeholder column of its own.
    */
   readonly isNarrow: boolean;
 }
 
-/** Whether a column explains nothing, such as a superseded election, and no caption points at it. */
+/**
+ * Whether a column explains nothing, such as a superseded election, and the caption does not refer
+ * to it.
+ */
 export const isNoise = ({ noise, importance }: Column): boolean =>
   noise !== undefined && importance === 'minor';
 
-/** Chooses the columns in view, and replaces each run of hidden ones by a narrow column. Empty if not even the last column fits. */
+/**
+ * Chooses the visible columns, and replaces each series of hidden columns with a narrow
+ * placeholder. Returns an empty list if not even the last column fits.
+ */
 export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly ShownColumn[] {
   const { columns, pannedBy = 0 } = model;
   const end = Math.max(1, columns.length - pannedBy);
@@ -69,8 +81,8 @@ export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly Sh
 }
 
 /**
- * The columns in view once the unimportant columns for which `isFolded` holds are hidden. The last
- * column stays in any case.
+ * Returns the visible columns after hiding those of minor importance for which `isFolded` is true.
+ * The last column is never hidden.
  */
 export function foldMinorColumns(
   model: ColumnsModel,
@@ -86,8 +98,9 @@ export function foldMinorColumns(
 }
 
 /**
- * Hides columns until the rest fit, one list of indexes from `order` at a time. The columns in
- * `noise`, and those from index `end` on, are hidden in any case.
+ * Hides columns until the rest fit, taking one list of column indexes from `order` at a time, and
+ * returns the visible columns. The columns in `noise`, and those from index `end` on, are always
+ * hidden.
  */
 function foldUntilFitting(
   model: ColumnsModel,
@@ -137,8 +150,9 @@ function foldUntilFitting(
 }
 
 /**
- * The order in which columns are hidden: whole minor ballots, then minor columns, then the others
- * by importance and age. The last column stays.
+ * Returns groups of column indexes in the order in which they are hidden: first whole ballots of
+ * minor importance, then single minor columns, and then the others by importance and age. The last
+ * column is never hidden.
  */
 function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
   const older = range(columns.length - 1);

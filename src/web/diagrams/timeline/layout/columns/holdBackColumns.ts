@@ -3,8 +3,8 @@ import type { ColumnsLayout } from './layoutColumns.ts';
 import type { PlacedMark } from './placeColumn.ts';
 
 /**
- * The columns as they are drawn partway through an animated step. A server's mark shows as pending
- * until the request to that server has arrived.
+ * Returns the columns as they are drawn partway through an animated transition. A server's box is
+ * shown as pending until the request to that server has arrived.
  */
 export function holdBackColumns(layout: ColumnsLayout, hop: Hop): ColumnsLayout {
   function holdBack(placed: PlacedMark): PlacedMark {

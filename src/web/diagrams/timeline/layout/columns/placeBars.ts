@@ -34,8 +34,9 @@ export function placeBars(
 }
 
 /**
- * The extent of each slot's name above the columns. Faults and the empty rest of the plot lie under
- * the slot to their left, and hidden columns of several slots under no name.
+ * Divides the bar above the columns into one range for each slot name. Fault columns and the empty
+ * space at the end belong to the slot on their left. A placeholder for hidden columns of several
+ * slots gets no name.
  */
 function listSlotSpans(
   columns: readonly Column[],

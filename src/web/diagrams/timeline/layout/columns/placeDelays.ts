@@ -11,8 +11,8 @@ export interface PlacedDelay extends Delay, Extent {
 const TRACK_GAP = 0.45;
 
 /**
- * Routes the arrows of delayed messages beside their lanes, so that they pass the marks in between.
- * Arrows that overlap run at different heights.
+ * Routes the arrows of delayed messages above or below their lanes, so that they bypass the boxes
+ * of the columns in between. Arrows that overlap get different heights.
  */
 export function placeDelays(delays: readonly (Delay & Extent)[], rows: Rows): PlacedDelay[] {
   const placed: PlacedDelay[] = [];
@@ -26,7 +26,10 @@ export function placeDelays(delays: readonly (Delay & Extent)[], rows: Rows): Pl
   return placed;
 }
 
-/** The heights at which an arrow can run beside a lane, the best first. */
+/**
+ * Lists the y positions at which a delayed message's arrow can run alongside the lane at `y`, best
+ * first.
+ */
 function listTracks(y: number, { lanes, firstLane, lastLane, markHeight }: Rows): number[] {
   const usual = Math.min(lanes.gap / 2, markHeight / 2 + 1);
   const sides = [...(y > firstLane ? [-1] : []), ...(y < lastLane ? [1] : [])];

@@ -19,13 +19,19 @@ export interface PlacedFold extends Extent, Fold, Omit<ShownColumn, 'fold'> {
   readonly texts: readonly PlacedText[];
   readonly top: number;
   readonly bottom: number;
-  /** The model's `pannedBy` after a click on these hidden columns. */
+  /**
+   * The value that the model's `pannedBy` takes when the user clicks this placeholder for hidden
+   * columns.
+   */
   readonly pannedBy: number;
 }
 
 const STAR: Label = [{ text: '★', tone: 'chosen' }];
 
-/** Places the texts of the narrow column that stands for hidden ones. `inView` is the number of columns that are not hidden. */
+/**
+ * Places the texts of a fold (the narrow placeholder for hidden columns).
+ * @param inView the number of columns that are not hidden
+ */
 export function placeFold(
   { columns, pannedBy = 0 }: ColumnsModel,
   { first, last, fold, x1, x2 }: ShownColumn & Extent & { readonly fold: Fold },
@@ -82,7 +88,10 @@ function getTitle({ heading, fullHeading = heading, name, slot }: Column): strin
   );
 }
 
-/** Writes a hidden decision on the lane of each server that learned it, which would otherwise seem never to have done so. */
+/**
+ * If the hidden columns include a decision, writes it on the lane of each server that learned it.
+ * Those servers would otherwise seem never to have learned the value.
+ */
 function placeDecisions(hidden: readonly Column[], x: number, { lanes }: Rows): PlacedText[] {
   const decision = hidden.find((column) => listLearners([column]).length > 0);
   if (!decision) return [];
@@ -93,7 +102,10 @@ function placeDecisions(hidden: readonly Column[], x: number, { lanes }: Rows): 
   );
 }
 
-/** Names the hidden columns, or counts them if their names are longer than `room`. */
+/**
+ * Returns the text of a narrow placeholder for hidden columns. It names the columns, or only counts
+ * them if the names are longer than `room`.
+ */
 function summarize({ rows, count }: Fold, hidden: readonly Column[], room: number): Label {
   function getName(column: Column): string {
     const learners = listLearners([column]);

@@ -25,7 +25,10 @@ export function placeText(kind: Kind, label: Label, x: number, y: number): Place
 export const centreText = (kind: Kind, label: Label, x: number, y: number): PlacedText =>
   placeText(kind, label, x - getLabelWidth(label) / 2, y);
 
-/** Centres the lines of a column's heading. An empty line keeps its row, so that the next is level with its neighbours. */
+/**
+ * Centres the lines of a column's heading. An empty line still takes a row, so that the next line
+ * is level with the neighbouring headings.
+ */
 export function placeHeading(lines: readonly Label[], x: number, rows: Rows): PlacedText[] {
   const { headingTop, headingPitch, headingCount, tightHeadingTop } = rows;
   const isTight = tightHeadingTop !== null && lines.length > headingCount;
@@ -36,7 +39,7 @@ export function placeHeading(lines: readonly Label[], x: number, rows: Rows): Pl
   );
 }
 
-/** Places a vertically written heading, for a column that is only as wide as a line is high. */
+/** Places a vertically written heading, for a column that is too narrow for horizontal text. */
 export function placeUprightHeading(label: Label, x: number, { headingTop }: Rows): PlacedText {
   const size = { width: LINE_HEIGHT, height: getLabelWidth(label) };
   const box = { x: x - LINE_HEIGHT / 2, y: headingTop, ...size };

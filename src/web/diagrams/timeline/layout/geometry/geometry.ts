@@ -21,9 +21,12 @@ export const AXIS_HEIGHT = 1.25;
 /** The distance between two clients' lanes, which fits one line of text. */
 const CLIENT_GAP = 1.75;
 const MAX_LANE_GAP = 10;
-/** Room for a note above the first lane and below the last. */
+/** The height reserved for a note above the timeline's first lane and below its last, in em. */
 export const LANE_MARGIN = 1.75;
-/** Room for a message's label below the last lane, where it covers no arrow. */
+/**
+ * The minimum height below the timeline's last lane, in em. It fits a message's label, which covers
+ * no arrow there.
+ */
 export const MIN_BOTTOM_MARGIN = 1.5;
 
 export const getPartWidth = ({ text, kind }: LabelPart): number =>
@@ -35,7 +38,7 @@ export const getLabelWidth = (label: Label): number =>
 export interface LaneScale {
   /** The distance between two servers' lanes. */
   readonly gap: number;
-  /** Where the panels end, and the axis begins. */
+  /** The y position at which the timeline's background panels end and its axis begins, in em. */
   readonly bottom: number;
   yOf(lane: number): number;
 }
@@ -43,15 +46,21 @@ export interface LaneScale {
 export interface LaneLayout extends LaneScale {
   /** The y position of each lane, from top to bottom. */
   readonly ys: readonly number[];
-  /** The middle of the axis's text. */
+  /** The y position of the centre of the axis labels, in em. */
   readonly axisY: number;
 }
 
-/** The size of a plot without lanes that suits the smallest text. Each lane adds `BASE_LANE_HEIGHT`. */
+/**
+ * The size, in em, that a timeline needs at the smallest font size, not counting its lanes. Each
+ * lane adds `BASE_LANE_HEIGHT` to the height.
+ */
 const BASE_SIZE = { width: 48, height: 3 };
 const BASE_LANE_HEIGHT = 3.8;
 
-/** How much larger than the smallest size the text can be in a box, from 1 to `max`. */
+/**
+ * Returns the factor, from 1 to `max`, by which the timeline's text can be enlarged in a box of
+ * this size.
+ */
 function getTextScale({ width, height }: Size, laneCount: number, max: number): number {
   const neededHeight = BASE_SIZE.height + laneCount * BASE_LANE_HEIGHT;
   // Half of the free space goes to larger text, and half to more events.
@@ -60,15 +69,20 @@ function getTextScale({ width, height }: Size, laneCount: number, max: number): 
 }
 
 const NAME_SCALE = 1.15;
-/** The width from which a picture outside slides gives the servers' discs a wider margin. */
+/**
+ * The diagram width, in em, from which the servers' name badges get a wider margin. This does not
+ * apply on slides.
+ */
 const WIDE_PLOT = 60;
 const NAME_MARGIN = { narrow: 0.8, wide: 1.1 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
 
 /**
- * The size of the timeline's text in px, and the widths of the lanes' names and of the plot in em.
- * `box` is in px, with the smallest allowed text size as its `em`. `pictureWidth` is in em and
- * includes the log, so that the discs keep their size as the log grows.
+ * Computes the timeline's font size in px, and the widths of its name column and its drawing area
+ * in em.
+ * @param box the available size in px, with the smallest allowed font size as `em`
+ * @param pictureWidth the width of the timeline and the log together, in em. It keeps the servers'
+ *   badges the same size when the log grows.
  */
 export function measurePlot(
   box: Size & { readonly em: number },
@@ -90,11 +104,14 @@ export function measurePlot(
   };
 }
 
-/** The distance from the first client's lane to the last client's. */
+/** Returns the vertical distance from the first client's lane to the last client's lane, in em. */
 export const getClientsHeight = (clientCount: number, gap: number): number =>
   Math.max(0, clientCount - 1) * Math.min(CLIENT_GAP, gap);
 
-/** Lanes that fill the height, for a timeline that shares them with no other diagram. */
+/**
+ * Spreads the timeline's lanes over the available height. This is for a timeline whose lanes need
+ * not line up with the rows of a log.
+ */
 export function createLaneScale(
   lanes: readonly TimelineLane[],
   fullHeight: number,
@@ -120,7 +137,10 @@ export function createLaneScale(
   return { gap, bottom, yOf: (lane) => ys.get(lane) ?? 0 };
 }
 
-/** Converts a d3 band scale to lanes, with one through the middle of each of its bands. */
+/**
+ * Converts a d3 band scale to the timeline's lane positions, with each lane in the middle of its d3
+ * band.
+ */
 export const toLaneScale = (bands: ScaleBand<number>, height: number): LaneScale => ({
   gap: bands.step(),
   bottom: height - AXIS_HEIGHT,
@@ -135,7 +155,10 @@ export function layoutLanes(
   return { ...scale, ys: lanes.map(({ id }) => scale.yOf(id)), axisY: height - AXIS_HEIGHT / 2 };
 }
 
-/** The line of a message's arrow. A dropped one stops just short of its receiver's lane. */
+/**
+ * Returns the line segment of a message's arrow. The arrow of a dropped message stops just short of
+ * the receiver's lane.
+ */
 export function getArrowSegment(
   { from, to, status }: TimelineArrow,
   x1: number,
@@ -148,7 +171,7 @@ export function getArrowSegment(
   return { x1, y1, x2, y2: y2 - Math.sign(y2 - y1) * shortfall };
 }
 
-/** The height of the arc of a message to oneself. */
+/** Returns the height, in em, of the arc that shows a message from a server to itself. */
 export const getLoopHeight = ({ gap }: LaneLayout): number => Math.min(1.1, gap * 0.35);
 
 /** The length of a vector. `Math.hypot` is several times slower, and a layout measures thousands. */

@@ -2,9 +2,9 @@ import { clamp } from '#lib/geometry';
 import type { Journey } from '../../types/marks.ts';
 
 /**
- * Half of a hop, the part of an animated transition that covers the steps after `from` up to `to`.
- * While `arriving`, the messages in flight travel to their receivers. While `leaving`, the effects
- * show and new messages set out.
+ * One half of a hop. A hop is the part of an animated transition that covers the events after
+ * `from` up to `to`. In the `arriving` half, the messages in flight travel to their receivers. In
+ * the `leaving` half, the effects appear and new messages are sent.
  */
 export interface Hop {
   readonly kind: 'arriving' | 'leaving';
@@ -12,14 +12,24 @@ export interface Hop {
   readonly to: number;
 }
 
-/** What moves the messages of a timeline: the run's clock, or a transition to the model's last step. */
+/**
+ * The source of the timeline's message animation, which is either the playback clock or an animated
+ * transition to the model's last event.
+ */
 export interface TimelineMotion {
-  /** The parts of the running transition, as the same array throughout. Null without a transition. */
+  /**
+   * The parts of the animated transition that is playing, or null if none is. The array keeps its
+   * identity throughout the transition.
+   */
   readonly hops: readonly Hop[] | null;
   readonly hop: Hop | null;
-  /** Virtual milliseconds per real millisecond, or 0 while the clock stands still. */
+  /**
+   * The playback speed in virtual milliseconds per real millisecond, or 0 while playback is paused.
+   */
   readonly speed: number;
-  /** The progress within the current hop, from 0 to 1. */
+  /**
+   * Returns the progress through `hop`, the current part of the animated transition, from 0 to 1.
+   */
   getProgress(): number;
   /** The virtual time in milliseconds. */
   getTime(): number;
@@ -27,7 +37,10 @@ export interface TimelineMotion {
   subscribe(onFrame: () => void): () => void;
 }
 
-/** The last step whose effects are drawn. A transition holds back the later ones. */
+/**
+ * Returns the last step (event) whose effects are drawn during this part of an animated transition.
+ * Without a transition it returns infinity, because everything is drawn.
+ */
 export function getShownStep(hop: Hop | null): number {
   if (!hop) return Number.POSITIVE_INFINITY;
   return hop.kind === 'arriving' ? hop.from : hop.to;
@@ -35,13 +48,19 @@ export function getShownStep(hop: Hop | null): number {
 
 export type TravelState = 'unsent' | 'travelling' | 'ended';
 
-/** The event at which a message ends. A lost message's fractional step counts as the event before. */
+/**
+ * Returns the index of the event at which a message ends. A lost message ends at a fractional step,
+ * which is rounded down.
+ */
 const getEndStep = ({ end }: Journey): number => Math.floor(end.step);
 
 const isLostAtOnce = (journey: Journey): boolean =>
   journey.status === 'dropped' && getEndStep(journey) === journey.sent.step;
 
-/** Whether a message reaches its receiver, or the cross where it is lost, in this half of a transition's hop. */
+/**
+ * Whether a message reaches its receiver, or the cross where it is lost, during this part of an
+ * animated transition.
+ */
 function endsIn(journey: Journey, { kind, from, to }: Hop): boolean {
   const step = getEndStep(journey);
   if (journey.status === 'pending' || step <= from || step > to) return false;
@@ -56,7 +75,10 @@ export function getTravelState(journey: Journey, hop: Hop | null): TravelState {
   return isInFlight ? 'travelling' : 'ended';
 }
 
-/** A stretch of a message's motion: it reaches the fraction `target` of its arrow while a clock goes from `start` to `end`. */
+/**
+ * One movement of an animated message: it advances to the fraction `target` of its arrow while the
+ * clock goes from `start` to `end`.
+ */
 export interface Leg {
   readonly start: number;
   readonly end: number;
@@ -64,9 +86,11 @@ export interface Leg {
 }
 
 /**
- * When and how far a message moves along its arrow during one part of an animation, a {@link Hop}.
- * A message that does not arrive stops at the fraction `rest` of its arrow. With `isMerged`, the
- * hop can include both a request and its reply, so each message moves only during its own steps.
+ * Returns when and how far a message moves along its arrow during one part of an animated
+ * transition.
+ * @param rest the fraction of its arrow at which a message stops if it does not arrive
+ * @param isMerged whether this part can include both a request and its reply. Each message then
+ *   moves only during its own steps.
  */
 export function getHopLeg(journey: Journey, hop: Hop, rest: number, isMerged: boolean): Leg {
   if (!endsIn(journey, hop)) return { start: 0, end: 1, target: rest };
@@ -81,8 +105,9 @@ export function getHopLeg(journey: Journey, hop: Hop, rest: number, isMerged: bo
 }
 
 /**
- * Advances a moving message from the fraction `share` of its arrow, which it had at the time
- * `before`. It continues from there, so that it never jumps when its leg changes.
+ * Returns the fraction of its arrow that an animated message has covered at the time `now`. It
+ * continues from `share`, the fraction at the time `before`, so that the message never jumps when
+ * `leg` (its planned movement) changes.
  */
 export function advanceShare(share: number, leg: Leg, before: number, now: number): number {
   const start = Math.max(leg.start, before);

@@ -3,10 +3,13 @@ import type { TimelineModel } from '../../types/timelineModel.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import type { StepScale } from './labelCandidates.ts';
 
-/** The size of the middle of a crash's mark, which labels keep off. Its own note begins just outside. */
+/**
+ * The size, in em, of the centre of a crash icon, which labels must not cover. The crash's own
+ * label begins just outside it.
+ */
 const MARK_CORE = { width: 0.88, height: 0.58 };
 
-/** The marks of the crashes, which no label may cover. */
+/** Returns the boxes of the timeline's crash icons, which no label may cover. */
 export const getCrashBoxes = (
   { notes }: TimelineModel,
   lanes: LaneLayout,

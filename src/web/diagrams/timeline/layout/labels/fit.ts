@@ -4,22 +4,31 @@ import type { StepScale } from './labelCandidates.ts';
 import type { LabelForm, LabelRequest } from './labelRequests.ts';
 import type { PlacedLabel } from './placement.ts';
 
-/** Where the steps stand on the axis, and the labels for which that leaves room. */
+/**
+ * The horizontal layout of a timeline: the x position of each step (event), and the labels that it
+ * has space for.
+ */
 export interface Fit {
   /** The part of the model that is in view. */
   readonly model: TimelineModel;
   readonly requests: readonly LabelRequest[];
-  /** The labels with the positions that the axis has kept free for them. */
+  /**
+   * The labels for which space was reserved when the events were spread along the axis, with those
+   * positions.
+   */
   readonly reserved: readonly PlacedLabel[];
   readonly xOf: StepScale;
   readonly detail: Detail;
-  /** The arrows of the picture that the run will grow into, if the positions were taken from that. */
+  /**
+   * If the positions were taken from the timeline as it will look once the run has played on, this
+   * holds the arrows of that later timeline.
+   */
   readonly plannedArrows?: readonly TimelineArrow[];
 }
 
 /**
- * How much the timeline's labels say: the length of their wording, and the keys of the labels that
- * are left out.
+ * How detailed the timeline's labels are: the form of their text, and the keys of the labels that
+ * are omitted.
  */
 export interface Detail {
   readonly form: LabelForm;

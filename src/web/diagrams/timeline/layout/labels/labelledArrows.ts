@@ -1,13 +1,13 @@
 import { groups } from 'd3-array';
 import { getParts, getText, type Label, type TimelineArrow } from '../../types/marks.ts';
 
-/** The most messages for different slots that share one label. */
+/** The maximum number of messages for different slots that can share one label. */
 const MAX_BUNDLED = 3;
 
 /**
- * Chooses the arrows that get a label, and the dropped arrows that say why they were lost. One
- * label serves a whole broadcast, the identical replies to it, a series of equal heartbeats, or all
- * messages to one receiver that were lost for the same reason.
+ * Chooses which arrows get a label, and which dropped arrows get a label that says why they were
+ * lost. One label serves a whole broadcast, the identical replies to it, a series of equal
+ * heartbeats, or all messages to one receiver that were lost for the same reason.
  */
 export function selectLabelledArrows(
   arrows: readonly TimelineArrow[],
@@ -70,7 +70,10 @@ export function selectLabelledArrows(
 const hasValue = (lines: readonly Label[]): boolean =>
   getParts(lines).some(({ kind }) => kind === 'value');
 
-/** Merges the labels of messages for several slots that are sent in one step into one that lists them. */
+/**
+ * Merges messages that are sent together to one receiver, but for different slots, into one arrow
+ * whose label lists them all.
+ */
 const bundle = (arrows: readonly TimelineArrow[]): readonly TimelineArrow[] =>
   groups(arrows, ({ from, to, sent, status, lines }) =>
     [from, to, sent.step, status, getText(lines.slice(0, 1))].join(),

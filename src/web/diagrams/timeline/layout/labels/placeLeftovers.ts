@@ -17,12 +17,16 @@ import {
 /** The x and y offsets to try for a label that found no place, in em. */
 const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
 
-/** The offsets to try for a note, which may also move a whole row up or down. */
+/**
+ * The x and y offsets, in em, to try for a note that found no position. Unlike other labels, a note
+ * may also move a whole row up or down.
+ */
 const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
 
 /**
- * The wordings to try for a label: as it is, in one row, and shortened. Shortening removes the
- * value from a client's request, and leaves a promise only the values of its votes.
+ * Lists the versions of a label to try: unchanged, joined into one row, and shortened. Shortening
+ * removes the value from a client's request, and reduces a promise to the values of the votes that
+ * it reports.
  */
 export function listForms(request: LabelRequest, lanes: LaneLayout): readonly LabelRequest[] {
   const { arrow, kind, rows } = request;
@@ -39,8 +43,8 @@ export function listForms(request: LabelRequest, lanes: LaneLayout): readonly La
 }
 
 /**
- * Searches further from the usual positions for each label that has no place yet or lies on an
- * arrow. Returns all labels, with those added or moved that found a better place.
+ * Searches a wider area for each label that has no position yet or covers an arrow. Returns all
+ * labels, including those that this search added or moved.
  */
 export function placeLeftovers(
   requests: readonly LabelRequest[],
@@ -68,8 +72,8 @@ export function placeLeftovers(
 }
 
 /**
- * Places the label of a promise or an accepted message at its sender's lane, where it reads as what
- * that server says. Among the arrows, it would seem to name the next broadcast.
+ * Places the label of a promise or an accepted message next to its sender's lane, where it reads as
+ * what that server says. Between the lanes, it would seem to label the next broadcast.
  */
 function findAtSender(
   forms: readonly LabelRequest[],

@@ -31,11 +31,12 @@ export interface PlacedArrow extends Segment {
 export interface PlacedLabel {
   readonly request: LabelRequest;
   readonly box: LabelBox;
-  /** Which of the request's candidates `box` is. */
+  /** The index of `box` among the label's candidate positions. */
   readonly candidate: number;
   /**
-   * The cost of this position, for what the label covers and the arrows that it could be taken to
-   * name. It is at least 1 if the label covers another arrow that is not pale.
+   * The penalty for this position, based on what the label covers and on which other arrows it
+   * could seem to belong to. It is at least 1 if the label covers another arrow, unless that arrow
+   * is pale (unimportant).
    */
   readonly cost: number;
 }
@@ -43,16 +44,19 @@ export interface PlacedLabel {
 export interface Obstacles {
   readonly labels: readonly PlacedLabel[];
   readonly arrows: readonly PlacedArrow[];
-  /** Further places that no label may cover. */
+  /** Other areas that no label may cover. */
   readonly blocked?: readonly Box[];
-  /** The boxes of the phases' headings. A label directly under one would read as its second row. */
+  /**
+   * The boxes of the headings that name each phase's broadcast. A label directly under a heading
+   * would read as its second row.
+   */
   readonly headings?: readonly Box[];
   readonly stubs?: readonly Segment[];
-  /** Where the vertical lines of markers are. */
+  /** The x positions of the vertical lines that mark events such as partitions. */
   readonly markerXs?: readonly number[];
   /**
-   * Whether a label also keeps away from arrows and labels that it could be taken to belong to.
-   * That is worth it only for final positions.
+   * Whether a label also keeps its distance from arrows and labels that it could seem to belong to.
+   * The extra work pays off only when the final positions are chosen.
    */
   readonly avoidsNeighbours?: boolean;
   readonly width: number;
@@ -74,9 +78,9 @@ export const placeArrow = (
 };
 
 /**
- * The free position of a label that covers the fewest arrows. Null if none is free, or all cost
- * `limit` or more. A layout calls this hundreds of times, so it gives up on a candidate as early as
- * it can.
+ * Returns the free position of a label that has the lowest cost, which mainly counts the arrows
+ * that it covers. Returns null if no position is free, or if all cost `limit` or more. A layout
+ * calls this hundreds of times, so it rejects each candidate as early as it can.
  */
 export function findPosition(
   request: LabelRequest,
@@ -132,10 +136,17 @@ export function findPosition(
   return best;
 }
 
-/** How far, in em, a cited label may move from its usual positions. */
+/**
+ * The x and y offsets, in em, to try as a last resort for the label of a message that the caption
+ * cites.
+ */
 const LAST_RESORT_SHIFTS = cross([0, 1.5, -1.5, 3, -3, 6, -6], [0, 1.2, -1.2, 2.4, -2.4]);
 
-/** A position for a label that the caption needs, further from its usual ones and if need be on its own arrow. Null for any other label. */
+/**
+ * Finds a position for a label that the caption needs but whose usual positions are taken. It
+ * searches further away, and may put the label on its own arrow. Returns null if it finds none, or
+ * if the caption does not need the label.
+ */
 export function findLastResort(
   request: LabelRequest,
   xOf: StepScale,
@@ -182,7 +193,7 @@ export function overlapsAny(own: Box, labels: readonly PlacedLabel[]): boolean {
   return false;
 }
 
-/** Whether a label lies on no lane or arrow, and so needs no background. */
+/** Whether a label overlaps no lane and no arrow, and so needs no background. */
 export function liesOnNothing(
   box: Box,
   { arrows, lanes }: { readonly arrows: readonly PlacedArrow[]; readonly lanes: LaneLayout },
@@ -194,12 +205,14 @@ export function liesOnNothing(
 export const STRONG_ARROW_COST = 1;
 export const PAST_ARROW_COST = 0.3;
 const AT_END_COST = 0.2;
-/** The distance within which a message's label could be taken for that of another arrow. */
+/** The distance, in em, within which a message's label could seem to belong to another arrow. */
 const NEIGHBOUR_DISTANCE = 3;
 const NEIGHBOUR_COST = 0.1;
 export const MISLEADING_COST = 10;
 
-/** What it costs that a label lies on an arrow; 0 if it does not. */
+/**
+ * Returns the penalty for placing a label at `box` if it covers this arrow, and 0 if it does not.
+ */
 export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: PlacedArrow): number {
   const { arrow } = placed;
   if (kind === 'fixed') return 0;
@@ -209,7 +222,10 @@ export function getCost({ arrow: own, kind }: LabelRequest, box: Box, placed: Pl
   return arrow.focus === 'past' ? PAST_ARROW_COST : STRONG_ARROW_COST;
 }
 
-/** The arrows that a message's label does not describe. */
+/**
+ * Returns the arrows whose text differs from that of the labelled message. The label should keep
+ * away from them, so that it does not seem to describe them.
+ */
 function getRivals(
   { arrow: own, kind }: LabelRequest,
   arrows: readonly PlacedArrow[],
@@ -222,7 +238,10 @@ function getRivals(
 const getNearness = (box: Box, placed: PlacedArrow): number =>
   Math.max(0, 1 - getBoxDistance(placed, box) / NEIGHBOUR_DISTANCE);
 
-/** The weight of the distance from a label's middle, which decides between two arrows that are equally near its edge. */
+/**
+ * When finding the arrow nearest to a label, this is the weight of the distance to the label's
+ * centre. It breaks ties between arrows that are equally near the label's edge.
+ */
 const MIDDLE_WEIGHT = 0.01;
 
 function isNearerToAnother(
@@ -254,8 +273,8 @@ function coversTip(box: Box, { x2, y1, y2, arrow }: PlacedArrow): boolean {
 }
 
 /**
- * For each importance, the cost of a label's best position at which the label is left out. It
- * applies only to a timeline whose model has a `focusStep`.
+ * For each importance, the placement cost at which a label is omitted rather than drawn. It applies
+ * only to a timeline whose model has a `focusStep`.
  */
 const MAX_COST: Readonly<Record<Importance, number>> = {
   minor: 1,
@@ -264,13 +283,16 @@ const MAX_COST: Readonly<Record<Importance, number>> = {
   evidence: Number.POSITIVE_INFINITY,
 };
 
-/** A label's place in the order of placement, lowest first: what the picture is about comes first, and optional labels last. */
+/**
+ * Returns a label's rank in the order of placement, lowest first. The labels that the caption
+ * relies on come first, and optional labels last.
+ */
 function getTurn({ importance, isOptional, arrow, kind, rows }: LabelRequest): number {
   if (isOptional) return 4;
   if (arrow?.isCited && importance === 'evidence') return -1;
   const isPointedAt = kind === 'arrow' && arrow?.focus === 'pointed';
   if (importance !== 'evidence' && !isPointedAt) return importance === 'essential' ? 2 : 3;
-  // An arrow's place tells its phase, but only its label names its value.
+  // An arrow's position shows its phase, but only its label names its value.
   return getParts(rows).some((part) => part.kind === 'value') ? 0 : 1;
 }
 
@@ -284,8 +306,8 @@ function getMaxCost(request: LabelRequest, hasFocus: boolean): number {
 }
 
 /**
- * Places the labels once all arrows are known. Each `reserved` position stays free until its own
- * label has had its turn, unless a more important label has no other place.
+ * Places the labels once all arrows are positioned. Each position in `reserved` stays free until
+ * its own label is placed, unless a more important label has nowhere else to go.
  */
 export function placeLabels(
   requests: readonly LabelRequest[],

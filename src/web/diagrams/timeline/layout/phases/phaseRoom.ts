@@ -11,24 +11,27 @@ import { findChoosingPhase, getPhaseRows, omitRepeatedLabels } from './placePhas
 import { STAR_RADIUS } from './placeStars.ts';
 
 interface PhaseRoom {
-  /** The least widths of the phases' arrows, by their ids. */
+  /** The minimum widths of the arrows in the round's phases, in em, by message id. */
   readonly arrowWidths: ReadonlyMap<number, number>;
-  /** The labels for which the axis keeps room: the phases' headings, and the labels that do not repeat them. */
+  /**
+   * Returns the labels that the axis must reserve space for: the phases' headings, and those of
+   * `requests` that do not repeat a heading.
+   */
   listPackedLabels(requests: readonly LabelRequest[]): readonly LabelRequest[];
 }
 
 /** The range of widths for a phase's broadcast or reply, in em. The two together must fit the phase's name and vote count. */
 const ARROW_WIDTH = { least: 2.6, most: 4.6 };
 /**
- * The joint width of a round's client request, decision and answer, as a multiple of the width of
- * one arrow in a phase.
+ * The combined width of a round's client request, decision and reply, as a multiple of the width of
+ * one prepare or accept arrow.
  */
 const OTHER_ARROWS = 3.5;
 /** The width of a decision's arrow, relative to a phase's arrow. It has to fit only the word "Learn". */
 const DECISION_SHARE = 0.7;
 /**
- * The least gap between lanes at which the phases' arrows get equal widths. When the lanes are
- * closer, the labels need the width that this would take.
+ * The minimum distance between lanes, in em, at which the arrows of the phases get equal widths.
+ * When the lanes are closer, the labels need the width that this would take.
  */
 const MIN_GAP_FOR_EVEN_WIDTHS = 3;
 const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
@@ -108,7 +111,10 @@ function requestHeading(
   ];
 }
 
-/** Reserves the places of the band's title and of the star for a chosen value, as empty labels. */
+/**
+ * Returns empty labels that reserve the space for the round's title and for the star that marks a
+ * chosen value.
+ */
 function requestFixedMarks(
   model: TimelineModel,
   phases: readonly TimelinePhase[],
