@@ -1,13 +1,16 @@
 import type { Condition } from './format/types.ts';
 
-/** These follow the other keys, in this order. */
+/** The order of the keys in a formatted condition. Keys that are not listed here come first. */
 const LATER_KEYS: readonly string[] =
   'decided status slot chosen issued learned min max executed records bytes waited asked kv result sent all any not'.split(
     ' ',
   );
 const NUMBER_TESTS: readonly string[] = ['min', 'max', 'executed', 'records', 'bytes', 'waited'];
 
-/** A condition as a script's remark quotes it. The remark is part of a run's digest, so this text must never change. */
+/**
+ * Formats a condition for the message of a failed script step. That message is part of the hash
+ * that links use to verify a run, so this format must never change.
+ */
 export const formatCondition = (condition: Condition): string =>
   JSON.stringify(toQuoted(condition));
 

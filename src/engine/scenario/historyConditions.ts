@@ -12,7 +12,10 @@ import type { AllowedValues, Condition } from './format/index.ts';
 
 export type Test<Key extends keyof Condition> = NonNullable<Condition[Key]>;
 
-/** The slot that a condition names or, if it names none, every slot in which anything has happened. */
+/**
+ * Returns the slots that a condition covers: `slot` if it is given, or else every slot in which
+ * anything has happened.
+ */
 export const listSlots = ({ instances }: HistoryVariables, slot?: number): readonly number[] =>
   slot === undefined ? keysFrom(instances, 0) : [slot];
 
@@ -30,10 +33,13 @@ export const listChosenSlots = (test: Test<'chosen'>, facts: HistoryVariables): 
 export const chosenHolds = (test: Test<'chosen'>, facts: HistoryVariables): boolean =>
   listChosenSlots(test, facts).length >= (test.times ?? 1);
 
-/** "S3" for the ballot "2.S3". */
+/** Returns the name of the server that owns a ballot, such as "S3" for "2.S3". */
 export const getBallotOwner = (ballot: string): string => ballot.slice(ballot.indexOf('.') + 1);
 
-/** The highest ballot that the owner of the condition's ballot has begun, as a candidate or in an instance. */
+/**
+ * Returns the highest ballot begun so far by the server that owns `test.ballot`, either as a
+ * candidate for leader or in an instance.
+ */
 export function findHighestBallot(test: Test<'began'>, facts: HistoryVariables): Ballot | null {
   const owner = parseAddress(getBallotOwner(test.ballot)) ?? 0;
   const asCandidate = facts.campaigns[owner - 1]?.ballot ?? null;
@@ -50,7 +56,7 @@ export function beganHolds(test: Test<'began'>, facts: HistoryVariables): boolea
 
 type PeerInSlot = Pick<Test<'learned'>, 'peer' | 'seq'>;
 
-/** The values for which the peer has begun phase 2, oldest first. */
+/** Returns the values for which the peer has begun phase 2 in instance `seq`, oldest first. */
 export const listIssuedValues = ({ peer, seq }: PeerInSlot, facts: HistoryVariables): Value[] =>
   getSlotFacts(facts, seq)
     .asked.filter(({ ballot }) => ballot.server === parseAddress(peer))

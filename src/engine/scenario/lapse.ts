@@ -15,39 +15,60 @@ import { findEnvelope } from '#simulator/world';
 import { getAvailableBugs } from './bugCatalogue.ts';
 import type { EventStep, Run, Snapshot } from './run.ts';
 
-/** The last event from which on correct servers, given the same events, would have averted a harm. */
+/**
+ * The event that is blamed for a harm (a wrong outcome, such as two chosen values). It is the
+ * latest event from which replaying the run with bugs turned off and disks intact prevents the
+ * harm.
+ */
 export interface Lapse {
-  /** The event's number, or 0 if the lapse is a server's start. */
+  /** The number of the blamed event, or 0 if the blame falls on a server's startup. */
   readonly step: number;
   readonly server: Address;
   /** The bugs that caused the harm in this event. Empty if the event lost a disk instead. */
   readonly bugs: readonly string[];
-  /** Further bugs that the harm needed or, if `isEachEnough`, that would each have done it alone. */
+  /**
+   * Other bugs that are involved. The harm needed them too or, if `isEachEnough` is true, each of
+   * them would have caused it alone.
+   */
   readonly furtherBugs: readonly string[];
   readonly isEachEnough: boolean;
-  /** The rules that the cause breaks in this event, also if the checker has kept only their earlier breaches. */
+  /**
+   * The protocol rules that the bugs or the lost disk break in this event. They are listed even if
+   * the run's own violations have only an earlier breach of the same rule.
+   */
   readonly breaches: readonly Violation[];
-  /** The event as it happened. Its snapshots have only its own violations. */
+  /** The blamed event as it happened. Its snapshots contain only the violations of this event. */
   readonly actual: EventStep;
-  /** The same event without its cause. */
+  /** The blamed event as it would have happened without the bugs or the lost disk. */
   readonly correct: EventStep;
   readonly harm: Violation;
 }
 
 type RecordedStep = Pick<EventStep, 'event' | 'before'> & {
-  /** The server whose start this step repeats. A run's history has no event for a start. */
+  /**
+   * Set if this step is a stand-in for the startup of this server. A run's history has no real
+   * event for a startup.
+   */
   readonly starts?: Address;
 };
 
-/** About a second's work for one search. It counts events and not time, so that every machine names the same cause. */
+/**
+ * The maximum number of events that one search replays, which takes about a second. The limit
+ * counts events rather than time, so that every computer reports the same cause.
+ */
 const MAX_REPLAYED_EVENTS = 3000;
 
-/** How many further messages a replay delivers to see whether it has only put a harm off. */
+/**
+ * The maximum number of extra messages that a replay delivers at its end, to check whether the
+ * wrong outcome was prevented or only delayed.
+ */
 const MAX_LATE_DELIVERIES = 100;
 
 /**
- * Null if no event is a lapse, or if none is found within the budget.
- * @param getStep reads the run up to the harm. Steps are numbered from 1.
+ * Finds the event to blame for a harm (a wrong outcome), by replaying the run with bugs turned off
+ * and disks intact from earlier and earlier events. Returns null if no such replay prevents the
+ * harm, or if the budget of replayed events runs out.
+ * @param getStep returns an event of the run, up to the harm. Events are numbered from 1.
  */
 export function findLapse(
   run: Run,
@@ -64,14 +85,17 @@ export function findLapse(
   const isHarmless = ({ violations }: Snapshot): boolean =>
     !violations.some((one) => isSameHarm(one, harm));
 
-  /** The first snapshot of a run, as it was before this server started. */
+  /** Returns the run's first snapshot as it was before this server started. */
   function undoStart(snapshot: Snapshot, node: Address): Snapshot {
     const { world } = kernel.step(snapshot.world, { type: 'crash', node, at: 0, storage: 'lost' });
     const wires = world.wires.filter(({ from }) => from !== node);
     return { ...snapshot, world: { ...world, wires } };
   }
 
-  /** The steps below 1 are the servers' starts, of which the last server's is step 0. */
+  /**
+   * Returns the event with this number. Numbers below 1 return stand-in events for the servers'
+   * startups, with the last server's at 0.
+   */
   function getStepOrStart(step: number): RecordedStep {
     if (step > 0) return getStep(step);
     const node = cluster.peers + step;
@@ -79,7 +103,10 @@ export function findLapse(
     return { event: { type: 'restart', node, at: 0 }, before, starts: node };
   }
 
-  /** Takes these steps again, without the bugs. `change` can alter each event. */
+  /**
+   * Replays these steps with `bugs` turned off, and returns the final snapshot. `change` can alter
+   * each event.
+   */
   function replay(
     steps: readonly RecordedStep[],
     bugs: readonly string[],
@@ -101,7 +128,10 @@ export function findLapse(
     return snapshot;
   }
 
-  /** Delivers the messages that are in flight, and the messages that those cause. */
+  /**
+   * Delivers the messages in flight, and any that they cause, to see whether the wrong outcome
+   * still occurs. Returns the resulting snapshot.
+   */
   function settle(snapshot: Snapshot): Snapshot {
     let last = snapshot;
     for (let count = 0; count < MAX_LATE_DELIVERIES && isHarmless(last); count++) {
@@ -112,7 +142,10 @@ export function findLapse(
     return last;
   }
 
-  /** Whether an event has another result without the bugs, or as `variant`. */
+  /**
+   * Whether an event has a different result if `bugs` are turned off and the event is replaced by
+   * `variant`.
+   */
   function differs({ event, before }: RecordedStep, bugs: readonly string[], variant = event) {
     const { world } = before;
     const actual = kernel.step(world, event).world;
@@ -123,9 +156,11 @@ export function findLapse(
   const losesDisk = (step: RecordedStep): boolean => differs(step, [], keepDisk(step.event));
 
   /**
-   * Replays the run once without each suspect. A bug is guilty if the harm then stays away. If no
-   * bug is, those are guilty that do the harm alone.
-   * @param lapseStep a long run is replayed only in part, but at least from this step on
+   * Determines which of the suspected bugs caused the wrong outcome, by replaying the run once
+   * without each of them. A bug is guilty if the outcome then does not occur. If no single bug is
+   * needed, the guilty bugs are those that cause the outcome on their own.
+   * @param lapseStep the number of the blamed event. A long run is replayed only in part, but
+   *   always from this event or earlier.
    */
   function trySuspects(suspects: readonly string[], lapseStep: number): Guilt {
     const affordable = harm.step - Math.floor(budget / suspects.length);
@@ -141,7 +176,10 @@ export function findLapse(
     return { bugs: enough, isEachEnough: enough.length > 1 };
   }
 
-  /** Those of the guilty bugs that act in an event. */
+  /**
+   * Divides the guilty bugs into those that take effect in this event (`bugs`) and the others
+   * (`furtherBugs`).
+   */
   function blame(recorded: RecordedStep, { bugs, isEachEnough }: Guilt): Blame {
     if (losesDisk(recorded)) return { bugs: [], furtherBugs: bugs, isEachEnough: false };
     // Each bug is tried without the others, since two bugs with the same effect hide each other.
@@ -161,7 +199,10 @@ export function findLapse(
     return { bugs: own, furtherBugs: bugs.filter((bug) => !own.includes(bug)), isEachEnough };
   }
 
-  /** Takes one event without the bugs. It starts with no violations, so that the checker reports every breach. */
+  /**
+   * Replays one event with `bugs` turned off. It clears the earlier violations first, so that the
+   * checker reports every rule that the event breaks.
+   */
   function retake(event: ClusterEvent, from: Snapshot, bugs: readonly string[]): EventStep {
     const world = { ...from.world, broken: listOtherBugs(from.world, bugs) };
     const before = { ...from, world, violations: [] };
@@ -191,7 +232,11 @@ export function findLapse(
     };
   }
 
-  /** The last step from which on the harm is averted without the suspects, and the suspects that were enabled since. */
+  /**
+   * Searches backwards for the latest step from which a replay without the suspected bugs prevents
+   * the wrong outcome. Returns that step and the suspected bugs that were enabled from then on, or
+   * null if it finds none.
+   */
   function search(isSuspect: (bug: string) => boolean) {
     const steps: RecordedStep[] = [];
     const suspects = new Set<string>();
@@ -224,10 +269,13 @@ export function findLapse(
   return ofGuilty && toLapse(ofGuilty.step, guilt);
 }
 
-/** The bugs that replays have shown to cause a harm. */
+/** The bugs that replays have shown to cause a wrong outcome. */
 interface Guilt {
   readonly bugs: readonly string[];
-  /** Whether each does the harm alone. Otherwise the harm needs all of them. */
+  /**
+   * Whether each of the bugs causes the wrong outcome on its own. If false, the outcome needs all
+   * of them.
+   */
   readonly isEachEnough: boolean;
 }
 
@@ -248,7 +296,10 @@ function getActor({ event, before }: RecordedStep): Address {
   return 'node' in event ? event.node : 0;
 }
 
-/** The event in a world whose messages have other ids. It is impossible if its message was never sent there. */
+/**
+ * Translates an event from the world `own` to the world `other`, in which the same message has a
+ * different id. If the message was never sent in `other`, the returned event is impossible there.
+ */
 function redirect(event: ClusterEvent, own: ClusterWorld, other: ClusterWorld): ClusterEvent {
   const old = 'wire' in event && findEnvelope(own, event.wire);
   if (!old) return event;

@@ -12,14 +12,20 @@ import type { ClusterSettings, Scenario, Step } from './format/index.ts';
 import { createInitialWorld } from './initialWorld.ts';
 import { getStepAction } from './stepEvents.ts';
 
-/** One step of a prelude, with the state just before it. */
+/**
+ * One played step of a prelude (the hidden steps that lead to a run's first state), with the state
+ * just before it.
+ */
 export interface PreludeStep {
   readonly event: ClusterEvent;
   readonly outcome: ClusterOutcome;
   readonly before: Pick<PlayedPrelude, 'world' | 'facts'>;
 }
 
-/** The state after a prelude, or before its first step that fails. */
+/**
+ * The state after a prelude (the hidden steps that lead to a run's first state). If a step fails,
+ * playing stops there and `failure` gives the reason.
+ */
 export interface PlayedPrelude {
   readonly world: ClusterWorld;
   readonly facts: HistoryVariables;
@@ -27,13 +33,17 @@ export interface PlayedPrelude {
   readonly failure: { readonly step: number; readonly reason: string } | null;
 }
 
-/** Whether a protocol's runs can have a prelude. PMMC's cannot, because its servers campaign as soon as they start. */
+/**
+ * Whether a protocol's runs can have a prelude (hidden steps that lead to the first state). PMMC's
+ * cannot, because its servers start an election as soon as they start.
+ */
 export const allowsPrelude = (protocol: ClusterSettings['protocol']): boolean =>
   getProtocol(protocol).commandRole !== 'replica';
 
 /**
- * The world in which a prelude begins. Its servers are correct and its network is reliable, so that
- * the prelude leads to the same log whichever bugs and network conditions the run has.
+ * Creates the world in which a prelude (the hidden steps that lead to a run's first state) begins.
+ * Its servers are correct and its network is reliable, so that the prelude leads to the same log
+ * whichever bugs and network conditions the run has.
  */
 export const createPreludeWorld = (cluster: ClusterSettings): ClusterWorld =>
   createInitialWorld({
@@ -49,7 +59,11 @@ const playedPreludes = new WeakMap<
   { readonly cluster: ClusterSettings; readonly played: PlayedPrelude }
 >();
 
-/** The result of the scenario's prelude, or null if it has none. It is cached, since views create many runs of one scenario. */
+/**
+ * Returns the result of playing the scenario's prelude (the hidden steps that lead to its first
+ * state), or null if it has none. The result is cached, because views create many runs of one
+ * scenario.
+ */
 export function getPlayedPrelude({
   cluster,
   prelude,
@@ -63,8 +77,9 @@ export function getPlayedPrelude({
 }
 
 /**
- * Some logs need a leader to lose a message to itself. A prelude that delivers such messages is
- * therefore played by servers that send them, even if the run's servers do not.
+ * Plays the hidden steps that lead to a run's first state. Some logs can only arise if a leader
+ * loses a message to itself. If the prelude delivers such messages, it is played with servers that
+ * send them, even if the run's servers call themselves directly.
  */
 function playPrelude(cluster: ClusterSettings, prelude: readonly Step[]): PlayedPrelude {
   const sendsToSelf = prelude.some(
@@ -77,7 +92,7 @@ function playPrelude(cluster: ClusterSettings, prelude: readonly Step[]): Played
   let facts = createPreludeFacts(cluster, prelude);
   let checks = checker.initial;
 
-  /** Returns the reason if the step fails. */
+  /** Plays one step of the prelude. Returns the reason if the step fails, or null otherwise. */
   function play(step: Step, settings = played): string | null {
     const action = getStepAction(step, world) ?? { refused: 'it is not an action' };
     if ('refused' in action) return action.refused;
@@ -115,7 +130,11 @@ function playPrelude(cluster: ClusterSettings, prelude: readonly Step[]): Played
   };
 }
 
-/** Records each request that the prelude proposes as the unanswered call of a client that has left. */
+/**
+ * Creates the history variables with which a prelude (the hidden steps that lead to a run's first
+ * state) starts. Each request that the prelude proposes is recorded as an unanswered call by a
+ * client that has since left.
+ */
 function createPreludeFacts(cluster: ClusterSettings, prelude: readonly Step[]): HistoryVariables {
   const values = prelude.flatMap(({ verb, arg }) =>
     verb === 'start' || verb === 'propose' ? [arg.value] : [],

@@ -6,27 +6,39 @@ import { createRun } from './run.ts';
 import { isAuthored, isBeTheNetwork } from './runKinds.ts';
 import { replayRunPath } from './sharing/replay.ts';
 
-/** The most events that a file may replay as clicks. They are replayed at once, so a longer one stays a script. */
+/**
+ * The maximum number of events in a saved *Be the network* game that can be resumed. The events are
+ * replayed all at once on opening, so a longer file is played as an ordinary script instead.
+ */
 const MAX_CLICKS = 2000;
 
 export interface ResumedRun {
-  /** It has an empty script, like that of a new run. */
+  /** The scenario of the resumed game. Its script is empty, as in a new game. */
   readonly scenario: Scenario;
   readonly clicks: readonly ClusterEvent[];
 }
 
-/** Whether a script could be the clicks of *Be the network*. One with slides is a lesson instead. */
+/**
+ * Whether the scenario's script could be the user's saved moves in the *Be the network* game. A
+ * script with slides is a lesson instead.
+ */
 const holdsClicks = (scenario: Scenario): boolean =>
   !isAuthored(scenario) && isBeTheNetwork({ ...scenario, script: [] });
 
-/** Adds to a recording the key that opens it in *Be the network*, if it can be continued there. */
+/**
+ * Sets `continueByHand` on a recording if it can be continued in the *Be the network* game, so that
+ * opening it resumes the game.
+ */
 export function markAsContinuable(recording: Scenario): Scenario {
   const { playback } = recording;
   if (!playback || !holdsClicks(recording)) return recording;
   return { ...recording, playback: { ...playback, continueByHand: true } };
 }
 
-/** The run that a file asks to continue. Null if the file is to be played by its script. */
+/**
+ * Converts a saved *Be the network* game to a new game plus the user's moves to replay in it.
+ * Returns null if the file should be played as an ordinary script instead.
+ */
 export function resumeNetworkRun(saved: Scenario): ResumedRun | null {
   if (!saved.playback?.continueByHand || !holdsClicks(saved)) return null;
   const run = createRun(saved, { lenient: true });

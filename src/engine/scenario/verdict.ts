@@ -62,7 +62,10 @@ function failureOf(
   return null;
 }
 
-/** Covers the event and the messages sent. Values are covered by the calls that introduced them. */
+/**
+ * Adds one event and the messages that it sent to a run's hash. The values inside messages are left
+ * out, because the hash already covers the calls that introduced them.
+ */
 export function digestStep(
   digest: Digest,
   event: ClusterEvent,
@@ -78,7 +81,9 @@ export function digestStep(
   );
 }
 
-/** Equal for two sends of the same message. */
+/**
+ * Returns a string that identifies a message. Two sends of the same message get the same string.
+ */
 export function getMessageIdentity(message: ClusterMessage): string {
   if (message.kind === 'request') return `request ${message.operation.id} ${message.attempt}`;
   if (message.kind === 'reply') return `reply ${message.id} ${message.attempt}`;

@@ -4,22 +4,31 @@ import { ParseError } from './parseError.ts';
 import type { RawValue } from './primitiveSchemas.ts';
 import type { AllowedValues } from './types.ts';
 
-/** Converts the values of one script to strings, step by step. */
+/**
+ * Converts the values in a script to strings, one step at a time. A value may be a string, a number
+ * or a fill (`{"fill": n}`, which expands to n characters of filler text).
+ */
 export interface ValueResolver {
-  /** Sets the current step, located at `pointer`. */
+  /**
+   * Sets the index of the current step. `pointer` is the step's location in the file, for error
+   * messages.
+   */
   begin(index: number, pointer: string): void;
-  /** Resolves a value that a step proposes or writes. Fills from different steps differ. */
+  /**
+   * Returns the string for a value that the current step proposes or writes. The value `{"fill":
+   * n}` gives a different filler text at each step.
+   */
   resolve(value: RawValue): string;
   /**
-   * Resolves the values that a condition allows. A fill matches that of the given step or, without
-   * one, any earlier fill of that length.
+   * Returns the strings that a condition's values allow. The value `{"fill": n}` matches the filler
+   * text of the step that it names or, if it names none, any earlier filler text of that length.
    */
   allowed(values: RawValue | null | readonly (RawValue | null)[]): AllowedValues;
 }
 
 export function createValueResolver(): ValueResolver {
   const fills = new Map<number, string[]>();
-  /** Each fill is built only once. */
+  /** The filler texts built so far, by length and step, so that each is built only once. */
   const cache = new Map<string, string>();
   let index = 0;
   let pointer = '';

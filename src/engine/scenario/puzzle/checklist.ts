@@ -3,10 +3,13 @@ import type { Condition, ProtocolName } from '../format/index.ts';
 import type { Run, Snapshot } from '../run.ts';
 
 export interface CheckedItem {
-  /** The author's words. */
+  /** The item's description, as the puzzle's author wrote it. */
   readonly text: string;
   readonly isMet: boolean;
-  /** The condition and what it was judged by, from which `describeFinding` tells what was found instead. */
+  /**
+   * The item's condition. `describeFinding` uses it, together with `evidence`, to describe what
+   * happened instead when the item is not met.
+   */
   readonly when: Condition;
   readonly evidence: ConditionContext;
   readonly protocol: ProtocolName;

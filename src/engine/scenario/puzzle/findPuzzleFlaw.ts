@@ -8,7 +8,10 @@ export const SOLVED_WITHOUT_FAULT: ScenarioError = {
   reason: 'the puzzle is solved without a fault',
 };
 
-/** Checks a puzzle for its author, without a search. Returns null if it is sound, or if there is none. */
+/**
+ * Returns an error for a puzzle's author if the puzzle is solved without any fault. It does not
+ * search for a solution. Returns null if the puzzle passes, or if the scenario is not a puzzle.
+ */
 export function findPuzzleFlaw(scenario: Scenario): ScenarioError | null {
   if (!isPuzzle(scenario)) return null;
   const run = createRun(scenario, { lenient: true });

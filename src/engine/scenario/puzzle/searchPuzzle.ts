@@ -11,22 +11,35 @@ import { playScript } from '../exercise/exercise.ts';
 import type { Run, Snapshot } from '../run.ts';
 import type { Deviation, UntimedClusterEvent } from '../sharing/deviations.ts';
 
-/** In milliseconds of virtual time. */
+/** The time limits of the search for a puzzle's solutions, in milliseconds of virtual time. */
 export interface TimeBounds {
-  /** Later faults are not tried. */
+  /** The latest time at which the search tries a fault. */
   readonly withinMs: number;
-  /** Each run is judged at this time, or earlier if nothing is left to happen. */
+  /**
+   * The time at which each run is checked against the goal. A run is checked earlier if nothing is
+   * left to happen.
+   */
   readonly horizonMs: number;
 }
 
-/** How long after the script faults are tried by default. A leader's heartbeats never end, and each is a message to drop. */
+/**
+ * The default time after the script's end during which the search tries faults. It is shorter with
+ * a leader, because heartbeats never end and each is another message to try dropping.
+ */
 const FAULT_WINDOW_MS = { withLeader: 100, withoutLeader: 1000 };
 /** The time that a run gets to recover from its last fault. */
 const RECOVERY_MS = 2000;
-/** Ends a run that floods the network long before its horizon. */
+/**
+ * The maximum number of events in one searched run. It cuts off a run that floods the network long
+ * before its time limit.
+ */
 const MAX_EVENTS = 50_000;
 
-/** @param chosenWithinMs replaces the default time for faults */
+/**
+ * Returns the time limits for searching a puzzle: until when faults are tried, and when each run is
+ * checked against the goal.
+ * @param chosenWithinMs replaces the default time until which faults are tried
+ */
 export function getTimeBounds(run: Run, chosenWithinMs?: number): TimeBounds {
   const scriptMs = Math.ceil(microsToMs(playScript(run).end.world.now));
   const { hasLeader } = getProtocol(run.scenario.cluster.protocol);
@@ -35,24 +48,31 @@ export function getTimeBounds(run: Run, chosenWithinMs?: number): TimeBounds {
   return { withinMs, horizonMs: Math.max(withinMs, scriptMs) + RECOVERY_MS };
 }
 
-/** One combination of faults. */
+/** One run that the puzzle search tries, defined by its combination of faults. */
 export interface PuzzleRun {
-  /** Oldest first. */
+  /** The run's faults, oldest first. */
   readonly faults: readonly Deviation[];
-  /** Simulates the rest of the run, so a caller that samples the runs pays only for those it takes. */
+  /**
+   * Simulates the rest of the run and returns the snapshot in which the goal is checked. It is a
+   * function so that a caller that samples the runs simulates only those that it picks.
+   */
   playToHorizon(): Snapshot;
 }
 
 interface Position {
   readonly snapshot: Snapshot;
   readonly eventIndex: number;
-  /** The servers whose crash is tried here. A crash at any other moment has the same effect as one of these. */
+  /**
+   * The servers that the search tries to crash at this point. Crashing any other server here has
+   * the same effect as a crash that is tried at another point.
+   */
   readonly crashable: readonly Address[];
 }
 
 /**
- * Every run with up to so many faults, beginning with the one that has none. A message may be dropped
- * as it is due, whether or not the page draws it. A server may crash at the start, or just after one of its own events.
+ * Yields every run of a puzzle with up to `maxFaults` faults, beginning with the run that has none.
+ * Any message may be dropped when it is due, even one that the timeline does not show. A server may
+ * crash at the start, or just after one of its own events.
  */
 export function* searchPuzzle(
   run: Run,

@@ -10,7 +10,7 @@ export type UntimedClusterEvent = UntimedEvent<ClusterCall>;
  * determines a run.
  */
 export interface Deviation {
-  /** The number of events before it. */
+  /** The number of events in the run before this action. */
   readonly eventIndex: number;
   /** Time since the previous event. */
   readonly late: Micros;
@@ -18,7 +18,8 @@ export interface Deviation {
 }
 
 /**
- * Returns null if `event` is what the run would have done anyway.
+ * Returns `event` as a deviation (a user action that replaces the run's own next event). Returns
+ * null if `event` is what the run would have done anyway.
  * @param expected the run's own next event, if the caller already has it
  */
 export function findDeviation(

@@ -11,14 +11,14 @@ import { findClusterEventError } from './validateEvent.ts';
  * the scenario.
  */
 export interface RunPath {
-  /** Sorted by event index. */
+  /** The user's actions, sorted by event index. */
   readonly deviations: readonly Deviation[];
-  /** The number of events. */
+  /** The total number of events in the run. */
   readonly length: number;
 }
 
 export interface ReplayedEvent {
-  /** The number of events before it. */
+  /** The number of events in the run before this one. */
   readonly eventIndex: number;
   readonly before: Snapshot;
   readonly event: ClusterEvent;
@@ -33,7 +33,10 @@ export interface ReplayEnd {
   readonly stopped: string | null;
 }
 
-/** Limits runs in links to the history size that the page was measured with. */
+/**
+ * The maximum number of events in a run that a link replays. It is the largest history with which
+ * the app's performance was measured.
+ */
 export const MAX_RUN_EVENTS = 1_000_000;
 
 const MAX_TIME = msToMicros(MAX_TIME_MS);

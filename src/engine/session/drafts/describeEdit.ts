@@ -9,13 +9,20 @@ import {
 } from '../../history/lessonDraft.ts';
 
 export interface EditDescription {
-  /** A sentence for the notice of Undo. */
+  /**
+   * A sentence that describes the edit, such as "Deleted a slide.", for the notification shown by
+   * *Undo*.
+   */
   readonly description: string;
-  /** Equal for keys that add to the same text, and for keys that erase from it. Null for any other edit. */
+  /**
+   * A key for merging consecutive keystrokes into one undo step. It is equal for keystrokes that
+   * add to the same text field, and equal for those that erase from it. It is null for any other
+   * edit.
+   */
   readonly keystroke: string | null;
 }
 
-/** All that an author can type into a slide or a question. */
+/** Returns every text that an author can type into a slide or a question. */
 export const listStopTexts = (stop: DraftStop): readonly string[] =>
   isDraftQuestion(stop)
     ? [
@@ -39,7 +46,9 @@ function readLesson(draft: LessonDraft | null, branch: CaptionedBranch) {
   return { slides: slides.length, questions: questions.length, texts };
 }
 
-/** Says what an edit did, from the drafts before and after it. */
+/**
+ * Describes an edit to a lesson for the undo history, by comparing the drafts before and after it.
+ */
 export function describeEdit(
   before: LessonDraft | null,
   after: LessonDraft | null,

@@ -4,16 +4,19 @@ import type { DrawingKeys, Scenario, Step } from '../../scenario/format/index.ts
 import type { RunOutline } from '../lesson/runOutline.ts';
 import { resolveSlideOptions, type SlideOptions } from '../lesson/slideOptions.ts';
 
-/** A lesson as it is in the editor. */
+/** A lesson that is being edited in the lesson editor. */
 export interface EditedLesson {
-  /** Supplies the cluster and the playback settings. Its script is not used. */
+  /** The scenario that supplies the cluster and the playback settings. Its script is not used. */
   readonly scenario: Scenario;
-  /** In order. */
+  /** The lesson's slides and questions, in order. */
   readonly stops: readonly DraftStop[];
   readonly outline: RunOutline;
 }
 
-/** What one of the stops will draw once the lesson is saved. */
+/**
+ * Returns the drawing options that the slide or question at `index` will have once the lesson is
+ * saved.
+ */
 export function resolveDraftOptions(
   { scenario, stops, outline }: EditedLesson,
   index: number,
@@ -40,13 +43,19 @@ function getInheritedKeys(stops: readonly DraftStop[], stop: DraftStop): Drawing
   return { point: point.filter((target) => !('chosen' in target)), draw, hide };
 }
 
-/** The keys that apply at a stop. A question starts from those of its slide. */
+/**
+ * Returns the `point`, `draw` and `hide` lists that apply to a slide or question. A question
+ * inherits any list that it does not set from the slide before it.
+ */
 export function getStopKeys(stops: readonly DraftStop[], stop: DraftStop): Required<DrawingKeys> {
   const { point = [], draw = [], hide = [] } = { ...getInheritedKeys(stops, stop), ...stop };
   return { point, draw, hide };
 }
 
-/** Omits a key that makes no difference, so that a question goes on following its slide. */
+/**
+ * Returns a slide or question with changed `point`, `draw` or `hide` lists. A list that equals the
+ * default is removed, so that a question keeps inheriting it from its slide.
+ */
 export function withStopKeys<T extends DraftStop>(
   stops: readonly DraftStop[],
   stop: T,

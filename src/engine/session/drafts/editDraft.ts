@@ -19,7 +19,10 @@ export const removeDraftQuestion = (
   question: DraftQuestion,
 ): LessonDraft => setDraftQuestion(draft, branch, { ...question, options: [] });
 
-/** A question belongs to the slide before it. The first slide also gets those before it. */
+/**
+ * Returns the slide that a question belongs to, which is the slide before it. A question that comes
+ * before every slide belongs to the first slide.
+ */
 export const findSlideOfQuestion = (
   slides: readonly DraftSlide[],
   question: DraftPosition,
@@ -55,13 +58,22 @@ export const removeDraftSlide = (
   { eventIndex, order }: DraftSlide,
 ): LessonDraft => setDraftSlide(draft, branch, { eventIndex, order, text: '' });
 
-/** Leaves room for about a thousand slides between two script steps. */
+/**
+ * The gap between the `order` values of consecutive new slides. About a thousand slides fit between
+ * two script steps, whose `order` values are whole numbers.
+ */
 const ORDER_STEP = 1 / 1024;
 
-/** Leaves room for about thirty questions between two slides. */
+/**
+ * The gap between the `order` values of consecutive new questions. About thirty questions fit
+ * between two slides.
+ */
 const QUESTION_ORDER_STEP = ORDER_STEP / 32;
 
-/** Placed directly after a slide or another question, and always asked. */
+/**
+ * Creates a blank question directly after the given slide or question. It is starred, so it is
+ * asked even if *Quiz me* is off.
+ */
 export const createEmptyQuestion = ({ eventIndex, order }: DraftPosition): DraftQuestion => ({
   eventIndex,
   order: order + QUESTION_ORDER_STEP,
@@ -72,7 +84,10 @@ export const createEmptyQuestion = ({ eventIndex, order }: DraftPosition): Draft
   starred: true,
 });
 
-/** Placed after the other slides at this event, and before any question of the script. */
+/**
+ * Creates a blank slide at an event. It is ordered after the other slides at that event, and before
+ * any question of the script.
+ */
 export function createEmptySlide(lesson: readonly DraftSlide[], eventIndex: number): DraftSlide {
   const last = lesson.findLast((slide) => slide.eventIndex === eventIndex);
   return { eventIndex, order: (last?.order ?? -1) + ORDER_STEP, text: '' };
@@ -116,7 +131,10 @@ export function moveDraftSlide(
   };
 }
 
-/** Puts the questions that each slide had in the draft `before` behind its new position. */
+/**
+ * Moves the questions of moved slides so that they follow their slides again. `before` is the draft
+ * before the slides moved, and `after` is the draft to update.
+ */
 function moveQuestions(
   before: LessonDraft | null,
   after: LessonDraft,

@@ -5,17 +5,23 @@ import type { EditStep, UndoneEdit, UndoStep } from '../../history/undoHistory.t
 import type { SessionCore } from '../playback/core/sessionCore.ts';
 import { describeEdit } from './describeEdit.ts';
 
-/** Makes each change of the draft's store a step of the open run's history. */
+/** Records each change to the lesson draft as a step in the open run's undo history. */
 export interface EditHistory {
   /** Undoes an edit, or redoes one that was undone. It must be the latest step in that direction. */
   turn(step: EditStep | UndoneEdit): void;
-  /** Replaces what is written about the open run, and its whole history. That is no edit. */
+  /**
+   * Replaces the open run's lesson draft and, if `steps` is given, its undo history. This is not
+   * recorded as an edit.
+   */
   load(lesson: LessonDraft | null, steps?: readonly UndoStep[]): void;
 }
 
 export function createEditHistory(core: SessionCore): EditHistory {
   const { store, draft, open, branch } = core;
-  /** What the latest edit was typing, as long as further keys belong to it. */
+  /**
+   * Identifies the text field that the latest edit typed into, while further keystrokes should join
+   * the same undo step.
+   */
   let typing: string | null = null;
 
   function show(lesson: LessonDraft | null): void {
@@ -42,7 +48,7 @@ export function createEditHistory(core: SessionCore): EditHistory {
     history.add(typed ?? { kind: 'edit', lesson: before, eventIndex, description });
     typing = keystroke;
     show(lesson);
-    // Its buttons would now take back this edit.
+    // Dismiss the toast, because its buttons would now undo this edit instead.
     if (toast?.undo || toast?.offers) store.setState({ toast: null });
   });
 

@@ -28,7 +28,10 @@ function withEdit<T extends DraftPosition>(
   return [...others, { ...changed, snapshot }];
 }
 
-/** A slide without text, drawing keys or notes is removed. */
+/**
+ * Returns the lesson draft with this slide added or replaced. A slide with no text, drawing options
+ * or notes counts as removed.
+ */
 export function setDraftSlide(
   draft: LessonDraft | null,
   branch: CaptionedBranch,

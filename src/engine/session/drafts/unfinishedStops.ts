@@ -4,10 +4,17 @@ import type { CaptionedBranch } from '../../history/captionedBranch.ts';
 import { type DraftStop, getDraftNarration, type LessonDraft } from '../../history/lessonDraft.ts';
 import { setDraftStop } from './setDraftStop.ts';
 
-/** Less than the distance between a slide and a question that is added to it. */
+/**
+ * The gap between the `order` values of restored slides and questions. It is smaller than the gap
+ * between a slide and a question that is added to it.
+ */
 const ORDER_STEP = 2 ** -20;
 
-/** Puts them back, as edits to the run of the file. Each `order` is the number of finished stops before it at its event. */
+/**
+ * Returns a lesson draft that restores unfinished slides and questions, which earlier releases
+ * stored separately from the lesson's file. The `order` of each is the number of finished slides
+ * and questions before it at its event.
+ */
 export function restoreUnfinishedStops(
   stops: readonly DraftStop[],
   branch: CaptionedBranch,

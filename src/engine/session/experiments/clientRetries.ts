@@ -6,13 +6,20 @@ import type { ClerkName, ClusterSettings, PeerName } from '../../scenario/format
 import { haveApplied } from './conditions.ts';
 import { deliverBroadcast, deliverReplies, type ScriptBuilder } from './scriptBuilder.ts';
 
-/** The cluster with a retry timer that outlasts a script. */
+/**
+ * Returns the cluster with a client retry timeout so long that no client retries by itself during
+ * an experiment's script.
+ */
 export const withPatientClients = (cluster: ClusterSettings): ClusterSettings => ({
   ...cluster,
   timers: { ...cluster.timers, clerkRetry: 800 },
 });
 
-/** The cluster with patient clients in Multi-Paxos, where only its client proposes a request again that has lost its slot. */
+/**
+ * Lengthens the client retry timeout in Multi-Paxos, so that the script decides when clients retry.
+ * In that protocol, a request that has lost its slot is proposed again only if its client retries.
+ * Other protocols are left unchanged.
+ */
 export const withScriptedRetries = (cluster: ClusterSettings): ClusterSettings =>
   getProtocol(cluster.protocol).commandRole === 'leader' ? withPatientClients(cluster) : cluster;
 
@@ -21,8 +28,9 @@ export function retry(script: ScriptBuilder, clerk: ClerkName): void {
 }
 
 /**
- * C1's retry, which Multi-Paxos's leader gets chosen in slot 2 and all servers apply. The messages
- * are delivered early, because the next heartbeat replies let the leader clear the contested slot 1.
+ * Adds script steps in which C1 retries, the Multi-Paxos leader gets the request chosen in slot 2,
+ * and all servers apply it. The messages are delivered early, because the next heartbeat replies
+ * would let the leader clear the contested slot 1.
  */
 export function retryInSecondSlot(script: ScriptBuilder, leader: PeerName): void {
   const followers = script.servers.filter((server) => server !== leader);

@@ -1,7 +1,10 @@
 import type { ProtocolName } from '#protocols/api/settings';
 import { type BugCard, findBug } from '../../scenario/bugCatalogue.ts';
 
-/** Common mistakes whose lessons are short and end in harm. Each protocol has some of them. */
+/**
+ * The ids of the bugs to feature: common mistakes whose lessons are short and end in a wrong
+ * outcome. Each protocol has some of them.
+ */
 const FEATURED_BUG_IDS = [
   'no-promise-check',
   'lower-ballot-accepted',

@@ -4,10 +4,16 @@ import type { PeerName } from '../../scenario/format/index.ts';
 import { sent } from './points.ts';
 import { hasPings, type ScriptBuilder, timeOutFirst } from './scriptBuilder.ts';
 
-/** The end of a conclusion in Multi-Paxos, whose old leader drops the request that has lost slot 1. */
+/**
+ * The last sentence of a Multi-Paxos experiment's final caption. The client has to retry, because
+ * the old leader drops the request that lost slot 1.
+ */
 export const RETRIES_IN_SLOT_2 = 'A client has to retry **a=x**, which goes to slot 2.';
 
-/** Lets a server time out after its leader's crash, and stops at its prepare. */
+/**
+ * Adds script steps in which `candidate` times out after the leader `old` has crashed, and a
+ * caption at the moment when it sends its prepare.
+ */
 export function startElection(script: ScriptBuilder, candidate: PeerName, old: PeerName): void {
   const oldBallot = script.getPromisedBallot(candidate);
   const { election, electionMax } = script.cluster.timers;

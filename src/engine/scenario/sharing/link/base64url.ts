@@ -4,7 +4,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** Returns null for invalid input. */
+/** Decodes URL-safe base64 without padding. Returns null for invalid input. */
 export function fromBase64url(text: string): Uint8Array<ArrayBuffer> | null {
   // No byte sequence encodes to a length of 4n + 1.
   if (!/^[A-Za-z0-9_-]*$/.test(text) || text.length % 4 === 1) return null;

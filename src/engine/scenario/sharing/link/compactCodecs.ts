@@ -12,11 +12,17 @@ import {
  */
 export interface CompactCodec {
   write(value: unknown): unknown;
-  /** @throws ParseError */
+  /**
+   * Validates and decodes a value.
+   * @throws ParseError if `raw` is invalid
+   */
   read(raw: unknown, pointer: string): unknown;
 }
 
-/** Optional fields must come last. */
+/**
+ * One field of an object that is encoded as an array: its name, its codec, and whether it is
+ * optional. Optional fields must come last.
+ */
 export type CodecField = readonly [name: string, form: CompactCodec, leftOut?: 'optional'];
 
 type Fields = Readonly<Record<string, unknown>>;

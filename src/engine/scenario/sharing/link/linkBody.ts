@@ -18,10 +18,13 @@ export type LinkScenarioSource =
 /** The contents of a link. `S` is the selection type. */
 export interface RunLink<S> {
   readonly source: LinkScenarioSource;
-  /** Cluster settings that differ from the scenario's. Validated once the scenario is known. */
+  /**
+   * The cluster settings that differ from the scenario's. They are validated later, once the
+   * scenario has been loaded.
+   */
   readonly setUp: Readonly<Record<string, unknown>>;
   readonly path: RunPath;
-  /** The number of events before the cursor. */
+  /** The position that the link shows, as the number of events played. */
   readonly cursor: number;
   readonly selection: S | null;
   /** Short digest of the snapshot at the cursor, used to verify the replay. */
@@ -52,7 +55,10 @@ const body = a.object({
   check: digest,
 });
 
-/** A deviation stores its distance in events from the previous one. */
+/**
+ * Encodes one deviation (a user action in a run). Its position is stored as `gap`, the number of
+ * events since the previous deviation.
+ */
 const deviationCodec = objectCodec([
   ['gap', schemaCodec(events)],
   ['late', schemaCodec(a.wholeNumber(0, msToMicros(MAX_TIME_MS), 'microseconds'))],
@@ -80,7 +86,10 @@ export function encodeLinkBody<S>({
   };
 }
 
-/** @throws ParseError */
+/**
+ * Validates and decodes the JSON body of a link.
+ * @throws ParseError if the body is invalid
+ */
 export function decodeLinkBody<const S extends v.GenericSchema>(
   raw: unknown,
   selectionSchema: S,
@@ -107,7 +116,10 @@ function readSource(raw: v.InferOutput<typeof body>['scenario']): LinkScenarioSo
   return { scenario: decoded.scenario };
 }
 
-/** Links may not contain repeats, because a few characters could expand to 100,000 steps. */
+/**
+ * Throws a `ParseError` if a scenario inside a link has a `repeat` step, because a few characters
+ * could expand to 100,000 steps.
+ */
 function rejectRepeats({ script }: Readonly<Record<string, unknown>>): void {
   if (!Array.isArray(script)) return;
   const repeat = script.findIndex((step) => a.isObject(step) && Object.hasOwn(step, 'repeat'));
@@ -125,7 +137,10 @@ export function writeDeviations(deviations: readonly Deviation[]): unknown {
   return deviationListCodec.write(gaps);
 }
 
-/** @throws ParseError */
+/**
+ * Decodes the deviations (user actions) of a link whose run has `length` events.
+ * @throws ParseError if they are invalid
+ */
 export function readDeviations(raw: readonly unknown[], length: number): Deviation[] {
   const gaps = deviationListCodec.read(raw, '/deviations') as readonly Gap[];
   let eventIndex = -1;

@@ -20,7 +20,10 @@ export function encodePlaylistLink(file: string): EncodedLink {
 
 const TOO_LARGE = 'this playlist is too large for a link; save it as a file';
 
-/** Returns the text of the playlist file, which still has to be validated. */
+/**
+ * Decodes the value of `#order=` to the text of a playlist file, which the caller still has to
+ * validate.
+ */
 export function decodePlaylistLink(
   link: string,
 ): { readonly ok: true; readonly file: string } | LinkError {

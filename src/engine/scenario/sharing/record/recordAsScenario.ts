@@ -15,14 +15,20 @@ import { createScriptWriter, type RecordedText } from './scriptWriter.ts';
 export interface RecordingOptions {
   readonly title?: string;
   readonly summary?: string;
-  /** Sorted by event index. */
+  /** Captions and questions to add to the recording, sorted by event index. */
   readonly narration?: readonly RecordedText[];
   /** Discard the scenario's own captions and questions, and use only `narration`. */
   readonly replacesNarration?: boolean;
   readonly playback?: ScenarioPlayback;
-  /** A run of *Be the network* without slides is to open in that mode again. */
+  /**
+   * Whether a recording of the *Be the network* game should reopen as that game, provided that it
+   * has no slides.
+   */
   readonly keepsMode?: boolean;
-  /** The event index at which the file is to open, its picture there, and its speed if the scenario has none. */
+  /**
+   * The position and view in which the saved file should open. `speed` is used only if the scenario
+   * has no playback speed of its own.
+   */
   readonly moment?: {
     readonly eventIndex: number;
     readonly speed: number;
@@ -80,7 +86,10 @@ export function* recordAsScenario(
   }
 }
 
-/** The scenario as its author wrote it, with its waits and expectations, and with the steps that were not played yet. */
+/**
+ * Saves the scenario as its author wrote it, rather than as it was played. The result keeps the
+ * script's waits and expectations, and the steps that have not been played yet.
+ */
 export const recordAsWritten = ({ scenario, initial }: Run, title = scenario.title): Recording =>
   encode({ ...scenario, title }, { eventIndex: 0, snapshot: initial, stopped: null });
 
@@ -104,7 +113,11 @@ function finished(
   return encode(withMoment(scenario, ending.eventIndex, options.moment), ending);
 }
 
-/** Has `openAt` only if the file would otherwise open at another moment or picture. */
+/**
+ * Sets the scenario's `playback.openAt` so that the saved file opens at `moment`. It leaves the key
+ * out if the file would open at that position and in that view anyway, or if the scenario has
+ * slides or a challenge.
+ */
 function withMoment(
   scenario: Scenario,
   length: number,

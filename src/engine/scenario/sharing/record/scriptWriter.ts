@@ -8,12 +8,15 @@ import { getStepAction } from '../../stepEvents.ts';
 import type { ReplayEnd, ReplayedEvent } from '../replay.ts';
 import { eventToStep } from './eventToStep.ts';
 
-/** The snapshot after `eventIndex` events. */
+/**
+ * The position of a caption or question in a recorded run: at the snapshot after `eventIndex`
+ * events.
+ */
 interface RecordedPosition {
   readonly eventIndex: number;
   /**
-   * Its position among the scenario's own captions and questions there, as a step index. Defaults
-   * to last.
+   * Orders this text among the scenario's own captions and questions at the same snapshot. It is
+   * compared with their step indexes. By default, the text comes last.
    */
   readonly order?: number;
 }
@@ -37,8 +40,9 @@ export interface ScriptWriter {
 }
 
 /**
- * @param narration sorted by event index
- * @param replacesNarration omits the scenario's captions and questions
+ * Creates a writer that builds a script from the events of a replayed run.
+ * @param narration captions and questions to insert, sorted by event index
+ * @param replacesNarration whether to omit the scenario's own captions and questions
  */
 export function createScriptWriter(
   { scenario, sameEvent, initial }: Run,
@@ -52,12 +56,13 @@ export function createScriptWriter(
   let written = 0;
   let narrated = 0;
   let previous: ReplayedEvent | null = null;
-  /** The scenario's own captions at the current snapshot. */
+  /** The scenario's own captions at the current snapshot, which have not been written yet. */
   let pendingCaptions = captionsBetween(scenario, 0, initial.cue.step, keptVerbs);
 
   /**
-   * Advances the script to this snapshot. If waiting for its time gets there, returns that time for
-   * the next step; otherwise writes a `run` step that counts events.
+   * Makes the script being written reach the snapshot after `eventIndex` events. If waiting until
+   * `now` gets there, it returns that time for the next step's `at`. Otherwise it writes a `run`
+   * step that counts events, and returns null.
    * @param step the next step, if it is an action
    */
   function advanceTo(eventIndex: number, now: Micros, step?: Step): { at: number } | null {
@@ -88,13 +93,19 @@ export function createScriptWriter(
       steps.push({ verb: step.verb, arg: step.arg, ...advanceTo(eventIndex, world.now) } as Step);
   }
 
-  /** Advances the script to this snapshot by a step of its own. */
+  /**
+   * Makes the script being written reach the snapshot after `eventIndex` events, by adding a
+   * separate step that only waits.
+   */
   function stopAt(eventIndex: number, now: Micros): void {
     const time = advanceTo(eventIndex, now);
     if (time) steps.push({ ...WAIT, ...time });
   }
 
-  /** @param own the event that the simulation would have produced */
+  /**
+   * Writes an event as a timed script step. Returns an error message if no step can express it.
+   * @param own the event that the simulation would have produced by itself
+   */
   function write(played: ReplayedEvent, own: ClusterEvent | null): string | null {
     const { eventIndex, before, event } = played;
     const { now } = before.world;
@@ -129,10 +140,13 @@ export function createScriptWriter(
   };
 }
 
-/** Combined with `at`, advances to that time. */
+/** A step that does nothing. With an `at` added, it advances the clock to that time. */
 const WAIT: Step = { verb: 'run', arg: { ms: 0 } };
 
-/** Whether waiting until this time ends after the event rather than before it. */
+/**
+ * Whether a script that waits until `now` would resume just after the given event, rather than
+ * before it.
+ */
 function waitEndsAfterEvent({ before, event }: ReplayedEvent, now: Micros, step?: Step): boolean {
   if (before.world.now === now) return false;
   // An identical automatic event would be mistaken for the script's action.
