@@ -5,7 +5,10 @@ import { isSingleFile } from '../services/scenarios/bundledFiles.ts';
 import { BundledFileLink } from './BundledFileLink.tsx';
 import './offline.css';
 
-/** The end of Help: the version, offline use and the licence notices. */
+/**
+ * The footer of the *Help* dialog. It shows the version and whether the app works offline, and
+ * links to the single-file build and the third-party licences.
+ */
 export function About() {
   const isAvailableOffline = useStore(offlineStore, (state) => state.isAvailableOffline);
   return (

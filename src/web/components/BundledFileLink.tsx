@@ -7,7 +7,10 @@ interface BundledFileLinkProps {
   readonly children: ReactNode;
 }
 
-/** Downloads a bundled text file, also offline and from the single file. */
+/**
+ * A link that downloads a text file bundled with the app. It also works offline and in the
+ * single-file build.
+ */
 export function BundledFileLink({ path, children }: BundledFileLinkProps) {
   async function download(event: MouseEvent): Promise<void> {
     event.preventDefault();

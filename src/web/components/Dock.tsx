@@ -5,25 +5,37 @@ import { PositionSlider } from './PositionSlider.tsx';
 import './dock.css';
 
 interface DockProps {
-  /** A `row` has only the playback. The others wrap as needed, and `tall` gives the slider a row of its own. */
+  /**
+   * How the playback bar is arranged. `row` is a single row with only the playback controls.
+   * `compact` and `tall` wrap as needed, and `tall` also gives the slider a row of its own.
+   */
   readonly layout: 'row' | 'compact' | 'tall';
-  /** The form that sends requests, if the run has one here. */
+  /** The form for sending client requests, if this screen shows it in the playback bar. */
   readonly requests: ReactNode;
-  /** The switch that goes with that form. A phone has it in another row. */
+  /**
+   * The *Keep sending* switch. It is separate from the request form in `requests`, because a phone
+   * shows the two in different rows.
+   */
   readonly keepSending: ReactNode;
-  /** The buttons that go back, play and go on. */
+  /** The main playback buttons: back, play or pause, and next. */
   readonly transport: ReactNode;
-  /** The buttons for the run's two ends. */
+  /** The button that jumps to the start of the run. `toEnd` is the one that jumps to its end. */
   readonly toStart: ReactNode;
   readonly toEnd: ReactNode;
-  /** The buttons that go by single steps, and by a script's slides. */
+  /**
+   * The buttons that move by a single event. `slides` has those that move between the slides of a
+   * scripted scenario.
+   */
   readonly steps?: ReactNode;
   readonly slides?: ReactNode;
   /** The less common controls. */
   readonly extras: ReactNode;
 }
 
-/** The content of the button `toEnd`. It is the shortest way to a run's result, so it has words wherever they fit. */
+/**
+ * The content of the *Go to end* button. That button is the quickest way to see a run's result, so
+ * it has a text label beside its icon wherever the label fits.
+ */
 export function GoToEndLabel(): ReactElement {
   return (
     <>
@@ -33,7 +45,10 @@ export function GoToEndLabel(): ReactElement {
   );
 }
 
-/** The playback bar. In Present and in a compact sandbox, it also holds the requests. */
+/**
+ * The playback bar. On the *Present* screen and in the sandbox's compact layout, it also holds the
+ * form for sending requests.
+ */
 export function Dock(props: DockProps): ReactElement {
   const { requests, keepSending, transport, toStart, toEnd, steps, slides, extras } = props;
   const isHeld = useSession((state) => state.isHeldByPointer);

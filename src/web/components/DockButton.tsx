@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactElement } from 'react';
 
 interface DockButtonProps extends Omit<ComponentProps<'button'>, 'onClick' | 'className'> {
-  /** The screen's one black button. */
+  /** Whether to style this as the primary (black) button. Each screen has only one. */
   readonly isPrimary?: boolean;
   readonly shape: 'words' | 'icon' | 'round';
   readonly isDisabled?: boolean;
@@ -10,7 +10,10 @@ interface DockButtonProps extends Omit<ComponentProps<'button'>, 'onClick' | 'cl
 
 const SHAPE_CLASSES = { words: '', icon: 'button-icon', round: 'button-round' };
 
-/** Uses `aria-disabled`, so that the button keeps the focus at either end of the run. */
+/**
+ * A button in the playback bar. It uses `aria-disabled` instead of `disabled`, so that it keeps the
+ * keyboard focus when playback reaches either end of the run.
+ */
 export function DockButton({
   isPrimary = false,
   shape,

@@ -11,7 +11,10 @@ interface ErrorBoundaryState {
   readonly error: Error | null;
 }
 
-/** Contains a rendering error, so that the run continues and the rest of the page stays visible. */
+/**
+ * Catches a rendering error in its children and shows a message in their place, so that the run
+ * continues and the rest of the page stays visible.
+ */
 export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundaryState> {
   override state: ErrorBoundaryState = { error: null };
 

@@ -5,9 +5,9 @@ import { type CoursePlace, getSlideAddress } from '../services/course/coursePlac
 import { createHash } from '../services/url/urlOptions.ts';
 
 interface LessonLinkProps {
-  /** The scenario to present. */
+  /** The id of the lesson's scenario, which the link opens on the *Present* screen. */
   readonly id: string;
-  /** Where to resume it, if not at its beginning. */
+  /** The slide at which to open the lesson. By default, the lesson opens at its beginning. */
   readonly place?: CoursePlace | null;
   readonly className?: string;
   readonly title?: string;

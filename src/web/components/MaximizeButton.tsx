@@ -10,7 +10,10 @@ import './panel.css';
 
 interface MaximizeButtonProps {
   readonly panel: PanelName;
-  /** Left out where the panel's name is shown elsewhere. */
+  /**
+   * The panel's title, used as the button's label. Omit it for an icon-only button, when the
+   * panel's name is shown elsewhere.
+   */
   readonly title?: string;
 }
 

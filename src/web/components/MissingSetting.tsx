@@ -8,7 +8,10 @@ type Setting = NonNullable<BugCard['needs']>;
 
 const SETTING_NAMES: Readonly<Record<Setting, string>> = { lease: 'leases' };
 
-/** Says that a bug has no effect in this cluster, and offers the setting that it needs. */
+/**
+ * A notice for a bug that has no effect because a cluster setting that it needs, such as leases, is
+ * off. It has a button that turns the setting on.
+ */
 export function MissingSetting({ bug }: { readonly bug: BugCard }): ReactNode {
   const session = usePageSession();
   const isMissing = useSession(({ scenario }) => lacksSetting(bug, scenario.cluster));
@@ -24,7 +27,10 @@ export function MissingSetting({ bug }: { readonly bug: BugCard }): ReactNode {
   );
 }
 
-/** A run cannot change its settings, so a new one begins, with the same bugs. */
+/**
+ * Turns a cluster setting on. A run cannot change its settings, so this starts a new run with the
+ * same bugs enabled.
+ */
 function switchOn({ store, playback, open, notices }: Session, setting: Setting): void {
   const { scenario, snapshot, speed } = store.getState();
   const improvements = [...scenario.cluster.improvements, setting];

@@ -7,10 +7,13 @@ import { useBranchViolations } from '../hooks/useViolations.ts';
 import { RunMap } from './RunMap.tsx';
 import './positionSlider.css';
 
-/** In px, as in positionSlider.css. */
+/** The width of the slider's thumb, in px. It must match positionSlider.css. */
 const THUMB_WIDTH = 16;
 
-/** The event at which a playing run will rest, if the timeline has looked ahead. Otherwise 0. */
+/**
+ * Returns the index of the event at which the playing run will become idle, if the timeline has
+ * already simulated that far ahead. Otherwise it returns 0.
+ */
 function useForecastEnd(): number {
   const records = useSessionPart('record');
   return useSession(({ player, keepsSending, trace, eventIndex, snapshot }) => {
@@ -20,7 +23,11 @@ function useForecastEnd(): number {
   });
 }
 
-/** A slider with one step per event, on a map of the run, with marks for violations and the branch's fork. */
+/**
+ * The slider that moves through the run, one event per step. Its track is labelled with the run's
+ * requests and faults, and has markers for safety violations and for the point where the current
+ * branch forked.
+ */
 export function PositionSlider() {
   const { seek } = useSessionPart('playback');
   const { markDragStep } = useSessionPart('renderScheduler');
@@ -71,7 +78,7 @@ export function PositionSlider() {
         }}
       />
       {violations.length > 0 && (
-        // Hidden from screen readers: the Safety panel links to the same events.
+        // Hidden from screen readers, because the Safety panel links to the same events.
         <svg className="playback-violations" aria-hidden="true" preserveAspectRatio="none">
           {/* Outcomes come last, so that a broken rule nearby does not cover them. */}
           {(['rule', 'outcome'] as const).flatMap((kind) =>

@@ -9,17 +9,27 @@ import { getLeadingPunctuation, type RenderSpan, renderWithChips } from './Value
 
 interface RichTextProps {
   readonly text: string;
-  /** False for text that is not about the current run, whose unmarked words stay words. */
+  /**
+   * Whether plain words that match one of the current run's values are shown as coloured value
+   * chips. Pass false for text that is not about the run, so that only words with markup can become
+   * chips.
+   */
   readonly isAboutRun?: boolean;
-  /** The values that marked words can name, in the order of their colours; by default the run's. */
+  /**
+   * The values that a word with markup can refer to, which makes the word a coloured chip. A
+   * value's index selects its colour. By default, these are the current run's values.
+   */
   readonly values?: readonly string[] | undefined;
-  /** Not used for right-to-left text. */
+  /**
+   * Custom rendering for the plain text between value chips. It is not used for right-to-left text.
+   */
   readonly renderSpan?: RenderSpan;
 }
 
 /**
- * Renders **bold**, *emphasis* and `code`. A word that names a value becomes that value's chip;
- * one that could mean something else has to be marked. Everything else stays plain text. Right-to-left text becomes a block of its own.
+ * Renders text with **bold**, *emphasis* and `code` markup. A word that names one of the run's
+ * values becomes that value's coloured chip. If the word could also mean something else, it becomes
+ * a chip only when it has markup. Right-to-left text is rendered as a separate block.
  */
 export function RichText({ text, isAboutRun = true, values, renderSpan }: RichTextProps) {
   const scenario = useSession((state) => state.scenario);
@@ -65,7 +75,10 @@ interface TextSpan {
   readonly offset: number;
 }
 
-/** Single stars with a space on their inner side are not markup, as in 2 * 3 * 4. */
+/**
+ * Matches bold, emphasis and code spans. Single asterisks with a space on their inner side are not
+ * markup, as in 2 * 3 * 4.
+ */
 const MARKUP_PATTERN = /\*\*([^*]+)\*\*|\*(?!\s)([^*]+)(?<!\s)\*|`([^`]+)`/g;
 
 export function parseRichText(text: string): readonly TextSpan[] {

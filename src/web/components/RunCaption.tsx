@@ -8,15 +8,24 @@ import { TextWithValues } from '../design-system/TextWithValues.tsx';
 import { useSession } from '../hooks/useSession.ts';
 import { ValueText } from './ValueText.tsx';
 
-/** A caption names at most the values of the latest few requests. */
+/**
+ * How many of the latest client requests are checked when looking for values in a caption. Captions
+ * do not mention the values of older requests.
+ */
 const RECENT_REQUESTS = 5;
 
-/** A sentence about the current run, in which the values that the user has sent are chips. */
+/**
+ * Renders a sentence about the current run, and shows the recently sent values that it mentions as
+ * coloured chips.
+ */
 export function RunCaption({ text }: { readonly text: string }): ReactElement {
   return <ValueText text={text} values={useRecentValues()} />;
 }
 
-/** A sentence about the current run without chips, whose values are kept from a browser's translator. */
+/**
+ * Renders a sentence about the current run as plain text, without value chips. The values that it
+ * mentions are protected from browser translation.
+ */
 export function RunText({ text }: { readonly text: string }): ReactElement {
   const scenario = useSession((state) => state.scenario);
   const mentions = findValueMentions(scenario, text, useRecentValues());
@@ -25,7 +34,10 @@ export function RunText({ text }: { readonly text: string }): ReactElement {
   );
 }
 
-/** The values of the latest requests, and those proposed in the current slot. */
+/**
+ * Returns the values that a caption may mention: those of the latest client requests, and those
+ * proposed for the current slot.
+ */
 function useRecentValues(): readonly Value[] {
   const requests = useSession(
     useShallow(({ trace, eventIndex }) => {

@@ -16,20 +16,26 @@ import '../design-system/clickLabel.css';
 
 interface RunMapProps {
   readonly length: number;
-  /** The events under the thumb and under the pointer. */
+  /**
+   * The index of the event at the slider's thumb. `pointed` is the index of the event under the
+   * pointer, if any.
+   */
   readonly current: number;
   readonly pointed: number | null;
   onPoint(eventIndex: number | null): void;
 }
 
-/** The run's requests, faults and outages along the slider. A click on a label goes there. */
+/**
+ * Draws the run's requests, faults and outages along the track of the position slider. Clicking a
+ * label jumps to that point in the run.
+ */
 export function RunMap({ length, current, pointed, onPoint }: RunMapProps): ReactElement {
   const { visits, record: records } = usePageSession();
   const [ref, size] = useElementSize<HTMLSpanElement>();
   const { position } = useProtocolTerms();
   const scenario = useSession((state) => state.scenario);
   const trace = useSession((state) => state.trace);
-  // The labels are twice as high as their text.
+  // The track's width in em. The element is twice as high as its font size.
   const width = size.height > 0 ? (2 * size.width) / size.height : 0;
   const source = useMemo(() => ({ trace, records, length }), [trace, records, length]);
   const { segments, outages, labels } = useMemo(
@@ -98,7 +104,10 @@ export function RunMap({ length, current, pointed, onPoint }: RunMapProps): Reac
   );
 }
 
-/** A mark's name, with its visible words in front unless the name already has them. */
+/**
+ * Returns the accessible name of a label on the slider. The label's visible text is put in front of
+ * `name`, unless `name` already contains it.
+ */
 function nameWithText({ name, text }: { readonly name: string; readonly text: string }): string {
   const words = text.replace(/^[^\p{L}\d]+|…$/gu, '');
   return name.includes(words) ? name : `${words}: ${name}`;

@@ -2,7 +2,9 @@ import { createContext, type ReactNode, useContext, useEffect, useState } from '
 import type { RenderPace } from '#engine/session/playback/renderScheduler';
 import { ThrottledSessionContext, useSessionPart } from '../hooks/useSession.ts';
 
-/** False inside a part of the page that is scrolled out of view. */
+/**
+ * Whether this part of the page is visible. It is false inside a part that is scrolled out of view.
+ */
 export const InViewContext = createContext(true);
 
 /**

@@ -7,20 +7,29 @@ import { Prose } from '../design-system/Prose.tsx';
 import { ValueMention } from '../design-system/ValueChip.tsx';
 import { useSession } from '../hooks/useSession.ts';
 
-/** Renders the words between values, which start at `offset` in the text, as parts of `Prose`. */
+/**
+ * Renders a span of plain text between two value chips, and returns parts for the `Prose`
+ * component. `offset` is the index at which the span starts in the whole text.
+ */
 export type RenderSpan = (span: string, offset: number) => readonly ReactNode[];
 
 interface ValueTextProps {
   readonly text: string;
-  /** Values besides the scenario's own. */
+  /** Further values to show as chips, in addition to those that the scenario defines. */
   readonly values?: readonly string[];
 }
 
-/** A line must not break between a chip or a button and the punctuation that follows it. */
+/**
+ * Returns the punctuation (or ’s) at the start of a text. It is kept together with the value chip
+ * or button before it, so that a line cannot break between the two.
+ */
 export const getLeadingPunctuation = (rest: string): string =>
   /^(?:’s\b|[.,;:?!)])*/.exec(rest)?.[0] ?? '';
 
-/** Splits a text into parts of `Prose`, with a chip for each mention. */
+/**
+ * Splits a text into parts for the `Prose` component, and replaces each mention of a value with
+ * that value's coloured chip.
+ */
 export function renderWithChips(
   text: string,
   mentions: readonly Mention[],
@@ -37,7 +46,7 @@ export function renderWithChips(
   return [...parts, ...renderSpan(text.slice(done), done)];
 }
 
-/** Plain text in which the run's values are chips. */
+/** Renders plain text, and shows the current run's values in it as coloured chips. */
 export function ValueText({ text, values }: ValueTextProps): ReactNode {
   const scenario = useSession((state) => state.scenario);
   return <Prose parts={renderWithChips(text, findValueMentions(scenario, text, values))} />;

@@ -4,7 +4,7 @@ import './choiceCard.css';
 type ChoiceMark = 'right' | 'wrong' | undefined;
 
 interface ChoiceCardProps {
-  /** A letter or a sign. */
+  /** The letter or symbol shown in front of the answer. */
   readonly badge: string | undefined;
   readonly isChosen: boolean;
   readonly mark: ChoiceMark;
@@ -13,7 +13,10 @@ interface ChoiceCardProps {
   readonly children: ReactNode;
 }
 
-/** One possible answer, in a lesson or in Practice. */
+/**
+ * A button for one possible answer to a multiple-choice question, in a lesson or on the *Practice*
+ * screen.
+ */
 export function ChoiceCard(props: ChoiceCardProps): ReactNode {
   const { badge, isChosen, mark, isDisabled, onChoose, children } = props;
   return (
@@ -30,7 +33,11 @@ export function ChoiceCard(props: ChoiceCardProps): ReactNode {
   );
 }
 
-/** @param right null until the answer is marked */
+/**
+ * Returns whether to show an answer option as right, as wrong, or as neither. Only the option that
+ * the user chose can be shown as wrong.
+ * @param right the correct option, or null until the answer has been graded
+ */
 export function getChoiceMark<Option>(
   option: Option,
   chosen: Option | null,

@@ -10,7 +10,10 @@ interface MenuProps {
   /** The button that opens the menu. */
   readonly trigger: ReactElement;
   readonly side?: 'top' | 'bottom';
-  /** The menu starts open, because the user has opened it before its code was downloaded. */
+  /**
+   * How the user opened the menu before its code had been downloaded. If this is set, the menu
+   * starts open.
+   */
   readonly openedBy?: MenuOpener;
   readonly children: ReactNode;
 }
@@ -18,12 +21,16 @@ interface MenuProps {
 export function Menu({ trigger, side = 'bottom', openedBy, children }: MenuProps): ReactElement {
   const hasMissedKey = useRef(openedBy === 'keyboard');
   const triggerRef = useRef<HTMLButtonElement>(null);
-  // Otherwise the trigger would keep the focus and the keys, as if the keyboard had opened it.
+  // Record the press. Otherwise the trigger would keep the focus and capture keys, as if the
+  // keyboard had opened the menu.
   useEffect(() => {
     if (openedBy === 'pointer' && triggerRef.current) recordPointerPress(triggerRef.current);
   }, [openedBy]);
 
-  /** Radix does this only for a key press that it has seen. */
+  /**
+   * Focuses the first item of a menu that was opened by keyboard before its code had loaded. Radix
+   * does this itself only for a key press that it has seen.
+   */
   function focusFirstItem({ currentTarget }: FocusEvent<HTMLElement>): void {
     if (!hasMissedKey.current) return;
     hasMissedKey.current = false;
@@ -76,7 +83,10 @@ interface MenuRadioGroupProps<Value extends string> {
   onChange(value: Value): void;
 }
 
-/** A setting with one of several values. Choosing the current one changes nothing. */
+/**
+ * A group of menu items for a setting that has one of several values. Choosing the current value
+ * does not call `onChange`.
+ */
 export function MenuRadioGroup<Value extends string>(
   props: MenuRadioGroupProps<Value>,
 ): ReactElement {
@@ -103,9 +113,9 @@ export function MenuRadioGroup<Value extends string>(
 
 interface MenuItemProps {
   readonly label: string;
-  /** The key that does the same. */
+  /** The keyboard shortcut to show beside the item. */
   readonly shortcut?: string | undefined;
-  /** Given for an item that switches something on and off. */
+  /** Whether the item is checked. Passing either value makes the item a checkbox. */
   readonly checked?: boolean;
   readonly disabled?: boolean;
   onSelect(event: Event): void;

@@ -38,7 +38,7 @@ export function MessageIcon({ sign, size = 12 }: { sign: MessageCategory; size?:
       return <circle className="mark mark-pulse" r={r * 0.45} />;
     case 'heartbeat-reply':
       return <circle className="mark mark-pulse-reply" r={r * 0.45} />;
-    // An outlined phase 1 icon: nothing is promised yet.
+    // The phase 1 icon as an outline, because nothing is promised yet.
     case 'pre-vote':
       return <circle className="mark mark-phase-1 mark-outline" r={r} />;
     case 'pre-vote-reply':

@@ -25,15 +25,15 @@ import { useHeldCard } from './useHeldCard.ts';
 import { useWindowKeys } from './useWindowKeys.ts';
 import './clickLabel.css';
 
-/** In px. */
+/** The smallest font size of the tooltip, in px. `MARGIN` is in px too. */
 const MIN_FONT_SIZE = 14;
 const MARGIN = 8;
-/** In em. */
+/** The maximum width of the tooltip, in em. The two constants below are in em too. */
 const MAX_WIDTH = 23;
 const ROOM_BELOW = 8;
 const ROOM_ABOVE_DIAGRAM = 7;
 
-/** Whether a condition has held for the whole delay. */
+/** Whether a condition has been true without interruption for `POINTING_DELAY_MS`. */
 function useHasLasted(holds: boolean): boolean {
   const [hasLasted, setHasLasted] = useState(false);
   useLayoutEffect(() => {
@@ -47,7 +47,11 @@ function useHasLasted(holds: boolean): boolean {
   return hasLasted;
 }
 
-/** Makes the nearest element with a reason the subject. */
+/**
+ * Records what the explanatory tooltip should describe for the pointer or the keyboard focus. That
+ * is the closest element with a `data-reason` attribute, starting at `target`, or nothing if there
+ * is none.
+ */
 function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void {
   const isOnPage = target instanceof Element && target.isConnected;
   const element = isOnPage ? target.closest('[data-reason]') : null;
@@ -58,7 +62,11 @@ function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void
   if (!isSame) reasonSubjects.setState({ [by]: subject });
 }
 
-/** Below its subject, which leaves the place above to a click's label, and within the window. */
+/**
+ * Returns the position and size of the explanatory tooltip, kept inside the window. It goes above
+ * the subject's diagram if one is given and there is space. Otherwise it preferably goes below the
+ * subject, because the label that previews a click appears above.
+ */
 function getPosition({ element, parts = [], diagram }: ReasonSubject): CSSProperties {
   // In a low window, a card below its cell would cover all the other rows of a grid.
   const grid = matchMedia(BREAKPOINTS.short).matches ? element.closest('[role="grid"]') : null;
@@ -79,7 +87,10 @@ function getPosition({ element, parts = [], diagram }: ReasonSubject): CSSProper
   return { left: x, width, fontSize, ...y };
 }
 
-/** Hides the card while it would cover a notice, whose buttons must stay in view. */
+/**
+ * Hides the explanatory tooltip while it would cover a notification, whose buttons must stay
+ * visible.
+ */
 function giveWayToNotices(card: HTMLElement | null): void {
   if (!card) return;
   // A hidden card has no box to compare.
@@ -89,7 +100,10 @@ function giveWayToNotices(card: HTMLElement | null): void {
   );
 }
 
-/** @returns a function that removes the listeners */
+/**
+ * Tracks which element is hovered, tapped or focused, so that the tooltip can explain it.
+ * @returns a function that removes the listeners
+ */
 function followPointerAndFocus(): () => void {
   const listening = new AbortController();
   const options = { signal: listening.signal, capture: true, passive: true };
@@ -109,7 +123,8 @@ function followPointerAndFocus(): () => void {
   document.addEventListener('pointermove', onPointerMove, options);
   document.addEventListener('pointerup', onPointerUp, options);
   document.addEventListener('pointerout', onPointerOut, options);
-  // This waits for the diagrams, which may find a reason only when they get the focus.
+  // Listen in the bubble phase, because a diagram may set its `data-reason` only when it gets the
+  // focus.
   document.addEventListener('focusin', onFocus, { ...options, capture: false });
   for (const type of ['pointerdown', 'wheel', 'pointercancel'])
     document.addEventListener(type, () => setSubject('pointed', null), options);
@@ -118,21 +133,28 @@ function followPointerAndFocus(): () => void {
   return () => listening.abort();
 }
 
-/** The run may change a subject or remove it, and the card must not outlast what it says. */
+/**
+ * Reads the explanations of the hovered and focused elements again. The run may have changed or
+ * removed those elements, and the tooltip must not show outdated text.
+ */
 function refreshSubjects(): void {
   for (const by of ['pointed', 'focused'] as const)
     setSubject(by, reasonSubjects.getState()[by]?.element ?? null);
 }
 
-/** Whether the run has removed a subject that the pointer has left, or given it another reason. */
+/**
+ * Whether the element that a tooltip explains has since been removed, or now has a different
+ * explanation. This is checked for a tooltip that stays open after the pointer has left the
+ * element.
+ */
 function isOutdated({ element, parts, reason }: ReasonSubject): boolean {
   if (parts) return !parts.some((part) => part.isConnected);
   return !element.isConnected || element.getAttribute('data-reason') !== reason;
 }
 
 /**
- * Explains whatever the mouse points at, the keyboard has reached or a finger has tapped.
- * It must be mounted before the screens, so that it is the first to hear Escape.
+ * The tooltip that explains whatever the user has hovered over, focused with the keyboard or
+ * tapped. It must be mounted before the screens, so that it receives Escape first.
  */
 export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): ReactNode {
   const current = useStore(reasonSubjects, (subjects) =>
@@ -152,7 +174,7 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   useLayoutEffect(() => giveWayToNotices(card.current));
 
   function onKeyDown(event: KeyboardEvent): void {
-    // After a key has changed the picture, something else may be under a pointer that rests.
+    // A key may change the diagram, which puts something else under a pointer that has not moved.
     setSubject('pointed', null);
     releaseCard();
     const closesCard = event.key === 'Escape' && subject !== null && !document.querySelector(POPUP);
@@ -187,7 +209,8 @@ export function ReasonCard({ isEnabled }: { readonly isEnabled: boolean }): Reac
   }, [subject]);
 
   if (!subject) return null;
-  // The element of a timeline's subject is gone once the pointer has left the arrow.
+  // Keep a held card's position, because a timeline removes the subject's element when the pointer
+  // leaves the arrow.
   if (!held) position.current = isDue ? getPosition(subject) : { display: 'none' };
   const isLeft = subject.reason !== current?.reason;
   return createPortal(

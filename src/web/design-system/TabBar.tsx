@@ -50,7 +50,10 @@ export function TabBar({ name, tabs, open, isVertical = false, onOpen, prefix }:
   );
 }
 
-/** The same tabs may be a row in another window, so left and right work in a column too. */
+/**
+ * Lets the left and right arrow keys move between the tabs of a vertical tab list. The same tabs
+ * may be laid out as a row at another window size.
+ */
 function moveSideways({ key, currentTarget }: KeyboardEvent<HTMLElement>): void {
   const offset = { ArrowLeft: -1, ArrowRight: 1 }[key];
   const tabs = [

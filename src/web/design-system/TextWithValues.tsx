@@ -2,11 +2,17 @@ import { createContext, type ReactNode, useContext } from 'react';
 import { Prose } from './Prose.tsx';
 import './badges.css';
 
-/** The values that the sentences of a screen may name, where there is no run to ask. */
+/**
+ * The value names that a screen's sentences may mention, for screens that have no run to get them
+ * from. `TextWithValues` protects these names from browser translation.
+ */
 export const ValueNamesContext = createContext<readonly string[]>([]);
 
 const WORD = String.raw`[\p{L}\p{N}_]`;
-/** An operation such as k+=a, or a call such as accept(5, Bob). */
+/**
+ * Regular expressions for code in a sentence: an operation such as k+=a, or a call such as
+ * accept(5, Bob).
+ */
 const CODE = [String.raw`${WORD}+\+?=${WORD}+`, String.raw`${WORD}+\([^()]*\)`];
 const WHOLE_CODE = new RegExp(`^(?:${CODE.join('|')})$`, 'u');
 
@@ -14,17 +20,21 @@ const escapePattern = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/
 
 interface TextWithValuesProps {
   readonly text: string;
-  /** By default, those of `ValueNamesContext`. */
+  /**
+   * The value names to protect from browser translation. They default to those in
+   * `ValueNamesContext`.
+   */
   readonly values?: readonly string[] | undefined;
 }
 
 /**
- * Plain text whose values, operations and calls are kept from a browser's translator, so that they
- * read as in the diagrams. They look like the other words.
+ * Renders plain text, and protects the values, operations and calls in it from browser translation,
+ * so that they still match the diagrams. They are styled like the surrounding words.
  */
 export function TextWithValues({ text, values }: TextWithValuesProps): ReactNode {
   const ofScreen = useContext(ValueNamesContext);
-  // Each new pattern has to be compiled, which is slow, so it names only the values that need it.
+  // Compiling a new regular expression is slow, so leave out the values that `CODE` already
+  // matches.
   const words = (values ?? ofScreen).filter((value) => value !== '' && !WHOLE_CODE.test(value));
   const longestFirst = words.toSorted((a, b) => b.length - a.length);
   const names = [...CODE, ...longestFirst.map(escapePattern)].join('|');

@@ -3,11 +3,11 @@ import './badges.css';
 
 interface ValueChipProps {
   readonly text: string;
-  /** Selects the value's colour; null for the no-op's. */
+  /** The index of the value's colour, or null for a no-op. */
   readonly styleIndex: number | null;
 }
 
-/** A proposed value, as it looks in every diagram. */
+/** A proposed value shown as a coloured chip, which looks the same in every diagram. */
 export function ValueChip({ text, styleIndex }: ValueChipProps): ReactNode {
   return (
     <span className="value-chip" data-look={styleIndex ?? 'none'} translate="no">
@@ -17,7 +17,7 @@ export function ValueChip({ text, styleIndex }: ValueChipProps): ReactNode {
 }
 
 interface ValueMentionProps extends ValueChipProps {
-  /** What follows the value, and must stay on its line. */
+  /** The punctuation that follows the value. It is kept on the same line as the chip. */
   readonly punctuation?: string;
 }
 

@@ -4,12 +4,15 @@ import './verdictBox.css';
 
 const ICONS = { right: Check, wrong: X, shown: Lightbulb };
 
-/** An answer that is only shown is neither right nor wrong. */
+/**
+ * The kind of feedback on an answer. `shown` means that the solution was revealed, so the answer is
+ * neither right nor wrong.
+ */
 export type VerdictKind = keyof typeof ICONS;
 
 interface VerdictBoxProps {
   readonly kind: VerdictKind;
-  /** The verdict, and then its reason. */
+  /** The verdict on the answer, followed by its explanation. */
   readonly children: ReactNode;
 }
 

@@ -1,8 +1,7 @@
 /**
- * Copies text to the clipboard. Returns false where the browser refuses, as on a plain HTTP host,
- * and then selects `field` for copying by hand.
- *
- * Call it from the click, before any `await`, after which Safari refuses to copy.
+ * Copies text to the clipboard. If the browser refuses, as it does on a plain HTTP host, this
+ * selects `field` for copying by hand and returns false. Call it directly from the click handler,
+ * because Safari refuses to copy after an `await`.
  */
 export async function copyText(text: string, field: HTMLInputElement | null): Promise<boolean> {
   try {

@@ -1,9 +1,15 @@
-/** A button that may be pressed twice in a row. One that switches something would only take its first click back. */
+/**
+ * Selects the buttons on which a double click counts as two clicks. Toggle buttons are excluded,
+ * because the second click would only undo the first.
+ */
 const REPEATABLE = 'button:not([aria-pressed], [aria-expanded], [aria-checked])';
 
 const CONTROL = 'button, [role="grid"]';
 
-/** The click that counted last: the name of its button, or null if it was on anything else. */
+/**
+ * The last click that was not ignored. `name` is the label of its button, or null if it was not on
+ * a repeatable button. `isPreview` means that it only previewed an action.
+ */
 let last: { readonly name: string | null; readonly isPreview: boolean } | null = null;
 
 function findButtonName(target: EventTarget | null): string | null {
@@ -13,14 +19,18 @@ function findButtonName(target: EventTarget | null): string | null {
   return name === 'Pause' ? 'Play' : name;
 }
 
-/** Says that the current click has only shown what a second one will do, as a first tap does. */
+/**
+ * Records that the current click only previewed an action, as a first tap does. The next click then
+ * counts, even if the two form a double click.
+ */
 export function awaitSecondClick(): void {
   last = { name: null, isPreview: true };
 }
 
 /**
- * Makes a double click one move. Its first click may put something else under the pointer, so the
- * second counts only on a button of the same name. *Play* and *Pause* are one button.
+ * Makes a double click count as one click across the page. The first click may put something else
+ * under the pointer, so the second counts only if both were on a button with the same label. *Play*
+ * and *Pause* count as the same button.
  * @returns a function that removes the listeners
  */
 export function ignoreSecondClicks(): () => void {
@@ -37,7 +47,10 @@ export function ignoreSecondClicks(): () => void {
   }
 
   let isOnControl = false;
-  /** A double click that begins on a control selects no text, neither there nor in what takes its place. */
+  /**
+   * Keeps a double click that begins on a control from selecting text, either in the control or in
+   * whatever replaces it after the first click.
+   */
   function onMouseDown(event: MouseEvent): void {
     if (event.detail > 1 && isOnControl) event.preventDefault();
     else isOnControl = event.target instanceof Element && event.target.closest(CONTROL) !== null;

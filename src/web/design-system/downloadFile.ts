@@ -1,4 +1,7 @@
-/** Safari may read a download's address only after the click has returned, or after the user has agreed. */
+/**
+ * How long a download's object URL stays valid. Safari may read the URL only after the click has
+ * returned, or after the user has allowed the download.
+ */
 const REVOKE_DELAY_MS = 60_000;
 
 export function downloadFile(name: string, type: string, text: string | Blob): void {

@@ -1,7 +1,7 @@
 /**
- * Moves the focus to an element that is no control, so that a screen reader goes on from there. It
- * is focusable only until it is left, so that clicks on it focus nothing.
- * @param name its accessible name meanwhile, if it has none
+ * Moves the focus to a non-interactive element, so that a screen reader continues from there. The
+ * element is focusable only until it loses the focus, so that later clicks do not focus it.
+ * @param name a temporary accessible name, used if the element has no `aria-label`
  */
 export function focusPlace(place: HTMLElement, name?: string): void {
   const attributes = { tabindex: '-1', 'data-arrived': '', ...(name && { 'aria-label': name }) };
@@ -9,7 +9,7 @@ export function focusPlace(place: HTMLElement, name?: string): void {
   for (const [key, value] of added) place.setAttribute(key, value);
   place.focus({ preventScroll: true });
   function restore(): void {
-    // The window has lost the focus, and will return it here.
+    // Only the window lost the focus, and the browser will return it to this element.
     if (document.activeElement === place) return;
     for (const [key] of added) place.removeAttribute(key);
     place.removeEventListener('blur', restore);

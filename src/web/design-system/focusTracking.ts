@@ -1,5 +1,6 @@
 /**
- * Elements that were focused by a pointer. They show no focus ring, so keys must not act on them.
+ * The elements that were focused with a mouse or touch. They show no focus ring, so key presses
+ * must not activate them.
  */
 const pointerFocused = new WeakSet<Element>();
 
@@ -28,13 +29,20 @@ export function restoreFocus(
   if (to && wasFocusedByPointer) pointerFocused.add(to);
 }
 
-/** Also needed for a control that has replaced the one that the pointer pressed. */
+/**
+ * Records that an element was focused with a mouse or touch. Also call this for a control that has
+ * replaced the one that was pressed.
+ */
 export function recordPointerPress(pressed: HTMLElement | SVGElement): void {
   pointerFocused.add(pressed);
   if (!pressed.closest(OVERLAY)) lastPageFocus = pressed;
 }
 
-/** @returns a function that removes the listeners */
+/**
+ * Starts tracking whether each element was focused by pointer or by keyboard, and which element
+ * outside dialogs and menus had the focus last.
+ * @returns a function that removes the listeners
+ */
 export function trackFocusOrigin(): () => void {
   // Recorded on pointerdown, because a menu takes focus before its trigger receives it.
   const onPointerDown = ({ target }: PointerEvent) => {
@@ -46,8 +54,8 @@ export function trackFocusOrigin(): () => void {
   const onMouseUp = () => {
     if (document.activeElement) pointerFocused.add(document.activeElement);
   };
-  // `:focus-visible` reveals the origin only on arrival: after any key press, browsers show the
-  // ring wherever the focus is.
+  // `:focus-visible` shows how an element was focused only at this moment. After any key press,
+  // browsers show the ring wherever the focus is.
   const onFocusIn = ({ target }: FocusEvent) => {
     if (!(target instanceof HTMLElement || target instanceof SVGElement)) return;
     // Focus that returns from a menu keeps its earlier origin.

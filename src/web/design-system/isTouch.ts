@@ -1,6 +1,9 @@
 import type { SyntheticEvent } from 'react';
 
-/** A pen counts too, because many pens cannot hover. */
+/**
+ * Whether the event comes from a finger or a pen. A pen counts as touch, because many pens cannot
+ * hover.
+ */
 export const isTouch = ({ nativeEvent }: SyntheticEvent): boolean =>
   'pointerType' in nativeEvent &&
   (nativeEvent.pointerType === 'touch' || nativeEvent.pointerType === 'pen');

@@ -3,7 +3,10 @@ import { isJsonEqual } from '#lib/json';
 
 type WithChildren<Props> = Props & { readonly children?: ReactNode };
 
-/** Like `memo`, for a component whose props are plain data that each step builds anew. */
+/**
+ * Like React's `memo`, but compares props by value. Use it for a component whose props are plain
+ * data that is rebuilt on every step of the simulation.
+ */
 export function memoByValue<Props extends object>(
   View: FunctionComponent<Props>,
 ): NamedExoticComponent<Props> {

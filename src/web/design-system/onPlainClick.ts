@@ -1,6 +1,9 @@
 import type { MouseEvent } from 'react';
 
-/** Leaves clicks that open a new tab or window to the browser. */
+/**
+ * Creates a click handler for a link, which calls `open` instead of navigating. Clicks with Ctrl,
+ * Cmd or Shift are left to the browser, so that they open a new tab or window.
+ */
 export const onPlainClick =
   (open: () => void) =>
   (event: MouseEvent): void => {

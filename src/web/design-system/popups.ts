@@ -1,17 +1,21 @@
 import { isInside } from './useWindowKeys.ts';
-/** An open menu or popover. */
+/** The CSS selector for an open menu or popover. */
 export const POPUP = '[data-radix-popper-content-wrapper]';
 const DIAGRAM = '.timeline, .log, .cluster-diagram';
 
-/** Radix keeps the state of a popup to itself, but closes it on Escape. */
+/**
+ * Closes the open menu or popover by sending it an Escape key event, because Radix does not expose
+ * its state.
+ */
 export function closePopup(): void {
   const key = new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true });
   document.querySelector(POPUP)?.firstElementChild?.dispatchEvent(key);
 }
 
 /**
- * Nearly every click on a diagram changes the run. Popups are not modal, so the click that closes
- * one would do that too, and so would the Control-click that opens a context menu on a Mac.
+ * Keeps clicks that only open or close a menu from also acting on a diagram, where nearly every
+ * click changes the run. Popups are not modal, so the click that dismisses one would otherwise
+ * reach the diagram. So would the Control-click that opens a context menu on a Mac.
  * @returns a function that removes the listeners
  */
 export function ignoreMenuClicksOnDiagrams(): () => void {
@@ -26,7 +30,8 @@ export function ignoreMenuClicksOnDiagrams(): () => void {
     const isForMenu = isByPointer && (hadPopup || event.ctrlKey);
     if (!isForMenu || !isInside(event.target, DIAGRAM)) return;
     event.stopPropagation();
-    // After a touch, the popup was waiting for this click.
+    // After a touch, Radix closes the popup on this click, which was just stopped. Close it here
+    // instead.
     if (!event.ctrlKey) closePopup();
   }
 

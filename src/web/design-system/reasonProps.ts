@@ -3,7 +3,10 @@ interface ReasonProps {
   readonly 'aria-description': string | undefined;
 }
 
-/** Makes an element explain itself. `ReasonCard` shows the sentence, and screen readers read it. */
+/**
+ * Returns the props that give an element an explanation. `ReasonCard` shows the sentence as a
+ * tooltip, and screen readers read it as the element's description.
+ */
 export function getReasonProps(reason: string | undefined): ReasonProps {
   return { 'data-reason': reason, 'aria-description': reason };
 }

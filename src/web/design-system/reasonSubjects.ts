@@ -1,12 +1,17 @@
 import { createStore, type StoreApi } from 'zustand';
 
-/** What the reason card explains. */
+/**
+ * An element for which the explanatory tooltip (`ReasonCard`) is shown, with the tooltip's content.
+ */
 export interface ReasonSubject {
   readonly reason: string;
   readonly element: Element;
-  /** Further elements that the card must not cover. */
+  /** Further elements that the tooltip must not cover. */
   readonly parts?: readonly Element[];
-  /** A diagram that the user is about to change. The card stays above it, where there is room. */
+  /**
+   * The diagram that the user is about to change by clicking. The tooltip is placed above this
+   * diagram if there is space.
+   */
   readonly diagram?: Element | null;
   /** What a click or Enter will do, such as "drop it". */
   readonly action?: string | undefined;
@@ -17,19 +22,28 @@ export interface ReasonSubject {
 
 interface ReasonSubjects {
   readonly pointed: ReasonSubject | null;
-  /** A timeline finds its target by geometry, and reports it here. */
+  /**
+   * The item that the user has hovered over or reached by keyboard in a timeline. A timeline finds
+   * that item from coordinates rather than from DOM events, and reports it here.
+   */
   readonly aimed: ReasonSubject | null;
   readonly focused: ReasonSubject | null;
 }
 
-/** A pointer that only passes by should neither flash an explanation nor pay for its layout. */
+/**
+ * How long the pointer must hover before an explanation appears. A pointer that only passes over an
+ * element should neither flash a tooltip nor cause the work of laying one out.
+ */
 export const POINTING_DELAY_MS = 200;
 
 export const NO_SUBJECTS: ReasonSubjects = { pointed: null, aimed: null, focused: null };
 
 export const reasonSubjects: StoreApi<ReasonSubjects> = createStore(() => NO_SUBJECTS);
 
-/** The pointer comes before the keyboard. */
+/**
+ * Returns the item that the tooltip should explain. An item under the pointer takes priority over
+ * one reached by keyboard.
+ */
 export function selectSubject({ pointed, aimed, focused }: ReasonSubjects): ReasonSubject | null {
   return aimed?.isByKeyboard ? (pointed ?? aimed) : (aimed ?? pointed ?? focused);
 }

@@ -1,6 +1,6 @@
 import type { Size } from '#lib/geometry';
 
-/** Clockwise from the top left. */
+/** The radii of a box's four corners, clockwise from the top left. */
 export type CornerRadii = readonly [number, number, number, number];
 
 /** Scales all radii down if any would overlap, as CSS does. */
@@ -29,5 +29,5 @@ export function getRoundedBoxPath(
   ].join('');
 }
 
-/** Rounds to a hundredth of a pixel. */
+/** Formats a coordinate for an SVG path, rounded to a hundredth of a pixel. */
 export const formatSvgNumber = (value: number): string => String(Math.round(value * 100) / 100);

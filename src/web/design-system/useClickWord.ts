@@ -1,5 +1,5 @@
 import { useMediaQuery } from './useMediaQuery.ts';
 
-/** The word with which a hint asks for a click on this device. */
+/** Returns "Tap" on a touch device and "Click" otherwise, for use in hints. */
 export const useClickWord = (): 'Click' | 'Tap' =>
   useMediaQuery('(pointer: coarse)') ? 'Tap' : 'Click';

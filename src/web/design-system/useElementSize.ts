@@ -13,7 +13,10 @@ export function useElementSize<T extends HTMLElement>(): readonly [
   return [useResizeObserver<T>(update), size];
 }
 
-/** Reports an element's size when it mounts, when it is resized, and to each new callback. */
+/**
+ * Calls `onSize` with an element's size when the element mounts, when it is resized, and when
+ * `onSize` changes. Returns the ref to attach to the element.
+ */
 export function useResizeObserver<T extends HTMLElement>(
   onSize: (size: Size) => void,
 ): RefObject<T | null> {

@@ -2,14 +2,17 @@ import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { clamp, type Point } from '#lib/geometry';
 import { type ReasonSubject, reasonSubjects } from './reasonSubjects.ts';
 
-/** A pointer that has not moved for so long has arrived at what it wants. */
+/** How long the pointer must stay still before we assume that it has reached its target. */
 const REST_MS = 300;
 
-/** A card as it was when the pointer set out for it. */
+/** A tooltip that is kept open, as it was when the pointer started to move towards it. */
 interface HeldCard {
   readonly subject: ReasonSubject;
   readonly box: DOMRect;
-  /** From the pointer to the card, at that moment. */
+  /**
+   * The distance from the pointer to the tooltip when the pointer started to move towards it, in
+   * px.
+   */
   readonly distance: number;
 }
 
@@ -17,11 +20,12 @@ const getDistance = ({ x, y }: Point, box: DOMRect): number =>
   Math.hypot(x - clamp(x, box.left, box.right), y - clamp(y, box.top, box.bottom));
 
 /**
- * Keeps a card in place while the mouse moves to it and over it, so that it can be read with a
- * magnifier. The card takes no pointer events, because what lies under it must stay clickable. It
- * gives way once the mouse rests on something there that has an explanation of its own.
- * @param subject what the mouse points at
- * @returns the held card, and a function that lets it go
+ * Keeps a tooltip open and in place while the mouse moves towards it and over it, so that it can be
+ * read with a screen magnifier. The tooltip ignores pointer events, because the content under it
+ * must stay clickable. It is released when the mouse stops over such content that has its own
+ * explanation.
+ * @param subject the hovered element and its explanation
+ * @returns the tooltip that is being kept open, if any, and a function that releases it
  */
 export function useHeldCard(
   card: RefObject<HTMLElement | null>,
@@ -31,7 +35,10 @@ export function useHeldCard(
   const lastPoint = useRef<Point>({ x: 0, y: 0 });
   const restTimer = useRef<number>(undefined);
 
-  /** A card that is still fading in belongs to something that the pointer only passes. */
+  /**
+   * Returns the tooltip that is fully shown, if any. One that is still fading in is ignored,
+   * because the pointer is only passing over its element.
+   */
   function findShownCard(): HeldCard | null {
     const element = card.current;
     if (!subject || !element || element.getAnimations().length > 0) return null;

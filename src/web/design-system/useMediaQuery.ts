@@ -2,7 +2,10 @@ import { useCallback, useContext, useMemo, useSyncExternalStore } from 'react';
 import { BREAKPOINTS } from './breakpoints.ts';
 import { SheetContext } from './sheetContext.ts';
 
-/** The queries that diagrams ask, and that have one answer on a sheet. */
+/**
+ * Fixed results for the media queries that diagrams use. They apply inside a static slide (a
+ * thumbnail, handout or export), whose layout must not depend on the window.
+ */
 const ON_A_SHEET: Readonly<Record<string, boolean>> = {
   [BREAKPOINTS.phone]: false,
   [BREAKPOINTS.portrait]: false,

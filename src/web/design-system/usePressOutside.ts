@@ -1,7 +1,10 @@
 import { useEffect, useEffectEvent } from 'react';
 import { isInside } from './useWindowKeys.ts';
 
-/** While `isActive`, calls back when a pointer is pressed anywhere but in an element that matches the selector. */
+/**
+ * While `isActive` is true, calls `callback` on each pointer press outside the elements that match
+ * `selector`.
+ */
 export function usePressOutside(selector: string, isActive: boolean, callback: () => void): void {
   const onPress = useEffectEvent(({ target }: PointerEvent) => {
     if (!isInside(target, selector)) callback();

@@ -1,10 +1,10 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 
 /**
- * Returns the React key of each item in a list. An item that stays keeps its key, and a new item
- * takes over the key of one that left the same place, because updating an element costs less than
- * replacing or moving it. Nothing is taken over while focus is inside `container`, so a focused
- * element keeps its meaning.
+ * Returns a React key for each item in a list. An item that stays in the list keeps its key. A new
+ * item reuses the key of an item that was removed from the same position, because updating an
+ * element is cheaper than replacing or moving it. No keys are reused while the focus is inside
+ * `container`, so that a focused element never turns into a different item.
  */
 export function useRecycledKeys<Id>(
   ids: readonly Id[],
@@ -16,7 +16,10 @@ export function useRecycledKeys<Id>(
   const staying = new Set(ids);
   const hasFocus = Boolean(container.current?.contains(document.activeElement?.parentNode ?? null));
   let highestKey = previous.keys.reduce((a, b) => Math.max(a, b), 0);
-  /** The first previous item after those that were kept or taken over. */
+  /**
+   * The index, in the previous list, of the first item after those whose keys have been kept or
+   * reused so far.
+   */
   let next = 0;
   const keys = ids.map((id) => {
     const isNextFree = !hasFocus && !staying.has(previous.ids[next] as Id);

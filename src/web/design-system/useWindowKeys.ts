@@ -2,17 +2,25 @@ import { useEffectEvent, useLayoutEffect } from 'react';
 
 interface WindowKeyOptions {
   readonly type?: 'keydown' | 'keyup';
-  /** Handles a key before the focused element does. */
+  /**
+   * Whether to listen in the capture phase, so that the handler runs before the focused element's.
+   */
   readonly capture?: boolean;
   /** A selector for elements that handle their own keys, such as dialogs and text fields. */
   readonly ignoreIn?: string;
-  /** Silences all other listeners of this kind, as a modal dialog would. */
+  /**
+   * Whether to suspend all non-exclusive `useWindowKeys` handlers while this one is mounted, as a
+   * modal dialog would.
+   */
   readonly isExclusive?: boolean;
 }
 
 let exclusiveCount = 0;
 
-/** Listens for keys in the whole window, starting before the first paint so that none is lost. */
+/**
+ * Listens for key events on the window. The listener is added before the first paint, so that no
+ * key press is missed.
+ */
 export function useWindowKeys(
   handler: (event: KeyboardEvent) => void,
   { type = 'keydown', capture = false, ignoreIn, isExclusive = false }: WindowKeyOptions = {},
@@ -32,10 +40,13 @@ export function useWindowKeys(
   }, [type, capture, isExclusive]);
 }
 
-/** The key code of a key that an input method has handled. */
+/** The `keyCode` that browsers report for a key handled by an input method editor (IME). */
 const INPUT_METHOD_KEY_CODE = 229;
 
-/** Whether the key belongs to an input method. Safari ends the composition before it reports the Enter that did so. */
+/**
+ * Whether the key event is part of composing text with an input method editor (IME). It also checks
+ * the key code, because Safari ends the composition before it reports the Enter key that ended it.
+ */
 export const isComposing = (event: KeyboardEvent): boolean =>
   event.isComposing || event.keyCode === INPUT_METHOD_KEY_CODE;
 

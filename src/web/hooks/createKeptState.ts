@@ -3,13 +3,13 @@ import { createStore, useStore } from 'zustand';
 
 interface KeptState<State> {
   (owner: object): readonly [State, StoreApi<State>['setState']];
-  /** The owner's store, for code outside React. */
+  /** Returns the store that belongs to `owner`, for use outside React. */
   getStore(owner: object): StoreApi<State>;
 }
 
 /**
  * Creates a hook for state that belongs to an object, such as a run, rather than to a component.
- * It survives when a panel is enlarged or moved.
+ * The state survives remounting, as when a panel is maximized or moved.
  */
 export function createKeptState<State extends object>(initial: State): KeptState<State> {
   const stores = new WeakMap<object, StoreApi<State>>();

@@ -6,7 +6,10 @@ import { explainServer } from '../diagrams/cluster/model/serverReason.ts';
 import type { ClusterTarget } from '../diagrams/cluster/types.ts';
 import { useSession, useSessionPart } from './useSession.ts';
 
-/** What pointing at a message or server says in a cluster whose cards show `slot`. */
+/**
+ * Returns a function that gives the tooltip text for a message or server in the cluster diagram.
+ * @param slot the slot whose state the servers' cards show
+ */
 export function useClusterReasons(slot: number): (target: ClusterTarget) => string | null {
   const records = useSessionPart('record');
   const snapshot = useSession((state) => state.snapshot);

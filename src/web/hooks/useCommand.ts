@@ -33,7 +33,10 @@ export function useCommandTitle(command: Pick<Command<never>, 'hint' | 'keys' | 
   return formatCommandTooltip(command, stepping, preferences);
 }
 
-/** Binds a page command to a button. Pass `panel` if the button is inside one. */
+/**
+ * Returns the label, tooltip, enabled state and click handler for a button that runs a page
+ * command. Pass `panel` if the button is inside a panel.
+ */
 export function useCommand(id: PageCommandId, panel?: PanelName) {
   const session = usePageSession();
   const command = getPageCommand(id);

@@ -6,6 +6,9 @@ import {
   subscribeToProgress,
 } from '../services/course/courseProgress.ts';
 
-/** Follows this tab and the others. Outside a browser there is no progress. */
+/**
+ * Returns the user's saved progress in the course, and re-renders when any browser tab changes it.
+ * Outside a browser, the progress is empty.
+ */
 export const useCourseProgress = (): CourseProgress =>
   parseProgress(useSyncExternalStore(subscribeToProgress, readProgressText, () => ''));

@@ -4,14 +4,20 @@ import { isRunSlide, startsNewRun, type TextSlide } from '#engine/session/lesson
 import { useSession, useSessionPart } from './useSession.ts';
 
 interface DeckSlide {
-  /** Null on a slide with diagrams. */
+  /** The current slide if it has only text, or null if it has diagrams. */
   readonly textSlide: TextSlide | null;
   readonly isNewRun: boolean;
-  /** The run has not reached the slide yet, and must not be shown. */
+  /**
+   * Whether the run has yet to reach the current slide. Its diagrams must not be shown until then.
+   */
   readonly isPending: boolean;
 }
 
-/** What the playlist, if there is one, adds to the current slide. */
+/**
+ * Returns what the playlist (a sequence of scenarios presented as one deck) says about the current
+ * slide: whether it is a text slide, starts a new run, or is still loading. Without a playlist,
+ * none of these applies.
+ */
 export function useDeckSlide(): DeckSlide {
   const playlist = useStore(useSessionPart('order'));
   const slide = playlist?.slides[playlist.at];

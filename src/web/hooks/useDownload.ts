@@ -10,13 +10,19 @@ type Loader<Module = unknown> = () => Promise<Module>;
 const downloaded = new WeakMap<Loader, unknown>();
 const downloadCount = createStore<number>(() => 0);
 
-/** A part that arrives sooner needs no notice. */
+/** How long a module may take to download before the user is told that it is loading. */
 const LATE_AFTER_MS = 1000;
 
-/** How many of the parts that are wanted now are late. */
+/**
+ * The number of modules that are needed now and have been downloading for longer than
+ * `LATE_AFTER_MS`.
+ */
 export const lateDownloads = createStore<number>(() => 0);
 
-/** @returns a function that ends the wait */
+/**
+ * Starts timing a download, and counts it in `lateDownloads` once it is slow.
+ * @returns a function to call when the download has ended or is no longer needed
+ */
 function startWaiting(): () => void {
   let isLate = false;
   const timer = setTimeout(() => {
@@ -30,7 +36,10 @@ function startWaiting(): () => void {
   };
 }
 
-/** Lets `useDownload` return the module in its first render. For start-up, when the page is known to be reachable. */
+/**
+ * Downloads a module ahead of time, so that `useDownload` returns it in its first render. Use this
+ * at start-up, when the server is known to be reachable.
+ */
 export async function preloadPart(load: Loader): Promise<void> {
   downloaded.set(load, await load());
 }
@@ -41,14 +50,18 @@ async function download(load: Loader): Promise<void> {
   downloadCount.setState(downloadCount.getState() + 1);
 }
 
-/** The module, once something else has downloaded it. This never asks the network itself. */
+/**
+ * Returns a lazily loaded module once other code has downloaded it, and undefined until then. It
+ * never starts a download itself.
+ */
 export const useDownloaded = <Module>(load: Loader<Module>): Module | undefined =>
   useStore(downloadCount, () => downloaded.get(load) as Module | undefined);
 
 /**
- * The module of a dynamic import, or undefined until it has arrived. `load` must be a constant, or
- * null while the module is not wanted.
- * @param onFailure undoes what asked for the module, before the error is reported
+ * Downloads a module with a dynamic import and returns it, or undefined until it has arrived.
+ * @param load a constant function that imports the module, or null while the module is not needed
+ * @param onFailure undoes the action that needed the module. It is called before the error is
+ *   reported.
  */
 export function useDownload<Module>(
   load: Loader<Module> | null,
@@ -78,11 +91,11 @@ export function useDownload<Module>(
 }
 
 /**
- * Downloads a closed part's module in the background, so that it opens at once and without a
- * connection. A failure is reported only if the part is opened and fails again.
+ * Downloads the module of a closed panel or dialog in the background, so that it later opens at
+ * once, even offline. A failure is reported only if the user opens it and the download fails again.
  */
 export function usePrefetch(load: Loader): void {
-  // An embed downloads only what it shows.
+  // An embedded app downloads only what it shows.
   const isEmbedded = useEmbeddedIn() !== null;
   useEffect(() => {
     if (isEmbedded) return;

@@ -6,13 +6,16 @@ import { handleClickerKey, handleGlobalKey } from '../services/commands/keyDispa
 import { getCommandContext } from './useCommand.ts';
 import { usePageSession } from './useSession.ts';
 
-/** Dialogs and menus handle all keys themselves. */
+/**
+ * Selects dialogs and menus. They handle all keys themselves, so the page's shortcuts do not apply
+ * in them.
+ */
 const OVERLAY = 'dialog, [role="menu"]';
 const CHOICE_INPUT = 'select, input:is([type="range"], [type="checkbox"], [type="radio"])';
-/** Keys typed here are text, not shortcuts. */
+/** Selects text fields, in which key presses are typing rather than shortcuts. */
 const TEXT_INPUT = `input:not(${CHOICE_INPUT}), textarea, [contenteditable]`;
 const PRESSABLE = 'button, [role="button"], a[href], summary, [role="tab"]';
-/** Elements that use arrow keys and the like themselves. */
+/** Selects the elements that handle arrow keys and other navigation keys themselves. */
 const CONTROL = `${CHOICE_INPUT}, button, summary, .log-grid *`;
 
 const ACTIVATION_KEY = /^(Space|Enter)$/;
@@ -39,7 +42,10 @@ export function useKeyboardShortcuts(): void {
     event.stopImmediatePropagation();
   }
 
-  /** After a click, focus remains on the clicked element or its replacement. */
+  /**
+   * Sends keys to the page's shortcuts while the focus is on a clicked control. A click leaves the
+   * focus on the control or its replacement, which would otherwise take keys such as Space.
+   */
   function onKeyAfterClick(event: KeyboardEvent): void {
     const { activeElement: element } = document;
     if (
@@ -75,6 +81,9 @@ export function useKeyboardShortcuts(): void {
   useWindowKeys(onKeyDown, { ignoreIn: `${OVERLAY}, ${TEXT_INPUT}` });
 }
 
-/** An open select uses the keys to choose an option. */
+/**
+ * Whether the element is a `<select>` with its list open. It then needs the keys for choosing an
+ * option.
+ */
 const isOpenSelect = (element: Element | null): boolean =>
   CSS.supports('selector(:open)') && element?.matches('select:open') === true;

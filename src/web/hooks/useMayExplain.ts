@@ -1,4 +1,7 @@
 import { useSession } from './useSession.ts';
 
-/** Whether pointing may give reasons. While a question is open, one could give its answer away. */
+/**
+ * Whether hovering may show explanations. They are off while a quiz question is open, because they
+ * could give away its answer.
+ */
 export const useMayExplain = (): boolean => useSession(({ lesson }) => !lesson.question);

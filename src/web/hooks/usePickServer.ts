@@ -1,7 +1,10 @@
 import type { Address } from '#simulator/address';
 import { usePageSession } from './useSession.ts';
 
-/** Picking a server selects it, as the log does, so the other panels show the same one. */
+/**
+ * Returns a function that selects a server for the whole session, as a click in the log does, so
+ * that all panels show the same server. A selected slot stays selected.
+ */
 export function usePickServer(): (server: Address | null) => void {
   const { store, select } = usePageSession();
   return function pick(server) {

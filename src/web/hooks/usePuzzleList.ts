@@ -3,7 +3,7 @@ import { useSessionPart } from './useSession.ts';
 import { useSolvedPuzzles } from './useSolvedPuzzles.ts';
 
 export interface ListedPuzzle extends Puzzle {
-  /** From 1. */
+  /** The puzzle's position in the list, starting at 1. */
   readonly number: number;
   readonly title: string;
   readonly isSolved: boolean;

@@ -2,7 +2,12 @@ import { useStore } from 'zustand';
 import { findWayToLink, findWayToSlide } from '../services/course/wayBack.ts';
 import { useSession, useSessionPart } from './useSession.ts';
 
-/** The button that returns to the last slide, or to the slide that links to the open scenario. */
+/**
+ * Returns the label and click handler of a button that goes back to a lesson, or null if there is
+ * no lesson to go back to.
+ * @param to `slide` for the slide that was presented last, or `link` for the slide that links to
+ *   the open scenario
+ */
 export function useReturnToLesson(
   to: 'slide' | 'link',
 ): { readonly label: string; go(): void } | null {

@@ -1,6 +1,9 @@
 import { useSyncExternalStore } from 'react';
 import { parseSolvedIds, storedSolvedIds } from '../services/puzzles/solvedPuzzles.ts';
 
-/** The ids of the solved puzzles, from this tab and the others. Outside a browser there are none. */
+/**
+ * Returns the ids of the solved puzzles, and re-renders when any browser tab changes them. Outside
+ * a browser, the list is empty.
+ */
 export const useSolvedPuzzles = (): readonly string[] =>
   parseSolvedIds(useSyncExternalStore(storedSolvedIds.subscribe, storedSolvedIds.read, () => ''));

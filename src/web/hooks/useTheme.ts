@@ -8,7 +8,10 @@ export function usePreferredTheme(): void {
   useApplyTheme(useSession((state) => state.preferences.theme));
 }
 
-/** Printing always uses the light theme, and forced colours mode follows the system. */
+/**
+ * Applies a theme to the document. The chosen theme is overridden when printing, which uses the
+ * light theme, and in forced colours mode, which follows the system.
+ */
 export function useApplyTheme(chosen: Preferences['theme']): void {
   const dark = useMediaQuery('(prefers-color-scheme: dark)');
   const forced = useMediaQuery('(forced-colors: active)');

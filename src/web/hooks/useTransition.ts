@@ -14,12 +14,17 @@ import { msToMicros } from '#simulator/time';
 import type { TimelineMotion } from '../diagrams/timeline/layout/geometry/motion.ts';
 import { useRenderClock, useSession, useSessionPart } from './useSession.ts';
 
-/** What the cluster and the log draw at this point of a transition. */
+/**
+ * What the cluster diagram and the log should draw at the current moment of an animated transition
+ * between slides.
+ */
 export interface TransitionFrame {
-  /** Null at rest. */
+  /** The current phase of the transition, or null if no transition is running. */
   readonly phase: TransitionPhase | null;
   readonly snapshot: Snapshot;
-  /** What differs from this snapshot has just changed, and lights up. */
+  /**
+   * The previous snapshot, if the state has just changed. Whatever differs from it is highlighted.
+   */
   readonly before: Snapshot | null;
 }
 
@@ -34,7 +39,10 @@ export function useTransitionFrame(): TransitionFrame {
     : { phase, snapshot: to, before: from };
 }
 
-/** What moves a timeline's messages, on every screen: the transition if there is one, or else the clock. */
+/**
+ * Returns the source of animation for the messages in a timeline. That is the slide transition
+ * while one is running, and otherwise the simulation clock.
+ */
 export function useTimelineMotion(): TimelineMotion {
   const { transition } = useSessionPart('lessonPlayer');
   const clock = useRenderClock();
@@ -59,9 +67,11 @@ export function useTimelineMotion(): TimelineMotion {
 }
 
 /**
- * Styles an element on every frame of a transition, without rendering. Set a style on the element
- * that moves: an inherited variable on a container would restyle everything in it.
- * @param draw must keep its identity; gets null at rest
+ * Calls `draw` on every frame of a slide transition to style an element without re-rendering. Set
+ * styles on the element that moves, because an inherited CSS variable on a container would restyle
+ * everything in it.
+ * @param draw must keep its identity across renders. It receives null when no transition is
+ *   running.
  */
 export function useTransitionStyle<T extends HTMLElement>(
   draw: (element: T, now: SlideTransition | null) => void,
@@ -78,13 +88,14 @@ export function useTransitionStyle<T extends HTMLElement>(
   return ref;
 }
 
-/** The share of a transition in which a new diagram fades in. */
+/** The fraction of a slide transition during which a new diagram fades in. */
 const FADE_SHARE = 0.2;
 const fadeIn = interpolateNumber(0.35, 1);
 
 /**
- * Marks the diagrams' container as busy during a transition, and fades new diagrams in.
- * @param changesDiagrams whether the transition began with other diagrams
+ * Returns a ref for the container of a slide's diagrams. During a slide transition, the container
+ * gets `aria-busy`, and new diagrams fade in.
+ * @param changesDiagrams whether the transition started from a slide with different diagrams
  */
 export function useDiagramsFade(
   changesDiagrams: (transition: SlideTransition) => boolean,

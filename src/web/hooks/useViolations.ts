@@ -4,7 +4,10 @@ import type { Violation } from '#engine/session/views/safety';
 import type { PropertyKind } from '#protocols/api/properties/property';
 import { useSession, useSessionPart } from './useSession.ts';
 
-/** All violations on the current branch, before and after the cursor, in time order. */
+/**
+ * Returns all safety violations on the current branch in time order, including those after the
+ * playback position.
+ */
 export function useBranchViolations(): readonly Violation[] {
   const { snapshotAt } = useSessionPart('record');
   const length = useSession((state) => state.length);
@@ -13,7 +16,10 @@ export function useBranchViolations(): readonly Violation[] {
   return useMemo(() => snapshotAt(length)?.violations ?? [], [snapshotAt, length, trace]);
 }
 
-/** The main violation of the next event that has any, or null. */
+/**
+ * Returns the next safety violation after the playback position, or null. If that event has
+ * several, this is the most important one.
+ */
 export function useNextViolation(): Violation | null {
   const eventIndex = useSession((state) => state.eventIndex);
   return (
@@ -21,7 +27,10 @@ export function useNextViolation(): Violation | null {
   );
 }
 
-/** The worse kind among the violations up to the cursor; null if there are none. */
+/**
+ * Returns the most serious kind of safety violation up to the playback position, or null if there
+ * is none. A wrong outcome is more serious than a broken rule.
+ */
 export function useViolationKind(): PropertyKind | null {
   return useSession(({ snapshot }) => getMainViolation(snapshot.violations)?.kind ?? null);
 }

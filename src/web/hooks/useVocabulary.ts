@@ -6,7 +6,10 @@ import { renderPhrase } from '#protocols/shared/phrase';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import { useSession, useSessionPart } from './useSession.ts';
 
-/** The current protocol's terms in the selected vocabulary. */
+/**
+ * Returns the current protocol's terms in the vocabulary that the user has selected, such as that
+ * of the papers or of DSLabs.
+ */
 export function useProtocolTerms(): ProtocolLabels {
   return useSession(({ snapshot, preferences }) =>
     getProtocolLabels(snapshot.protocol, preferences.words),
@@ -17,13 +20,19 @@ export function useProtocolTraits(): ProtocolTraits {
   return useSession(({ snapshot }) => getProtocol(snapshot.protocol));
 }
 
-/** Returns a function that turns a phrase into text in the selected vocabulary. */
+/**
+ * Returns a function that renders a phrase as text, using the Paxos terminology that the user has
+ * selected.
+ */
 export function usePhraseFormatter(): (phrase: PhraseOrString) => string {
   const vocabulary = useSession(({ preferences }) => preferences.words);
   return (phrase) => renderPhrase(phrase, vocabulary);
 }
 
-/** Returns a lookup of narrations by event index, and re-renders when the vocabulary changes. */
+/**
+ * Returns a function that looks up the description of an event by its index. The component
+ * re-renders when the user selects another Paxos terminology.
+ */
 export function useNarrationLookup(): CurrentBranchReader['narrationAt'] {
   useSession(({ preferences }) => preferences.words);
   return useSessionPart('record').narrationAt;

@@ -19,13 +19,13 @@ interface ClickActionButtonProps {
   readonly target: SelectionTarget;
   readonly name: string;
   readonly action: ClickAction;
-  /** Shift-click and Shift+Enter select the target instead. */
+  /** Whether Shift-click and Shift+Enter select the target instead of performing the action. */
   readonly canSelect?: boolean | undefined;
 }
 
 /**
- * Overlays a server, message or cell and previews what a click will do: on hover, on keyboard
- * focus, or on the first tap.
+ * A button laid over a server, a message or a log cell. It shows a label that previews what a click
+ * will do, on hover, on keyboard focus or on the first tap.
  */
 export function ClickActionButton({ target, name, action, canSelect }: ClickActionButtonProps) {
   const session = useDiagramSession();
@@ -46,13 +46,17 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
 
   usePressOutside('.click-action', isPreviewed && isPointed, () => preview(false));
 
-  // A press moves the focus, and the diagram that loses it clears the hover before the click comes.
+  // A press moves the focus, and the diagram that loses focus clears the hover before the click
+  // event fires.
   const wasPreviewedAtPress = useRef(false);
   function onPointerDown(): void {
     wasPreviewedAtPress.current = isPreviewed;
   }
 
-  /** A tap's click goes to whatever is under the finger by then, so the label has to be back. */
+  /**
+   * Shows the preview label again when a tap ends, if the press had hidden it. A tap's click event
+   * goes to whatever is under the finger at that time, so the label must be back by then.
+   */
   function onPointerUp(event: PointerEvent): void {
     if (isTouch(event) && wasPreviewedAtPress.current) preview(true);
   }
@@ -90,18 +94,25 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
 
 interface ServerClickActionProps extends Pick<ClickActionButtonProps, 'canSelect'> {
   readonly server: Address;
-  /** Tells this button from the one on the server's card. */
+  /**
+   * The diagram that shows this button. It is added to the accessible name, to distinguish the
+   * button from the one on the server's card.
+   */
   readonly place?: 'log' | 'timeline';
 }
 
-/** Overlays a server's card, or its name in the log or timeline. */
+/**
+ * The button that performs the click action for a server, such as crashing it. It is laid over the
+ * server's card, or over its name in the log or timeline.
+ */
 export const ServerClickAction = memo(function ServerClickAction({
   server,
   place,
   canSelect,
 }: ServerClickActionProps): ReactNode {
   const { atServer } = useContext(ClickActionsContext);
-  // Few steps change what a click does, so this follows only the label and finds the action when it is needed.
+  // Few events change what a click does, so subscribe only to the label and look up the action on
+  // click.
   const label = useSession(({ snapshot }) => atServer(snapshot, server)?.label);
   if (label === undefined) return null;
   const action: ClickAction = {

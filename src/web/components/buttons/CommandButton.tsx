@@ -5,7 +5,7 @@ import type { PageCommandId } from '../../services/commands/pageCommands.ts';
 interface CommandButtonProps {
   readonly command: PageCommandId;
   readonly className?: string;
-  /** The icon, and a label if there is room. */
+  /** The button's content: an icon, plus a text label if there is space for one. */
   readonly children: ReactNode;
 }
 

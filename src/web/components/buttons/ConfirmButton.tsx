@@ -3,7 +3,7 @@ import './confirmButton.css';
 
 interface ConfirmButtonProps {
   readonly label: string;
-  /** Says what will be lost. */
+  /** The confirmation question, which should say what will be lost. */
   readonly question: string;
   readonly confirmLabel: string;
   onConfirm(): void;
@@ -13,7 +13,7 @@ function reveal(button: HTMLElement | null): void {
   button?.scrollIntoView({ block: 'nearest' });
 }
 
-/** A button for what cannot be undone, which asks first. */
+/** A button for an action that cannot be undone. It asks for confirmation first. */
 export function ConfirmButton(props: ConfirmButtonProps): ReactElement {
   const { label, question, confirmLabel, onConfirm } = props;
   const [isAsking, setAsking] = useState(false);

@@ -3,7 +3,7 @@ import { downloadFile } from '../../design-system/downloadFile.ts';
 import type { StoredDraft } from '../../services/saving/savedRun.ts';
 import { createExportFileName } from '../../services/saving/sessionExport.ts';
 
-/** Saves a draft as a file. */
+/** A button that downloads a draft lesson as a JSON file. */
 export function DownloadDraftButton({ draft: { title, text } }: { readonly draft: StoredDraft }) {
   return (
     <button

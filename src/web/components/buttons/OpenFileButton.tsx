@@ -1,7 +1,7 @@
 import { type ComponentProps, useRef } from 'react';
 import { useSessionPart } from '../../hooks/useSession.ts';
 
-/** Opens local files: a scenario, a trace or a call history. */
+/** A button that opens local files: a scenario, a trace or a history of client calls. */
 export function OpenFileButton(button: ComponentProps<'button'>) {
   const { openFiles } = useSessionPart('scenarios');
   const file = useRef<HTMLInputElement>(null);

@@ -2,7 +2,10 @@ import type { ReactElement } from 'react';
 import { createLibraryScenario, LIBRARY_TITLE } from '#engine/session/sandbox/newRun';
 import { useSessionPart } from '../../hooks/useSession.ts';
 
-/** Opens the sandbox with a new run in which the user calls the Paxos library. */
+/**
+ * A button that opens the sandbox with a new run, in which the user calls the MIT lab's Paxos
+ * library directly.
+ */
 export function OpenLibraryButton(): ReactElement {
   const { goTo } = useSessionPart('screens');
   const open = (): void =>

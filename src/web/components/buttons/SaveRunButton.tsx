@@ -7,7 +7,7 @@ import { downloadRecording } from '../../services/saving/saveRecording.ts';
 export function SaveRunButton() {
   const session = useDiagramSession();
   const [status, setStatus] = useState('');
-  // The speaker window has only copies of the slides, and no run of the user's.
+  // The speaker window has only copies of the slides, so it has no run to save.
   if (!isPageSession(session)) return null;
 
   const save = (): void => {

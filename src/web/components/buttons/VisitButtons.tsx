@@ -2,7 +2,10 @@ import type { ReactNode } from 'react';
 import { canVisitSlot } from '#engine/session/state/visit';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
-/** Ends a visit to an earlier moment. */
+/**
+ * The *Back to the latest* button. It appears after the user has jumped to an earlier moment in the
+ * run, and returns to where they were before the jump.
+ */
 export function BackToLatestButton(): ReactNode {
   const { goBack } = useSessionPart('visits');
   const isVisiting = useSession(({ visitOrigin }) => visitOrigin !== null);
@@ -14,7 +17,10 @@ export function BackToLatestButton(): ReactNode {
   );
 }
 
-/** With Details, a click on a slot only selects it, and this goes to its round. */
+/**
+ * The *Go there* button, which jumps to the round of the selected slot. It is needed while the
+ * *Details* panel is open, because clicking a slot then only selects it.
+ */
 export function GoThereButton(): ReactNode {
   const { goToSlot } = useSessionPart('visits');
   const slot = useSession((state) => {

@@ -2,7 +2,10 @@ import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useReturnToLesson } from '../../hooks/useReturnToLesson.ts';
 
-/** Returns to the slide that was presented last, whatever the sandbox has run since. */
+/**
+ * A button that returns to the lesson slide that was presented last, even if the sandbox has opened
+ * other runs since.
+ */
 export function WayBackButton(): ReactNode {
   const wayBack = useReturnToLesson('slide');
   if (!wayBack) return null;

@@ -11,8 +11,8 @@ import { getClusterMenu } from '../../services/commands/clusterMenu.ts';
 import { CommandMenuItems, ContextMenuContent, ContextMenuTrigger } from './CommandContextMenu.tsx';
 
 /**
- * One context menu for the whole canvas. Its items depend on the server, message or link it was
- * opened on; the background has no menu.
+ * A single context menu for the whole cluster diagram. Its items depend on the server, message or
+ * network link on which it was opened. The background has no menu.
  */
 export function ClusterContextMenu({ children }: { children: ReactElement }) {
   const playback = useSessionPart('playback');
@@ -25,7 +25,10 @@ export function ClusterContextMenu({ children }: { children: ReactElement }) {
     pressed.current = parseMenuKey(findMenuKey(event.target));
   }
 
-  /** Pauses playback, so that a message does not arrive while its menu is open. */
+  /**
+   * Opens or closes the context menu. Playback pauses while it is open, so that a message cannot
+   * arrive while its menu is showing.
+   */
   function onOpenChange(open: boolean): void {
     setTarget(open ? pressed.current : null);
     if (open && pressed.current) {

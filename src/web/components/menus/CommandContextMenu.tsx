@@ -32,7 +32,10 @@ export function CommandContextMenu<T>({ title, children, ...items }: CommandCont
   );
 }
 
-/** Every context menu opens through this, so that it stays open when a long press ends. */
+/**
+ * The trigger to use for every context menu. It keeps the menu open when the user lifts their
+ * finger after a long press.
+ */
 export function ContextMenuTrigger(props: ContextMenu.ContextMenuTriggerProps): ReactElement {
   return <ContextMenu.Trigger asChild onTouchStartCapture={guardLongPress} {...props} />;
 }

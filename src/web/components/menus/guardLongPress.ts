@@ -1,6 +1,6 @@
 import type { TouchEvent } from 'react';
 
-/** A touch this long opens the context menu. */
+/** How long a touch must last to count as a long press, which opens the context menu. */
 const LONG_PRESS_MS = 600;
 
 /**

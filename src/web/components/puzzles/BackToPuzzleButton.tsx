@@ -3,7 +3,10 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useSessionPart } from '../../hooks/useSession.ts';
 
-/** In a lesson that was opened from a puzzle, returns to that puzzle with its faults. */
+/**
+ * The *Back to the puzzle* button, shown in a lesson that was opened from a puzzle. It reopens that
+ * puzzle with the faults that the player had already made.
+ */
 export function BackToPuzzleButton(): ReactNode {
   const { wayBack, goTo } = useSessionPart('screens');
   const place = useStore(wayBack, ({ puzzle }) => puzzle);

@@ -8,13 +8,18 @@ import { isRevealed } from '../../services/puzzles/puzzleHelp.ts';
 import { RichText } from '../RichText.tsx';
 import { RunCaption } from '../RunCaption.tsx';
 
-/** How Paxos coped or, at the end of a run that settles the puzzle, what that shows. It offers no remedies, since they are no moves. */
+/**
+ * The caption shown during a puzzle. It normally describes how Paxos coped with the player's
+ * faults. At the end of a run that settles the puzzle, it explains what that run shows. Unlike the
+ * sandbox's caption, it offers no buttons that fix a stuck request, because those are not moves in
+ * a puzzle.
+ */
 export function PuzzleCaption({ puzzle }: { readonly puzzle: OpenPuzzle }): ReactElement {
   const { beforeReplay, help } = useStore(useSessionPart('puzzleGame').store);
   const format = usePhraseFormatter();
   const caption = useSession(getCaption);
   const isAtEnd = useSession(({ eventIndex, length }) => eventIndex === length);
-  // The outcome would be told before the picture shows it.
+  // The usual caption would give away the outcome before the diagram shows it.
   if (beforeReplay) return <span>The run goes on from there…</span>;
   const ending = isRevealed(puzzle, help) ? puzzle.ending?.text : undefined;
   const lesson = puzzle.isSolved ? puzzle.challenge.after : ending;

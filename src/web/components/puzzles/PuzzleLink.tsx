@@ -7,7 +7,7 @@ import { findFirstUnsolvedPuzzle } from '../../services/puzzles/solvedPuzzles.ts
 import { createHash } from '../../services/url/urlOptions.ts';
 
 interface PuzzleLinkProps extends ComponentProps<'a'> {
-  /** By default, the first unsolved one. */
+  /** The puzzle to open. It defaults to the first unsolved puzzle. */
   readonly puzzle?: Puzzle;
 }
 

@@ -5,11 +5,11 @@ import { useEmbeddedIn } from '../../hooks/useEmbeddedIn.ts';
 import { usePuzzleList } from '../../hooks/usePuzzleList.ts';
 import { usePageSession } from '../../hooks/useSession.ts';
 
-/** The list of puzzles, where there is no sidebar for it. */
+/** A menu that lists the puzzles, for layouts that have no sidebar to list them in. */
 export function PuzzleMenu({ openId }: { readonly openId: string | null }): ReactNode {
   const { scenarios, screens, layout } = usePageSession();
   const puzzles = usePuzzleList();
-  // An embed may not replace its run.
+  // An embedded app may not replace its run, so it cannot open another puzzle.
   if (useEmbeddedIn() !== null) return null;
   const open = puzzles.find(({ id }) => id === openId);
   return (

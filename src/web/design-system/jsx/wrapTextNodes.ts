@@ -27,7 +27,10 @@ function wrapChildren(type: ElementType, children: ReactNode): ReactNode {
   return isTextOnly ? children.filter(isText).join('') : wrapTextRuns(type, children);
 }
 
-/** Children keep their indexes, because React identifies them by position. */
+/**
+ * Wraps each run of adjacent text children in a `<span>`, or a `<tspan>` in SVG text. The other
+ * children keep their indexes, because React identifies them by position.
+ */
 function wrapTextRuns(type: ElementType, children: readonly ReactNode[]): readonly ReactNode[] {
   const all = [...children];
   let textRun = '';
@@ -59,7 +62,7 @@ function wrapTextRuns(type: ElementType, children: readonly ReactNode[]): readon
 const isText = (child: ReactNode): child is string | number =>
   typeof child === 'string' || typeof child === 'number';
 
-/** Any rendered child that is not text. */
+/** Whether a child is an element or an array, as opposed to text or an empty value. */
 const isElement = (child: ReactNode) => typeof child === 'object' && child !== null;
 
 const mayHoldText = (child: ReactNode) => isText(child) || Array.isArray(child);

@@ -29,7 +29,10 @@ interface DrawingMenusProps {
   onChange(stops: readonly DraftStop[]): void;
 }
 
-/** The keys `draw`, `hide` and `machines` of a slide or question, as checkboxes. */
+/**
+ * The lesson editor's *Draw* and *Log fields* menus. Their checkboxes edit the `draw`, `hide` and
+ * `machines` keys of a slide or question.
+ */
 export function DrawingMenus(props: DrawingMenusProps): ReactElement {
   return (
     <>

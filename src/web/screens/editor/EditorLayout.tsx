@@ -8,16 +8,19 @@ import { LessonOutline } from './LessonOutline.tsx';
 import { SlideEditor } from './SlideEditor.tsx';
 import './lessonEditor.css';
 
-/** @param menu the commands for the whole run */
+/**
+ * The lesson editor, with the current slide beside the lesson's outline.
+ * @param menu the menu of commands that apply to the whole run
+ */
 export function EditorLayout({ menu }: { readonly menu: ReactNode }): ReactElement {
   const { store } = usePageSession();
-  // An empty run starts in action mode, because there is nothing to highlight yet.
+  // In an empty run there is nothing to highlight yet, so clicks start out acting on the cluster.
   const [isActing, setActing] = useState(() => {
     const { length, scenario } = store.getState();
     return length === 0 && scenario.script.length === 0 && !scenario.prelude;
   });
   const draft = useLessonDraft();
-  // Whoever presents a lesson from here is its author, and no longer the reader of its link.
+  // Opening the editor makes the user the lesson's author, even if they came from a shared link.
   useEffect(forgetLinkedLesson, []);
   useStepByEvents();
   useLoadAllSlides();
@@ -29,7 +32,10 @@ export function EditorLayout({ menu }: { readonly menu: ReactNode }): ReactEleme
   );
 }
 
-/** A caption belongs to one event, so the keys step by events. */
+/**
+ * Makes the playback keys step by single events while the editor is open, because each caption
+ * belongs to one event.
+ */
 function useStepByEvents(): void {
   const { store, lesson } = usePageSession();
   const scenario = useSession((state) => state.scenario);
@@ -43,8 +49,8 @@ function useStepByEvents(): void {
 }
 
 /**
- * Plays the script to its end once and restores the cursor, so that all its slides are listed from
- * the start.
+ * Plays the scenario's script to its end once and then restores the playback position, so that the
+ * outline lists all slides as soon as the editor opens.
  */
 function useLoadAllSlides(): void {
   const { store, record, playback } = usePageSession();

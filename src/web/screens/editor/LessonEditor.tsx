@@ -3,7 +3,10 @@ import { loadLibraryDialog } from '../../dialogs/library/ScenarioLibrary.tsx';
 import { preloadPart, useDownload } from '../../hooks/useDownload.ts';
 import { usePageSession } from '../../hooks/useSession.ts';
 
-/** Search comes with the editor, because it lists the drafts and saves them as files. */
+/**
+ * Downloads the lesson editor. It also downloads the *Search* dialog, because that dialog lists the
+ * drafts and saves them as files.
+ */
 async function loadEditor(): Promise<typeof import('./EditorLayout.tsx')> {
   const [{ EditorLayout }] = await Promise.all([
     import('./EditorLayout.tsx'),

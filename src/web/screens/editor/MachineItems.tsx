@@ -9,7 +9,10 @@ interface MachineItemsProps {
   onChange(stops: readonly DraftStop[]): void;
 }
 
-/** A slide's key `machines`, as menu items. A question has none, because it follows its slide. */
+/**
+ * Menu items that choose which server's state machines a slide shows (its `machines` key). A
+ * question has no such items, because it uses the setting of its slide.
+ */
 export function MachineItems({
   preview: { stop, snapshot },
   onChange,

@@ -11,7 +11,10 @@ interface QuestionDialogProps {
   onClose(): void;
 }
 
-/** Every change goes to the draft at once, so closing the dialog loses nothing. */
+/**
+ * The dialog for editing a lesson's quiz question. Every change is written to the draft at once, so
+ * closing the dialog loses nothing.
+ */
 export function QuestionDialog({ question, onChange, onDelete, onClose }: QuestionDialogProps) {
   const { options, answer, reasons = options.map(() => '') } = question;
   const answerGroup = useId();

@@ -20,14 +20,17 @@ import '../../slides/presentation.css';
 
 interface SlideEditorProps {
   readonly draft: ReturnType<typeof useLessonDraft>;
-  /** Whether clicks act on the cluster, instead of highlighting. */
+  /**
+   * Whether a click on a diagram acts on the cluster, such as by dropping a message, instead of
+   * highlighting the item on the slide.
+   */
   readonly isActing: boolean;
   setActing(isActing: boolean): void;
 }
 
 /**
- * Edits the slide at the cursor in place: its text is typed where it will appear, and clicking an
- * item highlights it.
+ * The editor for the slide at the current playback position. The author types the caption where it
+ * will appear, and clicks items in the diagrams to highlight them.
  */
 export function SlideEditor({ draft, isActing, setActing }: SlideEditorProps) {
   const { slide, write, writeQuestion } = draft;
@@ -128,7 +131,10 @@ export function SlideEditor({ draft, isActing, setActing }: SlideEditorProps) {
   );
 }
 
-/** Outlines the highlighted servers as a group, which makes a majority easy to see. */
+/**
+ * The *Outline quorum* button, which draws one outline around the slide's highlighted servers so
+ * that a majority is easy to see.
+ */
 function QuorumButton({
   draft: { stops, writeStop },
   preview: { stop },

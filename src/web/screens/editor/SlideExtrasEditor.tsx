@@ -8,14 +8,16 @@ import { QuestionDialog } from './QuestionDialog.tsx';
 
 interface SlideExtrasEditorProps {
   readonly draft: ReturnType<typeof useLessonDraft>;
-  /** The question whose picture is shown in place of the slide's. */
+  /** The question whose diagrams are being previewed instead of the slide's, if any. */
   readonly previewed: DraftQuestion | undefined;
   onPreview(question: DraftQuestion | null): void;
-  /** More controls for the same row. */
+  /** Further controls to show in the row with the speaker notes and the question buttons. */
   readonly children: ReactNode;
 }
 
-/** The slide's speaker notes, and the questions that follow it. */
+/**
+ * The controls for editing a slide's speaker notes and the quiz questions that follow the slide.
+ */
 export function SlideExtrasEditor({
   draft,
   previewed,

@@ -40,7 +40,10 @@ export function SlidePreview({ draft, preview }: PreviewProps): ReactElement {
 
 const TIMELINE: readonly SlideDiagram[] = ['timeline'];
 
-/** While the author acts on the cluster, shows what that does to the slide's timeline, if it has one. */
+/**
+ * A preview of the slide's timeline, if it has one. It is shown while the author acts on the
+ * cluster, so that they see the effect of each action on the slide.
+ */
 export function TimelinePreview({ draft, preview }: PreviewProps): ReactNode {
   const hasRoom = useMediaQuery(BREAKPOINTS.laptop);
   const { display } = preview;
@@ -56,7 +59,11 @@ export function TimelinePreview({ draft, preview }: PreviewProps): ReactNode {
   );
 }
 
-/** A timeline begins at the previous slide, which the page's session knows only from the script. */
+/**
+ * Returns a session that is positioned at the slide or question being edited, and that knows the
+ * draft's slides. A slide's timeline begins at the previous slide, and the page's own session knows
+ * only the slides in the scenario's script.
+ */
 function useSessionAtStop(
   { lesson: slides, slide }: Draft,
   { stop: { eventIndex }, snapshot }: DraftDisplay,

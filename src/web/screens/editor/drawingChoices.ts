@@ -13,7 +13,10 @@ import {
 } from '#engine/session/lesson/slideOptions';
 import { isJsonEqual } from '#lib/json';
 
-/** Something that an author can switch on and off, and the keys that do so. */
+/**
+ * A display option that a lesson's author can switch on and off for a slide, with the `draw` and
+ * `hide` entries in the lesson file that control it.
+ */
 export interface DrawingChoice {
   readonly label: string;
   readonly draw?: DrawName;
@@ -89,9 +92,12 @@ export const createLabelChoice = (pattern: MessagePattern): DrawingChoice => ({
 });
 
 /**
- * Finds the smallest edit that switches a choice at one stop: removing a key, adding one, or
- * removing it from the other stops too. The resolver judges each, so its rules are not repeated here.
- * @returns all stops; null if no edit works, as for a part of the log that a slide points at
+ * Toggles a display option on the slide or question at `index`, with the smallest edit that works.
+ * It tries removing an entry from `draw` or `hide`, then adding one, and then removing the `draw`
+ * entry from every slide and question. Each edit is checked with `resolveDraftOptions`, so that the
+ * display rules are not repeated here.
+ * @returns all slides and questions after the edit, or null if no edit works, as for a log field
+ *   that a slide highlights
  */
 export function toggleChoice(
   lesson: EditedLesson,
@@ -122,7 +128,11 @@ export function toggleChoice(
   return [...edits, everywhere].find(works) ?? null;
 }
 
-/** Naming one part of the log replaces the default ones, so the first stop names those too. */
+/**
+ * Adds the default log fields to the first slide's `draw` list, unless the lesson already names log
+ * fields. Naming any field replaces the defaults, so they would otherwise disappear when the author
+ * adds one.
+ */
 function withPartsNamed(
   stops: readonly DraftStop[],
   defaults: readonly LogPart[],

@@ -7,7 +7,7 @@ import { describeCopiedLink, getPageUrl } from '../../services/url/pageUrl.ts';
 import { encodePlaceLink } from '../../services/url/placeLink.ts';
 import { describePrivateParts } from '../../services/url/privateParts.ts';
 
-/** Returns a status message. */
+/** Downloads the draft lesson as a file, and returns a status message for the user. */
 export const downloadLesson = async (session: PageSession): Promise<string> =>
   downloadScenario(
     await recordDraftAsLesson(session, session.draft.getState()),

@@ -3,8 +3,9 @@ import { isFocusedByPointer } from '../../design-system/focusTracking.ts';
 import { usePageSession } from '../../hooks/useSession.ts';
 
 /**
- * Focuses the caption when the editor opens, after an action, and after a click that leads to
- * another event. What the author types next would otherwise run shortcuts.
+ * Returns a ref for the editor's caption field. The field gets the focus when the editor opens,
+ * after an action, and after a click that moves to another event. Otherwise, what the author types
+ * next would trigger keyboard shortcuts.
  */
 export function useCaptionFocus(): RefObject<HTMLTextAreaElement | null> {
   const caption = useRef<HTMLTextAreaElement>(null);
@@ -23,7 +24,10 @@ export function useCaptionFocus(): RefObject<HTMLTextAreaElement | null> {
       field.setSelectionRange(field.value.length, field.value.length);
     }
 
-    /** A menu or dialog that is closing first returns the focus to its own button. */
+    /**
+     * Focuses the caption field after the next frame. The delay is needed because a closing menu or
+     * dialog first returns the focus to its own button.
+     */
     function focusSoon(): void {
       cancelAnimationFrame(frame);
       frame = requestAnimationFrame(() => {

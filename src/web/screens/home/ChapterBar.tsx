@@ -7,7 +7,10 @@ interface ChapterBarProps {
   onChoose(chapter: number): void;
 }
 
-/** The film's chapters, each with a line that fills as it plays. */
+/**
+ * The list of chapters in the home page's demo run. Each chapter has a progress bar, and clicking
+ * it plays the demo from there.
+ */
 export function ChapterBar({ onChoose }: ChapterBarProps): ReactElement {
   const { chapter: current, progress } = useSession(useShallow(findFilmPosition));
 

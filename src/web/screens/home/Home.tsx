@@ -19,7 +19,7 @@ import { useHomeScroll } from './useHomeScroll.ts';
 import './hero.css';
 import './home.css';
 
-/** The first screen: what this is, a running cluster, and the course. */
+/** The home page, with an introduction, a live demo cluster and the course overview. */
 export function Home(): ReactElement {
   const { openInView } = useSessionPart('scenarios');
   const { continueInSandbox, showSandbox, showHome } = useSessionPart('screens');

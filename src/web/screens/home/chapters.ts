@@ -4,7 +4,10 @@ import type { SessionState } from '#engine/session/state/state';
 import type { OperationKind } from '#protocols/shared/kv/index';
 import { NO_OP } from '#protocols/shared/value';
 
-/** The requests that Home's client sends in turn. Each gets a different colour. */
+/**
+ * The requests that the client in the home page's demo sends, in order. Each gets a different
+ * colour.
+ */
 export const REQUESTS: readonly (readonly [OperationKind, key: string, value: string])[] = [
   ['put', 'a', '1'],
   ['put', 'b', '2'],
@@ -14,20 +17,26 @@ export const REQUESTS: readonly (readonly [OperationKind, key: string, value: st
   ['append', 'a', 'y'],
 ];
 
-/** The proposer of this request crashes in phase 1, which leaves a hole. The film ends with it. */
+/**
+ * The index in `REQUESTS` of the request whose proposer crashes in phase 1, which leaves a hole in
+ * the log. It is the last request of the home page's demo.
+ */
 export const INTERRUPTED_REQUEST = 3;
 
 type Trace = SessionState['trace'];
 
 interface Chapter {
   readonly title: string;
-  /** How many events it lasts if the visitor only watches. */
+  /** The number of events in this chapter of the demo, if the visitor does not interfere. */
   readonly events: number;
-  /** Its first event. Undefined if the run has not come to that. */
+  /**
+   * Returns the index of the chapter's first event, or undefined if the run has not reached the
+   * chapter.
+   */
   findStart(trace: Trace): number | undefined;
 }
 
-/** Each chapter of Home's film adds one idea. */
+/** The chapters of the demo run on the home page. Each introduces one idea. */
 export const CHAPTERS: readonly Chapter[] = [
   { title: 'One request', events: 24, findStart: (trace) => findRequest(trace, 0) },
   { title: 'The log grows, and forgets', events: 48, findStart: (trace) => findRequest(trace, 1) },
@@ -41,13 +50,19 @@ export const CHAPTERS: readonly Chapter[] = [
 ];
 
 export interface FilmPosition {
-  /** An index into `CHAPTERS`. Null once the visitor's own run has outlasted the film. */
+  /**
+   * The current chapter, as an index into `CHAPTERS`. It is null once the visitor has taken over
+   * and the run has continued past the demo's last chapter.
+   */
   readonly chapter: number | null;
   /** How much of the chapter has been played, from 0 to 1. */
   readonly progress: number;
 }
 
-/** The position follows from what has happened in the run, so it survives the visitor's clicks. */
+/**
+ * Returns the current chapter of the home page's demo, and the progress within it. This is derived
+ * from what has happened in the run, so it stays correct when the visitor interferes.
+ */
 export function findFilmPosition({ trace, eventIndex }: SessionState): FilmPosition {
   const isPastFilm = countRequests(trace, eventIndex) > INTERRUPTED_REQUEST + 1;
   if (isPastFilm) return { chapter: null, progress: 0 };
@@ -68,7 +83,7 @@ function findAfterCrash(trace: Trace, matches: (event: SlotEvent) => boolean): n
   return trace.slotEvents.find((event) => event.eventIndex > since && matches(event))?.eventIndex;
 }
 
-/** A server proposes beyond an instance that nobody has decided. */
+/** Whether the event is a proposal that skips over an instance that no server has decided yet. */
 const skipsSlot = (event: SlotEvent): boolean =>
   event.kind === 'proposal' && event.slot > event.after.decidedCount;
 

@@ -10,7 +10,10 @@ import {
 } from '../../services/course/playlistProgress.ts';
 import { createPlace } from '../../services/url/place.ts';
 
-/** Where Continue leads: the lesson or playlist that was presented last. Null if there is none. */
+/**
+ * Returns the description and click handler of the *Continue* button, which reopens the lesson or
+ * playlist that was presented last. Returns null if there is none.
+ */
 export function useContinue(): { readonly description: string; go(): void } | null {
   const { openLesson } = useSessionPart('scenarios');
   const { goTo } = useSessionPart('screens');

@@ -7,7 +7,10 @@ interface HomeScroll {
   onScroll(): void;
 }
 
-/** Keeps Home's scroll position and the part that the address and the header name in step. */
+/**
+ * Keeps the home page's scroll position in sync with the section (the top or the course) that the
+ * URL and the header show.
+ */
 export function useHomeScroll(): HomeScroll {
   const layout = useSessionPart('layout');
   const page = useRef<HTMLElement>(null);

@@ -22,7 +22,10 @@ interface ChangeResultsProps {
   onOpen(id: string): void;
 }
 
-/** The end of "Is this change safe?": each change under the result of its first answer. */
+/**
+ * The results page of the "Is this change safe?" problems. It groups the problems by whether the
+ * student's first answer was right.
+ */
 export function ChangeResults({ progress, onOpen }: ChangeResultsProps): ReactElement {
   const groups = getChangesByResult(progress);
   const isPerfect = groups.right.length === CHANGES.length;

@@ -10,7 +10,10 @@ const CHAPTER_MS = 2000;
 
 export interface Playback {
   readonly chapters: readonly Chapter[];
-  /** Null shows the whole history. */
+  /**
+   * The selected step of the history, usually one ballot. If it is null, the whole history is
+   * shown.
+   */
   readonly current: Chapter | null;
   readonly shown: readonly Frame[];
   readonly isPlaying: boolean;
@@ -41,7 +44,10 @@ interface HistoryPlayerProps {
   readonly playback: Playback;
 }
 
-/** A history as a list of its ballots. Selecting one shows the table at its end. */
+/**
+ * Lists the ballots of a Paxos history. Selecting a ballot shows the table of votes as it was at
+ * the end of that ballot.
+ */
 export function HistoryPlayer({ title, playback }: HistoryPlayerProps): ReactElement | null {
   const { chapters, current, isPlaying, seek } = playback;
   const format = usePhraseFormatter();

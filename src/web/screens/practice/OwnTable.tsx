@@ -6,13 +6,16 @@ import { ReadingNotes, TableForm } from './TableForm.tsx';
 import { TableProblem } from './TableProblem.tsx';
 
 interface OwnTableProps {
-  /** From the link. */
+  /** The table of votes as text, taken from the page's URL. */
   readonly text: string;
   onOpen(text: string): void;
   onEdit(): void;
 }
 
-/** The user's table as a problem, or the form to enter or correct it. */
+/**
+ * Shows a table of votes that the user has entered as a practice problem. If the text cannot be
+ * parsed, it shows the form for entering or correcting the table instead.
+ */
 export function OwnTable({ text, onOpen, onEdit }: OwnTableProps): ReactElement {
   const reading = useMemo(() => readTable(text), [text]);
   if ('error' in reading) return <TableForm refusedText={text} onOpen={onOpen} />;

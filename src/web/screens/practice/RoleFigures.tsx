@@ -19,7 +19,9 @@ function Vote({ vote }: { readonly vote: TableVote | null }): ReactNode {
   );
 }
 
-/** The labs' names for a row of a card, after the lessons' word. */
+/**
+ * Shows the labs' variable names, such as "(n_p)", after the label of a row in an acceptor's card.
+ */
 function Variables({ text }: { readonly text: string }): ReactElement {
   return (
     <span className="role-variables" translate="no">
@@ -28,7 +30,7 @@ function Variables({ text }: { readonly text: string }): ReactElement {
   );
 }
 
-/** A request on its way to an acceptor, whose card shows what it holds. */
+/** A figure of a request arriving at an acceptor, with a card that shows the acceptor's state. */
 export function AcceptorFigure({
   acceptor: { promised, vote },
   request,
@@ -59,7 +61,9 @@ export function AcceptorFigure({
   );
 }
 
-/** Promises on their way to a proposer, whose card shows its ballot and its own value. */
+/**
+ * A figure of promises arriving at a proposer, with a card that shows its ballot and its own value.
+ */
 export function ProposerFigure({ size, own, promises }: ProposerProblem): ReactElement {
   return (
     <div className="role-figure">

@@ -4,15 +4,19 @@ import { isComposing } from '../../design-system/useWindowKeys.ts';
 import { loadDraft, saveDraft, toLinkText } from './tableDraft.ts';
 
 interface TableFormProps {
-  /** A link's table that cannot be read. If it is empty, the form has the text typed last. */
+  /**
+   * The table text from the URL that could not be parsed. If this is empty, the form starts with
+   * the text that the user typed last.
+   */
   readonly refusedText: string;
   onOpen(text: string): void;
 }
 
-/** A field for a table, beside what is read from it. */
+/** A form for typing a table of votes, with a live preview of how the text is parsed. */
 export function TableForm({ refusedText, onOpen }: TableFormProps): ReactElement {
   const [draft, setDraft] = useState(() => refusedText || loadDraft());
-  // Until the user asks to open it, a table that cannot be read is only unfinished.
+  // Show a parse error as an error only after the user tries to open the table. Until then it is
+  // just unfinished.
   const [isRefused, setRefused] = useState(refusedText !== '');
   const reading = useMemo(() => readTable(draft), [draft]);
   const field = useRef<HTMLTextAreaElement>(null);

@@ -8,7 +8,10 @@ import './practiceVotes.css';
 
 export const VOTES_TITLE: FigureTitle = { name: 'Votes', detail: 'by ballot' };
 
-/** A table or a history on the votes diagram. */
+/**
+ * Draws a practice problem's table of votes, or a history that leads to it, as a grid of ballots
+ * and acceptors.
+ */
 export function Votes(options: VotesOptions): ReactElement {
   const model = buildVotesModel(options, usePhraseFormatter());
   return <VotesDiagram model={model} onPick={options.onPick} />;

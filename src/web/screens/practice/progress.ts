@@ -13,20 +13,29 @@ const stored = createStoredText('practice');
 
 const kindSchema = v.picklist(PROBLEM_KINDS);
 const resultsSchema = v.object({
-  /** The id of the last problem shown. */
+  /** The id of the last problem shown, for each kind of problem. */
   current: v.record(kindSchema, v.string()),
   scores: v.record(kindSchema, v.object({ right: v.number(), total: v.number() })),
-  /** Only the first answer to a problem counts. */
+  /** The ids of the problems that have been answered. Only the first answer to a problem counts. */
   answered: v.array(v.string()),
-  /** The keys of the tables whose first answer was right, and whose first proof is still to come. */
+  /**
+   * The keys of the vote-table problems that the student answered correctly at the first try, but
+   * has not justified yet.
+   */
   unproved: v.optional(v.array(v.string()), []),
-  /** Whether the first answer to each change was right. Earlier releases kept only the score. */
+  /**
+   * Whether the first answer to each "Is this change safe?" problem was right. Earlier releases
+   * stored only the total score.
+   */
   changes: v.optional(v.record(v.string(), v.boolean()), {}),
 });
 const progressSchema = v.object({
   kind: kindSchema,
   ...resultsSchema.entries,
-  /** What *Start over* last erased of each kind. */
+  /**
+   * The results that *Start over* last erased for each kind of problem, kept so that it can be
+   * undone.
+   */
   erased: v.optional(v.record(kindSchema, resultsSchema), {}),
 });
 
@@ -35,7 +44,10 @@ export type Progress = v.InferOutput<typeof progressSchema>;
 
 const NO_RESULTS: Results = { current: {}, scores: {}, answered: [], unproved: [], changes: {} };
 
-/** Read afresh each time, because other tabs add to it. */
+/**
+ * Reads the student's practice progress from storage. It is not cached, because other browser tabs
+ * can add to it.
+ */
 export function loadProgress(): Progress {
   try {
     return v.parse(progressSchema, JSON.parse(stored.read()));
@@ -53,7 +65,10 @@ function update(change: (saved: Progress) => Partial<Progress>): Progress {
 export const recordVisit = ({ kind, id }: Problem): Progress =>
   update(({ current }) => ({ kind, current: { ...current, [kind]: id } }));
 
-/** Counts a first answer. A right answer to a table gets its point from `recordProof`. */
+/**
+ * Adds an answer to the score, if it is the first answer to that problem. A right answer about a
+ * table of votes earns its point only later, in `recordProof`.
+ */
 export const recordAnswer = ({ kind, id }: Problem, isRight: boolean): Progress =>
   update(({ scores, answered, unproved, changes }) => {
     const key = getProblemKey(id);
@@ -69,7 +84,11 @@ export const recordAnswer = ({ kind, id }: Problem, isRight: boolean): Progress 
     };
   });
 
-/** Only the first proof of a right first answer counts. One that was shown is not right. */
+/**
+ * Awards the point for a vote-table problem if the student justified their answer correctly. Only
+ * the first justification of a correct first answer counts. Being shown the explanation earns no
+ * point.
+ */
 export const recordProof = ({ id }: Problem, isRight: boolean): Progress =>
   update(({ scores, unproved }) => {
     const key = getProblemKey(id);
@@ -78,7 +97,11 @@ export const recordProof = ({ id }: Problem, isRight: boolean): Progress =>
     return { scores: { ...scores, table }, unproved: unproved.filter((one) => one !== key) };
   });
 
-/** The score of a problem's kind. A right answer without its point would look wrong, so it waits for that problem's proof. */
+/**
+ * Returns the score to display for a kind of problem. If the current problem was answered correctly
+ * but not yet justified, it is left out of the total, because it has no point yet and would look
+ * like a miss.
+ */
 export function getShownScore(
   { scores, unproved }: Progress,
   kind: ProblemKind,
@@ -89,7 +112,10 @@ export function getShownScore(
   return score.total > 1 ? { ...score, total: score.total - 1 } : undefined;
 }
 
-/** `results`, with those of one kind replaced by the ones in `source`. */
+/**
+ * Returns a copy of `results` in which the results for one kind of problem are replaced by those in
+ * `source`.
+ */
 function replaceKind(results: Results, kind: ProblemKind, source: Results): Results {
   const isOfKind = (id: string): boolean => id.startsWith(kind);
   const others = results.answered.filter((id) => !isOfKind(id));
@@ -110,7 +136,10 @@ export const resetScore = (kind: ProblemKind): Progress =>
     return { ...replaceKind(saved, kind, NO_RESULTS), erased };
   });
 
-/** What Undo would bring back. A new answer ends that, since it may repeat an erased one. */
+/**
+ * Returns the results that *Undo starting over* would restore for a kind of problem. There are none
+ * once the student has answered again, because the new answer may repeat an erased one.
+ */
 export const findErasedResults = (progress: Progress, kind: ProblemKind): Results | undefined =>
   progress.scores[kind] ? undefined : progress.erased[kind];
 
@@ -119,7 +148,11 @@ export const restoreScore = (kind: ProblemKind): Progress =>
 
 export type FirstAnswerResult = 'right' | 'missed' | 'unanswered' | 'unrecorded';
 
-/** A change answered in an earlier release is `unrecorded`, unless the score shows it was right. */
+/**
+ * Groups the "Is this change safe?" problems by the result of their first answer. Earlier releases
+ * stored only the score, so a problem answered there is `unrecorded`, unless the score proves that
+ * it was right.
+ */
 export function getChangesByResult(progress: Progress): Record<FirstAnswerResult, Change[]> {
   const { scores, answered, changes } = progress;
   const { right = 0, total = 0 } = scores.change ?? {};

@@ -2,17 +2,24 @@ import { readTable } from '#coursework/practice/reading/readTable';
 import { formatTable } from '#coursework/practice/table';
 import { createStoredText } from '../../services/storage.ts';
 
-/** The text in the form for one's own table, kept as it was typed. */
+/** Load and save the text in the *Enter your own table* form, exactly as it was typed. */
 export const { read: loadDraft, write: saveDraft } = createStoredText('practiceTable');
 
-/** The short form of a table, unless that would lose the notes on how it was read. */
+/**
+ * Returns the text to put in a link for a table of votes that the user typed. This is the table's
+ * short canonical form, unless parsing failed or produced notes for the user, which the short form
+ * would lose.
+ */
 export function toLinkText(text: string): string {
   const reading = readTable(text);
   if ('error' in reading || reading.notes.length > 0) return text;
   return formatTable(reading.table, reading.formatBallot);
 }
 
-/** Puts a link's table in the form, unless the form has the text that the link was made from. */
+/**
+ * Copies a link's table of votes into the form for editing. If the form still has the text from
+ * which that link was made, the original text is kept.
+ */
 export function startEditing(linkText: string): void {
   if (toLinkText(loadDraft()) !== linkText) saveDraft(linkText);
 }

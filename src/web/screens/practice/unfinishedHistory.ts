@@ -15,13 +15,16 @@ const round = v.object({
 
 const schema = v.object({
   history: v.pipe(v.array(round), v.readonly()),
-  /** The ballot being built. */
+  /** The ballot that the student is currently building. */
   draft: v.object({
-    /** Set for a ballot that the table does not show. */
+    /**
+     * The ballot's number, if the student is running an extra ballot that does not appear in the
+     * table of votes.
+     */
     hiddenBallot: v.exactOptional(v.number()),
     promisers: acceptors,
     ownValue: v.exactOptional(v.string()),
-    /** Set in phase 2. */
+    /** The acceptors selected to vote. It is set only once the ballot has reached phase 2. */
     voters: v.exactOptional(acceptors),
   }),
 });
@@ -35,7 +38,10 @@ export type UnfinishedHistory = v.InferOutput<typeof schema>;
 
 export const NEW_HISTORY: UnfinishedHistory = { history: [], draft: { promisers: [] } };
 
-/** Null if the student has not begun one for this table. */
+/**
+ * Returns the history that the student was building for this table of votes, or null if they have
+ * not begun one.
+ */
 export function loadUnfinishedHistory(table: VoteTable): UnfinishedHistory | null {
   const { success, output } = v.safeParse(storedSchema, tabStorage.read(KEY));
   return success && output.table === formatTable(table, String) ? output : null;

@@ -13,26 +13,44 @@ import { type Phrase, phrase } from '#protocols/shared/phrase';
 import { majoritySize } from '#protocols/shared/quorum';
 import type { VoteCell, VotesModel, VoteValue } from '../../diagrams/votes/types.ts';
 
-/** Beyond this, a ballot that nothing happens in gets no row. */
+/**
+ * The highest ballot up to which every ballot gets a row. If the diagram has a higher ballot,
+ * unused ballots get no row.
+ */
 const MAX_CONSECUTIVE_ROWS = 7;
 const MIN_ROWS = 3;
 
 export interface VotesOptions {
   readonly size: number;
-  /** The votes that the problem shows; none for a run that has no table to reach. */
+  /**
+   * The table of latest votes that the problem is about. Omit it to draw a run that has no target
+   * table.
+   */
   readonly table?: VoteTable;
-  /** What has happened so far. Without it, the table is drawn as given. */
+  /**
+   * The steps of the history that have been played so far. If they are omitted, the table of votes
+   * is drawn as given.
+   */
   readonly frames?: readonly Frame[] | undefined;
-  /** Further ballots that need a row. */
+  /** Further ballots that get a row in the diagram, even if they have no votes yet. */
   readonly ballots?: readonly number[];
   readonly activeBallot?: number | undefined;
-  /** Draws why the table cannot occur. */
+  /** Why the table of votes cannot occur. If this is given, the diagram illustrates it. */
   readonly reason?: Reason | null;
-  /** Which of a conflict's attempts is drawn. */
+  /**
+   * The case to draw, if the impossibility proof tries several places for a hidden (overwritten)
+   * vote.
+   */
   readonly attempt?: Attempt | undefined;
-  /** Makes buttons of the active ballot's cells, or without one, of the table's votes. */
+  /**
+   * Called when the user clicks a cell. If it is given, the active ballot's cells become buttons.
+   * With no active ballot, the cells that hold votes do.
+   */
   readonly onPick?: ((acceptor: number, ballot: number) => void) | undefined;
-  /** The selected cells of the active ballot, and what they are about to do. */
+  /**
+   * The acceptors that are selected in the active ballot's row, and what they are about to do, such
+   * as promise or accept.
+   */
   readonly selection?: {
     readonly acceptors: readonly number[];
     readonly verb: string;
@@ -41,7 +59,10 @@ export interface VotesOptions {
   readonly formatBallot?: BallotFormat;
 }
 
-/** Ann, Bob and Cat keep their colours from one problem to the next. */
+/**
+ * Returns a value with the index of its colour. The usual values (Ann, Bob and Cat) keep their
+ * colours from one problem to the next.
+ */
 export function toVoteValue(text: string, table: VoteTable = []): VoteValue {
   const others = getValues(table);
   const isUsual = others.every((other) => VALUE_NAMES.some((name) => name === other));
@@ -104,7 +125,8 @@ function getReasonContent(
   }
   if (attempt && isHere(attempt.hidden))
     return { state: 'hidden', label: 'hidden', value: attempt.hidden.value, isLit: true };
-  // The obstructed vote's column shows how late its value could have been hidden.
+  // The blocked vote's column shows the latest ballot in which a hidden vote could have had its
+  // value.
   if (!obstacle || acceptor !== table.findIndex((it) => it?.ballot === obstacle.ballot))
     return EMPTY;
   const { value, latest } = obstacle;

@@ -2,7 +2,10 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useSessionPart } from '../../hooks/useSession.ts';
 
-/** Switches the machines' strip below a run of the user's own on and off. */
+/**
+ * The *Machines* button, which shows or hides the row of state machines while the user presents
+ * their own run.
+ */
 export function MachinesToggle(): ReactNode {
   const layout = useSessionPart('layout');
   const isOn = useStore(layout, (state) => state.presentsMachines);

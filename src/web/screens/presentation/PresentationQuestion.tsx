@@ -9,8 +9,8 @@ import { ChoiceVerdict, SkippedVerdict } from './reading/Verdicts.tsx';
 import './presentationQuestion.css';
 
 /**
- * A question below a large slide's caption. A class sees the answer on the next slide, and a reader
- * as soon as they choose.
+ * The quiz question below the caption, in the large-slide layout. A lecture audience sees the
+ * answer on the next slide. Someone studying alone sees it as soon as they choose.
  */
 export function PresentationQuestion(): ReactNode {
   const { open, passed, skipped } = useSlideQuestions();
@@ -21,13 +21,17 @@ export function PresentationQuestion(): ReactNode {
       return <ChoiceVerdict key={chosen} question={question} chosen={chosen} />;
     return <QuestionOptions key={question.step} {...open} />;
   }
-  // The course's reader finds the reason under Why?, which other lessons lack.
+  // In the course, the *Why?* button shows the explanation. Other lessons have no such button, so
+  // show it here.
   if (judgesChoices)
     return skipped && <SkippedVerdict question={skipped} showsReason={!hasReader} />;
   return passed.map((one) => <Answered key={one.question.step} {...one} />);
 }
 
-/** Only the user's answer and the correct one, which leaves room for the explanation. */
+/**
+ * Shows a question after it has been answered. It lists only the correct option and the user's
+ * choice, to leave space for the explanation.
+ */
 function Answered({ question, chosen }: PosedQuestion): ReactNode {
   const { options, answer: correct, because } = question;
   const explanation = explainAnswer(question, chosen);

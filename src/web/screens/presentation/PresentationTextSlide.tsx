@@ -29,7 +29,8 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
   const { layout, hasReader } = useSlideMode();
   const isReading = layout === 'reading';
   const isReadInSmallWindow = hasReader && !isReading;
-  // On a phone the note and the links to lessons would not fit. Why? opens the one, and Next leads on.
+  // A phone has no space for the note or the lesson links. *Why?* opens the note, and *Next* leads
+  // to the next lesson.
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const hasRoomForAsides = isReadInSmallWindow && !isPhone;
   const note = useReaderNote();

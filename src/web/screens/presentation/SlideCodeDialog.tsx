@@ -22,7 +22,10 @@ import {
 } from './slideCode.ts';
 import './slideCodeDialog.css';
 
-/** The lesson's pseudo-code, with the latest step of the server that the slide is about. */
+/**
+ * A dialog with the lesson's pseudo-code. It highlights the latest step taken by the server that
+ * the slide is about.
+ */
 export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement {
   const record = useSessionPart('record');
   const { next, back } = useSessionPart('lessonPlayer');
@@ -35,7 +38,7 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
   // A choice of server or page lasts for one slide.
   const [choice, setChoice] = useState<{ at: typeof lesson; server?: Address; page?: string }>();
   const picked = choice?.at === lesson ? choice : undefined;
-  // A modal dialog gets all keys, so it passes on the clicker's.
+  // A modal dialog blocks the page's shortcuts, so handle a presentation clicker's keys here.
   useWindowKeys((event) => {
     if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
     event.preventDefault();

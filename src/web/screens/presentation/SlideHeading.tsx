@@ -12,16 +12,20 @@ import { NoteIfRoom } from './reading/NoteIfRoom.tsx';
 
 interface SlideHeadingProps {
   readonly isTall: boolean;
-  /** An exercise has no questions, and needs their room for its controls. */
+  /**
+   * Whether the slide is an exercise. An exercise has no quiz questions, and uses their space for
+   * its controls.
+   */
   readonly isExercise: boolean;
-  /** The caption. */
+  /** The slide's caption. */
   readonly children: ReactNode;
 }
 
 /**
- * The caption, or a question with its options, or the caption with an answer. It has one height
- * for the whole run, so that the diagrams below never move. A small phone cannot spare that, so
- * there it grows for as long as it holds a question or an answer.
+ * The area above a slide's diagrams, which shows the caption, a question with its options, or the
+ * caption with an answer. Its height is the same for the whole run, so that the diagrams never
+ * move. A small phone lacks the space for that, so there it grows only while it shows a question or
+ * an answer.
  */
 export function SlideHeading({ isTall, isExercise, children }: SlideHeadingProps): ReactNode {
   const scenario = useSession((state) => state.scenario);

@@ -5,12 +5,18 @@ import { useSession } from '../../hooks/useSession.ts';
 import './slideWords.css';
 
 interface SlideWordsProps {
-  /** False for a text slide, which is the page's main landmark and so may not lie in another. */
+  /**
+   * Whether the content is a caption, which is then exposed as a labelled region. It is false for a
+   * text slide, because that is the page's `<main>` landmark and must not be nested in another.
+   */
   readonly isCaption: boolean;
   readonly children: ReactNode;
 }
 
-/** A slide's caption or text, which is announced, and which has the focus when a lesson opens. */
+/**
+ * Wraps a slide's caption or text. The content is announced to screen readers, and gets the focus
+ * when a lesson opens.
+ */
 export function SlideWords({ isCaption, children }: SlideWordsProps): ReactNode {
   const words = useRef<HTMLElement>(null);
   const pageScrolls = usePageScrolls();

@@ -23,7 +23,10 @@ interface PresentationControlsProps {
   readonly options: SlideOptions;
 }
 
-/** Back, next, the title and progress, the presenter’s tools and play. */
+/**
+ * The bar below a lesson's slide, with *Back*, *Next*, the title and progress, the presenter's
+ * tools and *Play*.
+ */
 export function PresentationControls({ presentation, options }: PresentationControlsProps) {
   const { ui } = presentation;
   const { back, returnToLesson, toggleSlideshow } = useSessionPart('lessonPlayer');

@@ -23,7 +23,7 @@ interface NextOption {
 export function PresentationNext() {
   const { next } = useSessionPart('lessonPlayer');
   const isInDeck = useEmbeddedIn() === 'deck';
-  // In a slide deck, Next goes on to the deck's next slide.
+  // When embedded in another slide deck, Next goes on to that deck's next slide.
   const isOver = useIsLessonOver() && !isInDeck;
   const options = useEndOptions();
   const [first, ...others] = options;
@@ -54,7 +54,11 @@ export function PresentationNext() {
   );
 }
 
-/** The next lesson after one of the course, the way back after a linked one, the way on after the tour, or a restart. */
+/**
+ * Returns the buttons that replace *Next* at the end of a lesson. A course lesson offers the next
+ * lesson, and one that was opened from another slide offers to return there. The tour offers the
+ * sandbox and lesson 1. Other cases offer a restart or the list of lessons.
+ */
 function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const layout = useSessionPart('layout');
   const { showHome, showCheck } = useSessionPart('screens');

@@ -6,7 +6,10 @@ import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
 import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 import './presentationNext.css';
 
-/** The tour names its current chapter instead, also in an embed. */
+/**
+ * Returns the title to show for a playlist. For the introductory tour, this is the name of the
+ * current chapter, even when only part of the tour is embedded.
+ */
 function getPlaylistTitle(playlist: ActivePlaylist): string {
   const slide = playlist.slides[playlist.at];
   const deck = playlist.excerptOf?.deck ?? playlist;

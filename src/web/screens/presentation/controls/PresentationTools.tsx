@@ -19,7 +19,10 @@ import { isTourDeck } from './isTourDeck.ts';
 
 const loadMenu = () => import('./PresentMenu.tsx');
 
-/** Code, the way out to the sandbox or the full page, and a menu of the presenter's tools. */
+/**
+ * The presentation's tool buttons: *Code*, a button that opens the sandbox (or the full app, from
+ * an embed), and the *Present* menu.
+ */
 export function PresentationTools({
   presentation,
 }: {
@@ -59,7 +62,10 @@ export function PresentationTools({
   );
 }
 
-/** A menu's code is large and no slide needs it, so a plain button stands in until it is opened. */
+/**
+ * The button of the *Present* menu. The menu's code is large and slides do not need it, so this is
+ * a plain button until it is first pressed.
+ */
 function PresentButton({
   presentation,
 }: {

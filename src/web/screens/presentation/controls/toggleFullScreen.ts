@@ -1,4 +1,7 @@
-/** If the browser refuses, the slide simply stays in its window. */
+/**
+ * Enters or leaves full screen. If the browser refuses, the error is ignored and the slide stays in
+ * its window.
+ */
 export function toggleFullScreen(): void {
   const change = document.fullscreenElement
     ? document.exitFullscreen()

@@ -20,8 +20,8 @@ import { SlideScope } from './SlideThumbnail.tsx';
 import '../presentationTextSlide.css';
 
 /**
- * One press of Next, drawn as in a lecture: a page of the PDF, or a slide of the .pptx. Long text
- * adds further sheets after it.
+ * Draws one page of the PDF handout, or one slide of the .pptx, in the lecture layout. A page is
+ * what one press of *Next* shows. Text that does not fit continues on extra pages.
  */
 export const DeckSheet = memo(function DeckSheet(page: DeckPage): ReactNode {
   return (

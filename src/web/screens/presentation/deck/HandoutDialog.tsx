@@ -23,13 +23,19 @@ const LABELS: Readonly<Record<Option, readonly [label: string, hint: string]>> =
   hasNotes: ['Speaker notes', 'Printed below each slide.'],
 };
 
-/** The options that make a difference to this handout. */
+/**
+ * Returns the handout options to offer, leaving out those that have no effect on this deck or
+ * format.
+ */
 function listOptions({ playlist }: Deck, { isWide }: HandoutOptions): readonly Option[] {
   if (!playlist) return ['isWide'];
   return isWide ? ['isWide', 'hasQuestions'] : ['isWide', 'isCompact', 'hasQuestions', 'hasNotes'];
 }
 
-/** The handout's options. The handout is laid out behind it, so that it is ready to print. */
+/**
+ * The dialog with the handout's print options. It also renders the hidden handout, so that the
+ * handout is ready to print.
+ */
 export function HandoutDialog(): ReactElement {
   const page = usePageSession();
   const deck = useDeck();
@@ -99,7 +105,10 @@ export function HandoutDialog(): ReactElement {
   );
 }
 
-/** Counts to `total` by one in each task, so that drawing a slide for each count never blocks the page. A new `key` starts again. */
+/**
+ * Counts up to `total`, by one in each browser task, so that rendering one more slide for each
+ * count never blocks the page. A new `key` restarts the count.
+ */
 function useCountUp(total: number, key: string): number {
   const [counted, setCounted] = useState({ key, count: 0 });
   const count = counted.key === key ? counted.count : 0;

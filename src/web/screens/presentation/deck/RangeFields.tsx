@@ -3,7 +3,10 @@ import { parseWholeNumber } from '#lib/typedNumber';
 import { MAX_SLIDES, type SlideRange } from './slideRange.ts';
 import './rangeFields.css';
 
-/** Asks which slides of a long run to take. The browser refuses to submit an impossible range. */
+/**
+ * The form fields for choosing which slides of a long run to save or print. An invalid range blocks
+ * the form's submission.
+ */
 export function RangeFields({ slideCount }: { readonly slideCount: number }): ReactElement {
   const [from, setFrom] = useState('1');
   const [typedTo, setTo] = useState<string | null>(null);
@@ -43,7 +46,9 @@ interface SlideFieldProps {
   onChange(text: string): void;
 }
 
-/** A text field, because the browser's field for numbers reads 1.000 as 1. */
+/**
+ * A field for a slide number. It is a text input, because a number input would read "1.000" as 1.
+ */
 function SlideField({ label, name, text, min, max, onChange }: SlideFieldProps): ReactElement {
   const slide = parseWholeNumber(text);
   const error = slide >= min && slide <= max ? '' : `Type a number from ${min} to ${max}.`;
@@ -64,7 +69,10 @@ function SlideField({ label, name, text, min, max, onChange }: SlideFieldProps):
   );
 }
 
-/** Null if the form does not have the fields. */
+/**
+ * Returns the slide range typed into a form's `RangeFields`, or null if the form does not have
+ * those fields.
+ */
 export function readRange(form: HTMLFormElement): SlideRange | null {
   const data = new FormData(form);
   const read = (name: keyof SlideRange): number => parseWholeNumber(String(data.get(name)));

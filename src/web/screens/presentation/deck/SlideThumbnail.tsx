@@ -23,11 +23,17 @@ import './slideThumbnail.css';
 
 interface SlideThumbnailProps {
   readonly of: DeckSlide;
-  /** Shown instead of the slide's own state during a what-if. */
+  /**
+   * A snapshot to draw instead of the slide's own state, used when the user has deviated from the
+   * lesson.
+   */
   readonly snapshot?: Snapshot | null;
   /** Draws the diagrams only while they are on the screen, for long lists. */
   readonly isLazy?: boolean;
-  /** Of a figure; by default its last. */
+  /**
+   * The step to show if the slide is a figure that builds up in steps. It defaults to the last
+   * step.
+   */
   readonly step?: number;
 }
 
@@ -65,7 +71,10 @@ export const SlideThumbnail = memo(function SlideThumbnail({
 
 interface SlideScopeProps extends SlideVariant {
   readonly of: RunSlide;
-  /** A question after the slide, which is shown in its place. */
+  /**
+   * A quiz question that follows the slide. If it is given, the session shows the question instead
+   * of the slide.
+   */
   readonly question?: QuizQuestion | null;
   readonly children: ReactNode;
 }
@@ -83,7 +92,10 @@ export function SlideScope({ of, question, snapshot, answered, children }: Slide
 
 interface ThumbnailContentProps {
   readonly isLazy: boolean;
-  /** A what-if's snapshot comes without the history from which timeline and votes are drawn. */
+  /**
+   * Whether the run's history is available. It is not for the snapshot of a what-if, so the
+   * timeline and the votes diagram are then left out.
+   */
   readonly hasHistory: boolean;
 }
 
@@ -107,13 +119,19 @@ function ThumbnailContent({ isLazy, hasHistory }: ThumbnailContentProps): ReactN
 
 interface ScaledBoxProps {
   readonly isWide: boolean;
-  /** A run's stop has a larger picture than a lesson's slide. */
+  /**
+   * Whether the thumbnail shows a phase of the user's own run, whose diagram is larger than that of
+   * a lesson's slide.
+   */
   readonly isStop?: boolean;
   readonly isLazy?: boolean;
   readonly children: ReactNode;
 }
 
-/** Measures its width for the stylesheet, because not every browser can divide two lengths. */
+/**
+ * A box that scales a slide's diagrams to its own width. It passes the measured width to the
+ * stylesheet as a number, because not every browser can divide two CSS lengths.
+ */
 function ScaledBox({ isWide, isStop, isLazy = false, children }: ScaledBoxProps): ReactNode {
   const [box, { width }] = useElementSize<HTMLDivElement>();
   const [content, isOnScreen] = useIsOnScreen<HTMLDivElement>();
@@ -139,7 +157,10 @@ interface LessonTextScopeProps {
   children(prose: (text: string) => ReactNode): ReactNode;
 }
 
-/** Provides a function that renders text with the value badges of the slide's lesson. */
+/**
+ * Gives its children a function that renders lesson text, with the values of the slide's run shown
+ * as coloured chips.
+ */
 export function LessonTextScope({ of, children }: LessonTextScopeProps) {
   const content = children((text) => <RichText text={text} isAboutRun={isRunSlide(of)} />);
   return isRunSlide(of) ? <SlideScope of={of}>{content}</SlideScope> : content;
@@ -160,7 +181,10 @@ function SlideMarks({ isNewRun }: { readonly isNewRun: boolean }): ReactNode {
   );
 }
 
-/** A slide's marks and caption. For a slide that is only text, its heading or else its first line. */
+/**
+ * A slide's caption, preceded by markers such as the one for a new run. For a text-only slide, this
+ * is its heading, or else its first line.
+ */
 export const SlideText = memo(function SlideText({ of, isNewRun = false }: SlideTextProps) {
   if (isStopSlide(of))
     return (

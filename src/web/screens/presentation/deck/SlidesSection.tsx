@@ -9,11 +9,14 @@ import { RangeFields, readRange } from './RangeFields.tsx';
 import type { SlideRange } from './slideRange.ts';
 import { NOT_SAVING, slideSaving } from './slideSaving.ts';
 
-/** The row of Share that saves a slide for each press of Next, as a .pptx or by printing a PDF. */
+/**
+ * The *Slides* section of the *Share* dialog. It exports one slide for each press of *Next*, as a
+ * .pptx file or by printing a PDF.
+ */
 export function SlidesSection(): ReactElement {
   const page = usePageSession();
   const { progress, result, slideCount } = useStore(slideSaving);
-  // The next time, Share may be about another run.
+  // Clear the result on close, because *Share* may next be opened for another run.
   useEffect(() => () => slideSaving.setState(({ progress }) => ({ ...NOT_SAVING, progress })), []);
 
   function saveOrCancel(event: FormEvent<HTMLFormElement>): void {

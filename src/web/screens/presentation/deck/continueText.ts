@@ -7,7 +7,10 @@ import { shrinkToFit } from '../../../slides/FittedHeading.tsx';
 
 const TEXT_BOX = ':scope > :is(.slide-heading, .presentation-text)';
 
-/** Makes the sheet's text fit, also after a font has arrived. Returns a function that removes what it added. */
+/**
+ * Makes the text of an exported slide fit, by shrinking it or continuing it on extra slides. It
+ * runs again after a font has loaded. Returns a function that removes the elements that it added.
+ */
 export function continueLongText(sheet: HTMLElement | null): () => void {
   const original = sheet?.querySelector<HTMLElement>(TEXT_BOX);
   const added: Element[] = [];
@@ -41,7 +44,10 @@ export function getItemNumber(item: HTMLLIElement): number {
   return item.value || list.start + [...list.children].indexOf(item);
 }
 
-/** Moves the lines that do not fit to a new sheet, under the same heading. Returns their box, or null if there are none. */
+/**
+ * Moves the lines that do not fit in a slide's text box to a new slide with the same heading.
+ * Returns the new slide's text box, or null if nothing was moved.
+ */
 function moveOverflow(box: HTMLElement): HTMLElement | null {
   const overflow = findOverflow(box);
   if (!overflow) return null;
@@ -56,7 +62,11 @@ function moveOverflow(box: HTMLElement): HTMLElement | null {
   return nextBox;
 }
 
-/** From the first character that reaches below the box to the box's end. That character begins a line. */
+/**
+ * Returns the range of text that overflows the box, or null if there is nothing to move. The range
+ * starts at the first character below the box's bottom edge, which is always at the start of a
+ * line.
+ */
 function findOverflow(box: HTMLElement): Range | null {
   const { paddingBottom } = getComputedStyle(box);
   const limit = box.getBoundingClientRect().bottom - Number.parseFloat(paddingBottom);

@@ -17,17 +17,23 @@ import { describeRange, type SlideRange } from './slideRange.ts';
 
 export type DeckSlide = LoadedSlide | StopSlide;
 
-/** What *Overview*, *Handout* and *Save slides* show: a lesson's slides, or a run's stops. */
+/**
+ * The slides that *Overview*, *Handout* and *Save slides* work with. They are a lesson's slides or,
+ * for a run without a lesson, one slide for each point at which *Next* pauses.
+ */
 export interface Deck {
   readonly title: string;
   readonly slides: readonly DeckSlide[];
-  /** Null for a run's stops, which have no questions, exercises or notes. */
+  /**
+   * The lesson's playlist. It is null for slides generated from a plain run, which have no
+   * questions, exercises or notes.
+   */
   readonly playlist: LoadedPlaylist | null;
 }
 
 /**
- * What *Present* shows. Stops take time to find, so a run gets only its first `maxStops`, and
- * `findRunStops` gives the rest.
+ * Returns the deck that the *Present* screen shows. For a run without a lesson, finding the slides
+ * is slow, so this returns only the first `maxStops`. Use `findRunStops` to get them all.
  */
 export function getDeck(page: PageSession, maxStops = 0): Deck {
   const playlist = hasWrittenSlides(page) ? recordDraft(page) : getPresentedPlaylist(page);
@@ -43,22 +49,28 @@ function recordDraft(page: PageSession): LoadedPlaylist {
   return { title: scenario.title, slides: getScenarioSlides(scenario, null) };
 }
 
-/** What one press of Next shows. */
+/** One page of an exported deck, which is what one press of *Next* shows. */
 export interface DeckPage {
   readonly slide: DeckSlide;
-  /** The slide's index in the deck, or -1 for the title. */
+  /** The slide's index in the deck, or -1 for the added title page. */
   readonly at: number;
-  /** Of a figure. */
+  /** The step to show if the slide is a figure that builds up in steps, and otherwise 0. */
   readonly step: number;
   readonly question: QuizQuestion | null;
-  /** The questions that the page before has asked, whose answers this one gives. */
+  /** The questions that were asked just before this page, and whose answers it shows. */
   readonly answered: readonly QuizQuestion[];
 }
 
-/** Which questions get a page: none, the starred ones, or also those of *Quiz me*. */
+/**
+ * Which quiz questions get a page in an export: none, only the starred ones (which are always
+ * asked), or also those that the *Quiz me* setting adds.
+ */
 export type QuestionChoice = 'none' | 'starred' | 'all';
 
-/** The title, unless the first slide has it, and then a page for each press of Next. */
+/**
+ * Returns the pages of an exported deck: a title page, unless the first slide already shows the
+ * title, and then one page for each press of *Next*.
+ */
 export function getDeckPages(
   { title, slides, playlist }: Deck,
   choice: QuestionChoice,
@@ -98,6 +110,9 @@ export function getDeckPages(
   ];
 }
 
-/** The questions that *Present* asks. */
+/**
+ * Returns which quiz questions the *Present* screen asks, according to the user's *Quiz me*
+ * setting.
+ */
 export const getPresentedQuestions = ({ store }: PageSession): QuestionChoice =>
   store.getState().preferences.quizMe ? 'all' : 'starred';

@@ -36,7 +36,10 @@ function getCachedLesson(scenario: Scenario): CachedLesson {
   return lesson;
 }
 
-/** @param stop the index of a slide, or a question */
+/**
+ * Returns the session state at a lesson's slide or question. The result is cached.
+ * @param stop the index of a slide, or a question
+ */
 export function getSlideState(scenario: Scenario, stop: number | QuizQuestion): SessionState {
   const { session, states } = getCachedLesson(scenario);
   const known = states.get(stop);
@@ -49,13 +52,19 @@ export function getSlideState(scenario: Scenario, stop: number | QuizQuestion): 
 }
 
 export interface SlideVariant {
-  /** Shown instead of the slide's own state during a what-if. */
+  /**
+   * A snapshot to draw instead of the slide's own state, used when the user has deviated from the
+   * lesson.
+   */
   readonly snapshot?: Snapshot | null | undefined;
-  /** The questions whose answers the slide gives. */
+  /** The quiz questions whose answers the slide should show. */
   readonly answered?: readonly QuizQuestion[] | undefined;
 }
 
-/** A session frozen at a slide or a question. It takes no clicks, so it has no errors to report. */
+/**
+ * Creates a session that is frozen at a slide or a question, for thumbnails and exports. It is not
+ * interactive, so its `reportError` does nothing.
+ */
 export function createThumbnailSession(
   scenario: Scenario,
   stop: number | QuizQuestion,

@@ -4,7 +4,11 @@ import { usePageSession } from '../../../hooks/useSession.ts';
 import { type Deck, getDeck } from './deck.ts';
 import { findRunStops, type StopSlide } from './runStops.ts';
 
-/** The deck as it was when the component mounted, since the run may play on. It has no slides until a run's stops are found. */
+/**
+ * Returns the deck of slides as it was when the component mounted, because the run may keep
+ * playing. For a run without a lesson, the slides are found in the background, and the deck is
+ * empty until then.
+ */
 export function useDeck(): Deck {
   const page = usePageSession();
   const order = useStore(page.order);

@@ -1,7 +1,10 @@
 import { ExternalLink } from 'lucide-react';
 import type { ComponentProps, ReactElement } from 'react';
 
-/** A link from an embed to a tab of its own. */
+/**
+ * The *Open in Paxoscope* link, which leads from an embedded copy of the app to the full app in a
+ * new tab.
+ */
 export function EmbedLink(props: ComponentProps<'a'>): ReactElement {
   return (
     <a className="embed-link" target="_blank" rel="noopener" {...props}>

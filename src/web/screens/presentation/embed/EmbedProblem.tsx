@@ -2,7 +2,7 @@ import type { Problem } from '#engine/session/state/state';
 import { getFullPageHash } from '../../../services/url/embedOptions.ts';
 import { EmbedLink } from './EmbedLink.tsx';
 
-/** Takes the place of an embed whose address is wrong. */
+/** The error page shown instead of the embedded app when the embed's URL is invalid. */
 export function EmbedProblem({ problem: { title, reason } }: { readonly problem: Problem }) {
   return (
     <main className="not-started">

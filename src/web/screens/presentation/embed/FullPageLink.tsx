@@ -8,12 +8,16 @@ import { encodePlaceLink } from '../../../services/url/placeLink.ts';
 import { getDisplayUrlOptions } from '../../../services/url/urlOptions.ts';
 import { EmbedLink } from './EmbedLink.tsx';
 
-/** Continues the embedded lesson or sandbox in a tab of its own. */
+/** A link that continues the embedded lesson or sandbox in a new tab, at the current position. */
 export function FullPageLink(): ReactElement {
   const page = usePageSession();
   const [hash, setHash] = useState(() => getFullPageHash(location.hash));
 
-  /** Also runs on hover and focus, for the browser's own ways to open or copy a link. */
+  /**
+   * Updates the link to the current position and returns its hash, or null if the run is too large
+   * for a link. It also runs on hover and focus, so that middle-clicking or copying the link works
+   * too.
+   */
   function update(): string | null {
     // An embed has only what its author chose to share, so nothing more is left out.
     page.sharing.includesPrivateParts.setState(true);

@@ -1,7 +1,10 @@
 import type { PageSession } from '../../../services/pageSession.ts';
 import { createDeckNavigation, DECK_COMMANDS, type DeckReply } from './deckNavigation.ts';
 
-/** Exchanges navigation messages with the surrounding page. */
+/**
+ * Connects the embedded app to the page that contains it, so that a slide deck there can step
+ * through the embed with `postMessage`.
+ */
 export function connectToHost(page: PageSession): void {
   // Any site may embed the page, and a reply says nothing about the run or the user.
   const send = (reply: DeckReply) => parent.postMessage({ paxoscope: reply }, '*');

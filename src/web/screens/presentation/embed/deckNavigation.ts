@@ -1,6 +1,9 @@
 import type { PageSession } from '../../../services/pageSession.ts';
 
-/** The messages between an embed and a slide deck, as listed in docs/hosting.md. */
+/**
+ * The commands that a surrounding slide deck can send to the embedded app. They are documented in
+ * docs/hosting.md.
+ */
 export const DECK_COMMANDS = ['first', 'last', 'next', 'previous'] as const;
 export type DeckCommand = (typeof DECK_COMMANDS)[number];
 export type DeckReply = 'ready' | 'before-first' | 'after-last';

@@ -2,8 +2,9 @@ import { randomId } from '../../../services/browser.ts';
 import type { BrowserHistory } from '../../../services/url/navigation.ts';
 
 /**
- * Gives this window storage that lasts until it is reloaded. Frames share both kinds of storage
- * with other pages of their origin; replacing them here covers everything that the page saves.
+ * Replaces `localStorage` and `sessionStorage` with in-memory storage that lasts until the next
+ * reload. An iframe would otherwise share both with other pages of its origin. Replacing them here
+ * covers everything that the app saves.
  */
 export function isolateStorage(): void {
   for (const name of ['localStorage', 'sessionStorage'])
@@ -24,7 +25,10 @@ function createMemoryStorage(): Storage {
   };
 }
 
-/** A frame shares its history with the surrounding page, so an embed leaves its URL as it is. */
+/**
+ * A `BrowserHistory` that never changes the URL, for the embedded app. An iframe shares its history
+ * with the surrounding page, so it must not add entries.
+ */
 export const fixedHistory: BrowserHistory = {
   hash: () => location.hash,
   entry: () => null,

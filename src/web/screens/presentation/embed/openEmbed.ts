@@ -10,9 +10,9 @@ import type { PageSession } from '../../../services/pageSession.ts';
 import { parseSlideRange } from '../../../services/url/embedOptions.ts';
 
 /**
- * Limits a newly opened page to the embedded slides.
- * @param range the `slides` option
- * @returns why nothing can be shown, or null
+ * Sets up a newly opened page as an embed, limited to the requested slides.
+ * @param range the `slides` option from the URL
+ * @returns the problem if nothing can be shown, or else null
  */
 export async function openEmbed(page: PageSession, range: string | null): Promise<Problem | null> {
   const { problem } = page.store.getState();
@@ -34,7 +34,11 @@ export async function openEmbed(page: PageSession, range: string | null): Promis
   return null;
 }
 
-/** Without a range, a later scenario of a course lesson, such as its exercise, is shown alone. */
+/**
+ * Returns the slides that an embed should show, or an error message if the range in `text` is
+ * invalid. Without a range it returns all slides, unless the embed names one of a course lesson's
+ * later scenarios, such as its exercise. Then it returns only that scenario's slides.
+ */
 function selectSlides(
   { order, store }: PageSession,
   { slides }: LoadedPlaylist,

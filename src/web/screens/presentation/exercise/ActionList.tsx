@@ -7,11 +7,17 @@ import { ExerciseButton } from './ExerciseButton.tsx';
 interface ActionListProps {
   readonly groups: readonly ActionGroup[];
   readonly allow: readonly ActionVerb[];
-  /** Delivery is automatic, so the run can continue by itself. */
+  /**
+   * Whether to show the *Next event* button. This is true when messages are delivered
+   * automatically, so the run can continue without the student.
+   */
   readonly canAdvance: boolean;
 }
 
-/** A button for every available action, so that nothing depends on hitting an arrow. */
+/**
+ * Lists a button for every action available in an exercise, so that the student never has to hit a
+ * small arrow in the diagram.
+ */
 export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
   const { advance } = useSessionPart('exercise');
   const sandboxOnly = getSandboxOnlyVerbs(allow);
@@ -35,7 +41,10 @@ export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
   );
 }
 
-/** A message or a server has its buttons beside its name. A timer's name is its button. */
+/**
+ * One row of an exercise's action list. A message or a server has its name followed by buttons. A
+ * timer is a single button labelled with its name.
+ */
 function Row({ row }: { readonly row: ActionRow }) {
   const { name, spokenName = name, detail, actions } = row;
   const { act } = useSessionPart('exercise');

@@ -9,7 +9,10 @@ interface ExerciseButtonProps {
   readonly children: ReactNode;
 }
 
-/** Keeps the focus when it becomes disabled. */
+/**
+ * A button in the exercise panel. It uses `aria-disabled`, so that it keeps the focus when it
+ * becomes disabled.
+ */
 export function ExerciseButton(props: ExerciseButtonProps) {
   const { label, isDisabled, isPrimary, onClick, children } = props;
   return (

@@ -22,7 +22,10 @@ interface ExerciseSlideProps extends SlideDiagramsProps {
   readonly attempt: Attempt;
 }
 
-/** The diagrams, in which only the allowed actions work, and the exercise's controls. */
+/**
+ * The slide of an exercise: its diagrams, in which only the allowed actions can be clicked, and its
+ * control panel.
+ */
 export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlideProps) {
   const { diagrams } = options;
   const snapshot = useSession((state) => state.snapshot);
@@ -36,7 +39,7 @@ export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlidePro
   // A phone or a small frame has room for one diagram next to the controls.
   const isNarrow = useMediaQuery(BREAKPOINTS.medium);
   const takesTurns = (display.isTall === true || isNarrow) && diagrams.length > 1;
-  // The buttons list the messages, so the lanes come last.
+  // The buttons already list the messages, so prefer any diagram to the timeline.
   const preferred = diagrams.find((one) => one !== 'timeline') ?? 'timeline';
   const { current, button } = useDiagramSwitch(diagrams, preferred);
   return (
@@ -54,7 +57,10 @@ export function ExerciseSlide({ attempt, options, ...display }: ExerciseSlidePro
   );
 }
 
-/** A click does what the first button of the item's row does. */
+/**
+ * Returns the click actions for an exercise's diagrams. Clicking a server or message does the same
+ * as the first button in its row of the action list.
+ */
 function toClickActions(groups: readonly ActionGroup[]): ClickActions {
   const rows = new Map(groups.flatMap((group) => group.rows).map((row) => [row.key, row]));
   function find(key: string, nth: number): ReturnType<ClickActions['atServer']> {

@@ -9,16 +9,19 @@ import { ExerciseButton } from './ExerciseButton.tsx';
 interface ExerciseVerdictProps {
   readonly attempt: Attempt;
   readonly deadEnd: DeadEnd | null;
-  /** Its actions are not counted. */
+  /** Whether this is the introductory exercise, for which the number of actions is not shown. */
   readonly isWarmUp: boolean;
-  /** No server or client will run again. */
+  /** Whether the run has stopped, so that no server or client will take another step. */
   readonly isIdle: boolean;
   readonly isSolution: boolean;
-  /** Null unless the exercise is homework. */
+  /** Opens the *Hand in* dialog. It is null unless the exercise is homework. */
   readonly onHandIn: (() => void) | null;
 }
 
-/** Renders nothing while the attempt is open and below par. */
+/**
+ * Shows whether the student has solved the exercise, failed it or reached a dead end. It renders
+ * nothing while they are still trying and have used fewer actions than the best known solution.
+ */
 export function ExerciseVerdict(props: ExerciseVerdictProps) {
   const { attempt, deadEnd, isWarmUp, isIdle, isSolution, onHandIn } = props;
   const { summaryAt, snapshotAt } = useSessionPart('record');
@@ -52,7 +55,8 @@ export function ExerciseVerdict(props: ExerciseVerdictProps) {
     const { goodEvents, hasCause, isRetryWithheld, reason } = deadEnd;
     const at = exercise.setup.length + goodEvents + 1;
     const [known = 0, broken = 0] = [at - 1, at].map((i) => snapshotAt(i)?.violations.length);
-    // A broken rule takes the headline and the first details, but is often the task and not the mistake.
+    // Skip the headline and details about broken rules, because breaking a rule is often the task
+    // and not the mistake.
     const summary = summaryAt(at);
     const firstRule = summary?.details[broken - known];
     const cause = broken > known ? firstRule && { headline: firstRule, instance: null } : summary;

@@ -20,18 +20,24 @@ import '../../../dialogs/share/share.css';
 
 interface HomeworkDialogProps {
   readonly attempt: Attempt;
-  /** "Hand in" leaves out the instructor's part, whose link could be handed in by mistake. */
+  /**
+   * The dialog's title, which also selects its content. "Hand in" leaves out the section for
+   * instructors, whose link a student could hand in by mistake.
+   */
   readonly title: 'Homework' | 'Hand in';
   onClose(): void;
 }
 
-/** Hands in the attempt, or hands out the exercise. */
+/**
+ * The dialog in which a student gets a link or file to hand in their attempt, and an instructor
+ * gets a link to set the exercise as homework.
+ */
 export function HomeworkDialog({ attempt, title, onClose }: HomeworkDialogProps) {
   const { record, store, exercise } = usePageSession();
   const { run, setup } = attempt.exercise;
   const [attemptPath, setupPath] = useMemo(() => {
     const { path } = record.getCurrentRun();
-    // The moves of a solution that is being shown are no attempt.
+    // If the solution is being shown, its moves are not part of the attempt.
     const end = exercise.findSolutionStart() ?? store.getState().eventIndex;
     return [truncatePath(path, end), truncatePath(path, setup.length)];
   }, [record, store, exercise, setup]);

@@ -5,7 +5,10 @@ import { useEmbeddedIn } from '../../../hooks/useEmbeddedIn.ts';
 import { useSessionPart } from '../../../hooks/useSession.ts';
 import { ExerciseButton } from './ExerciseButton.tsx';
 
-/** Shown after one press of Next. The key names are those that a clicker sends. */
+/**
+ * Asks whether to skip an unsolved exercise, after the user has pressed *Next* once. Its buttons
+ * name the keys that a presentation clicker sends.
+ */
 export function LeavePrompt({ attempt: { hasBegun, exercise } }: { readonly attempt: Attempt }) {
   const { ui, showSolution } = useSessionPart('exercise');
   const { next } = useSessionPart('lessonPlayer');

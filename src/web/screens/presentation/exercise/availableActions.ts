@@ -16,7 +16,10 @@ import { getNode, isHeld } from '#simulator/world';
 
 export interface ExerciseAction {
   readonly verb: ActionVerb;
-  /** Empty if the row's name already says what happens. */
+  /**
+   * The text of the action's button. It is empty if the name of its row already says what happens,
+   * as for a timer.
+   */
   readonly label: string;
   readonly event: UntimedClusterEvent;
 }
@@ -25,7 +28,7 @@ export interface ExerciseAction {
 export interface ActionRow {
   readonly key: string;
   readonly name: string;
-  /** A screen reader says this instead of a name with a symbol. */
+  /** The name for screen readers, if `name` contains a symbol such as an arrow. */
   readonly spokenName?: string;
   readonly detail: string;
   readonly actions: readonly ExerciseAction[];
@@ -36,7 +39,10 @@ export interface ActionGroup {
   readonly rows: readonly ActionRow[];
 }
 
-/** The other verbs need a form, which the sandbox has. */
+/**
+ * The actions that an exercise's panel has buttons for. The others need a form, so they are
+ * available only in the sandbox.
+ */
 const LISTED_VERBS: readonly ActionVerb[] = [
   ...(['deliver', 'drop', 'duplicate', 'hold', 'release', 'fire'] as const),
   ...(['kill', 'restart', 'pause', 'resume', 'partition', 'heal'] as const),
@@ -46,8 +52,9 @@ export const getSandboxOnlyVerbs = (allow: readonly ActionVerb[]): readonly Acti
   allow.filter((verb) => !LISTED_VERBS.includes(verb));
 
 /**
- * Everything that is both offered and possible now. Empty rows and groups are left out.
- * @param showsDone each message says which Done it carries
+ * Returns the actions that the exercise allows and that are possible now, grouped into servers,
+ * timers and messages. Empty rows and groups are left out.
+ * @param showsDone whether each message's row shows the Done value that it carries
  */
 export function getActionGroups(
   snapshot: Snapshot,
@@ -75,7 +82,10 @@ export const getServerRowKey = (server: Address): string => `server ${server}`;
 
 const when = <T>(condition: boolean, item: T): T[] => (condition ? [item] : []);
 
-/** Leaves out messages to a server that has crashed for good. */
+/**
+ * Returns a row of actions for each message that is in flight or held. Messages to a crashed server
+ * are left out if the exercise does not allow restarts.
+ */
 function getMessageRows(
   snapshot: Snapshot,
   allow: readonly ActionVerb[],
@@ -110,14 +120,14 @@ function getMessageRows(
     });
 }
 
-/** The ballot or request id, the slot and the values. */
+/** Returns the details to show for a message: its ballot or request id, its slot and its values. */
 function describeContents(snapshot: Snapshot, message: ClusterMessage): string[] {
   const { values, reports } = describeMessage(message);
   const entries = [...values, ...reports].map(({ value }) =>
     formatShortValue(getLogEntryLabel(value).text),
   );
   const place = hasSingleInstance(snapshot) ? null : formatMessageSlots(message);
-  // A decision holds whichever ballot reached it.
+  // A decision is the same whichever ballot reached it, so leave the ballot out.
   const tag = getMessageCategory(message) === 'decided' ? '' : getMessageTag(message);
   return [tag, place ?? '', ...entries].filter(Boolean);
 }
@@ -182,7 +192,10 @@ function getServerRows({ world }: Snapshot): ActionRow[] {
 
 const PROGRESS_VERBS: readonly ActionVerb[] = ['deliver', 'fire', 'restart', 'resume'];
 
-/** With manual delivery: no allowed action can make any server or client run again. */
+/**
+ * Whether an exercise with manual message delivery is stuck, meaning that no allowed action can
+ * make any server or client take another step.
+ */
 export function isStuck(groups: readonly ActionGroup[], allow: readonly ActionVerb[]): boolean {
   const actions = groups.flatMap(({ rows }) => rows).flatMap((row) => row.actions);
   return (

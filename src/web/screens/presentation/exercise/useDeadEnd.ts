@@ -5,7 +5,11 @@ import type { Attempt } from '#engine/session/lesson/exercisePlayer';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { usePageSession } from '../../../hooks/useSession.ts';
 
-/** Why the attempt can no longer be won. The click is drawn first, because a search can take a moment. */
+/**
+ * Returns why the student's attempt can no longer reach the exercise's goal, or null if no such
+ * reason is found. The search can take a moment, so it is deferred until the latest click has been
+ * rendered.
+ */
 export function useDeadEnd(current: Attempt): DeadEnd | null {
   const { store, record } = usePageSession();
   const attempt = useDeferredValue(current);

@@ -4,7 +4,10 @@ import { TextWithTerms } from '../../../dialogs/help/TextWithTerms.tsx';
 import { NoteIfRoom } from '../reading/NoteIfRoom.tsx';
 import './figureCaption.css';
 
-/** The caption above a fixed figure, laid out like that of a run. */
+/**
+ * The caption above a fixed figure (a prepared diagram that is not drawn from a run). It is laid
+ * out like a run's caption.
+ */
 export function FigureCaption({ slide }: { readonly slide: TextSlide }): ReactNode {
   return (
     <div className="slide-heading figure-heading">

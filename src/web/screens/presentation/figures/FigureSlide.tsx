@@ -13,8 +13,8 @@ interface FigureSlideProps {
 const loadFigures = () => import('./Figure.tsx');
 
 /**
- * The slide's fixed figure, if it has one, in place of a run's diagrams. Few decks have figures, so
- * they are downloaded when such a deck opens.
+ * Shows a slide's prepared figure, if it has one, instead of the diagrams of a run. Few decks have
+ * figures, so their code is downloaded only when such a deck opens.
  */
 export function FigureSlide({ figure }: FigureSlideProps): ReactNode {
   const hasFigures = useStore(useSessionPart('order'), (deck) =>

@@ -1,6 +1,9 @@
 export interface FigureProps {
-  /** From 0 to the slide's `steps`. */
+  /** The step of the figure to show, from 0 to the slide's `steps`. */
   readonly step: number;
-  /** Absent in a thumbnail. */
+  /**
+   * Called to move the figure to another step. It is absent in a thumbnail, which is not
+   * interactive.
+   */
   readonly onStep?: (step: number) => void;
 }

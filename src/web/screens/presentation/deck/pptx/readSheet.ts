@@ -38,12 +38,18 @@ async function readPicture(picture: Element, sheet: Element): Promise<SlidePictu
   return { box: locate(picture, sheet), png, description: describePicture(picture) };
 }
 
-/** The diagrams, their bands and columns, and the log's cells. Every message would be too much. */
+/**
+ * Selects the elements whose labels make up a slide image's alt text: the diagrams, their sections
+ * and columns, and the log's cells. Messages are left out, because there are too many.
+ */
 const DESCRIBED =
   ':is(svg, section, [role="img"], [role="heading"], [role="grid"], [role="table"], [role$="cell"])[aria-label]';
 const MAX_DESCRIPTION_LENGTH = 1000;
 
-/** The names that a screen reader gets in the page, as far as they fit. */
+/**
+ * Returns the alt text for a slide's image. It joins the accessible names of the diagram's parts,
+ * up to `MAX_DESCRIPTION_LENGTH` characters.
+ */
 function describePicture(picture: Element): string {
   const names = [...picture.querySelectorAll(DESCRIBED)].map((part) => `${part.ariaLabel}. `);
   let description = '';
@@ -64,7 +70,10 @@ function readTextBox(element: Element, sheet: Element): TextBox {
   };
 }
 
-/** The element whose lines a text is part of. The items of a row, such as an option's letter and words, share theirs. */
+/**
+ * Returns the block element that forms the paragraph containing `element`. The items of a flex row,
+ * such as an answer's letter and its text, belong to the same paragraph.
+ */
 function findBlock(element: Element, root: Element): Element {
   const parent = element.parentElement;
   if (element === root || !parent) return root;
@@ -124,7 +133,10 @@ function readMarker({ parentElement: list }: Element): Paragraph['marker'] {
 
 const MIN_BOLD_WEIGHT = 600;
 
-/** A value keeps its colour, as a highlight. */
+/**
+ * Converts a piece of text and its computed style to a .pptx text run. A value's chip colour
+ * becomes the run's highlight colour.
+ */
 function readRun(text: string, parent: Element): TextRun {
   const { fontSize, fontWeight, fontStyle, color } = getComputedStyle(parent);
   const chip = parent.closest('.value-chip');

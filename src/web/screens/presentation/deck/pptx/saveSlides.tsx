@@ -23,8 +23,9 @@ interface Saving {
 }
 
 /**
- * Saves the deck as a .pptx, and tells `slideSaving` how far it has got. Only *Cancel* stops it.
- * @param range null until the user has been asked for one
+ * Saves the deck as a .pptx file, and reports its progress in the `slideSaving` store. It continues
+ * if the dialog is closed, and only *Cancel* stops it.
+ * @param range the slides to save, or null if the user has not been asked for a range
  */
 export async function saveSlides(page: PageSession, range: SlideRange | null): Promise<void> {
   if (slideSaving.getState().progress) return;
@@ -47,7 +48,10 @@ export async function saveSlides(page: PageSession, range: SlideRange | null): P
   }
 }
 
-/** Returns what to tell the user. It reads the page before it first waits, since the user may go on. */
+/**
+ * Builds and downloads the .pptx, and returns a message for the user. It reads the session before
+ * its first `await`, because the user may keep working in the meantime.
+ */
 async function saveDeck(
   page: PageSession,
   range: SlideRange | null,
@@ -76,7 +80,7 @@ async function saveDeck(
   return 'The slides are saved.';
 }
 
-/** Draws the pages off screen, one at a time, and reads their sheets. */
+/** Renders the pages off screen, one at a time, and converts each to slides for the .pptx. */
 async function drawPages(
   page: PageSession,
   pages: readonly DeckPage[],

@@ -5,7 +5,7 @@ import { escapeXml, escapeXmlAttribute } from '#lib/xml';
 import type { Paragraph, SlidePicture, TextBox, TextRun } from './types.ts';
 
 const EMU_PER_PX = 9525;
-/** Sizes of text are in hundredths of a point. */
+/** DrawingML text units per px. Font sizes are given in hundredths of a point. */
 const TEXT_UNITS_PER_PX = 75;
 const LIST_INDENT_PX = 40;
 const FRAME_PADDING_PX = 10;
@@ -24,7 +24,10 @@ function writeGeometry({ x, y, width, height }: Box, outline: string | null = nu
   return `<p:spPr><a:xfrm>${offset}${extent}</a:xfrm>${form}${line}</p:spPr>`;
 }
 
-/** Text that is pasted from PowerPoint has a vertical tab for a line break, which XML cannot hold. */
+/**
+ * Matches a line break. Text pasted from PowerPoint uses a vertical tab for that, which is not
+ * allowed in XML.
+ */
 const LINE_BREAK = /[\n\v]/;
 
 function writeRun({ text, size, isBold, isItalic, isCode, colour, highlight }: TextRun): string {
@@ -66,7 +69,10 @@ const PLACEHOLDERS = {
   notes: '<p:ph type="body" idx="1"/>',
 };
 
-/** A shape that editors know as the slide's title or notes. It has the id 2, and a slide has at most one. */
+/**
+ * Returns the XML of a placeholder shape, which slide editors recognize as the title or the notes.
+ * Its shape id is always 2, so a page can have only one.
+ */
 export function writePlaceholder(
   name: keyof typeof PLACEHOLDERS,
   box: Box,
@@ -79,7 +85,10 @@ export function writePlaceholder(
 export const writeTitle = ({ box, paragraphs }: TextBox): string =>
   writePlaceholder('title', box, paragraphs.map(writeParagraph).join(''));
 
-/** Where an editor draws the slide on its page of notes. It has the id 3. */
+/**
+ * Returns the XML of the placeholder in which a slide editor draws the slide on its notes page. Its
+ * shape id is always 3.
+ */
 export function writeSlideImage(box: Box): string {
   const identity =
     '<p:cNvPr id="3" name="slide"/><p:cNvSpPr/><p:nvPr><p:ph type="sldImg"/></p:nvPr>';
@@ -93,7 +102,7 @@ export function writeNotes(box: Box, notes: string): string {
   return writePlaceholder('notes', box, lines.join(''));
 }
 
-/** It has the id 3. */
+/** Returns the XML of a slide's image, with its alt text. Its shape id is always 3. */
 export function writePicture({ box, description }: SlidePicture, relationId: string): string {
   const name = `<p:cNvPr id="3" name="diagram" descr="${escapeXmlAttribute(description)}"/>`;
   const identity = `${name}<p:cNvPicPr><a:picLocks noChangeAspect="1"/></p:cNvPicPr><p:nvPr/>`;
@@ -101,7 +110,10 @@ export function writePicture({ box, description }: SlidePicture, relationId: str
   return `<p:pic><p:nvPicPr>${identity}</p:nvPicPr><p:blipFill>${image}</p:blipFill>${writeGeometry(box)}</p:pic>`;
 }
 
-/** A slide's text boxes have the ids from 4. */
+/**
+ * Returns the XML of a text box. Shape ids start at 4, because the title and the image use the
+ * lower ones.
+ */
 export function writeTextBox({ box, paragraphs, outline }: TextBox, index: number): string {
   const identity = `<p:cNvPr id="${index + 4}" name="text ${index + 1}"/><p:cNvSpPr txBox="1"/><p:nvPr/>`;
   const body = writeTextBody(paragraphs.map(writeParagraph).join(''), outline !== null);

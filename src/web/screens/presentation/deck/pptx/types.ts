@@ -9,13 +9,19 @@ export interface TextRun {
   readonly isItalic: boolean;
   readonly isCode: boolean;
   readonly colour: string;
-  /** The fill of a value's chip. */
+  /**
+   * The text's highlight colour, which is the fill colour of a value's chip. It is null for other
+   * text.
+   */
   readonly highlight: string | null;
 }
 
 export interface Paragraph {
   readonly runs: readonly TextRun[];
-  /** A bullet, or the number that the item's list starts at. Only an item's first paragraph has one. */
+  /**
+   * The list marker: a bullet, or the number at which the item's numbered list starts. It is null
+   * except on the first paragraph of a list item.
+   */
   readonly marker: 'bullet' | number | null;
   readonly isInList: boolean;
   readonly isRightToLeft: boolean;
@@ -25,7 +31,7 @@ export interface Paragraph {
 export interface TextBox {
   readonly box: Box;
   readonly paragraphs: readonly Paragraph[];
-  /** The colour of the frame around an option of a question. */
+  /** The colour of the box's border, or null if it has none. A quiz question's options have one. */
   readonly outline: string | null;
 }
 

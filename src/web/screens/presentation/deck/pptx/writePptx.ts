@@ -22,12 +22,15 @@ const SCHEMAS = 'http://schemas.openxmlformats.org';
 const RELATIONS = `${SCHEMAS}/officeDocument/2006/relationships`;
 const NAMESPACES = `xmlns:a="${SCHEMAS}/drawingml/2006/main" xmlns:r="${RELATIONS}" xmlns:p="${SCHEMAS}/presentationml/2006/main"`;
 
-/** A file of the package. Its kind is also the type of a relation to it. */
+/**
+ * A file inside the .pptx archive. Its `kind` is also the type of any relationship that points to
+ * it.
+ */
 interface Part {
   readonly kind: string;
   readonly path: string;
   readonly content: string | Uint8Array;
-  /** They get the ids rId1, rId2 and so on. */
+  /** The files that this file refers to. They get the relationship ids rId1, rId2 and so on. */
   readonly relations?: readonly Relation[];
 }
 
@@ -80,7 +83,10 @@ export function writePptx(slides: readonly FileSlide[], size: Size): Uint8Array<
 const encodeXml = (text: string): Uint8Array =>
   strToU8(`<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n${text}`);
 
-/** @param from the path of the part that has these relations */
+/**
+ * Returns the XML of a `.rels` file, which lists the files that one part of the .pptx refers to.
+ * @param from the path of the part that has these relationships
+ */
 function writeRelations(relations: readonly Relation[], from: string): string {
   const depth = from.split('/').length - 1;
   const entries = relations.map(({ kind, path }, index) => {
@@ -106,7 +112,10 @@ function writeContentTypes(parts: readonly Part[]): string {
   return `<Types xmlns="${SCHEMAS}/package/2006/content-types">${defaults}${overrides.join('')}</Types>`;
 }
 
-/** The standard keeps the ids of slides below this, and those of masters and layouts from it on. */
+/**
+ * The lowest id for slide masters and layouts. The .pptx standard requires slide ids to be below
+ * it.
+ */
 const FIRST_MASTER_ID = 2 ** 31;
 const FIRST_SLIDE_ID = 256;
 
@@ -131,7 +140,10 @@ function writePresentation(slideCount: number, { width, height }: Size): Part {
   };
 }
 
-/** What every slide and page of notes inherits. Each master needs a theme of its own. */
+/**
+ * Returns the themes, masters and layout that every slide and notes page inherits from. Each master
+ * needs its own theme.
+ */
 function writeMasters(): readonly Part[] {
   const title = writePlaceholder('title', TITLE_BOX);
   const paper = '<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>';
@@ -160,7 +172,10 @@ function writeMasters(): readonly Part[] {
   ];
 }
 
-/** Arial is on every system, and is narrower than the page's font, so a text fits the box that it had. */
+/**
+ * Returns the XML of the .pptx theme. It uses Arial, which is on every system and is narrower than
+ * the app's font, so text still fits the box that it was measured in.
+ */
 function writeTheme(): string {
   const colours = Object.entries(THEME_COLOURS).map(
     ([name, hex]) => `<a:${name}>${writeColour(hex)}</a:${name}>`,
@@ -181,7 +196,10 @@ function writeTheme(): string {
   return `<a:theme ${NAMESPACES} name="Paxoscope"><a:themeElements>${elements.join('')}</a:themeElements></a:theme>`;
 }
 
-/** The slide, and its picture and its notes if it has them. */
+/**
+ * Returns the .pptx files for one slide: the slide itself, plus its image and its notes page if it
+ * has them.
+ */
 function writeSlide({ title, texts, picture, notes }: FileSlide, number: number): readonly Part[] {
   const attached: Part[] = [];
   const shapes = title ? [writeTitle(title)] : [];

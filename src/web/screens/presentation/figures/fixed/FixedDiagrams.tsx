@@ -15,15 +15,21 @@ import './fixedDiagrams.css';
 interface FixedDiagramsProps {
   readonly cluster?: ClusterModel;
   readonly timeline?: TimelineModel;
-  /** With a timeline, its lanes run into this log. */
+  /**
+   * The log to draw. If there is also a timeline, the log goes beside it, with each row lined up
+   * with its server's line.
+   */
   readonly log?: LogGridModel;
-  /** The log is so narrow that it stays beside the timeline on a phone. */
+  /** Whether the log is narrow enough to stay beside the timeline even on a phone. */
   readonly isNarrowLog?: boolean;
-  /** Logs to compare, by their titles. */
+  /** Several logs to show for comparison, keyed by their titles. */
   readonly logs?: Readonly<Record<string, LogGridModel>>;
 }
 
-/** Models that come from no run, arranged like the diagrams of a slide. */
+/**
+ * Draws diagrams from prepared models rather than from a run, arranged like the diagrams of an
+ * ordinary slide.
+ */
 export function FixedDiagrams({
   cluster,
   timeline,

@@ -22,7 +22,7 @@ import type {
 } from '../../../../diagrams/timeline/types/marks.ts';
 import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel.ts';
 
-/** Words, and values that are drawn as chips. */
+/** A line of text, as a list of plain strings and of values that are drawn as coloured chips. */
 type Words = readonly (string | LogValue)[];
 
 const toText = (words: Words): string =>
@@ -36,11 +36,13 @@ const toLine = (words: Words): TextLine =>
 export interface FixedMessage {
   readonly from: number;
   readonly to: number;
-  /** The Paxos message whose colour it takes. */
+  /** The category of Paxos message whose colour this message is drawn in. */
   readonly category: MessageCategory;
   readonly words: Words;
   readonly isDropped?: boolean;
-  /** In a cluster, a message is otherwise still in flight. */
+  /**
+   * Whether the cluster diagram shows the message as delivered. By default it is shown in flight.
+   */
   readonly hasArrived?: boolean;
 }
 
@@ -48,7 +50,10 @@ const describeMessage = ({ from, to, words, isDropped }: FixedMessage, sender?: 
   `${toText(words)} from ${sender ?? formatAddress(from)} to ${formatAddress(to)}${isDropped ? ', dropped' : ''}`;
 
 interface FixedCardRow {
-  /** It stands on the left, and the words on the right. Without it, the words are a sentence. */
+  /**
+   * A label at the left of the row, with `words` at the right. Without a label, `words` are shown
+   * as a sentence.
+   */
   readonly name?: string;
   readonly words: Words;
   readonly tone?: CardRow['tone'];
@@ -67,7 +72,10 @@ export interface FixedCard {
   readonly rows: readonly FixedCardRow[];
 }
 
-/** @param cards those of S1, S2 and so on */
+/**
+ * Builds the model of a cluster diagram for a prepared figure.
+ * @param cards the content of each server's card, in the order S1, S2 and so on
+ */
 export function buildCluster(
   cards: readonly FixedCard[],
   messages: readonly FixedMessage[],
@@ -122,7 +130,10 @@ export function buildCluster(
   };
 }
 
-/** A ground in a value's colour, labelled with that value and `remark`. */
+/**
+ * Builds the shape drawn behind a group of servers to show a quorum. It has the value's colour, and
+ * is labelled with the value and `remark`.
+ */
 export function buildQuorum(
   servers: readonly number[],
   value: LogValue,
@@ -133,9 +144,9 @@ export function buildQuorum(
 }
 
 export interface FixedArrow extends FixedMessage {
-  /** The steps at which it is sent and arrives. */
+  /** The timeline steps at which the message is sent and at which it arrives. */
   readonly steps: readonly [sent: number, end: number];
-  /** A second line of its label. */
+  /** An optional second line for the arrow's label. */
   readonly detail?: Words;
 }
 
@@ -149,7 +160,10 @@ export interface FixedNote {
 
 const toMoment = (step: number): Moment => ({ step, time: step });
 
-/** Three lanes. A server stays down from its crash on. */
+/**
+ * Builds the model of a three-server timeline for a prepared figure. A server that crashes stays
+ * down to the end.
+ */
 export function buildTimeline(
   arrows: readonly FixedArrow[],
   notes: readonly FixedNote[],
@@ -217,29 +231,42 @@ export const applied = (value: LogValue): FixedCell => ({
 export const emphasize = (cell: FixedCell): FixedCell => ({ ...cell, isEmphasized: true });
 
 export interface FixedRow {
-  /** Empty ones are added at the end as needed. */
+  /** The server's log cells. The row is padded with empty cells as needed. */
   readonly cells: readonly FixedCell[];
   readonly isCrashed?: boolean;
-  /** What it has in the column that `stateHeading` names. */
+  /** The server's text in the extra column whose heading is the log's `stateHeading`. */
   readonly state?: string;
-  /** The write that gave a store its state, and gives it its colour. */
+  /**
+   * The last write applied to the server's key/value store. The stored value is shown in that
+   * write's colour.
+   */
   readonly lastWrite?: LogValue;
-  /** What is wrong with its state, which is then marked in red. */
+  /**
+   * A description of what is wrong with the server's state. If it is set, the state is shown in
+   * red.
+   */
   readonly problem?: string;
 }
 
 export interface FixedLog {
   readonly slotTerm: string;
-  /** Those of S1, S2 and so on. */
+  /** The log's rows, in the order S1, S2 and so on. */
   readonly rows: readonly FixedRow[];
-  /** In place of the columns' numbers. */
+  /** Headings for the log's columns, to use instead of the slot numbers 1, 2 and so on. */
   readonly headings?: readonly (string | number)[];
   readonly stateHeading?: string;
-  /** Makes that column a store with this one key. */
+  /**
+   * If this is set, the `stateHeading` column is drawn as a key/value store with this single key.
+   */
   readonly storeKey?: string;
-  /** A timeline says who has crashed, so the names need no room for it. */
+  /**
+   * Whether the log is drawn beside a timeline. The timeline already shows crashes, so the log's
+   * rows then leave out the "crashed" label.
+   */
   readonly isBesideTimeline?: boolean;
-  /** The starred value of each column, and the word for it. */
+  /**
+   * The chosen value of each column, which is shown with a star, and the word to use for "chosen".
+   */
   readonly chosen?: { readonly heading: string; readonly values: readonly (LogValue | null)[] };
 }
 
