@@ -16,32 +16,53 @@ import { countNotUnderstood } from './verdict/verdictText.ts';
 
 /** Facts about a run that the user supplies because the log does not show them. */
 export interface RunCorrection {
-  /** By name, because a peer that appears later may change the others' addresses. */
+  /**
+   * The names of the peers that are acceptors. They are given by name, because a peer that appears
+   * later in the log may change the other peers' addresses.
+   */
   readonly acceptors?: readonly string[];
-  /** Every message is in the log. */
+  /** Whether every message of the run is in the log. */
   readonly isComplete?: boolean;
 }
 
 export interface CheckOptions {
-  /** Patterns chosen for these files. Other formats are tried only if they match nothing. */
+  /**
+   * The line patterns that the user chose for parsing these files. Other log formats are tried only
+   * if these patterns match nothing.
+   */
   readonly patterns?: string | null;
-  /** Patterns that compete with the built-in ones; those that understand the most lines win. */
+  /**
+   * Further sets of line patterns to try besides the built-in ones. The set that parses the most
+   * lines is used.
+   */
   readonly candidatePatterns?: readonly string[];
-  /** The value of `--acceptors`, for all runs. */
+  /**
+   * The value of the `--acceptors` option: a list of peers such as "2,3,4", or their number. It
+   * applies to every run in the files.
+   */
   readonly acceptors?: string | undefined;
-  /** By run index. */
+  /** The user's corrections, keyed by the index of the run in the log. */
   readonly corrections?: Readonly<Record<number, RunCorrection>>;
-  /** The files may have changed since they were read. */
+  /** Whether the files may have changed since they were read. */
   readonly isStale?: boolean;
 }
 
 export type CheckOutcome =
-  /** `patterns` is null for JSON. */
+  /**
+   * The files were parsed and checked. `patterns` has the line patterns that parsed them, or null
+   * if they are JSON.
+   */
   | { readonly type: 'checked'; readonly log: CheckedLog; readonly patterns: string | null }
-  /** Patterns might parse unrecognized files, but not invalid ones. */
+  /**
+   * The files could not be checked. Custom line patterns might parse `unrecognized` files, but not
+   * `invalid` ones.
+   */
   | { readonly type: 'unrecognized' | 'invalid'; readonly reason: string };
 
-/** Detects the format of the files, parses them and checks each run, for the page and the commands. */
+/**
+ * Detects the format of the log files, parses them and checks each run in them. Both the web page
+ * and the command line use it.
+ */
 export function checkFiles(
   files: readonly TextFile[],
   options: CheckOptions,
@@ -59,7 +80,11 @@ export function checkFiles(
   return checkAsWritten(marked, { ...options, patterns: outcome.patterns }, guard);
 }
 
-/** A violation has to stand without the lines of its run that may be damaged. */
+/**
+ * Returns a DSLabs log file with its possibly damaged lines marked, in those runs that have a
+ * violation. The file is then checked again, because a violation counts only if it remains without
+ * those lines.
+ */
 function markSuspectLines(file: TextFile, index: number, log: CheckedLog): TextFile {
   if (!isDslabsLog(file.text)) return file;
   const before = log.files[index]?.before ?? 0;
@@ -97,7 +122,10 @@ function checkAsWritten(
   return { type: 'checked', log: checkLog({ ...result, runs, listOtherOrders }, gaps), patterns };
 }
 
-/** Treats the log as incomplete: events that it does not show may still have happened. */
+/**
+ * Parses log files with the given line patterns. The log is treated as incomplete, so events that
+ * it does not show may still have happened.
+ */
 export function parseFilesWithPatterns(
   files: readonly TextFile[],
   patterns: string,
@@ -144,7 +172,11 @@ function parseFiles(
   return best ?? asJson ?? parseAsJson();
 }
 
-/** If JSON gives only cluster lines, the events may still be in another format. */
+/**
+ * Whether parsing identified the files' format, so that no other format has to be tried. JSON that
+ * has only lines describing the cluster does not count, because the events may be in another
+ * format.
+ */
 const isRecognized = (result: ImportResult): boolean =>
   result.ok ? !result.hasOnlyClusters : result.isOptionWrong === true;
 

@@ -7,7 +7,10 @@ import { readJsonItems, type TextFile } from './lines/logEntries.ts';
 import type { DeclaredAcceptors } from './runs/declaredCluster.ts';
 import { type ImportResult, parseLogFiles } from './runs/parseLog.ts';
 
-/** Imports untrusted text: a model checker's states, or logs, such as one per server. */
+/**
+ * Imports untrusted files, which are either a model checker's trace of states or JSON logs, such as
+ * one log per server.
+ */
 export function importTraceFiles(
   files: readonly TextFile[],
   acceptors: DeclaredAcceptors | null = null,
@@ -23,7 +26,10 @@ export function importTraceFiles(
   return parseLogFiles(files, readJsonItems, 'what is written', acceptors);
 }
 
-/** Returns null if the text is not a trace of states. */
+/**
+ * Imports a model checker's trace of states, in TLC's JSON format or in ITF. Returns null if the
+ * text is neither.
+ */
 function importStateTrace(text: string): ImportResult | null {
   try {
     const tlc = parseTlcTrace(text);
@@ -44,7 +50,11 @@ function toFailure(error: Pick<ParseError, 'pointer' | 'reason'>): ImportResult 
   return { ok: false, line: 0, reason: formatParseError(error) };
 }
 
-/** Every ITF file has both keys, and log lines have neither. `includes` is slow among many quotes. */
+/**
+ * Whether the text may be an ITF trace. Every ITF file has the keys "vars" and "states", and log
+ * lines have neither. This uses regular expressions, because `includes` is slow on text with many
+ * quotes.
+ */
 function looksLikeItf(text: string): boolean {
   return /"vars"/.test(text) && /"states"/.test(text);
 }

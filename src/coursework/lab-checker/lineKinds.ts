@@ -6,13 +6,16 @@ import type { ImportedAction } from './trace.ts';
 export interface LineKind {
   readonly name: string;
   readonly act: ImportedAction;
-  /** Null if the kind occurs in every protocol. */
+  /** The protocol in which this kind of line occurs, or null if it occurs in every protocol. */
   readonly protocol: ProtocolName | null;
   /** Whether the line refers to a single instance or slot. */
   readonly hasSlot: boolean;
 }
 
-/** If so, phase 1 messages carry no slot. */
+/**
+ * Whether one promise covers the whole log in this protocol. If so, its phase 1 messages carry no
+ * slot.
+ */
 export const usesOneBallotForAllSlots = (protocol: ProtocolName | null): boolean =>
   protocol !== null && getProtocol(protocol).promiseScope === 'log';
 
@@ -56,7 +59,7 @@ export const LINE_KINDS: readonly LineKind[] = [
 
 const byName = new Map(LINE_KINDS.map((kind) => [kind.name, kind]));
 
-/** Case-insensitive. */
+/** Returns the kind of trace line that has this name, ignoring case. */
 export function findLineKind(name: unknown): LineKind | undefined {
   if (typeof name !== 'string') return undefined;
   return byName.get(name) ?? byName.get(name.trim().toLowerCase());

@@ -10,46 +10,72 @@ import type { Micros } from '#simulator/time';
  * can be viewed but not simulated further.
  */
 export interface ImportedTrace {
-  /** Multi-Paxos promises for all slots at once, basic Paxos per instance. */
+  /**
+   * The protocol of the log. It matters because Multi-Paxos promises for all slots at once, and
+   * basic Paxos per instance.
+   */
   readonly protocol: ProtocolName;
-  /** A leader collects its promises slot by slot, so the protocol counts as basic Paxos. */
+  /**
+   * Whether a leader collects its promises slot by slot. The protocol then counts as basic Paxos.
+   */
   readonly hasSlotsInP1b?: boolean;
   readonly peers: number;
-  /** The number of peers that the cluster line gives, which the log may exceed. */
+  /** The number of peers that the log's cluster line declares. The log may have more. */
   readonly declaredPeers?: number;
-  /** The peers have names instead of numbers, so their order is only alphabetical. */
+  /** Whether the peers have names instead of numbers, so that their order is only alphabetical. */
   readonly hasNamedPeers?: boolean;
   readonly voters: TraceAcceptors;
   readonly shows: TraceCompleteness;
-  /** Every message between two peers is logged, though what a peer does for itself may not be. */
+  /**
+   * Whether every message between two peers is logged. What a peer does for itself may still be
+   * missing.
+   */
   readonly hasAllMessages?: boolean;
   /**
-   * The trace was merged from several clocks, so the order between different peers' lines is
-   * unreliable.
+   * Whether the trace was merged from logs with different clocks, so that the order between
+   * different peers' lines is unreliable.
    */
   readonly isMerged: boolean;
   /** Peer names as used in the trace, ordered by address starting at 1. */
   readonly names: readonly string[];
-  /** The file numbers peers from 0, so its peer 0 is S1. */
+  /** Whether the file numbers peers from 0, so that its peer 0 is shown as S1. */
   readonly isFromZero?: boolean;
   /** The unit of a step's `line`: lines of a file, or states of a model checker's trace. */
   readonly unit: 'line' | 'state';
-  /** The merged files, with their line number offsets. Empty for a single file. */
+  /**
+   * The files that were merged into the trace, with their line number offsets. It is empty for a
+   * single file.
+   */
   readonly files: readonly ImportedFile[];
-  /** In chronological order. */
+  /** The logged events, in chronological order. */
   readonly steps: readonly ImportedStep[];
-  /** Every peer has logged a cluster line, so one without events took no part. */
+  /**
+   * Whether every peer has logged a cluster line. If so, a peer without events took no part in the
+   * run.
+   */
   readonly doAllPeersLog?: boolean;
-  /** Lines without a cluster id that could also belong to the previous run. */
+  /**
+   * The numbers of the lines without a cluster id that could also belong to the previous run in the
+   * log.
+   */
   readonly lateLines?: readonly number[];
-  /** Lines of subtest headers at which another cluster may begin, because none is declared. */
+  /**
+   * The numbers of the lines with subtest headers. The log declares no cluster, so a new one may
+   * begin at each of them.
+   */
   readonly subtestLines?: readonly number[];
-  /** The lines come from many executions that a model checker explored, so they cannot be checked. */
+  /**
+   * Whether the lines come from many executions that a model checker explored. Such a trace cannot
+   * be checked.
+   */
   readonly isSearch?: boolean;
   readonly clients?: ClientHistory;
 }
 
-/** Calls whose times are line numbers, or why they cannot be checked. */
+/**
+ * The clients' calls in a log, with line numbers as their times, or the reason why they cannot be
+ * checked.
+ */
 export type ClientHistory =
   | { readonly calls: readonly HistoryOperation[]; readonly skippedKeys: number }
   | { readonly problem: string };
@@ -60,15 +86,30 @@ export interface TraceAcceptors {
    * True if the acceptors are known; false if they were guessed from who is asked and who replies.
    */
   readonly isDeclared: boolean;
-  /** Only their number is declared, so they are the first peers. */
+  /**
+   * Whether only the number of acceptors is declared, so that the first peers are taken to be the
+   * acceptors.
+   */
   readonly isByCount?: boolean;
-  /** They are not declared, but a proposer is seen to ask all of them, so the guess is relied on. */
+  /**
+   * Whether the undeclared acceptors are treated as known, because a proposer sends requests to all
+   * of them.
+   */
   readonly isAssumed?: boolean;
-  /** They are the peers that vote or are asked to, since the others have other roles. */
+  /**
+   * Whether the acceptors were taken to be the peers that vote or are asked to vote, because the
+   * other peers have other roles.
+   */
   readonly haveOwnRole?: boolean;
-  /** Peers that neither reply nor are asked. Whether or not they are listed, that may be wrong. */
+  /**
+   * The peers that neither reply to requests nor receive any. It is uncertain whether they are
+   * acceptors, whether or not `acceptors` lists them.
+   */
   readonly idle?: readonly Address[];
-  /** Other peers vote too, but no decision needs them, so the declaration is relied on. */
+  /**
+   * Whether the declared acceptors are trusted although other peers vote too, because no decision
+   * needs those other votes.
+   */
   readonly haveSpareVotes?: boolean;
 }
 
@@ -80,11 +121,14 @@ export type TraceCompleteness = 'all' | 'what is written' | 'some';
 
 export interface ImportedFile {
   readonly name: string;
-  /** Offset added to the file's line numbers. */
+  /** The number of lines in the files before this one. It is added to this file's line numbers. */
   readonly before: number;
 }
 
-/** Has `text` if the file writes the ballot differently from {@link formatImportedBallot}. */
+/**
+ * A ballot in an imported trace. It has `text` if the log's notation for it differs from what
+ * {@link formatImportedBallot} would otherwise write.
+ */
 export type ImportedBallot = Ballot & { readonly text?: string };
 
 /** The protocol-independent meaning of a line. */
@@ -117,38 +161,43 @@ export interface ImportedStep {
   /** The peer that logged the step; {@link ANONYMOUS_PROPOSER} for an unnamed proposer. */
   readonly peer: Address;
   /**
-   * The step is a send if `from` logged it, a receive if `to` did, and both for a message to self.
+   * The sender of the message. The step is a send if `from` logged it, a receipt if `to` did, and
+   * both for a message to self.
    */
   readonly from: Address | null;
-  /** Null for a broadcast. */
+  /** The receiver of the message, or null for a broadcast or an event that is not a message. */
   readonly to: Address | null;
-  /** The line records the arrival of a peer's message to itself, which was sent earlier. */
+  /** Whether the line records the arrival of a peer's message to itself, which was sent earlier. */
   readonly isReceipt?: boolean;
   /** The instance or slot; null if the step is about all slots or none. */
   readonly position: number | null;
-  /** For a reply, the ballot that it answers. */
+  /** The step's ballot. For a reply, it is the ballot that the reply answers. */
   readonly ballot: ImportedBallot | null;
   readonly value: Value | null;
   /** The ballot that a rejecting acceptor has promised. */
   readonly promised: ImportedBallot | null;
   /** The highest vote that a promise reports for each slot; null if its votes were not logged. */
   readonly votes: readonly ReportedVote[] | null;
-  /** The lower votes that it also lists. */
+  /**
+   * The other votes that a promise lists, which are lower than those in `votes` for the same slots.
+   */
   readonly supersededVotes?: readonly ReportedVote[];
-  /** The promise reports a ballot with an empty value, which was read as no vote. */
+  /** Whether the promise reports a ballot with an empty value, which was read as no vote. */
   readonly hasEmptyReport?: boolean;
-  /** A value that a promise reports with no ballot, so that it is not a vote. */
+  /**
+   * A value that a promise reports without a ballot, and that therefore does not count as a vote.
+   */
   readonly valueWithoutBallot?: string | undefined;
   /**
-   * Slots up to this one are garbage-collected and their votes no longer reported. Null if the
-   * promise does not say.
+   * The highest slot that a promise declares as garbage-collected, so that votes up to it are no
+   * longer reported. It is null if the promise does not say.
    */
   readonly cleared: number | null;
   /** The log entries in the message that its peer had not sent or received before. */
   readonly entries?: readonly CarriedEntry[];
 }
 
-/** A part is null if it could not be read. */
+/** An entry of a Paxos log that a message carries. A field is null if it could not be read. */
 export interface CarriedEntry {
   readonly position: number | null;
   readonly ballot: ImportedBallot | null;
@@ -159,9 +208,11 @@ export interface CarriedEntry {
 export interface ReportedVote {
   readonly position: number;
   readonly ballot: ImportedBallot;
-  /** Null if only the ballot was logged. */
+  /** The value that was voted for, or null if only the ballot was logged. */
   readonly value: Value | null;
-  /** The entry is marked as chosen, so it need not be the acceptor's own vote. */
+  /**
+   * Whether the entry is marked as chosen, in which case it need not be the acceptor's own vote.
+   */
   readonly isDecided?: boolean;
 }
 
@@ -177,18 +228,21 @@ export function isNumericBallot({ server }: Ballot): boolean {
   return server === NO_SERVER;
 }
 
-/** "2.S3", or "7" if ballots are plain numbers. */
+/** Formats a ballot of an imported trace, such as "2.S3", or "7" if ballots are plain numbers. */
 export function formatImportedBallot(ballot: ImportedBallot): string {
   if (ballot.text !== undefined) return ballot.text;
   return isNumericBallot(ballot) ? String(ballot.round) : formatBallot(ballot);
 }
 
-/** Checks the text, because `round` may only be the ballot's rank within the trace. */
+/**
+ * Whether the ballot is in round 0. This checks the ballot's text, because `round` may only be its
+ * rank within the trace.
+ */
 export function isRoundZeroBallot(ballot: ImportedBallot): boolean {
   return /^\D*0+(?!\d)/.test(formatImportedBallot(ballot));
 }
 
-/** "S3", or the name used in the trace. */
+/** Returns a peer's name, such as "S3" or the name used in the log. */
 export function getPeerName({ names }: Pick<ImportedTrace, 'names'>, address: Address): string {
   return names[address - 1] ?? 'a proposer';
 }
@@ -197,7 +251,10 @@ export function getLineNumberInFile({ files }: Pick<ImportedTrace, 'files'>, lin
   return line - (fileOf(files, line)?.before ?? 0);
 }
 
-/** "line 17", or "line 17 of S2.log" if several files were merged. */
+/**
+ * Formats a reference to a log line: "line 17", or "line 17 of S2.log" if several files were
+ * merged.
+ */
 export function formatLineReference(
   trace: Pick<ImportedTrace, 'files' | 'unit'>,
   line: number,
@@ -207,9 +264,9 @@ export function formatLineReference(
 }
 
 export interface LineLocation {
-  /** Empty for pasted text. */
+  /** The name of the file, which is empty for pasted text. */
   readonly file: string;
-  /** The line within that file, or the state of a model checker's trace. */
+  /** The line number within the file, or the number of the state in a model checker's trace. */
   readonly line: number;
   /** The line counted through all files, as in {@link ImportedStep}. */
   readonly traceLine: number;
@@ -223,7 +280,10 @@ export function locateLine(files: readonly ImportedFile[], traceLine: number): L
 const fileOf = (files: readonly ImportedFile[], line: number) =>
   files.findLast(({ before }) => before < line);
 
-/** A sender's own lines reflect the order in which it acted. */
+/**
+ * Whether the step is a message logged by its sender. Only a sender's own lines reflect the order
+ * in which it acted.
+ */
 export function isLoggedBySender({ peer, from, isReceipt }: ImportedStep): boolean {
   return from !== null && peer === from && !isReceipt;
 }

@@ -5,8 +5,10 @@ import { describeFailedWrite } from './failedWrite.ts';
 import { type History, locateCall } from './parseHistory.ts';
 
 /**
- * Says why a history is not linearizable, for the page and the command line. The last sentence has no full stop.
- * @param text the history's file, if the sentence should say where the call stands in it
+ * Explains why a history is not linearizable, for the web page and the command line. The last
+ * sentence has no full stop.
+ * @param text the contents of the history's file. If it is given, the explanation includes the line
+ *   numbers of the call that cannot be linearized.
  */
 export function describeStuckCall(
   answer: Extract<LinearizabilityResult, { verdict: 'not linearizable' }>,

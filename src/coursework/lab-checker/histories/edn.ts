@@ -1,14 +1,14 @@
 import { ParseError } from '#engine/scenario/format/parseError';
 import { countNewlines } from '../lines/logEntries.ts';
 
-/** The text ends inside a form, as happens when a process is killed. */
+/** Thrown if the text ends inside an EDN form, as happens when the writing process is killed. */
 class TruncatedError extends ParseError {}
 
 const MAX_DEPTH = 32;
 
 export interface EdnForm {
   readonly value: unknown;
-  /** The line on which it starts, from 1. */
+  /** The number of the line on which the form starts, counted from 1. */
   readonly line: number;
 }
 
@@ -43,7 +43,7 @@ export function parseEdn(text: string): EdnForm[] {
       );
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    // A bracket or quote that is missing earlier in the text also runs to its end.
+    // A missing bracket or quote earlier in the text also makes a form run to the end of the text.
     const isLastForm = forms.length > 0 && isOneEvent(text.slice(start));
     if (!(error instanceof TruncatedError && isLastForm))
       throw new ParseError('', `line ${line}: ${error.reason}`);
@@ -51,10 +51,16 @@ export function parseEdn(text: string): EdnForm[] {
   return forms;
 }
 
-/** The beginning of a map, perhaps after a type tag. The group is the rest from its first inner map on. */
+/**
+ * Matches the beginning of a truncated EDN map, optionally after a type tag. The capture group is
+ * the rest of the text from the first nested map on.
+ */
 const CUT_MAP = /^(?:#[\w.]*\s*)?(?:\{[^{]*(\{.*)?)?$/s;
 
-/** Whether an unfinished form is a single event. An inner map that begins a line or names a process is another event. */
+/**
+ * Whether an unfinished EDN form is a single event. A nested map that begins a line or has a
+ * `:process` key is taken to be a further event.
+ */
 function isOneEvent(form: string): boolean {
   const match = CUT_MAP.exec(form);
   return match !== null && !match[1]?.includes(':process') && !form.includes('\n{');
@@ -65,7 +71,10 @@ interface Reader {
   at: number;
 }
 
-/** Commas are whitespace, `;` starts a comment and `#_` discards the next form. */
+/**
+ * Advances the reader past whitespace and comments. In EDN, commas are whitespace, `;` starts a
+ * comment and `#_` discards the next form.
+ */
 function skip(reader: Reader): void {
   for (;;) {
     SPACE.lastIndex = reader.at;
@@ -144,7 +153,10 @@ const CONSTANTS = new Map<string, unknown>([
   ['false', false],
 ]);
 
-/** Integers beyond 2^53 are kept as strings. */
+/**
+ * Converts an EDN token to null, a boolean, a number or a string. Integers beyond 2^53 are kept as
+ * strings.
+ */
 function atomOf(atom: string): unknown {
   if (CONSTANTS.has(atom)) return CONSTANTS.get(atom);
   if (atom.startsWith(':')) return atom.slice(1);

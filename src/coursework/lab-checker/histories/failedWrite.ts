@@ -2,8 +2,9 @@ import { quoteValue } from '#engine/safety/linearizability/format';
 import type { HistoryOperation } from '#protocols/api/callHistory';
 
 /**
- * A clause about the failed write whose value the `stuck` call read, or null if there is none.
- * Logging a timeout as a failure is a common cause of a history that is not linearizable.
+ * Returns a clause that names a write which is logged as failed, although the `stuck` call (the one
+ * that cannot be linearized) read its value. Returns null if there is no such write. Logging a
+ * timeout as a failure is a common reason why a history is not linearizable.
  */
 export function describeFailedWrite(
   stuck: HistoryOperation,
@@ -23,7 +24,7 @@ export function describeFailedWrite(
   );
   const failed = failedWrites.filter(mayBeSource).findLast((write) => {
     const other = lastWrites.get(getValueWritten(write));
-    // Swaps fail all the time, so one is named only if nothing else wrote its value.
+    // Compare-and-swap calls often fail, so one is named only if nothing else wrote its value.
     return other === undefined || (write.op === 'put' && other < write.call);
   });
   if (!failed) return null;

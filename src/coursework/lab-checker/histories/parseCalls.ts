@@ -39,7 +39,8 @@ function operationOf(fields: Fields, since: bigint): HistoryOperation | string {
 }
 
 /**
- * Unix times in nanoseconds are not safe integers, so they are made relative to the earliest call.
+ * Returns the time to subtract from all times in the history. It is the earliest call's time if
+ * some times are too large for safe integers, as Unix times in nanoseconds are, and 0 otherwise.
  */
 function originOf(entries: readonly LogEntry[]): bigint {
   const times = entries.flatMap(({ fields }) => wholeOf(fields.get('call')) ?? []);
@@ -131,14 +132,20 @@ function swapOf(timed: Timed, fields: Fields): HistoryOperation | string {
     : fieldError(fields, 'result', 'true or false');
 }
 
-/** Checks only that the result, if any, is a primitive. */
+/**
+ * Returns the operation without a result. The logged result is only validated: if it is an object
+ * or a list, an error message is returned instead.
+ */
 function ignoringResult(operation: HistoryOperation, fields: Fields): HistoryOperation | string {
   const result = fields.get('result');
   const isPlain = typeof result !== 'object' || result === null;
   return isPlain ? operation : fieldError(fields, 'result', 'a text, a truth value or null');
 }
 
-/** Integers are converted to decimal strings, as in scenarios. */
+/**
+ * Returns the value as a string, or null if it is neither a string nor an integer. Integers become
+ * decimal strings, as they do in scenario files.
+ */
 function textOf(value: unknown): string | null {
   if (typeof value === 'string') return value;
   // The parser keeps a long integer as a number only if that prints the same digits.
@@ -149,7 +156,10 @@ function textOrNull(value: unknown): string | null | undefined {
   return value === null ? null : (textOf(value) ?? undefined);
 }
 
-/** Names the limit if the time is a whole number, since it was then refused for its size. */
+/**
+ * Returns the error message for an invalid time. If the time is a whole number, it was refused for
+ * its size, so the message states the limit.
+ */
 function timeError(fields: Fields, key: string, expected: string): string {
   const isWhole = /^-?\d+$/.test(String(fields.get(key)));
   const limit = `a time of at most ${MAX_TIME_DIGITS} digits, less than 2^53 from the earliest call`;

@@ -45,8 +45,8 @@ const hasJepsenEvents = (entries: readonly LogEntry[]): boolean =>
   entries.some(({ fields }) => fields.has('type') && fields.has('process'));
 
 /**
- * Where a call stands in a valid history's file, such as "lines 5 and 6". If the whole history is on
- * one line, it counts the entries of that line instead.
+ * Returns the location of a call in the file of a valid history, such as "lines 5 and 6". If the
+ * whole history is on one line, it gives entry numbers instead.
  * @param index the call's index among the history's operations
  */
 export function locateCall(text: string, operation: HistoryOperation, index: number): string {
@@ -63,10 +63,15 @@ export function locateCall(text: string, operation: HistoryOperation, index: num
 
 const toFailure = (reason: string): HistoryParseResult => ({ ok: false, reason });
 
-/** The key that every call has, in JSON or EDN. */
+/**
+ * Matches the key that names a call's client or process, in JSON or EDN. Every call has such a key.
+ */
 const CALLER_KEY = /"(process|client)"\s*:|[{,\s]:process\s/i;
 
-/** The first line that has part of a call, but would be skipped as other output. */
+/**
+ * Returns the number of the first line that contains part of a call but would be skipped as
+ * unrelated logger output, or null if there is none.
+ */
 function findSkippedCall(text: string): number | null {
   const lines = text.split('\n');
   for (const { type, line } of readJsonItems(text))
@@ -75,12 +80,18 @@ function findSkippedCall(text: string): number | null {
   return null;
 }
 
-/** An EDN map starts with a keyword. Comments and type tags may precede it. */
+/**
+ * Matches the start of an EDN history: a map that begins with a keyword. Comments and type tags may
+ * precede the map.
+ */
 const EDN = /^\s*(?:;[^\n]*\s+)*(?:[[(]\s*(?:;[^\n]*\s+)*)?(?:#[\w.]+\s*)?\{\s*:[a-z]/i;
 
 export const looksLikeEdn = (text: string): boolean => EDN.test(text.slice(0, 20_000));
 
-/** Jepsen's table for people to read, whose columns are process, type, function and value. */
+/**
+ * Whether the text is Jepsen's human-readable history.txt, a table whose columns are process, type,
+ * function and value.
+ */
 export const looksLikeJepsenTable = (text: string): boolean =>
   /^\s*(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:/.test(text.slice(0, 20_000));
 
@@ -100,7 +111,10 @@ function parseJepsenHistory(entries: readonly LogEntry[]): HistoryParseResult {
   return withLineNumber(parseJepsenEvents(events), entries);
 }
 
-/** "line 12: /11/type: expected …" */
+/**
+ * Converts the result of parsing Jepsen events. An error is prefixed with the event's line number,
+ * as in "line 12: /11/type: expected …".
+ */
 function withLineNumber(
   read: ReturnType<typeof parseJepsenEvents>,
   events: readonly { readonly line: number }[],

@@ -11,17 +11,26 @@ export type FileKind =
   /** The states that TLC prints on the terminal, or writes as a TLA+ module. */
   | 'tlc-text';
 
-/** How much of a file's beginning determines its kind. */
+/** The number of characters at the start of a file that are examined to detect its kind. */
 export const FILE_HEAD_LENGTH = 65_536;
 
-/** "1 -> 0 PrepareReply {", as in Go, or "MessageSend(", as in DSLabs. */
+/**
+ * Matches a message in a text log, such as "1 -> 0 PrepareReply {" from Go or "MessageSend(" from
+ * DSLabs.
+ */
 const PRINTED_MESSAGE = /\w (?:->|<-) \w+:? [*&\w.]+ ?&?\{|\bMessage(?:Send|Receive)?\(\w/;
 
 const TLC_STATE = /^State \d+: .*\r?\n\/\\ /m;
-/** The first line of a trace module, such as Paxos_TTrace_1700000000.tla, or of the Toolbox's. */
+/**
+ * Matches the first line of a TLA+ module that contains a TLC trace, such as
+ * Paxos_TTrace_1700000000.tla or a module that the TLA+ Toolbox writes.
+ */
 const TLC_MODULE = /^-{4,} *MODULE +(\w+_(TTrace_\d+|TETrace)|SpecTE|TE)\b/m;
 
-/** Returns null for anything else, such as a log that needs patterns. */
+/**
+ * Detects the kind of a file from the start of its text. Returns null if the kind is unknown, as
+ * for a log that needs custom line patterns.
+ */
 export function detectFileKind(text: string): FileKind | null {
   const head = text.slice(0, FILE_HEAD_LENGTH);
   // Top-level keys come first, because a logged value may contain any key.

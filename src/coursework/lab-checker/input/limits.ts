@@ -1,9 +1,15 @@
 const MIB = 1024 * 1024;
 
-/** These apply to all files of a trace together. Input beyond a limit is refused, never truncated. */
+/**
+ * The limits on a trace's size, for all of its files together. Input beyond a limit is refused,
+ * never truncated.
+ */
 export const MAX_TRACE_BYTES = 2048 * MIB;
 export const MAX_TRACE_LINES = 1_000_000;
-/** Characters that remain after long values are shortened. */
+/**
+ * The maximum number of characters that may remain of a trace after its long values have been
+ * shortened.
+ */
 export const MAX_KEPT_LENGTH = 256 * MIB;
 export const MAX_LINE_LENGTH = 32 * MIB;
 

@@ -17,18 +17,21 @@ import { shortenLongValues } from './shortenValues.ts';
 /** A file, pipe or download. */
 export interface LogSource {
   readonly name: string;
-  /** In bytes; 0 if unknown. */
+  /** The size in bytes, or 0 if it is unknown. */
   readonly size: number;
-  /** The file is still being written, so its last line may be incomplete. */
+  /** Whether the file is still being written, in which case its last line may be incomplete. */
   readonly isGrowing?: boolean;
   read(): AsyncIterable<Uint8Array>;
 }
 
 /** Input that cannot be checked. The message is meant for the user. */
 export class InvalidInputError extends Error {
-  /** Null if the error concerns all files together. */
+  /** The name of the invalid file, or null if the error concerns all files together. */
   readonly file: string | null;
-  /** Set if the file is not a trace. */
+  /**
+   * The detected kind of the file, such as a scenario, if it was refused for not being a trace.
+   * Otherwise null.
+   */
   readonly fileKind: FileKind | null;
 
   constructor(message: string, file: string | null = null, fileKind: FileKind | null = null) {
@@ -72,7 +75,10 @@ export async function readLogs(
   return files;
 }
 
-/** The first chunk is long enough to tell the file's encoding and kind. */
+/**
+ * Yields the bytes of the source in chunks. The first chunk is made long enough to detect the
+ * file's encoding and kind.
+ */
 async function* readChunks(source: LogSource): AsyncGenerator<Uint8Array> {
   let head: Uint8Array[] | null = [];
   let headLength = 0;
@@ -183,7 +189,10 @@ function detectFormat(head: string, name: string): TextFormat {
 const TLC_ADVICE =
   'this is TLC’s trace as text: run TLC with "-dumpTrace json trace.json" and open that file';
 
-/** Without its line break, only a JSON object shows that it is complete. */
+/**
+ * Whether the last line of a growing file is complete although it has no line break yet. This is
+ * known only if the line is blank or is valid JSON.
+ */
 function isCompleteLine(line: string): boolean {
   if (line.trim() === '') return true;
   const { entries, unread } = parseLogEntries(line);

@@ -37,12 +37,15 @@ function shortenJson(key: string, json: unknown): unknown {
   return text.length > MAX_VALUE_LENGTH ? shortenValue(text) : json;
 }
 
-/** A printed byte slice, or a word between the punctuation of a printed struct. */
+/** Matches a printed byte slice, or a word between the punctuation of a printed struct. */
 const WORD = /\[[\d\s,]+\]|[^\s,:=()[\]{}"]+/g;
 
 const shortenWords = (text: string): string => text.replace(WORD, shortenValue);
 
-/** The value of a DSLabs command or result, if it consists of several words. */
+/**
+ * Matches the value of a printed DSLabs command or result, even if the value consists of several
+ * words.
+ */
 const WORDS = /(?<=\bvalue=)[^,=()[\]{}]+(?=\))/g;
 
 function shortenPrinted(text: string): string {

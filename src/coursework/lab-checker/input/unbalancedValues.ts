@@ -3,14 +3,19 @@ import { isValueField } from '../lines/fieldNames.ts';
 import { isWellBracketed } from '../lines/printedStruct.ts';
 import { MAX_VALUE_LENGTH, shortenValue } from '../lines/shortenValue.ts';
 
-// A struct prints its strings without quotes, so a value can hold brackets that belong to nothing.
-// Its end is then found by what follows it: the rest of a struct, which random text does not imitate.
+// A struct prints its strings without quotes, so a value can contain unmatched brackets. The end of
+// such a value is found by matching what follows it, the remaining fields of a struct, which random
+// text is unlikely to resemble.
 
 const ATOM = String.raw`[^\s,;|=()[\]{}]{0,1000}[)}\]]*`;
 const JAVA_FIELD = String.raw`[,;|] ?(?:[\w.$]{1,80}[=({]|[[{]){1,12}${ATOM}`;
 const GO_FIELD = String.raw` (?:\w{1,80}:|[[{]){1,12}[^\s:()[\]{}]{0,1000}[)}\]]*`;
 
-/** Matches before the end of the line, before the next value of a list, or before several fields. */
+/**
+ * Creates a pattern that finds the end of a printed value. It matches where only the struct's
+ * remaining brackets and fields follow, up to the end of the line or the next value of a list, or
+ * where six fields follow.
+ */
 function createEndPattern(field: string, separator: string, nextValue: string): RegExp {
   const afterBrackets = String.raw`(?<![)}\]])[)}\]]+(?:(?:${field}){0,5}\s*$|(?:${field}){1,5}${nextValue}|(?:${field}){6})`;
   const beforeField = String.raw`(?=${separator})(?:(?:${field}){1,5}(?<=[)}])\s*$|(?:${field}){6})`;
@@ -22,19 +27,23 @@ const GO_END = createEndPattern(GO_FIELD, ' ', String.raw` V\w*:`);
 
 const FIELD_START = /(?<=[({ ,;|])(\w{1,40})([=:])/g;
 const STRUCT_START = /^[\w.$]*[({]\w+[=:]/;
-/** How far into a command its own value may begin. */
+/**
+ * The number of characters at the start of a printed command that are searched for the command's
+ * own value field.
+ */
 const MAX_WRAPPER_LENGTH = 200;
 
 /**
- * Shortens the long values whose brackets would break the line's structure. Other lines are
- * returned unchanged, and so is a line whose structure this does not restore.
+ * Shortens the long values in a log line that contain unmatched brackets, which would prevent the
+ * line from being parsed. The line is returned unchanged if its brackets already match, or if they
+ * still do not match afterwards.
  */
 export function shortenUnbalancedValues(line: string): string {
   if (line.length <= MAX_VALUE_LENGTH || isWellBracketed(line)) return line;
   const parts = splitAtLongValues(line);
   let surplus = -sum(parts, (part, i) => (i % 2 === 0 ? getDepthChange(part) : 0));
   for (let i = 1; i < parts.length; i += 2) {
-    // A value may itself end in closing brackets. The values of a list all lie at the same depth.
+    // A value may itself end in closing brackets. All values of a list are nested equally deep.
     const rest = parts[i + 1] as string;
     const wanted = i + 2 === parts.length ? surplus : Math.min(surplus, -getDepthChange(rest));
     const own = Math.max(0, Math.min(wanted, rest.search(/[^)}\]]|$/)));
@@ -47,7 +56,10 @@ export function shortenUnbalancedValues(line: string): string {
   return isWellBracketed(shortened) ? shortened : line;
 }
 
-/** The odd parts are the values. */
+/**
+ * Splits a log line around its long values. The parts at odd indices are the values, and the others
+ * are the text between them.
+ */
 function splitAtLongValues(line: string): string[] {
   const parts: string[] = [];
   let kept = 0;
@@ -65,7 +77,11 @@ function splitAtLongValues(line: string): string[] {
   return [...parts, line.slice(kept)];
 }
 
-/** Finds the next field that holds a value, and not a command with a value inside. */
+/**
+ * Finds the next value field of a printed struct, and returns where its value starts and a pattern
+ * for where it ends. A field that holds a command with its own value field is skipped in favour of
+ * that inner field.
+ */
 function findValueField(text: string, from: number): { start: number; endPattern: RegExp } | null {
   const fields = new RegExp(FIELD_START);
   fields.lastIndex = from;

@@ -31,7 +31,10 @@ export function importAbstractPaxosItf(trace: ItfTrace): ImportResult {
 
 const VARIABLES = ['maxBal', 'maxVBal', 'maxVal', 'msgs'] as const;
 
-/** Quint prefixes variable names with module names. */
+/**
+ * Returns the name that a variable has in the trace, or undefined if it is missing. Quint prefixes
+ * variable names with module names.
+ */
 function nameOf({ vars }: ItfTrace, variable: string): string | undefined {
   return vars.find((name) => name === variable || name.endsWith(`::${variable}`));
 }
@@ -75,7 +78,7 @@ function stepsOf(trace: ItfTrace): ImportedTrace {
 }
 
 interface Acceptor {
-  /** The text of its whole value, by which messages name it. */
+  /** The acceptor's full ITF value as text, which is how messages refer to the acceptor. */
   readonly id: string;
   readonly name: string;
 }
@@ -93,8 +96,8 @@ function acceptorsOf(trace: ItfTrace): Acceptor[] {
 }
 
 /**
- * A TLA+ function is a map, but some tools write a record for string keys and a list for the keys
- * 1, 2, ….
+ * Returns the keys of a TLA+ function. It is normally written as a map, but some tools write a
+ * record for string keys and a list for the keys 1, 2, ….
  */
 function keysOf(value: ItfValue | undefined): ItfValue[] {
   if (typeof value !== 'object') return [];
@@ -103,7 +106,10 @@ function keysOf(value: ItfValue | undefined): ItfValue[] {
   return value.kind === 'record' ? [...value.fields.keys()] : [];
 }
 
-/** Strips the type suffix that Apalache appends to strings, and writes a variant as "Acceptor(1)". */
+/**
+ * Returns the name to show for an acceptor's ITF value. It strips the type suffix that Apalache
+ * appends to strings, and writes a variant as "Acceptor(1)".
+ */
 function displayNameOf(value: ItfValue): string {
   if (typeof value === 'string') return value.replace(/_OF_[A-Z_]+$/, '');
   const tag = isRecord(value) ? value.fields.get('tag') : undefined;
@@ -125,7 +131,8 @@ interface Message {
 }
 
 /**
- * A message is a record with a `type`, or a Quint variant with a tag and the record as its value.
+ * Parses the `msgs` set of a state. A message is a record with a `type`, or a Quint variant with a
+ * tag and the record as its value.
  */
 function messagesIn(set: ItfValue | undefined, pointer: string): Message[] {
   if (typeof set !== 'object' || set.kind !== 'set')
@@ -199,14 +206,17 @@ function stepOf(
 
 type Fields = ItfRecord['fields'];
 
-/** Field names used by Quint's own example. */
+/** Alternative names of message fields, which Quint's own Paxos example uses. */
 const FIELD_ALIASES: Readonly<Record<string, string>> = { acc: 'acceptor', val: 'value' };
 
 function fieldIn(fields: Fields, name: string): ItfValue | undefined {
   return fields.get(name) ?? fields.get(FIELD_ALIASES[name] ?? name);
 }
 
-/** A negative ballot means no vote. */
+/**
+ * Returns the vote that a 1b message reports, as a list of at most one. A negative `mbal` means
+ * that there is no vote.
+ */
 function votesIn(fields: Fields, pointer: string): ImportedStep['votes'] {
   const number = numberOf(fields.get('mbal'), 'mbal', pointer, -1);
   if (number < 0) return [];

@@ -47,7 +47,9 @@ function traceOf({ meta, states }: ItfTrace): ImportedTrace {
   return { protocol, peers, names, voters, ...kind, steps };
 }
 
-/** Within one event, causes come before effects. */
+/**
+ * The order in which to list the steps that one event produced, so that causes come before effects.
+ */
 const ACTION_ORDER: readonly ImportedAction[] = [
   'prepare',
   'promise',
@@ -104,7 +106,10 @@ const REQUEST_ACTIONS: Readonly<Record<string, ImportedAction>> = {
   p2a: 'accept',
 };
 
-/** Requests that are newly in flight. */
+/**
+ * Returns a step for each prepare or accept request that is in flight in the state `after`, but not
+ * in `before`.
+ */
 function findNewRequests(before: ItfState, after: ItfState, protocol: ProtocolName): PartialStep[] {
   const known = new Set(
     itemsOf(before.get('messages')).map(({ fields }) => numberOf(fields.get('id'))),
@@ -153,7 +158,10 @@ function itemsOf(value: ItfValue | undefined): readonly ItfRecord[] {
   return items.flatMap((item) => recordOf(item) ?? []);
 }
 
-/** A key is "S1", or a tuple of "S1" and a slot. */
+/**
+ * Parses a key of an exported map, which is either a server such as "S1", or a tuple of a server
+ * and a slot.
+ */
 function parseKey(key: ItfValue): { readonly peer: Address; readonly position: number | null } {
   const [name, slot] = typeof key === 'object' && key.kind === 'tup' ? key.items : [key];
   return {

@@ -6,36 +6,52 @@ const MESSAGE = /Message(Send|Receive)?\((([^\s,]+) -> (\[[^\]]*\]|[^\s,]+), (.*
 const MESSAGE_LEVEL = /\[FINE(R |ST) \]/;
 const TIMER = /\bTimer(Set|Receive)?\(-> /;
 
-/** Whether a line that no pattern matches is what remains of a logged message. */
+/**
+ * Whether a line that no pattern matches is the remainder of a DSLabs message line that other
+ * output broke apart.
+ */
 export const isTornLine = (content: string): boolean =>
   content.includes('[dslabs.framework.Node]') &&
   !TIMER.test(content) &&
   (MESSAGE_LEVEL.test(content) || content.includes('Message'));
 
-/** The indexes of the lines that do not agree with the other end of their message. */
+/**
+ * The indices of the log lines whose message has no matching send or receipt. `damaged` has the
+ * lines that other output has corrupted.
+ */
 export interface Mismatches {
   readonly damaged: ReadonlySet<number>;
-  /** Receipts from another node of which no send is logged. */
+  /**
+   * The lines that log the receipt of a message from another node, although no send of that message
+   * is logged.
+   */
   readonly unsent: ReadonlySet<number>;
 }
 
 interface Send {
   readonly index: number;
-  /** As its receipt would print it. */
+  /** The message as the line for its receipt would print it. */
   readonly text: string;
   hasArrived: boolean;
 }
 
-/** How far back the send of a receipt is looked for if its text differs, and how often in vain. */
+/**
+ * If no send has exactly the text of a receipt, this many recent sends are searched for a similar
+ * one. The searches stop after `MAX_SEARCHES` of them have failed.
+ */
 const MAX_DISTANCE = 5_000;
 const MAX_SEARCHES = 100;
-/** The same distance for a node's messages to itself, counting only such messages. */
+/**
+ * The number of recent sends that are searched for a message that a node sent to itself. Only
+ * messages from a node to itself are counted.
+ */
 const MAX_LOCAL_DISTANCE = 100;
 
 /**
- * A line is damaged if its brackets do not match, or if it has the text of the other end with
- * something inserted. Other differences are harmless: the receiver gets a copy, whose hash maps may
- * print in another order.
+ * Pairs the sends and receipts in a DSLabs log to find damaged lines. A line is damaged if its
+ * brackets do not match, or if it equals its counterpart with some text inserted. Other differences
+ * are harmless, because the receiver gets a copy of the message, whose hash maps may print in
+ * another order.
  */
 export function compareSendsWithReceipts(lines: readonly string[]): Mismatches {
   const [damaged, unsent] = [new Set<number>(), new Set<number>()];
@@ -75,7 +91,11 @@ export function compareSendsWithReceipts(lines: readonly string[]): Mismatches {
     findInsertions(index, text, recent);
   }
 
-  /** A node may pass itself a message with `handleMessage`, which logs a receipt and no send. */
+  /**
+   * Looks for the send of a message that a node received from itself. A missing send is not
+   * reported, because a node may pass itself a message with `handleMessage`, which logs only a
+   * receipt.
+   */
   function findLocalCounterpart(index: number, text: string): void {
     const inFlight = localSends.slice(-MAX_LOCAL_DISTANCE).filter((send) => !send.hasArrived);
     const isCopy = inFlight.some((send) => isReordered(send.text, text));

@@ -3,31 +3,46 @@ import { normalizeTypeName } from './messageNames.ts';
 import type { PrintedStruct } from './printedStruct.ts';
 import { isStatusField } from './replyStatus.ts';
 
-/** Recognizes the names that students give their fields. They are matched without underscores. */
+/**
+ * Matches the names that students give to a ballot field. Like the patterns below, it is applied to
+ * names without their underscores.
+ */
 
 export const BALLOT =
   /^((leader|acceptor|current|curr?|my)?ballot(num(ber)?)?|proposal(num(ber)?|id)?|n|num|number|pnum|round)$/;
 export const SLOT = /^((log)?slot(num(ber)?|in|id|no|index|idx)?|logindex|instance|inst)$/;
-/** If a message also has a slot, its sequence number is a client's. */
+/**
+ * Matches field names that may mean the slot. If a message also has a slot field, such a field is a
+ * client's sequence number instead.
+ */
 export const SEQ = /^(seq|seqnum|index|idx)$/;
 export const VALUE = /^(value|val|v|command|cmd|operation|op|amocommand|amocmd)$/;
-/** The ballot and value of the latest vote in a promise. */
+/**
+ * Matches the field names for the ballot of the latest vote that a promise reports. `VOTED_VALUE`
+ * matches those for the vote's value.
+ */
 export const VOTED_BALLOT =
   /^(na|an|vn|hna|(highest|prev(ious)?|last)?(accept(ed)?|voted)(n|num(ber)?|ballot(num(ber)?)?|proposal(num(ber)?|id)?|round|id))$/;
 export const VOTED_VALUE =
   /^(va|av|vv|hva|(highest|prev(ious)?|last)?(accept(ed)?|voted)(v|val(ue)?|command|cmd|op(eration)?))$/;
-/** The votes in all slots. */
+/** Matches the names of a field that holds an acceptor's votes for all slots. */
 export const VOTES =
   /^(accepted|votes?|(accepted|paxos|leader)?(logs?|slots|(log)?entries|proposals|p(roposal)?values)|acceptedvalues)$/;
-/** A flag that marks a log entry as chosen. */
+/** Matches the names of a flag that marks a log entry as chosen. */
 const CHOSEN_FLAG = /^(is)?(chosen|decided|committed)$/;
-/** Who sends the message, and the MIT lab's Done. */
+/**
+ * Matches the names of fields that are recognized but not checked: those that identify a node, and
+ * the MIT lab's Done value.
+ */
 const UNCHECKED =
   /^((me|from|to|sender|src|dst|server|peer|address|leader|acceptor|proposer)(id|index)?|\w*done\w*)$/;
 
 const KNOWN = [BALLOT, SLOT, SEQ, VALUE, VOTED_BALLOT, VOTED_VALUE, VOTES, UNCHECKED];
 
-/** A field that is printed without its name has a number instead. */
+/**
+ * Whether the checker recognizes a field name. A number is recognized too, because a field that is
+ * printed without its name gets a number instead.
+ */
 const isKnown = memoize(
   (name) => /^\d+$/.test(name) || isStatusField(name) || KNOWN.some((names) => names.test(name)),
   100,
@@ -36,7 +51,10 @@ const isKnown = memoize(
 export const isValueField = (field: string): boolean =>
   [VALUE, VOTED_VALUE].some((names) => names.test(normalizeTypeName(field)));
 
-/** What a line such as "ballot = term" can map a field to, and a built-in name for each. */
+/**
+ * The parts of a message to which the user can map a field name, with a rule such as "ballot =
+ * term". Each part is paired with a field name that the checker recognizes for it.
+ */
 const USUAL_NAMES = {
   ballot: 'ballot',
   slot: 'slot',
@@ -52,13 +70,22 @@ export type FieldPart = keyof typeof USUAL_NAMES;
 
 export const isFieldPart = (word: string): word is FieldPart => Object.hasOwn(USUAL_NAMES, word);
 
-/** The user's names, by {@link normalizeTypeName}. Null means that the field holds no part. */
+/**
+ * Maps the user's field names, normalized with {@link normalizeTypeName}, to the message parts that
+ * they hold, such as the ballot. Null means that the field is to be ignored.
+ */
 export type FieldMapping = ReadonlyMap<string, FieldPart | null>;
 
-/** A field that the user has mapped has its usual name, and says what it was mapped to. */
+/**
+ * A field of a printed struct. If the user has mapped the field to a message part, `name` is the
+ * built-in name for that part, and `mappedTo` is the part.
+ */
 export type Field = readonly [name: string, text: string, mappedTo?: FieldPart];
 
-/** Gives the user's fields their usual names, and puts them first so that they win. */
+/**
+ * Lists the fields of a printed struct. Fields that the user has mapped get their built-in names
+ * and come first, so that they take precedence.
+ */
 export function listFields({ fields }: PrintedStruct, mapping: FieldMapping): Field[] {
   const listed: Field[] = [];
   for (const [name, text] of fields) {
@@ -76,22 +103,28 @@ export const findField = (fields: readonly Field[], names: RegExp): string | und
 export const hasChosenFlag = (fields: readonly Field[]): boolean =>
   fields.some(([name, text]) => text === 'true' && CHOSEN_FLAG.test(name));
 
-/** A part that a struct lacks, and the fields with unknown names that may hold it. */
+/**
+ * A message part, such as the ballot, for which a struct has no recognized field. `candidates` are
+ * the fields with unknown names that may hold it.
+ */
 export interface UnknownField {
   readonly part: FieldPart;
   /** The name of the struct. */
   readonly owner: string;
   readonly candidates: readonly Field[];
-  /** The struct is an entry of a log inside the message. */
+  /** Whether the struct is an entry of a log inside the message. */
   readonly isInEntry?: boolean;
-  /** The message may rightly lack this part, as a vote may lack its value. */
+  /** Whether a correct message may lack this part. For example, a vote may omit its value. */
   readonly isOptional?: boolean;
 }
 
 export const listUnknownFields = (fields: readonly Field[]): Field[] =>
   fields.filter(([name]) => !isKnown(name));
 
-/** Empty unless one of the fields has a text that fits the part. */
+/**
+ * Returns a list with one item that names the unknown fields whose text fits the missing message
+ * part. The list is empty if no field fits.
+ */
 export function findCandidates(
   part: FieldPart,
   owner: string,
@@ -102,7 +135,7 @@ export function findCandidates(
   return candidates.length > 0 ? [{ part, owner, candidates }] : [];
 }
 
-/** What the text of a part can look like. */
+/** Patterns for what the printed text of each message part can look like. */
 export const SHAPES = {
   ballot: /\d/,
   slot: /^\d+$/,

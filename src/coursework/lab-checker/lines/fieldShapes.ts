@@ -8,10 +8,16 @@ export const isNodeName = (text: string): boolean => /^(server|client)\d+$/.test
 export const isPrintedCommand = (text: string): boolean =>
   /^[\w.$]*(Command|Request|\bPut|\bGet|\bAppend)[({]/.test(text);
 
-/** A text is only `possible` if it could as well be something else, as a number could be a counter. */
+/**
+ * How well a field's printed text fits a message part. It is only `possible` if the text could
+ * equally be something else, as a number could be a ballot or a counter.
+ */
 export type Fit = 'likely' | 'possible' | 'impossible';
 
-/** Rates a field's text as a part of a DSLabs message. */
+/**
+ * Rates how likely it is that a field with this text holds the given part of a DSLabs message, such
+ * as its ballot.
+ */
 export function rateFit(part: FieldPart, text: string): Fit {
   if (isPrintedNull(text)) return 'possible';
   switch (part) {

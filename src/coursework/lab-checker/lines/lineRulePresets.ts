@@ -1,10 +1,15 @@
-/** Line rules for a common log format. */
+/** A built-in set of patterns for parsing the lines of a common log format. */
 export interface LineRulePreset {
   readonly name: string;
   readonly rules: string;
-  /** An assumption that cannot be verified from the log. */
+  /**
+   * An assumption that the patterns make about the log, and that cannot be verified from the log.
+   */
   readonly assumes?: string;
-  /** Meant to be edited, so it is never applied automatically. */
+  /**
+   * Whether the preset is a template for the user to edit. A template is never applied
+   * automatically.
+   */
   readonly isTemplate?: true;
 }
 
@@ -47,9 +52,15 @@ export const LINE_RULE_PRESETS: readonly LineRulePreset[] = [
 const listPatterns = ({ rules }: LineRulePreset): string[] =>
   rules.split('\n').filter((row) => row.startsWith('* '));
 
-/** What the user's rules add to. Those for DSLabs come first. */
+/**
+ * The built-in patterns for DSLabs and Go messages that are added after the user's own rules. The
+ * two DSLabs patterns come first.
+ */
 export const MESSAGE_PATTERNS: readonly string[] = LINE_RULE_PRESETS.slice(0, 2).flatMap(
   listPatterns,
 );
-/** Also these, if the rules list the fields of a struct. */
+/**
+ * The patterns for structs that are printed without field names. They are added to the user's rules
+ * if those list the fields of a struct.
+ */
 export const STRUCT_PATTERNS: readonly string[] = listPatterns(CUSTOM_STRUCTS_PRESET);

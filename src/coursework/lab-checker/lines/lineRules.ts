@@ -6,37 +6,48 @@ import { guessKindFromName, normalizeTypeName } from './messageNames.ts';
  * A user-supplied pattern for custom log lines. Its named groups supply the fields of the entry.
  */
 export interface LineRule {
-  /** The kind of line; null if a group supplies it. */
+  /** The kind of event on a matching line, or null if a capture group supplies it. */
   readonly kind: string | null;
   readonly pattern: RegExp;
   readonly spansTwoLines?: boolean;
   /** What a built-in pattern assumes about the lines it matches. */
   readonly assumes?: string | undefined;
-  /** It is a built-in pattern that was added after the user's own. */
+  /** Whether this is a built-in pattern that was added after the user's own. */
   readonly isAdded?: boolean;
 }
 
 /**
- * Parsed rules. Each line of the source is one of: a kind or `*` and a pattern; a kind or a
- * part of a message, `=` and the user's names for it; or a struct name and its fields in braces.
+ * The user's rules for reading a log, after parsing. Each line of their source is one of these:
+ * - a kind of event (or `*`), followed by a pattern
+ * - a kind of event or a message part, followed by `=` and the user's names for it
+ * - a struct name, followed by its fields in braces
  */
 export interface LineRules {
   readonly rules: readonly LineRule[];
-  /** Maps the {@link normalizeTypeName} of a message to its kind. */
+  /** Maps a message's type name, normalized with {@link normalizeTypeName}, to its kind. */
   readonly names: ReadonlyMap<string, string>;
   readonly fields: FieldMapping;
-  /** Field names of structs that are printed without them, keyed the same way. */
+  /**
+   * The field names of structs that are printed without them, keyed by the struct's normalized type
+   * name.
+   */
   readonly structs: ReadonlyMap<string, readonly string[]>;
   readonly problems: readonly string[];
 }
 
-/** Maps a message or a field that is not part of Paxos, so that it no longer counts as unknown. */
+/**
+ * The kind to which the user maps a message or a field that is not part of Paxos, so that it no
+ * longer counts as unknown.
+ */
 export const IGNORED_KIND = 'ignore';
 
-/** Maps a message that only passes a client's command on, even if it also has a ballot. */
+/**
+ * The kind to which the user maps a message that only forwards a client's command, even if the
+ * message also has a ballot.
+ */
 export const FORWARD_KIND = 'forward';
 
-/** What an unknown message name can be mapped to. */
+/** The kinds to which the user can map an unknown message name. */
 export const MAPPABLE_KINDS = [
   'prepare',
   'promise',
@@ -50,8 +61,8 @@ export const MAPPABLE_KINDS = [
 ] as const;
 
 /**
- * Returns the rules with a line such as "promise = Paxos1b", which replaces any earlier mapping of
- * that name. A null kind only removes it.
+ * Returns the rules with a line such as "promise = Paxos1b" added, which replaces any earlier
+ * mapping of that message name. If `kind` is null, the earlier mapping is only removed.
  */
 export function setMessageKind(rules: string, name: string, kind: string | null): string {
   const rows = rules.split('\n').flatMap((row) => {
@@ -112,7 +123,7 @@ export function parseLineRules(text: string): LineRules {
   return { rules, names, fields, structs, problems };
 }
 
-/** Whether it is one of the built-in patterns for DSLabs. */
+/** Whether the rule is one of the built-in patterns for DSLabs. */
 export const isDslabsRule = ({ kind, pattern }: LineRule): boolean =>
   kind === null && MESSAGE_PATTERNS.slice(0, 2).includes(`* ${pattern.source}`);
 
@@ -132,12 +143,15 @@ function compiled(source: string): RegExp | string {
   }
 }
 
-/** Text copied from a web page may contain non-breaking spaces. */
+/**
+ * Replaces non-breaking spaces, which text copied from a web page may contain, with ordinary
+ * spaces.
+ */
 const normalizeLine = (line = '') => line.replaceAll('\u00a0', ' ');
 
 /**
- * Returns the first rule that matches. A pattern that contains a line break also sees the next
- * line.
+ * Returns the first rule that matches the line at index `at`, with its match, or null. A pattern
+ * that contains a line break is matched against that line and the next one together.
  */
 export function matchLine(
   lines: readonly string[],

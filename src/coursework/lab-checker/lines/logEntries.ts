@@ -9,67 +9,91 @@ import { parseTestOutput, type TestOutput } from './testOutput.ts';
 export interface TextFile {
   readonly name: string;
   readonly text: string;
-  /** Lines that were blanked because they contain invalid bytes. */
+  /** The numbers of the lines that were blanked because they contain invalid bytes. */
   readonly undecodableLines?: readonly number[];
-  /** Those of them that look like Paxos messages. */
+  /** The numbers of the blanked lines (see `undecodableLines`) that look like Paxos messages. */
   readonly undecodableMessages?: readonly number[];
-  /** Lines to treat as damaged, although they can be read. */
+  /**
+   * The numbers of the lines to treat as corrupted by other output, although they can be parsed.
+   */
   readonly suspectLines?: readonly number[];
-  /** The file is being written, and its incomplete last line was held back. */
+  /**
+   * Whether the file is still being written, and its incomplete last line was left out of `text`.
+   */
   readonly hasPendingLine?: boolean;
 }
 
 /** One JSON object from a file, with lowercase keys. */
 export interface LogEntry {
-  /** 1-based line on which the object starts. */
+  /** The number of the line on which the object starts, counted from 1. */
   readonly line: number;
   readonly fields: ReadonlyMap<string, unknown>;
-  /** The logger's prefix on that line. */
+  /** The text before the object on its line, such as a logger's timestamp. */
   readonly before: string;
 }
 
 export interface UnparsedLine {
   readonly line: number;
   readonly reason: string;
-  /** The line ends in the middle of an object. */
+  /** Whether the line ends in the middle of an object. */
   readonly isTruncated?: boolean;
-  /** Other output has landed inside it. */
+  /** Whether other output was printed into the middle of the line. */
   readonly isDamaged?: boolean;
-  /** It lacks a part that a field with an unknown name may hold. */
+  /**
+   * Set if the line's message lacks a part, such as its ballot, that a field with an unrecognized
+   * name may hold.
+   */
   readonly field?: UnknownField | undefined;
   readonly obstacle?: Obstacle;
 }
 
-/** What keeps a message from being read, where mapping one more field would not help. */
+/**
+ * A reason why a logged message cannot be read, in the cases where mapping one more field name
+ * would not help.
+ */
 export type Obstacle = 'unread-votes' | 'no-command' | 'unsound-mapping' | 'shared-class';
 
-/** Why a DSLabs log may not show every message. Each has another remedy. */
+/**
+ * A reason why the checker may not see every Paxos message of a DSLabs log. Each reason calls for
+ * different advice to the user.
+ */
 export type MessageGap =
-  /** A receipt has no send. */
+  /** The log has a message's receipt, but not its send. */
   | 'unsent'
-  /** A message is not read, and may have a ballot. */
+  /** A message that may have a ballot was skipped. */
   | 'skipped'
-  /** A message is not read, and has log entries. */
+  /** A message that carries log entries was skipped. */
   | 'skipped-log'
-  /** A message that prints no fields is not read. */
+  /** A message that is printed without its fields was skipped. */
   | 'unprinted'
-  /** The user's pattern has matched a message, so only its groups are read. */
+  /**
+   * One of the user's patterns matched a message, so only the pattern's capture groups were read.
+   */
   | 'pattern';
 
-/** What one non-empty line means. In JSON, each value counts as a line. */
+/**
+ * What one non-empty line of a log was recognized as. In JSON, each top-level value counts as a
+ * line.
+ */
 export type ClassifiedLine = { readonly line: number; readonly gap?: MessageGap } & (
   | TestOutput
   | {
       readonly type: 'events';
-      /** A broadcast or a list of decisions gives several. */
+      /**
+       * The fields of each event on the line. A broadcast or a list of decisions gives several
+       * events.
+       */
       readonly entries: readonly LogEntry['fields'][];
       readonly before: string;
       readonly client?: ClientEvent;
-      /** What the line's pattern assumes about it. */
+      /** An unverifiable assumption about the line, made by the pattern that matched it. */
       readonly assumes?: string | undefined;
     }
   | ({ readonly type: 'invalid'; readonly isDebugOutput?: boolean } & UnparsedLine)
-  /** Other text, or a message whose name maps to no kind. */
+  /**
+   * A line that was not understood: ordinary text, or a message whose name maps to no kind of
+   * event.
+   */
   | {
       readonly type: 'unknown';
       readonly name?: string;
@@ -91,8 +115,8 @@ export function parseLogEntries(text: string): { entries: LogEntry[]; unread: Un
 }
 
 /**
- * Extracts JSON objects from text: one per line, surrounded by any logger or test output; an array
- * of objects; or objects that span several lines.
+ * Extracts the JSON objects from a log. It accepts one object per line, surrounded by any logger or
+ * test output, as well as an array of objects, or objects that span several lines.
  */
 export function readJsonItems(text: string): Iterable<ClassifiedLine> {
   if (isOnePerLine(text)) return readLines(text);
@@ -100,7 +124,10 @@ export function readJsonItems(text: string): Iterable<ClassifiedLine> {
   return error === null ? readDocument(text) : readMixedText(text, error);
 }
 
-/** Reports why the text is not pure JSON only if it starts like JSON and no line holds any. */
+/**
+ * Reads a text that is not pure JSON line by line. The syntax error of the whole text is reported
+ * only if the text starts like JSON and no single line contains a JSON object.
+ */
 function* readMixedText(text: string, error: JsonSyntaxError): Generator<ClassifiedLine> {
   let hasJson = false;
   for (const item of readLines(text)) {
@@ -111,7 +138,7 @@ function* readMixedText(text: string, error: JsonSyntaxError): Generator<Classif
     yield { type: 'invalid', ...toUnparsedLine(error, text) };
 }
 
-/** Unlike `split`, does not keep all lines in memory at once. */
+/** Yields the lines of the text. Unlike `split`, it does not keep all lines in memory at once. */
 export function* splitLines(text: string): Generator<string> {
   for (let start = 0; start < text.length;) {
     const end = text.indexOf('\n', start);
@@ -121,7 +148,7 @@ export function* splitLines(text: string): Generator<string> {
   }
 }
 
-/** Whether every line starts and ends like an object. */
+/** Whether every non-empty line starts and ends like a JSON object. */
 function isOnePerLine(text: string): boolean {
   for (const raw of splitLines(text)) {
     const content = raw.endsWith('\r') ? raw.slice(0, -1) : raw;
@@ -140,7 +167,10 @@ function findSyntaxError(text: string): JsonSyntaxError | null {
   }
 }
 
-/** Matches an object or an array of objects, but not a log prefix such as "[INFO]". */
+/**
+ * Matches the start of a JSON object or of an array of objects, but not a log prefix such as
+ * "[INFO]".
+ */
 const JSON_DOCUMENT_START = /^\s*(\[\s*)?\{/;
 
 function toUnparsedLine(error: JsonSyntaxError, text: string): UnparsedLine {
@@ -190,7 +220,10 @@ export function countNewlines(text: string): number {
   return count;
 }
 
-/** Reads the objects on each line, up to the first malformed one. */
+/**
+ * Reads the JSON objects on each line of the text. The rest of a line is skipped after a malformed
+ * object.
+ */
 function* readLines(text: string): Generator<ClassifiedLine> {
   let line = 0;
   for (const content of splitLines(text)) {
@@ -220,7 +253,10 @@ function* readLines(text: string): Generator<ClassifiedLine> {
   }
 }
 
-/** Text about Paxos counts as not understood, because it may be the real log if there is much of it. */
+/**
+ * Classifies a line that has no JSON object. Text about Paxos counts as not understood rather than
+ * irrelevant, because it may be the real log if there is much of it.
+ */
 function readText(
   content: string,
 ): { type: 'unknown'; isMessage: boolean; isAboutPaxos: true } | { type: 'irrelevant' } {
@@ -231,10 +267,13 @@ function readText(
     : { type: 'irrelevant' };
 }
 
-/** An object starts with a quoted key. Other braces are ordinary log text. */
+/**
+ * Matches the start of a JSON object: a brace followed by a quoted key. Other braces are ordinary
+ * log text.
+ */
 const OBJECT_START = /\{\s*["'“]/g;
 
-/** Returns -1 if there is none. */
+/** Returns the index at which the next JSON object starts, or -1 if there is none. */
 function findObjectStart(text: string, from: number): number {
   if (text.startsWith('{"', from)) return from;
   OBJECT_START.lastIndex = from;
@@ -243,7 +282,10 @@ function findObjectStart(text: string, from: number): number {
 
 export const mayHoldJson = ({ text }: TextFile): boolean => findObjectStart(text, 0) >= 0;
 
-/** Keys are case-insensitive, because Go capitalizes field names. */
+/**
+ * Returns the object's fields with lowercase keys. Keys are matched without regard to case, because
+ * Go capitalizes field names.
+ */
 export function getLowercaseFields(object: object): ReadonlyMap<string, unknown> {
   const fields = new Map<string, unknown>();
   for (const key in object) {

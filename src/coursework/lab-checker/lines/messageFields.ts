@@ -29,25 +29,34 @@ import type { PrintedStruct } from './printedStruct.ts';
 import { holdsVotes, lacksValue, readVote, readVotes } from './printedVotes.ts';
 import { findOkInFields, parseOkWord } from './replyStatus.ts';
 
-/** What a printed message says. */
+/** The Paxos content that was extracted from a message printed in a log. */
 export interface MessageContent {
-  /** By the group names that line patterns use. */
+  /**
+   * The message's parts, such as its ballot, keyed by the names that line patterns use for their
+   * capture groups.
+   */
   readonly parts: ReadonlyMap<string, unknown>;
-  /** Its own fields, and those of an entry that it wraps. */
+  /** The message's own fields, followed by the fields of a log entry that it wraps. */
   readonly fields: readonly Field[];
   readonly ok: boolean | string | null;
-  /** The log entries in any of its fields. */
+  /** The log entries found in any of the message's fields. */
   readonly entries: readonly PrintedEntry[];
-  /** Many DSLabs solutions announce decisions only by sending their log, for example in heartbeats. */
+  /**
+   * The chosen entries of a log that the message carries. Many DSLabs solutions announce decisions
+   * only by sending their log, for example in heartbeats.
+   */
   readonly decisions: readonly { readonly slot: string; readonly value: string | null }[];
   readonly unknownFields: readonly UnknownField[];
-  /** It is a promise whose votes are in a form that cannot be read. */
+  /** Whether the message is a promise whose votes are printed in a form that cannot be parsed. */
   readonly hasUnreadVotes: boolean;
 }
 
 const COMMAND = /Command\(|\b(Put|Get|Append)\(/;
 
-/** @param kind empty if it is unknown */
+/**
+ * Extracts the ballot, slot, value, votes and other Paxos content from a printed message.
+ * @param kind the kind of message, such as "promise", or an empty string if it is unknown
+ */
 export function readMessage(
   struct: PrintedStruct,
   kind: string,

@@ -1,11 +1,17 @@
 import { findLineKind } from '../lineKinds.ts';
 
-/** Recognizes the names that students give their messages. */
+/**
+ * The suffixes that students give to the names of their request messages. `REPLY` has those for
+ * replies.
+ */
 
 const REQUEST = '(a|arg|args|req|request)?';
 const REPLY = '(b|ok|ack|reply|resp|response|res|result)';
 
-/** Matched against names without a suffix such as "Message". */
+/**
+ * Patterns for the names that students give their messages, each with the kind of event that it
+ * means. They are matched after a suffix such as "Message" has been removed.
+ */
 const NAMES: readonly (readonly [RegExp, string])[] = [
   [
     new RegExp(`^(p|phase)?(1|one)b?${REPLY}$|^prepare(d|${REPLY})$|^promise(s|d|${REPLY})?$`),
@@ -26,7 +32,10 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
 
 const IRRELEVANT = new RegExp(`^(decided?|decision|commit|learn)${REPLY}$|^paxos(request|reply)$`);
 
-/** Acknowledgements of a decision, and client messages that servers forward to each other. */
+/**
+ * Whether a message with this name can be ignored. That applies to acknowledgements of a decision,
+ * and to client messages that servers forward to each other.
+ */
 export const isIrrelevantMessage = (name: string): boolean =>
   IRRELEVANT.test(normalizeTypeName(name));
 
@@ -40,7 +49,10 @@ export function guessKindFromName(name: string): string | undefined {
   return NAMES.find(([pattern]) => pattern.test(bare))?.[1];
 }
 
-/** Strips the package and punctuation, and lowercases. */
+/**
+ * Normalizes a type name for comparison: it removes the package and all punctuation, and converts
+ * the rest to lowercase.
+ */
 export function normalizeTypeName(name: string): string {
   const start = Math.max(name.lastIndexOf('.'), name.lastIndexOf('$'), name.lastIndexOf('/')) + 1;
   return name

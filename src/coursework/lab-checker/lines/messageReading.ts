@@ -11,24 +11,38 @@ import { isNodeName, rateFit } from './fieldShapes.ts';
 import type { MessageContent } from './messageFields.ts';
 import { isPrintedNull } from './printedEntries.ts';
 
-/** How a printed message was read, so that its run can tell whether to rely on that. */
+/**
+ * Describes how a printed message was interpreted, including the user's name mappings that applied.
+ * It is used later to decide whether that interpretation can be trusted for the run.
+ */
 export interface MessageReading {
   readonly className: string;
   readonly isDslabs: boolean;
-  /** The user's patterns give its class a kind. */
+  /** Whether the user's rules map the message's class to a kind of event. */
   readonly isKindMapped: boolean;
-  /** The parts that come from fields that the user has mapped. */
+  /** The message parts, such as the ballot, that come from fields that the user has mapped. */
   readonly mappedParts: readonly FieldPart[];
-  /** A mapping that this message contradicts. */
+  /**
+   * Set if the message's content contradicts one of the user's field mappings, as when a command is
+   * mapped to the ballot.
+   */
   readonly misfit: { readonly part: FieldPart; readonly reason: string } | undefined;
-  /** The fields that could tell two uses of a mapped class apart. */
+  /**
+   * The fields that could reveal that a class which the user has mapped to one kind of message is
+   * really used for two.
+   */
   readonly markers: readonly Field[];
   readonly hasUnreadVotes: boolean;
-  /** It is a DSLabs accept request without a field for its command. */
+  /**
+   * Whether the message is a DSLabs accept request that has no recognized field for its command.
+   */
   readonly lacksCommand: boolean;
 }
 
-/** Returns undefined for the usual message, which is read in full and without a mapping. */
+/**
+ * Describes how a printed message was interpreted. Returns undefined in the usual case, in which
+ * the message was read completely and without any of the user's mappings.
+ */
 export function describeReading(
   content: MessageContent,
   kind: string,
@@ -52,7 +66,11 @@ export function describeReading(
   };
 }
 
-/** A mapping applies to every class, also to those in which the same name means something else. */
+/**
+ * Whether the checker uses this message part for this kind of event. This is needed because a field
+ * mapping applies to every class, including those in which the same field name means something
+ * else.
+ */
 function isPartUsed(part: FieldPart, act: string): boolean {
   if (act.startsWith('heartbeat')) return part === 'votes';
   if (part === 'value') return act !== 'prepare' && act !== 'promise';
@@ -78,7 +96,11 @@ function findMisfit(mapped: readonly Field[], all: readonly Field[]): MessageRea
   return undefined;
 }
 
-/** Finds a field that is plainly the part, and that the mapped text would displace. */
+/**
+ * Finds an unmapped field that clearly holds the given message part, and that the user's mapping
+ * would override.
+ * @param mapped the text of the field that the user has mapped to the part
+ */
 function findBetterField(
   part: FieldPart,
   mapped: string,
@@ -96,7 +118,10 @@ function findBetterField(
   return rivals.find(([, text]) => rateFit(part, text) === 'likely');
 }
 
-/** A class for both phases names the phase in a field, or leaves the other phase's fields null. */
+/**
+ * Lists the fields that could show which phase a message belongs to. A class that serves both
+ * phases either names the phase in a field, or leaves the other phase's fields null.
+ */
 function listMarkers(fields: readonly Field[]): Field[] {
   const words = listUnknownFields(fields).filter(
     ([, text]) => /^\w+$/.test(text) && !isNodeName(text),

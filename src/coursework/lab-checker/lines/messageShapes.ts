@@ -1,22 +1,28 @@
 import { findLineKind } from '../lineKinds.ts';
 
-// Tells debug output from Paxos messages, among the lines that were not understood.
+// Distinguishes debug output from Paxos messages, among the lines that were not understood.
 
-/** A key of the JSON format, in any quotes. */
+/**
+ * Whether the text contains one of the keys "kind", "ballot" or "peer" of the JSON trace format, in
+ * any style of quotes.
+ */
 export const hasEventKey = (text: string): boolean => /["'“](kind|ballot|peer)["'”]/i.test(text);
 
-/** An event of the JSON format, or its line with the kind. */
+/** Whether the text contains a JSON "kind" key whose value is a known kind of event. */
 export const hasEventKind = (text: string): boolean =>
   Boolean(findLineKind(/"kind"\s*:\s*"([^"]+)"/i.exec(text)?.[1]));
 
 export const mentionsDslabsMessage = (text: string): boolean =>
   /Message(Send|Receive)?\(/.test(text);
 
-/** A message as DSLabs logs it, or a struct with an arrow between two peers. */
+/**
+ * Whether the text looks like a logged message: either in DSLabs' format, or as a struct with an
+ * arrow between two peers.
+ */
 export const hasMessageShape = (text: string): boolean =>
   mentionsDslabsMessage(text) || (/\w (->|<-) /.test(text) && text.includes('{'));
 
-/** A sentence such as "peer 1 decided x". */
+/** Whether the text looks like a sentence about a Paxos event, such as "peer 1 decided x". */
 export const describesPaxosEvent = (text: string): boolean =>
   /\b(promise|accepted|accepts|decide|decision|chosen|learn|p[12]b\b)/i.test(text) &&
   /\d/.test(text);

@@ -1,7 +1,10 @@
 import { splitLines, type TextFile } from './logEntries.ts';
 import { parseTestOutput } from './testOutput.ts';
 
-/** What the labs' own code prints, apart from the test runners' lines. */
+/**
+ * Patterns for the lines that the labs' supplied code prints, other than the test runners' own
+ * lines.
+ */
 const LAB_OUTPUT: readonly RegExp[] = [
   // A failed check in Go or Java.
   /^\s*\w+_test\.go:\d+: |^\s+at [\w.$/]+\(|^[\w.$]+(Error|Exception)\b/,
@@ -11,11 +14,17 @@ const LAB_OUTPUT: readonly RegExp[] = [
   /^\s*(Explored: |Maximum client wait time: )/,
 ];
 
-/** An event names a peer, a ballot or a slot, so a line without a number is none. */
+/**
+ * Whether the line could describe a Paxos event. An event names a peer, a ballot or a slot, so the
+ * line must contain a number.
+ */
 const mayBeEvent = (line: string): boolean =>
   /\d/.test(line) && !LAB_OUTPUT.some((output) => output.test(line));
 
-/** How to get events logged, if the files have only what a lab's tests print. Otherwise null. */
+/**
+ * Returns advice on how to log Paxos events, if the files contain only the output of a lab's tests.
+ * Otherwise returns null.
+ */
 export function adviseOnTestOutput(files: readonly TextFile[]): string | null {
   let runner: 'go' | 'dslabs' | null = null;
   for (const { text } of files)

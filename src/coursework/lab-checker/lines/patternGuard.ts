@@ -9,9 +9,15 @@ import { splitLines, type TextFile } from './logEntries.ts';
  */
 export type PatternGuard = (pattern: string, match: () => void) => void;
 
-/** Ordinary patterns need a few milliseconds for this many lines. */
+/**
+ * The number of lines that a pattern is tried on under one timeout. Ordinary patterns need a few
+ * milliseconds for this many lines.
+ */
 const BATCH_LINES = 2_000;
-/** On longer lines, even a built-in pattern can be slow. */
+/**
+ * The line length above which even a built-in pattern can be slow, and must be tried under a
+ * timeout.
+ */
 const LONG_LINE_LENGTH = 100_000;
 
 const BUILT_IN_PATTERNS = new Set(
@@ -25,7 +31,10 @@ function hasLongLine(text: string): boolean {
   return false;
 }
 
-/** Tries each pattern that could be slow under the guard, on the lines that parsing will apply it to. */
+/**
+ * Tries each pattern that could be slow on the lines that parsing will apply it to. The trial runs
+ * inside `guard`, which stops a pattern that takes too long.
+ */
 export function probePatterns(
   files: readonly TextFile[],
   patterns: string,

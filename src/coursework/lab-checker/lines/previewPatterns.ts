@@ -5,15 +5,21 @@ import type { UnparsedLine } from './logEntries.ts';
 import type { PatternGuard } from './patternGuard.ts';
 import { findUnknownMessageNames } from './readLines.ts';
 
-/** Part of a line, and the named group that matched it; null for unmatched text. */
+/**
+ * A part of a log line. `group` is the name of the capture group that matched it, or null if none
+ * did.
+ */
 export interface LineSegment {
   readonly text: string;
   readonly group: string | null;
 }
 
-/** What some patterns make of a log's first lines. */
+/** The result of trying the user's patterns on the first lines of a log. */
 export interface PatternPreview {
-  /** An unmatched line is a single segment. */
+  /**
+   * Each line, split into the segments that the capture groups matched. An unmatched line is a
+   * single segment.
+   */
   readonly lines: readonly (readonly LineSegment[])[];
   readonly understood: number;
   /** Lines that match a pattern but lack a field. */
@@ -41,7 +47,10 @@ export function previewPatterns(
   };
 }
 
-/** The preset that matches the most lines, even if it knows no message; empty if none matches. */
+/**
+ * Returns the rules of the preset that matches the most lines, even if it recognizes none of the
+ * message names. Returns an empty string if no preset matches.
+ */
 export function findClosestPreset(lines: readonly string[]): string {
   let [best, bestCount] = ['', 0];
   for (const preset of LINE_RULE_PRESETS) {

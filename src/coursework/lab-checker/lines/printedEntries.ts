@@ -25,20 +25,29 @@ import {
 } from './printedStruct.ts';
 import { shortenValue } from './shortenValue.ts';
 
-/** An entry of a log that a message carries. A part is undefined if it cannot be read. */
+/**
+ * An entry of a Paxos log that a printed message carries. A field is undefined if it cannot be
+ * read.
+ */
 export interface PrintedEntry {
   readonly slot: string | undefined;
   readonly ballot: string | undefined;
   readonly value: string | undefined;
-  /** DSLabs' statuses. An entry that is ACCEPTED or CHOSEN is in use, so its null is a no-op. */
+  /**
+   * The entry's DSLabs status: EMPTY, ACCEPTED, CHOSEN or CLEARED. An entry that is ACCEPTED or
+   * CHOSEN is in use, so a null value in it means a no-op.
+   */
   readonly status: string | undefined;
-  /** Its status or a flag says that it is chosen. */
+  /** Whether the entry's status or one of its flags says that it is chosen. */
   readonly isChosen: boolean;
   readonly unknownFields: readonly UnknownField[];
   readonly mappedFields: readonly Field[];
 }
 
-/** Stands for an item in another form, so that it is not taken for an empty slot. */
+/**
+ * A placeholder for a log item that could not be parsed, so that the item is not mistaken for an
+ * empty slot.
+ */
 export const UNREAD_ENTRY: PrintedEntry = {
   slot: undefined,
   ballot: undefined,
@@ -55,8 +64,8 @@ export const isInUse = ({ status }: PrintedEntry): boolean =>
   status === 'ACCEPTED' || status === 'CHOSEN';
 
 /**
- * Parses Java's "{1=Vote(…), 2=…}", Go's "map[1:{…} 2:{…}]" and "[{…} {…}]", a single entry, or a
- * class that wraps any of these.
+ * Parses the entries of a printed Paxos log. It accepts Java's "{1=Vote(…), 2=…}", Go's "map[1:{…}
+ * 2:{…}]" and "[{…} {…}]", a single entry, or a class that wraps any of these.
  */
 export function parseEntries(text: string, mapping: FieldMapping, depth = 0): PrintedEntry[] {
   const outer = /^[\w.$]+\(/.test(text) ? parseStruct(text) : null;
@@ -79,13 +88,19 @@ function parseItem(item: string, key: string | null, mapping: FieldMapping): Pri
   return [struct ? toEntry(struct, key, mapping) : UNREAD_ENTRY];
 }
 
-/** "Ballot(…)=Put(…)" begins and ends like one struct, but it is a key and its value. */
+/**
+ * Whether a printed map item has an object as its key, as in "Ballot(…)=Put(…)". Such an item
+ * begins and ends like a single struct, but is not one.
+ */
 function isKeyedByObject(item: string): boolean {
   const endOfKey = item.search(/[)}]=/);
   return endOfKey >= 0 && isWellBracketed(item.slice(0, endOfKey + 1));
 }
 
-/** A client's command has a value and a sequence number, which must not pass for a vote. */
+/**
+ * Whether the struct is a client's command. A command has a value and a sequence number, so it
+ * could otherwise be mistaken for a vote.
+ */
 function isClientCommand({ name, fields }: PrintedStruct): boolean {
   const isNamedAsCommand = /(Command|Request)$|^(Put|Get|Append)$/.test(name);
   return isNamedAsCommand && ![...fields].some((field) => /ballot/i.test(field.join()));
@@ -100,7 +115,7 @@ function toEntry(struct: PrintedStruct, key: string | null, mapping: FieldMappin
   const isBareCommand = !printedStatus && !isChosen && isClientCommand(struct);
   if (isBareCommand) return { ...UNREAD_ENTRY, slot, value };
   const ballot = findField(fields, BALLOT) ?? findField(fields, VOTED_BALLOT);
-  // Unlike a status, a flag does not tell a no-op from a command that was garbage-collected.
+  // Unlike a status, a flag does not distinguish a no-op from a command that was garbage-collected.
   const isDecision = isChosen && !isPrintedNull(value ?? '');
   const status = isDecision ? 'CHOSEN' : printedStatus;
   const unknown = listUnknownFields(fields).filter(([, text]) => text !== status);
@@ -112,10 +127,16 @@ function toEntry(struct: PrintedStruct, key: string | null, mapping: FieldMappin
   return { ...parts, status, isChosen, unknownFields, mappedFields };
 }
 
-/** Saves parsing most ballots and commands. */
+/**
+ * Matches the words that suggest that a field holds a log entry. Testing for them first avoids
+ * parsing most ballots and commands.
+ */
 const ENTRY_WORD = /entry|pvalue|proposal|ballot\w*[=:]/i;
 
-/** Replaces a nested log entry with its fields. They come last, so the message's own fields win. */
+/**
+ * Lists a struct's fields, with any nested log entry replaced by the entry's own fields. Those come
+ * last, so that the struct's own fields take precedence.
+ */
 export function withEntryFields(struct: PrintedStruct, mapping: FieldMapping): Field[] {
   const [own, nested] = [[] as Field[], [] as Field[]];
   for (const field of listFields(struct, mapping)) {
@@ -128,7 +149,10 @@ export function withEntryFields(struct: PrintedStruct, mapping: FieldMapping): F
   return [...own, ...nested];
 }
 
-/** Tells an entry from a ballot or a command, which also have a number or a value. */
+/**
+ * Whether the struct is a log entry, as opposed to a ballot or a command, which also have a number
+ * or a value.
+ */
 function isLogEntry(struct: PrintedStruct, mapping: FieldMapping): boolean {
   const names = listFields(struct, mapping).map(([name]) => name);
   const hasContent = names.some((it) => VALUE.test(it) || SLOT.test(it));
@@ -137,15 +161,18 @@ function isLogEntry(struct: PrintedStruct, mapping: FieldMapping): boolean {
   return hasContent && (isNamedAsEntry || hasBallot);
 }
 
-/** Java's and Go's words for no object. */
+/** Whether the text is how Java or Go prints a null reference. */
 export const isPrintedNull = (text: string): boolean => text === 'null' || text === '<nil>';
 
-/** Returns undefined for an empty value, a null or a memory address. */
+/**
+ * Returns a logged value, shortened if it is long. Returns undefined for an empty value, a null or
+ * a memory address.
+ */
 export function parseLoggedValue(text: string | undefined): string | undefined {
   if (text === undefined || findUnprintedClass(text) || isPrintedNull(text)) return undefined;
   return /^(0x[\da-f]+)?$/.test(text) ? undefined : shortenValue(text);
 }
 
-/** Null for a no-op. */
+/** Returns the value of a log entry: null for a no-op, or undefined if the value is unknown. */
 export const parseEntryValue = (entry: PrintedEntry): string | null | undefined =>
   isInUse(entry) && isPrintedNull(entry.value ?? '') ? null : parseLoggedValue(entry.value);

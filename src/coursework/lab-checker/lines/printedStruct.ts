@@ -4,11 +4,17 @@ import { putRoundFirst } from '../runs/ballots.ts';
 export interface PrintedStruct {
   /** The type name without its package; empty if not printed. */
   readonly name: string;
-  /** Keyed by lowercase name or, for unnamed fields, by index: "0", "1", …. */
+  /**
+   * The printed text of each field, keyed by its lowercase name or, for an unnamed field, by its
+   * index: "0", "1", ….
+   */
   readonly fields: ReadonlyMap<string, string>;
 }
 
-/** Each blank can match in only one way, so that a long line is not retried at every one. */
+/**
+ * Matches a printed struct, and captures its package, name, opening bracket and body. Each space
+ * can match in only one way, which avoids heavy backtracking on long lines.
+ */
 const HEAD = /^[*&\s]*(?![*&\s])(?:([\w.$/]*)[.$/])?(\w*)\s*(?:&\s*)?([({])(.*)[)}]\s*$/s;
 
 /** Returns null if the text is not a struct. */
@@ -25,7 +31,10 @@ export function parseStruct(text: string): PrintedStruct | null {
 
 type Separator = ',' | '|' | ';' | ' ';
 
-/** Go puts spaces between fields. A Java `toString` names them with "=" and may use any brackets. */
+/**
+ * Splits the body of a printed struct into its fields. Go puts spaces between fields. A Java
+ * `toString` names them with "=" and may use any brackets.
+ */
 function splitFields(body: string, bracket: string): readonly string[] {
   if (/^\s*\w+=/.test(body))
     for (const separator of [',', '|', ';'] as const) {
@@ -57,7 +66,10 @@ export function parsePositionalStruct(
 
 const NAMED = /^(\w+)[=:](.*)$/s;
 
-/** If fields are named, an unnamed part belongs to the preceding value: "V:hello world". */
+/**
+ * Rejoins the values that were split because they contain the separator, such as "V:hello world".
+ * If a struct's fields are named, a part without a name belongs to the preceding value.
+ */
 function rejoinValues(parts: readonly string[], separator: string): readonly string[] {
   if (!NAMED.test(parts[0] ?? '')) return parts;
   const fields: string[] = [];
@@ -110,15 +122,19 @@ export function isWellBracketed(text: string): boolean {
   return expected.length === 0;
 }
 
-/** Finds the class of an object that Java printed without its fields: "dslabs.paxos.Ballot@5e25a92e". */
+/**
+ * Returns the class name of an object that Java printed without its fields, such as "Ballot" for
+ * "dslabs.paxos.Ballot@5e25a92e".
+ */
 export const findUnprintedClass = (text: string): string | undefined =>
   text.includes('@') ? /[a-z]\.(?:\w+\$)?([A-Z]\w*)@[\da-f]{1,8}\b/.exec(text)?.[1] : undefined;
 
 const SERVERS = /^(id|address|server|peer|me|who|leader|node|owner|pid)$/;
 
 /**
- * Puts a ballot's round first and its server last, whatever their printed order. If all fields are
- * numbers, that is only a guess, so they keep their names.
+ * Parses a printed ballot, putting its round first and its server last whatever their printed
+ * order. The result is normally text such as "2.server1". If all fields are numbers, the order is
+ * only a guess, so the fields are returned with their names.
  */
 export function parsePrintedBallot(text: string): string | Record<string, string> {
   const struct = parseStruct(text);
@@ -134,7 +150,7 @@ export function parsePrintedBallot(text: string): string | Record<string, string
   return areNumbers ? Object.fromEntries(ordered) : ordered.map(([, value]) => value).join('.');
 }
 
-/** The text that stands for the ballot in a trace. */
+/** Returns the text that represents a printed ballot in an imported trace, such as "2.server1". */
 export function formatPrintedBallot(text: string): string {
   const printed = parsePrintedBallot(text);
   return typeof printed === 'string' ? printed : Object.values(printed).join('.');

@@ -7,7 +7,7 @@ import {
 } from './printedEntries.ts';
 import { findUnprintedClass, formatPrintedBallot, parsePrintedBallot } from './printedStruct.ts';
 
-/** A vote as the JSON format has it. */
+/** A vote in the shape that the JSON trace format uses. */
 interface JsonVote {
   readonly ballot: unknown;
   readonly value: unknown;
@@ -23,14 +23,20 @@ function toVote(given: string, value: string | undefined): JsonVote {
   return { ballot, value: isUnset ? null : parseLoggedValue(value) };
 }
 
-/** Reads the vote of a promise for one slot, which may report a decision in its place. */
+/**
+ * Reads the vote that a single-slot promise reports. The promise may report a decided value instead
+ * of a vote.
+ */
 export function readVote(ballot: string, value: string | undefined, isChosen: boolean): JsonVote {
   const vote = toVote(ballot, value);
   const hasOnlyValue = vote.ballot === null && vote.value !== undefined;
   return { ...vote, decided: isChosen && hasOnlyValue };
 }
 
-/** Returns undefined if any of them cannot be read, which is not the same as having none. */
+/**
+ * Reads the votes that a promise reports in a printed log. Returns undefined if any of them cannot
+ * be read, which is different from reporting no votes.
+ */
 export function readVotes(
   text: string,
   log: readonly PrintedEntry[],
@@ -53,13 +59,19 @@ export function readVotes(
   return votes;
 }
 
-/** An empty collection, or one that holds only nulls. A class may wrap it. */
+/**
+ * Whether a printed log is an empty collection, or one that holds only nulls. A class may wrap the
+ * collection.
+ */
 function isEmptyLog(text: string): boolean {
   const withoutNulls = text.replace(/\b(\d+=)?null(, )?/g, '');
   return /\[\]|\{\}|^[\w.$]*\(\)$/.test(withoutNulls);
 }
 
-/** Such a vote would seem to agree with any proposal. */
+/**
+ * Whether a log entry is in use, but its value could not be read. Such a vote would seem to agree
+ * with any proposal.
+ */
 export const lacksValue = (entry: PrintedEntry): boolean =>
   entry.value === undefined && !isUnused(entry);
 
@@ -68,7 +80,10 @@ function isUnused({ status, isChosen, value }: PrintedEntry): boolean {
   return !isChosen && isPrintedNull(value ?? '');
 }
 
-/** A field such as `accepted` may also be a flag or a count, which holds no votes. */
+/**
+ * Whether the field holds a collection of votes. Its name is not enough, because a field such as
+ * `accepted` may also be a flag or a count.
+ */
 export function holdsVotes([name, text]: Field): boolean {
   const isOneWord = /^-?[\w.]*$/.test(text) || isPrintedNull(text);
   return VOTES.test(name) && !isOneWord;

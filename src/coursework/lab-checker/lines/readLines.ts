@@ -40,14 +40,20 @@ const DAMAGED = {
   isDamaged: true,
 } as const;
 
-/** @param suspectLines see `TextFile` */
+/**
+ * Parses a text log with line rules, and yields what each non-empty line was recognized as.
+ * @param suspectLines the numbers of the lines to treat as corrupted, although they can be parsed
+ */
 export function* parseEntriesWithRules(
   text: string,
   given: LineRules,
   suspectLines: readonly number[] = [],
 ): Generator<ClassifiedLine> {
   const lines = text.split('\n');
-  /** Decisions and requests are repeated in many messages, but each is an event only once. */
+  /**
+   * The keys of the decisions, log entries and client requests seen so far. Many messages repeat
+   * them, but each becomes an event only once.
+   */
   const seen = new Set<string>();
   const isNew = (key: string) => !seen.has(key) && Boolean(seen.add(key));
   const lastLine = lines.at(-1) === '' ? null : lines.length;
@@ -93,8 +99,9 @@ export function* parseEntriesWithRules(
 }
 
 /**
- * The user's patterns may have been saved for another program. If they say nothing about this log,
- * the built-in ones are not added, so that the formats compete as usual.
+ * Returns the rules to apply to this log. The user's rules may have been saved for another program.
+ * If they do not apply to this log, the built-in patterns are not added to them, so that the log's
+ * format is detected as usual.
  */
 function selectRules(lines: readonly string[], given: LineRules, isDslabs: boolean): LineRules {
   const own = { rules: given.rules.filter(({ isAdded }) => !isAdded) };
@@ -132,19 +139,23 @@ type Found = NonNullable<ReturnType<typeof matchLine>>;
 interface ParsedMessage {
   readonly message: string;
   readonly struct: PrintedStruct;
-  /** What it says as a message of the kind that it was last read as. */
+  /**
+   * The kind of message that it was last read as. `content` and `reading` cache the result for that
+   * kind.
+   */
   readonly kind: string | null;
   readonly content: MessageContent | null;
   readonly reading: MessageReading | undefined;
-  /** The peers whose lines have already listed its log entries. */
+  /** The peers for which the message's log entries have already been recorded. */
   readonly holders: (string | undefined)[];
 }
 
 const CACHE_SIZE = 100;
 
 /**
- * Caches its results, because a message is logged at both ends of every copy, and its name and
- * ballot recur in other messages. Use one per file: the cached strings keep its text in memory.
+ * Creates a parser for printed messages. It caches its results, because every copy of a message is
+ * logged by both sender and receiver, and names and ballots recur in other messages. Use one parser
+ * per file, since the cached strings keep the file's text in memory.
  */
 function createMessageParser({ names, fields, structs }: LineRules, isDslabs: boolean) {
   const cached = <T>(parse: (text: string) => T) => memoize(parse, CACHE_SIZE);
@@ -169,7 +180,7 @@ function createMessageParser({ names, fields, structs }: LineRules, isDslabs: bo
       Object.assign(parsed, { kind, content, reading: describeReading(content, kind, source) });
       return content;
     },
-    /** Lets all lines share one copy of a peer's name. */
+    /** Interns a peer's name, so that all lines share one copy of the string. */
     getPeer: cached((name) => name),
     getKind: cached((name) => names.get(normalizeTypeName(name)) ?? guessKindFromName(name)),
     getListedFields: cached((name) => structs.get(normalizeTypeName(name))),
@@ -181,7 +192,10 @@ function createMessageParser({ names, fields, structs }: LineRules, isDslabs: bo
   };
 }
 
-/** Fields are matched in lowercase and without underscores, but reported as they are printed. */
+/**
+ * Returns `field` with the names of its candidates spelled as in the printed message. Names are
+ * matched in lowercase and without underscores, but should be reported as printed.
+ */
 function spellAsIn(message: string, field: UnknownField): UnknownField {
   const printed = message.match(/\b\w+(?=[=:])/g) ?? [];
   const spell = (name: string) => printed.find((it) => normalizeTypeName(it) === name) ?? name;
@@ -263,7 +277,10 @@ function readMatch(
   };
 }
 
-/** Returns null unless the message is a client's request or a reply to it. */
+/**
+ * Reads a line that logs a client's request or the reply to one. Returns null for any other
+ * message.
+ */
 function readClientMessage(
   groups: Groups,
   line: number,
@@ -282,7 +299,7 @@ function readClientMessage(
   return { ...item, client, entries: isStart ? [new Map(Object.entries(start))] : [] };
 }
 
-/** Distinct message names that map to no known kind. */
+/** Returns the distinct message names in these lines that map to no known kind of event. */
 export function findUnknownMessageNames(
   lines: readonly string[],
   rules: LineRules,

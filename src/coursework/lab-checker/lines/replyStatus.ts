@@ -1,29 +1,41 @@
 import type { Field } from './fieldNames.ts';
 
 /**
- * Detects whether a reply accepts or rejects. Labs often use one reply type for both, and
- * misreading a rejection would report a false violation.
+ * Matches the words with which a reply accepts a request; `NO` matches those that reject. Labs
+ * often use one reply type for both, and misreading a rejection would report a false violation.
  */
 
 const YES = /^(true|yes|ack|success|accept(ed)?|promised?|(prepare|accept)?_?ok)$/i;
 const NO = /^(false|no|nack|not_?ok|fail(ed|ure)?|denied|err\w*|\w*(reject|refuse)\w*)$/i;
 
-/** Returns null for a word that means neither yes nor no. */
+/**
+ * Returns true for a word such as "ok", false for one such as "rejected", and null for a word that
+ * means neither.
+ */
 export function parseOkWord(word: string): boolean | null {
   if (NO.test(word)) return false;
   return YES.test(word) ? true : null;
 }
 
-/** Any rejection wins. */
+/**
+ * Combines what several fields say about a reply's outcome. The result is false if any field
+ * rejects, otherwise true if any accepts, and otherwise the first outcome that is not null.
+ */
 function combine<T>(outcomes: readonly (T | boolean | null)[]): T | boolean | null {
   if (outcomes.includes(false)) return false;
   return outcomes.includes(true) || (outcomes.find((it) => it !== null) ?? null);
 }
 
-/** For fields printed without names: "false 0 <nil>". */
+/**
+ * Returns whether a reply accepts, judging by fields that are printed without names, such as "false
+ * 0 <nil>". Returns null if no field says.
+ */
 export const findOkInWords = (words: string) => combine<boolean>(words.split(' ').map(parseOkWord));
 
-/** Returns a string for a status code whose meaning is unknown. */
+/**
+ * Returns whether a reply accepts, judging by its named fields, or null if no field says. For a
+ * status code whose meaning is unknown, it returns the code as a string.
+ */
 export function findOkInFields(fields: readonly Field[]): boolean | string | null {
   return combine(fields.map(([name, text]) => parseOkField(name, text)));
 }
@@ -31,7 +43,7 @@ export function findOkInFields(fields: readonly Field[]): boolean | string | nul
 const OK_FIELD = /^(is|prepare|accept)?(ok|success(ful)?|agreed?|granted|ack)$/;
 const ERROR_FIELD = /^(is)?(err(or)?|reject(ed)?|refused?|nack|failed|denied)$/;
 const STATUS_FIELD = /^(status|state|result|res|reply|response|code)$/;
-/** Fields with these names may hold votes or a ballot instead of a flag. */
+/** Matches the names of fields that may be a success flag, but may also hold votes or a ballot. */
 const AMBIGUOUS_FIELD = /^(is)?(accept(ed)?|promised?|prepared)$/;
 
 export const isStatusField = (name: string): boolean =>

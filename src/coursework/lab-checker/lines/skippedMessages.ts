@@ -6,8 +6,9 @@ import type { MessageContent } from './messageFields.ts';
 import { holdsVotes } from './printedVotes.ts';
 
 /**
- * A leader's promises can be counted only if no skipped message holds one. Many solutions pass a
- * client's command to the leader in a message such as `Propose(slot, command)`, which holds none.
+ * Whether a skipped message only forwards a client's command, and so cannot contain a promise. A
+ * leader's promises can be counted only if no skipped message contains one. Many solutions pass a
+ * command to the leader in a message such as `Propose(slot, command)`.
  */
 export function onlyForwardsCommand(
   kind: string | undefined,
@@ -22,7 +23,11 @@ export function onlyForwardsCommand(
   return kind === IGNORED_KIND && !namesBallot && !mayHideBallot;
 }
 
-/** @param content null if the message prints no fields */
+/**
+ * Classifies a message that the checker skips by what it may hide: log entries, a ballot or
+ * unprinted fields.
+ * @param content the message's content, or null if it is printed without its fields
+ */
 export function getSkippedGap(content: MessageContent | null): MessageGap {
   if (!content) return 'unprinted';
   return hasLog(content) ? 'skipped-log' : 'skipped';

@@ -2,7 +2,10 @@
 export const PATTERN_TIMEOUT_MS = 3_000;
 
 export class SlowPatternError extends Error {
-  /** @param pattern the regular expression's source */
+  /**
+   * Creates the error for a pattern that exceeded its time limit.
+   * @param pattern the regular expression's source
+   */
   constructor(pattern: string) {
     super(
       `This pattern is too slow and was stopped: ${pattern} ` +

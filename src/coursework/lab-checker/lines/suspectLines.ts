@@ -2,14 +2,23 @@ import { isClientName } from '../properties/clientHistory.ts';
 import { splitLines } from './logEntries.ts';
 import { isWellBracketed } from './printedStruct.ts';
 
-/** A bracket, comma or arrow, and the text up to the next. */
+/**
+ * Matches one piece of a printed message: a bracket, a comma or an arrow, and the text up to the
+ * next such character.
+ */
 const PIECE = /[()[\]{},>][^()[\]{},>]*/g;
 const MAX_PIECE_LENGTH = 100;
-/** How many of a line's unique pieces are tried as the start of a print, and as its end. */
+/**
+ * How many of a line's pieces that occur on no other line are tried as the start of an inserted
+ * debug print. Equally many are tried as its end.
+ */
 const MAX_PIECES = 5;
 const REPEATED = 0;
 
-/** The only line on which each text occurs, or {@link REPEATED}. */
+/**
+ * Maps a text to the number of the only line on which it occurs, or to {@link REPEATED} if it
+ * occurs on several.
+ */
 type Occurrences = Map<string, number>;
 
 function add(found: Occurrences, text: string, line: number): void {
@@ -19,9 +28,10 @@ function add(found: Occurrences, text: string, line: number): void {
 }
 
 /**
- * A DSLabs message that was lost has no receipt to compare with. Returns the lines of messages
- * between servers in which text that occurs nowhere else seems to be inserted into text that recurs.
- * Numbers do not count, because new ones appear all the time.
+ * Returns the numbers of the DSLabs log lines into which a debug print seems to have been inserted.
+ * This is needed for lost messages, which have no receipt to compare with. A message between
+ * servers is suspect if it consists of recurring text with an insertion that occurs nowhere else.
+ * Numbers are ignored, because new ones appear all the time.
  */
 export function findSuspectLines(text: string): number[] {
   const shapes: Occurrences = new Map();
@@ -51,7 +61,10 @@ export function findSuspectLines(text: string): number[] {
   });
 }
 
-/** A place in a line, and the parts of its piece on either side. */
+/**
+ * A position in a line at which an inserted debug print may start or end. `before` and `after` are
+ * the two parts of the piece of text that it splits.
+ */
 interface Cut {
   readonly index: number;
   readonly before: string;

@@ -5,28 +5,35 @@ import { parseTestOutput } from './testOutput.ts';
 
 /** What a test runner printed about a failure. */
 export interface TestFailure {
-  /** Null for a crash or a timeout, which ends every test that is running. */
+  /**
+   * The title of the failed test. It is null for a crash or a timeout, which ends every test that
+   * is running.
+   */
   readonly title: string | null;
   readonly line: number;
-  /** Null if the test printed none. */
+  /** The failure message, or null if the test printed none. */
   readonly message: string | null;
 }
 
-/** One execution of a test, which may be repeated. */
+/** One execution of a test. A log may contain several executions of the same test. */
 interface Execution {
   hasFailed: boolean;
   last: TestFailure | null;
 }
 
-/** Go names the test again whenever the output of parallel tests alternates. */
+/**
+ * Matches a line in which Go names the current test. Go repeats the name whenever the output
+ * switches between parallel tests.
+ */
 const GO_TEST_NAME = /^(?:=== (?:RUN|CONT|NAME)|--- FAIL:)\s+([^\s/]+)/;
-/** The output of t.Fatalf, a panic in a test, or a Java exception. */
+/** Matches a failure message: the output of t.Fatalf, a panic in a test, or a Java exception. */
 const MESSAGE = /^(\s+[\w-]+\.go:\d+: \S|panic: |[\w.$]+(Error|Exception)(: |$))/;
 const MAX_MESSAGE_LENGTH = 200;
 
 /**
- * Finds each crash, and the last message of each failed test, which is the fatal one if any is.
- * @param offset the number of lines before this file
+ * Finds each crash in a log, and the last message of each failed test. If a test printed a fatal
+ * message, that is its last one.
+ * @param offset the number of lines in the files before this one
  */
 export function findTestFailures(text: string, offset: number): TestFailure[] {
   const executions: Execution[] = [];

@@ -5,41 +5,65 @@ import type { UnparsedLine } from './logEntries.ts';
 
 /** A line that was not understood. */
 export interface UnreadLine extends UnparsedLine {
-  /** It looks like a Paxos message, so it could hide a violation. Debug output cannot. */
+  /**
+   * Whether the line looks like a Paxos message, so that it could hide a violation. Debug output
+   * cannot hide one.
+   */
   readonly isMessage: boolean;
-  /** It reads like an event, but may be a debug print. See `classifyPrints`. */
+  /**
+   * Whether the line reads like a Paxos event, although it may be a debug print. See
+   * `classifyPrints`.
+   */
   readonly isAboutPaxos?: boolean | undefined;
-  /** Its kind or message name, if that is what was not understood. */
+  /** The line's event kind or message name, if that is what was not understood. */
   readonly name?: string | undefined;
-  /** What its kind means, if that much could be read. */
+  /** The Paxos action on the line, such as a promise, if that much could be read. */
   readonly act?: ImportedAction | undefined;
-  /** It is an event that the user must correct, not text that needs a pattern. */
+  /**
+   * Whether the line is a malformed event that the user must correct, rather than text that needs a
+   * pattern.
+   */
   readonly isInvalid: boolean;
-  /** The candidates for its `field` on all the lines that lack the same part. */
+  /**
+   * Examples of the fields that may hold the message part that this line lacks. They are collected
+   * from all lines whose struct lacks the same part.
+   */
   readonly samples?: readonly Field[];
 }
 
-/** The lines of one run that were not understood. */
+/** A summary of the lines of one run that were not understood. */
 export interface UnreadSummary {
   readonly count: number;
-  /** How many of them look like Paxos messages. */
+  /** The number of unread lines that look like Paxos messages. */
   readonly messages: number;
-  /** The first with a known cause, or else the first of those, or else the first of all. */
+  /**
+   * The unread line to show to the user: the first with a known cause, or else the first that looks
+   * like a Paxos message, or else the first of all.
+   */
   readonly first: UnreadLine | null;
-  /** The first line that is a decision, or a message of unknown kind that could be one. */
+  /**
+   * The number of the first unread line that is a decision, or a message of unknown kind that could
+   * be one.
+   */
   readonly possibleDecision: number | null;
   /** The message names that map to no kind. */
   readonly unknownNames: readonly string[];
 }
 
-/** Such a line can make others unreadable too. */
+/**
+ * Whether it is known why the line could not be read: it is corrupted, has an unrecognized field or
+ * has an `obstacle`. Such a line can make other lines unreadable too.
+ */
 export const hasKnownCause = ({ field, obstacle, isDamaged = false }: UnparsedLine): boolean =>
   isDamaged || field !== undefined || obstacle !== undefined;
 
 const findLeadingLine = (lines: readonly UnreadLine[]): UnreadLine | null =>
   lines.find(hasKnownCause) ?? lines.find(({ isMessage }) => isMessage) ?? lines[0] ?? null;
 
-/** One line may show only a null or an empty log, which does not tell what a field is for. */
+/**
+ * Adds sample fields to `first`, from all lines whose struct lacks the same message part. A single
+ * line may show only a null or an empty log, which does not reveal what a field is for.
+ */
 function withSamples(first: UnreadLine | null, lines: readonly UnreadLine[]): UnreadLine | null {
   if (!first?.field) return first;
   const { owner, part } = first.field;

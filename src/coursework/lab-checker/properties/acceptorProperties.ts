@@ -33,8 +33,9 @@ import {
 } from './sentenceParts.ts';
 
 /**
- * Acceptors are checked only against their own log lines, because other peers may see their
- * messages in a different order.
+ * The property that an acceptor never promises a ballot below an earlier promise or vote. An
+ * acceptor is checked only against its own log lines, because other peers may see its messages in a
+ * different order.
  */
 
 export const keepsPromisesProperty: ImportedProperty = {
@@ -82,7 +83,10 @@ export const acceptGuardProperty: ImportedProperty = {
   },
 };
 
-/** A vote that is logged without its value is for its ballot's value. */
+/**
+ * Returns the value that the vote on this line is for. If the vote was logged without a value, this
+ * is the value seen with its ballot on other lines.
+ */
 export function getVotedValue({ step, ledger, fullLedger }: LineCheckContext): string | undefined {
   const { position, ballot, value } = step;
   if (value !== null || position === null || ballot === null) return value ?? undefined;
@@ -109,8 +113,10 @@ function answersAfterForgetting({ trace, step, ledger }: LineCheckContext): Prop
 }
 
 /**
- * An answer with the decided value cannot help another value to be chosen. But the handler may also
- * have stored the lower ballot, which only the acceptor's later lines can show.
+ * Returns the note for an acceptor that answers a ballot below its promise after it has learned the
+ * decision. This is not a violation, because an answer that carries the decided value cannot get
+ * another value chosen. We still warn, because the acceptor may also have overwritten its promise
+ * with the lower ballot, and only its later log lines can show that.
  */
 function answersFromDecision({ trace, step }: LineCheckContext): PropertyNote {
   return {
@@ -154,7 +160,10 @@ function noteEmptyReport({ trace, step }: LineCheckContext): PropertyNote {
   };
 }
 
-/** Many solutions store the decided value over the accepted one, and report it from then on. */
+/**
+ * Whether the value that a promise reports may be the slot's decided value. Many solutions
+ * overwrite the accepted value with the decided one, and report it from then on.
+ */
 function mayBeDecided(
   { trace, ledger, fullLedger }: LineCheckContext,
   { position, value }: ReportedVote,
@@ -170,12 +179,11 @@ const TOLD_DECIDED =
   'the promise tells the proposer that the value is decided. If so, add "decided":true to the logged vote.';
 
 /**
- * Checks a report of the decided value that differs from the acceptor's own vote.
- *
- * Let c be the lowest ballot that chose the value. Every later majority includes an acceptor that
- * voted at c, and every vote from c on is for that value. So the highest report has that value, as
- * long as each acceptor reports at least c or the ballot of its own vote. A report below both can
- * lose to an older vote for another value.
+ * Checks a promise that reports the decided value instead of the acceptor's own vote. Let c be the
+ * lowest ballot that chose the value. Every later majority includes an acceptor that voted at c,
+ * and every vote from c on is for that value. So the highest report has that value, as long as each
+ * acceptor reports at least c or the ballot of its own vote. A report below both can lose to an
+ * older vote for another value.
  */
 function checkReplacedVote(
   context: LineCheckContext,
@@ -206,7 +214,10 @@ function checkReplacedVote(
   };
 }
 
-/** Whether the report hides the acceptor's latest vote, or changes its value. */
+/**
+ * Whether the vote that a promise reports has a lower ballot than the acceptor's latest vote, or
+ * the same ballot with another value.
+ */
 function contradictsOwnVote(vote: ReportedVote, given: SeenVote | undefined): boolean {
   if (!given) return false;
   const order = compareBallots(vote.ballot, given.ballot);
@@ -218,8 +229,9 @@ const findBallotRecord = ({ ledger, fullLedger }: LineCheckContext, vote: Report
   (fullLedger ?? ledger).at(vote.position).ballots.get(formatImportedBallot(vote.ballot));
 
 /**
- * Whether nobody proposed it. Reporting a proposal that only others voted for is safe: no other value
- * can be chosen at or below its ballot, and `contradictsOwnVote` finds a hidden vote above it.
+ * Whether a promise reports a vote for a proposal that nobody made. Reporting a proposal that only
+ * other acceptors voted for is safe: no other value can be chosen at or below its ballot, and
+ * `contradictsOwnVote` detects it if the report hides a higher vote.
  */
 function isInvented(context: LineCheckContext, vote: ReportedVote): boolean {
   const values = findBallotRecord(context, vote)?.values;

@@ -34,9 +34,12 @@ import {
   mentionValue,
 } from './sentenceParts.ts';
 
-/** Properties of chosen values, derived from the history of votes. */
+/** This file has the properties of chosen values, which are derived from the history of votes. */
 
-/** The value that a peer itself reports as decided. */
+/**
+ * Returns the slot and value that the line's peer itself reports as decided, or null if the line is
+ * no such report.
+ */
 function learnedIn(step: ImportedStep): { position: number; value: string } | null {
   const { act, position, value } = step;
   const isDecision = act === 'decide' || (act === 'decided' && isLoggedBySender(step));
@@ -90,7 +93,10 @@ function getVotes({ ballot, votes }: BallotRecord, value: string): Votes {
   return { ballot, voters: [...lines.keys()], lines: [...lines.values()] };
 }
 
-/** The ballots in which further acceptors voted for the value. Together they may look like a majority. */
+/**
+ * Returns the votes for the value in ballots other than `best`, for each ballot that adds a new
+ * acceptor. Votes from different ballots may be mistaken for a majority.
+ */
 function listOtherVotes({ ballots }: SlotRecord, value: string, best: Votes): Votes[] {
   const counted = new Set(best.voters);
   const others: Votes[] = [];
@@ -136,7 +142,10 @@ export const agreementProperty: ImportedProperty = {
   },
 };
 
-/** Paxos allows this vote, but it overwrites the decision if both are kept in one variable. */
+/**
+ * Returns a note if an acceptor votes for another value after it has decided. Paxos allows this,
+ * but the vote overwrites the decision if the implementation keeps both in one variable.
+ */
 function noteVoteAfterDecision(context: LineCheckContext): PropertyNote | null {
   const { trace, step, ledger } = context;
   if (step.act !== 'accepted' || step.position === null || !isLoggedBySender(step)) return null;
@@ -150,13 +159,18 @@ function noteVoteAfterDecision(context: LineCheckContext): PropertyNote | null {
 }
 
 /**
- * A majority counts only if the acceptors are declared, or assumed for a good reason. Otherwise a
- * silent peer might also vote.
+ * Returns the function with which to report a failure that depends on the size of a majority. The
+ * failure is definite only if the acceptors are declared, or assumed for a good reason. Otherwise a
+ * peer that has been silent might also be an acceptor.
  */
 const majorityViolation = ({ voters }: ImportedTrace) =>
   voters.isDeclared || voters.isAssumed ? definiteFailure : failureIfComplete;
 
-/** Checked in both time orders, because the majority for the lower ballot may complete later. */
+/**
+ * The property that every ballot above one that chose a value carries that value. It is checked
+ * both when the higher ballot appears and when the lower one reaches its majority, because either
+ * may happen first.
+ */
 export const chosenIsAdoptedProperty: ImportedProperty = {
   id: chosenIsAdopted.id,
   says: chosenIsAdopted.says,

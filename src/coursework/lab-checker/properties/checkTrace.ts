@@ -23,24 +23,33 @@ import type {
 } from './property.ts';
 
 export interface TraceCheckResult {
-  /** One per property, in the order of the property list. */
+  /** One verdict per property, in the order of the property list. */
   readonly verdicts: readonly ImportedPropertyVerdict[];
   /**
-   * The first violation of each property, sorted by line. If that has a safe exception, also the
-   * first that has none.
+   * The first violation of each property, sorted by line. If that violation has an `exception` (a
+   * condition under which it is safe), the property's first violation without one is included too.
    */
   readonly violations: readonly ImportedViolation[];
-  /** Excludes properties that are definitely violated. */
+  /** The first uncertain violation of each property that has no definite one. */
   readonly possibleViolations: readonly PossibleViolation[];
-  /** Safe departures from the textbook, at most one of each kind. */
+  /** Notes on safe departures from textbook Paxos, at most one of each kind. */
   readonly notes: readonly string[];
-  /** The note about a peer that votes for another value than it has decided, if there is one. */
+  /**
+   * The note about a peer that votes for a different value than it has decided, or null if there is
+   * none.
+   */
   readonly voteAfterDecision: string | null;
-  /** The properties that fail, and that another order of ballots might satisfy. */
+  /** The properties that fail, but that might hold if ballots were ordered differently. */
   readonly orderFindings: readonly OrderFinding[];
-  /** Agreement could be checked only by counting each leader's vote for its own proposals. */
+  /**
+   * Whether agreement could be checked only by assuming that each leader votes for its own
+   * proposals.
+   */
   readonly assumesOwnVotes: boolean;
-  /** An undeclared acceptor votes, and the run cannot be explained without it. */
+  /**
+   * Whether a peer that is not a declared acceptor votes, and the run cannot be explained without
+   * its votes.
+   */
   readonly needsUndeclaredVote: boolean;
   /** The chosen values, with the line on which each became chosen. */
   readonly chosen: readonly (ImportedChoice & { readonly position: number })[];
@@ -62,15 +71,19 @@ interface Tally {
   untold: number;
   failures: number;
   violation: ImportedViolation | null;
-  /** The first violation without a safe exception, if `violation` has one. */
+  /**
+   * The first violation without an `exception` (a condition under which it is safe). It is set only
+   * if `violation` has such an exception.
+   */
   unexcused: ImportedViolation | null;
   doubt: PossibleViolation | null;
-  /** By topic. */
+  /** The first note on each topic, keyed by topic. */
   readonly notes: Map<string, string>;
 }
 
 /**
- * Checks each line against the lines before it. Reports only the first violation of each property.
+ * Checks the safety properties of an imported trace, each line against the lines before it. Only
+ * the first violation of each property is reported.
  */
 export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
   if (!findUndeclaredVote(trace)) return checkProperties(trace);
@@ -80,7 +93,10 @@ export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
     : { ...checkProperties(trace), needsUndeclaredVote: true };
 }
 
-/** Nothing is wrong, and wherever another peer votes, they alone have chosen what is decided. */
+/**
+ * Whether the votes of the declared acceptors alone explain the run. That requires that no property
+ * fails, and that they have chosen a value in every decided slot in which another peer votes.
+ */
 function isJustifiedByDeclaredAcceptors(
   { steps, voters }: ImportedTrace,
   { violations, possibleViolations, chosen }: TraceCheckResult,
@@ -135,7 +151,10 @@ function checkProperties(trace: ImportedTrace): TraceCheckResult {
 interface CheckOptions {
   readonly properties?: readonly ImportedProperty[];
   readonly skippedLines?: ReadonlySet<number>;
-  /** Lines after which everything earlier is forgotten, in ascending order. */
+  /**
+   * The numbers of the lines at which the check starts afresh and forgets all earlier lines, in
+   * ascending order.
+   */
   readonly resetLines?: readonly number[];
   readonly countsOwnVotes?: boolean;
 }
@@ -201,7 +220,8 @@ function checkSteps(
 }
 
 /**
- * A leader usually accepts its own proposal without a message, so a majority may never be visible.
+ * Checks agreement again, counting each proposal as a vote by its leader, and updates the tally. A
+ * leader usually accepts its own proposal without a message, so the log may never show a majority.
  * Returns whether agreement could be checked only by counting those votes.
  */
 function recheckWithOwnVotes(trace: ImportedTrace, tallies: readonly Tally[]): boolean {
@@ -220,7 +240,11 @@ function recheckWithOwnVotes(trace: ImportedTrace, tallies: readonly Tally[]): b
   return judged > 0;
 }
 
-/** A finding is certain only if it holds whether or not the idle peers are acceptors. */
+/**
+ * Checks the trace again with the opposite assumption about whether the idle peers (those that
+ * never vote) are acceptors, and updates the tallies. A violation stays certain only if it holds
+ * under both assumptions.
+ */
 function recheckWithoutIdlePeers(trace: ImportedTrace, tallies: readonly Tally[]): void {
   const { acceptors, idle, haveOwnRole } = trace.voters;
   if (!idle || trace.isSearch) return;
@@ -240,7 +264,11 @@ function recheckWithoutIdlePeers(trace: ImportedTrace, tallies: readonly Tally[]
   }
 }
 
-/** A violation is certain only if it remains wherever the run may really begin. */
+/**
+ * Checks the failing properties again without the lines that may belong to the previous run,
+ * starting afresh at each subtest. A violation stays certain only if it remains then, because the
+ * log does not show exactly where the run begins.
+ */
 function recheckWithoutUncertainLines(trace: ImportedTrace, tallies: readonly Tally[]): void {
   const { lateLines = [], subtestLines = [] } = trace;
   const suspects = tallies.filter(({ violation, doubt }) => violation ?? doubt);
@@ -330,7 +358,10 @@ function verdictOf({ property, violation, doubt, judged, untold }: Tally): Impor
   return { property: id, says, judged, untold, violation, doubt: violation ? null : doubt };
 }
 
-/** Violations on the same line keep the order of the property list. */
+/**
+ * Drops the nulls and sorts the violations by their position in the trace. Violations on the same
+ * line keep the order of the property list.
+ */
 function sortByStep<T extends ImportedViolation>(found: readonly (T | null)[]): T[] {
   return found.filter((it) => it !== null).sort((a, b) => a.step - b.step);
 }

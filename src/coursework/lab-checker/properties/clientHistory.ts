@@ -7,7 +7,9 @@ import { citeLines, formatImportedValue } from './sentenceParts.ts';
 
 // The requests and replies of DSLabs clients, checked for linearizability.
 
-/** A request at either end, or a reply that has reached its client. */
+/**
+ * A logged DSLabs client request, either sent or received, or a reply that has reached its client.
+ */
 export interface ClientEvent {
   readonly line: number;
   readonly client: string;
@@ -15,9 +17,12 @@ export interface ClientEvent {
   readonly number: string | null;
   readonly isReply: boolean;
   readonly op: 'put' | 'get' | 'append';
-  /** Null in a reply, and in a request that could not be parsed. */
+  /**
+   * The key that a request operates on. It is null in a reply, and in a request that could not be
+   * parsed.
+   */
   readonly key: string | null;
-  /** The argument or the result. */
+  /** The value argument of a request, or the result in a reply. */
   readonly value: string | null;
   /** The command or result as printed. */
   readonly text: string;
@@ -30,7 +35,10 @@ const COMMAND = /\b(Put|Get|Append)\(key=(?:([^(),]*)(?:, value=([^()]*))?\))?/;
 const RESULT = /\b(?:(Put)Ok\(\)|(Get|Append)Result\(value=([^()]*)\)|KeyNotFound\(\))/;
 const SEQUENCE_NUMBERS = [/(?:seq|num)\w{0,20}=(\d+)[,)]/i, /(?:id|count)\w{0,20}=(\d+)[,)]/i];
 
-/** Returns null if the message holds no command or result of the key/value store. */
+/**
+ * Parses a DSLabs client's request or the reply to one. Returns null if the message has no command
+ * or result of the key/value store.
+ */
 export function parseClientEvent(
   line: number,
   client: string,
@@ -46,7 +54,10 @@ export function parseClientEvent(
   return { line, client, number, isReply, op, key: isReply ? null : (second ?? null), value, text };
 }
 
-/** A call lasts from the first line with its request to the first reply with its number. */
+/**
+ * Pairs the clients' requests and replies into calls, for the linearizability check. A call lasts
+ * from the first line with its request to the first reply with its sequence number.
+ */
 export function toClientHistory(events: readonly ClientEvent[]): ClientHistory {
   const calls = new Map<string, { request: ClientEvent; reply: ClientEvent | null }>();
   for (const event of events) {
@@ -84,7 +95,10 @@ function toOperation(request: ClientEvent, reply: ClientEvent | null): HistoryOp
 
 const SEARCH_LIMITS = { steps: 1_000_000, bytes: 128 * 1024 * 1024 };
 
-/** The calls count as `untold` if the search gives up. */
+/**
+ * Checks that the clients' calls are linearizable. If the search exceeds its limits, the calls
+ * count as unchecked (`untold`).
+ */
 export function checkClientCalls(
   trace: ImportedTrace,
   calls: readonly HistoryOperation[],

@@ -4,8 +4,9 @@ import { getPeerName, type ImportedStep, type ImportedTrace } from '../trace.ts'
 import { citeLines } from './sentenceParts.ts';
 
 /**
- * A note if the log has more peers than its cluster line declares. It points at a number beyond the
- * declared ones, or else at the name on the fewest lines, since a misspelt name is rare.
+ * Returns a note if the log has more peers than its cluster line declares. If peers are numbered,
+ * the note points at a number beyond the declared ones. If they are named, it points at the name on
+ * the fewest lines, since a misspelt name is rare.
  */
 export function noteExtraPeers(trace: ImportedTrace): string[] {
   const { declaredPeers, peers, steps, hasNamedPeers } = trace;

@@ -2,11 +2,17 @@ import { type Ballot, compareBallots } from '#protocols/shared/ballot';
 import { usesOneBallotForAllSlots } from '../lineKinds.ts';
 import { type ImportedTrace, isPhase2Step } from '../trace.ts';
 
-/** Whether a proposer keeps its ballot from slot to slot. */
+/**
+ * Whether the trace's protocol has a leader, meaning that a proposer keeps its ballot from slot to
+ * slot.
+ */
 export const hasLeader = ({ protocol, hasSlotsInP1b = false }: ImportedTrace): boolean =>
   hasSlotsInP1b || usesOneBallotForAllSlots(protocol);
 
-/** The lowest ballot of a run with a leader, if nobody prepared or promised it. */
+/**
+ * Returns the lowest ballot of a run with a leader, if it was used in phase 2 although nobody
+ * prepared or promised it. Otherwise returns null.
+ */
 export function findUnpreparedBallot(trace: ImportedTrace): Ballot | null {
   if (!hasLeader(trace)) return null;
   let [proposed, prepared] = [null as Ballot | null, null as Ballot | null];

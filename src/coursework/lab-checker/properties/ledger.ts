@@ -24,22 +24,22 @@ export interface PromiseBound extends SeenBallot {
   readonly by: 'promise' | 'accepted' | 'reject';
 }
 
-/** The value is null if no line has shown it yet. */
+/** A vote and the line on which it appears. The value is null if no line has shown it yet. */
 export interface SeenVote extends SeenBallot {
   readonly value: Value | null;
   readonly isDecided?: boolean;
 }
 
-/** All promises of one acceptor for one ballot. */
+/** The combined content of all promises that one acceptor made for one ballot. */
 export interface SeenPromise {
   readonly acceptor: Address;
-  /** The line of the first. */
+  /** The number of the line with the first of these promises. */
   readonly line: number;
   /** For each slot, the highest reported vote below the ballot. Null if votes were not logged. */
   votes: Map<number, SeenVote> | null;
-  /** The highest slot that they declare as garbage-collected, or -1. */
+  /** The highest slot that the promises declare as garbage-collected, or -1. */
   cleared: number;
-  /** It is a leader's promise to itself, which is not logged. */
+  /** Whether this is a leader's promise to itself, which is assumed although it is not logged. */
   readonly isAssumed?: boolean;
 }
 
@@ -53,7 +53,7 @@ export interface ImportedChoice extends SeenProposal {
   readonly acceptors: readonly Address[];
 }
 
-/** One ballot in one slot. */
+/** What the trace shows about one ballot in one slot. */
 export interface BallotRecord {
   readonly ballot: Ballot;
   /** Every value seen with this ballot, and the first line that showed it. */
@@ -67,7 +67,7 @@ export interface BallotRecord {
   readonly chosen: Set<Value>;
 }
 
-/** A ballot together with its value. */
+/** A ballot and its value, with the line on which they appear. */
 export interface SeenProposal extends SeenBallot {
   readonly value: Value;
 }
@@ -82,17 +82,26 @@ export interface SlotRecord {
   readonly ballots: Map<string, BallotRecord>;
   /** The first time each value was chosen. More than one entry violates agreement. */
   readonly chosen: Map<Value, ImportedChoice>;
-  /** The choice with the lowest ballot. Every higher ballot must carry its value. */
+  /**
+   * The choice (a value that a majority accepted) with the lowest ballot. Every higher ballot must
+   * carry its value.
+   */
   lowest: ImportedChoice | null;
-  /** The highest ballot seen, and the highest seen with a different value. */
+  /**
+   * Up to two proposals: the one with the highest ballot, and the highest one with a different
+   * value.
+   */
   highest: readonly SeenProposal[];
   /** The first decision that any peer reported. */
   learned: SeenDecision | null;
-  /** The peers that reported that same value. */
+  /** The peers that reported deciding the value in `learned`. */
   readonly deciders: Address[];
-  /** Some line says that the slot is decided, even one that was only received or has no value. */
+  /**
+   * Whether any line says that the slot is decided, even a line that only logs a received message
+   * or has no value.
+   */
   isDecided: boolean;
-  /** Some peer has deleted its state for the slot. */
+  /** Whether any peer has deleted its state for the slot. */
   isForgotten: boolean;
   /** For each value, the ballot in which it has the most votes. */
   readonly bestByValue: Map<Value, BallotRecord>;
@@ -105,28 +114,37 @@ export interface SlotRecord {
  */
 export interface TraceLedger {
   readonly majority: number;
-  /** Whether the acceptors, and so the majority, are known. */
+  /** Whether the set of acceptors is known, and therefore the size of a majority. */
   readonly isMajorityKnown: boolean;
-  /** The highest ballot that binds this acceptor, according to its own lines. */
+  /**
+   * Returns the highest ballot that this acceptor must not go below, according to the lines that it
+   * logged itself.
+   */
   bound(acceptor: Address, slot: number | null): PromiseBound | undefined;
   /** The highest ballot that the acceptor has promised or accepted, according to anyone's lines. */
   reached(acceptor: Address, slot: number | null): Ballot | null;
   /** The acceptor's votes by slot, according to its own lines. */
   ownVotes(acceptor: Address): ReadonlyMap<number, SeenVote>;
   /**
-   * The slots above `cleared` in which the acceptor voted. Also discards its votes up to `cleared`,
-   * which it has garbage-collected.
+   * Returns the slots above `cleared` in which the acceptor voted. It also discards the acceptor's
+   * votes up to `cleared`, which the acceptor has garbage-collected.
    */
   votesAbove(acceptor: Address, cleared: number): readonly number[];
-  /** The acceptor's votes in the slots that `known` does not show as decided. Only kept for Multi-Paxos. */
+  /**
+   * Returns the acceptor's votes in the slots that the ledger `known` does not show as decided.
+   * They are recorded only for Multi-Paxos.
+   */
   undecidedVotes(acceptor: Address, known: TraceLedger): ReadonlyMap<number, SeenVote>;
-  /** The proposals and log entries that the peer has sent or received, and that may be for this slot. */
+  /**
+   * Returns the proposals and log entries for this slot that the peer has sent or received,
+   * including those whose slot is unknown.
+   */
   heldEntries(peer: Address, slot: number): readonly HeldEntry[];
   /** The highest slot the acceptor reported as garbage-collected, or -1. */
   clearedBy(acceptor: Address): number;
   /** The line on which the peer forgot the slot, if every peer had decided it by then. */
   forgottenOn(peer: Address, slot: number | null): number | undefined;
-  /** One for each acceptor that has promised this ballot. */
+  /** Returns the promises for this ballot, one for each acceptor that has promised it. */
   promises(ballot: Ballot, slot: number | null): readonly SeenPromise[];
   /** The lowest slot for which each acceptor has promised this ballot. */
   lowestPromisedSlots(ballot: Ballot): ReadonlyMap<Address, number>;
@@ -139,7 +157,11 @@ export interface TraceLedger {
   note(step: ImportedStep): ImportedChoice | null;
 }
 
-/** @param countsOwnVotes whether a proposer is taken to accept whatever it proposes */
+/**
+ * Creates an empty ledger, which accumulates the promises, votes and decisions of a trace line by
+ * line.
+ * @param countsOwnVotes whether a proposer is assumed to accept whatever it proposes
+ */
 export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false): TraceLedger {
   const { protocol, peers, voters, shows } = trace;
   const majority = majoritySize(voters.acceptors.length);
@@ -160,7 +182,7 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   const prepared = createSlotTable<true>();
   const slots = new Map<number, SlotRecord>();
 
-  /** A Multi-Paxos promise covers all slots. */
+  /** Whether one promise covers all slots, as in Multi-Paxos. */
   const coversAllSlots = usesOneBallotForAllSlots(protocol);
   const place = (slot: number | null) => (coversAllSlots ? null : slot);
 
@@ -272,7 +294,10 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
     }
   }
 
-  /** The acceptor has only heard of this vote, so its earlier promise was true without it. */
+  /**
+   * Whether a reported vote was cast only by other acceptors. This acceptor has then merely heard
+   * of it, so its earlier promise was correct without it.
+   */
   function isCopy({ position, ballot }: ReportedVote, acceptor: Address): boolean {
     const votes = slots.get(position)?.ballots.get(formatImportedBallot(ballot))?.votes;
     if (shows !== 'all' || !votes?.size) return false;
@@ -288,7 +313,10 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
     if (coversAllSlots) openVotes(peer).set(slot, vote);
   }
 
-  /** Discards the others, so that each promise costs only as much as the slots that are open. */
+  /**
+   * Returns the acceptor's votes in undecided slots. Its votes in decided slots are discarded, so
+   * that checking a promise takes time only for the open slots.
+   */
   function undecidedVotes(acceptor: Address, known: TraceLedger): ReadonlyMap<number, SeenVote> {
     const open = openVotes(acceptor);
     for (const slot of open.keys()) if (known.at(slot).isDecided) open.delete(slot);
@@ -339,7 +367,10 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
     return choice;
   }
 
-  /** An acceptor stays bound by what it has forgotten while some peer may still need the slot. */
+  /**
+   * Records that a peer has forgotten a slot. Its promise and vote there are dropped only if every
+   * peer has decided the slot, because otherwise some peer may still depend on them.
+   */
   function noteForgotten({ peer, position: slot, line }: ImportedStep): void {
     if (slot === null) return;
     at(slot).isForgotten = true;
@@ -376,7 +407,10 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   };
 }
 
-/** Keeps one map by slot for each peer or ballot. */
+/**
+ * Creates a function that returns a separate map from slots to values for each peer or ballot,
+ * creating the map on first use.
+ */
 function createSlotTable<T, Slot = number | null>(): (key: Address | Ballot) => Map<Slot, T> {
   const rows = new Map<Address | string, Map<Slot, T>>();
   return (given) => {
@@ -386,10 +420,13 @@ function createSlotTable<T, Slot = number | null>(): (key: Address | Ballot) => 
   };
 }
 
-/** Shared by all promises without votes, and never changed. */
+/** The empty map that all promises without votes share. It is never modified. */
 const NO_VOTES = new Map<number, SeenVote>();
 
-/** The two have different values, so at least one differs from any chosen value. */
+/**
+ * Adds `fresh` to the known proposals, and returns the two highest that have different values. At
+ * least one of the two therefore differs from any chosen value.
+ */
 function twoHighest(known: readonly SeenProposal[], fresh: SeenProposal): readonly SeenProposal[] {
   const higher = known.find(({ value }) => value === fresh.value);
   if (higher && compareBallots(higher.ballot, fresh.ballot) >= 0) return known;
@@ -415,8 +452,8 @@ function vote(
 }
 
 /**
- * A ballot carries one value, so votes without a value count for the first value seen with their
- * ballot.
+ * Counts the votes that were logged without a value as votes for the first value seen with their
+ * ballot. This is sound because a ballot carries only one value.
  */
 function assignValueToVotes(record: BallotRecord): void {
   const first = firstValue(record);

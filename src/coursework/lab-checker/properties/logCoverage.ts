@@ -8,18 +8,18 @@ import {
   type ImportedTrace,
 } from '../trace.ts';
 
-/** Tells which events would appear in the trace if they had happened. */
+/** Describes which events would appear in the trace if they had happened. */
 export interface LogCoverage {
   /**
    * Whether a reply could have arrived without being logged.
-   * @param to the proposer; null for any
+   * @param to the proposer that receives the reply, or null for any proposer
    */
   mayBeUnlogged(reply: 'promise' | 'accepted', from: Address, to: Address | null): boolean;
   /** Whether the acceptor logs every vote it casts, including those dropped in flight. */
   logsVotes(acceptor: Address): boolean;
-  /** The trace is declared complete, and promises are among what it logs. */
+  /** Whether the trace is declared complete and logs promises. */
   readonly hasAllPromises?: boolean;
-  /** The same for decisions. */
+  /** Whether the trace is declared complete and logs decisions. */
   readonly hasAllDecisions?: boolean;
 }
 
@@ -28,8 +28,9 @@ const ANYTHING_MISSING: LogCoverage = { mayBeUnlogged: () => true, logsVotes: ()
 const REQUEST_FOR_REPLY = { promise: 'prepare', accepted: 'accept' } as const;
 
 /**
- * All peers run the same program, so if one logs a kind of send or receive, so does every peer that
- * logs at all. Messages to self are often function calls and go unlogged.
+ * Infers which events the traced program logs. All peers run the same program, so if one logs a
+ * kind of send or receipt, so does every peer that logs at all. A peer's messages to itself are
+ * often function calls and go unlogged.
  */
 export function inferLogCoverage(trace: ImportedTrace): LogCoverage {
   const voters = new Set<Address>();
@@ -84,7 +85,10 @@ const answers = (reply: ImportedStep, request: ImportedStep | undefined) =>
   request.position === reply.position &&
   compareBallots(request.ballot, reply.ballot) === 0;
 
-/** True if a reply has no logged request although its proposer logs requests. */
+/**
+ * Whether lines are evidently missing from the trace: some reply has no logged request, although
+ * its proposer logs requests.
+ */
 export function hasMissingLines({
   steps,
   protocol,

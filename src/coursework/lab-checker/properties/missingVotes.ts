@@ -19,7 +19,8 @@ import {
   mentionVote,
 } from './sentenceParts.ts';
 
-// A promise for all slots may leave out a vote that was garbage-collected, but only a decided slot can be.
+// A promise for all slots may leave out a vote that was garbage-collected. Only decided slots can
+// be garbage-collected.
 
 /** Checks that the promise on this line leaves out none of its acceptor's votes. */
 export function checkMissingVotes(
@@ -62,7 +63,11 @@ export function checkMissingVotes(
 const COLLECTED_VOTE =
   'This is safe only if the slot was decided and garbage-collected. If so, log "cleared" in the p1b.';
 
-/** The line of another promise of this ballot that reports the vote, unless the ballot proposes there in between. */
+/**
+ * Returns the line of another promise by the same acceptor for the same ballot that reports the
+ * omitted vote. Returns undefined if there is none, or if the ballot proposes in that slot between
+ * the two promises.
+ */
 function findReportElsewhere(
   { trace, step, getFullLedger }: LineCheckContext,
   slot: number,
@@ -104,14 +109,17 @@ function describeMissingVote(
   );
 }
 
-/** A leader proposes in a slot for which a promise left out a vote without saying so. */
+/**
+ * Returns a note if a leader proposes in a decided slot for which a promise left out a vote without
+ * declaring the slot garbage-collected.
+ */
 export function noteProposalOverMissingVote(context: LineCheckContext): PropertyNote | null {
   const { trace, step, ledger, fullLedger } = context;
   const { position, ballot } = step;
   if (position === null || ballot === null || !usesOneBallotForAllSlots(trace.protocol))
     return null;
   const known = fullLedger ?? ledger;
-  // Otherwise the promise itself has answered for the vote.
+  // In an undecided slot, the check of the promise has already dealt with the missing vote.
   if (!known.at(position).isDecided) return null;
   if (ledger.at(position).ballots.has(formatImportedBallot(ballot))) return null;
   const lower = listLowerBallots(known, ballot, position);

@@ -5,8 +5,9 @@ import type { SeenPromise, SeenVote } from './ledger.ts';
 import type { LineCheckContext } from './property.ts';
 
 /**
- * The unlogged promise of a leader to itself, with the report that suits its proposal best: the
- * highest vote for that value that it may hold, or else the vote that it has logged, or else none.
+ * Returns the promise that a leader is assumed to have made to itself without logging it. The
+ * promise reports the vote that best justifies the proposal: the highest vote for that value that
+ * the leader may hold, or else the vote that the leader has logged, or else none.
  */
 export function assumeOwnPromise(
   { step: { line }, ledger }: LineCheckContext,
@@ -21,7 +22,8 @@ export function assumeOwnPromise(
       : undefined;
   for (const entry of ledger.heldEntries(leader, position)) {
     if ((entry.value ?? value) !== value) continue;
-    // What the leader sends in this ballot, or gets from itself, is the proposal and no reason for it.
+    // An entry that the leader itself sent in this ballot is the proposal, so it cannot justify the
+    // proposal.
     if (entry.isOwn && compareBallots(entry.ballot, ballot) >= 0) continue;
     const vote = { ballot: entry.ballot ?? ballot, value, line, isDecided: entry.isDecided };
     if (vote.isDecided || compareBallots(vote.ballot, best?.ballot ?? null) >= 0) best = vote;

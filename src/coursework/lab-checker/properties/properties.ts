@@ -17,8 +17,8 @@ import {
 } from './proposerProperties.ts';
 
 /**
- * Causes come before effects. This is the reporting order when one line violates several
- * properties.
+ * The properties that imported traces are checked for, with causes listed before their effects.
+ * This is the reporting order when one line violates several properties.
  */
 export const IMPORTED_PROPERTIES: readonly ImportedProperty[] = [
   keepsPromisesProperty,

@@ -4,31 +4,42 @@ import type { ImportedStep, ImportedTrace } from '../trace.ts';
 import type { ImportedChoice, TraceLedger } from './ledger.ts';
 import type { LogCoverage } from './logCoverage.ts';
 
-/** A one-sentence explanation and the earlier lines it cites. */
+/**
+ * A line's failure to satisfy a property, with a one-sentence explanation and the earlier lines
+ * that the explanation cites.
+ */
 export interface PropertyFailure {
   readonly sentence: PhraseOrString;
   readonly because: readonly number[];
   /**
-   * The failure rests on something missing from the trace, such as a promise. An incomplete log
-   * would look the same.
+   * Set if the failure is inferred from something that is missing from the trace, such as a
+   * promise. An incomplete log would look the same.
    */
   readonly assumesCompleteTrace?: true;
-  /** Another property, whose usual cause fits this failure better. */
+  /**
+   * The id of another property, whose usual cause explains this failure better than this property's
+   * own.
+   */
   readonly causeLike?: string;
-  /** The condition under which a design that does this is safe. */
+  /**
+   * A sentence that gives the condition under which an implementation that behaves like this is
+   * still safe.
+   */
   readonly exception?: string;
 }
 
-/** The line departs from the textbook in a way that is safe. */
+/** A remark on a line that departs from textbook Paxos in a way that is safe. */
 export interface PropertyNote {
   readonly note: string;
-  /** Tells apart the notes of one property. Only the first of each topic is shown. */
+  /**
+   * Distinguishes the different notes of one property. Only the first note on each topic is shown.
+   */
   readonly topic?: string;
 }
 
 /**
- * Null if the line is irrelevant to the property; 'untold' if the events it depends on may not have
- * been logged.
+ * The result of checking one line against one property. It is null if the line is irrelevant to the
+ * property, and 'untold' if the check depends on events that may not have been logged.
  */
 export type LineCheckResult = 'holds' | 'untold' | PropertyFailure | PropertyNote | null;
 
@@ -37,14 +48,18 @@ export interface LineCheckContext {
   readonly step: ImportedStep;
   readonly ledger: TraceLedger;
   readonly coverage: LogCoverage;
-  /** See `findUnpreparedBallot`. */
+  /** The first leader's ballot if it skipped phase 1, or null. See `findUnpreparedBallot`. */
   readonly unpreparedBallot: Ballot | null;
   /**
-   * The ledger of all lines. Set only for merged traces, where the order between peers is
-   * unreliable.
+   * The ledger (the record of promises, votes and decisions) of the whole trace, including later
+   * lines. It is set only for a trace that was merged from several logs, where the order between
+   * peers is unreliable.
    */
   readonly fullLedger: TraceLedger | null;
-  /** The ledger of all lines, for any trace. */
+  /**
+   * Returns the ledger of the whole trace, including later lines. Unlike `fullLedger`, it is
+   * available for every trace.
+   */
   getFullLedger(): TraceLedger;
   /** The value that this line made chosen. Always null before the line is recorded. */
   readonly choice: ImportedChoice | null;
@@ -55,14 +70,14 @@ export interface ImportedProperty {
   readonly id: string;
   /** One-sentence statement of the property. */
   readonly says: string;
-  /** Whether it is checked before or after the line is recorded in the ledger. */
+  /** Whether the property is checked before or after the line's event is recorded in the ledger. */
   readonly when: 'before' | 'after';
-  /** Whether its result depends on how ballots are ordered. */
+  /** Whether the property's result depends on how ballots are ordered. */
   readonly comparesBallots?: true;
   check(context: LineCheckContext): LineCheckResult;
 }
 
-/** A failure that holds only if every message was logged. */
+/** Creates a failure that counts as a violation only if every message was logged. */
 export function failureIfComplete(sentence: PhraseOrString, ...because: number[]): PropertyFailure {
   return { sentence, because, assumesCompleteTrace: true };
 }
@@ -71,14 +86,14 @@ export function definiteFailure(sentence: PhraseOrString, ...because: number[]):
   return { sentence, because };
 }
 
-/** The first line that violates a property. */
+/** A violation of a property, found on one line of an imported trace. */
 export interface ImportedViolation extends Pick<PropertyFailure, 'causeLike' | 'exception'> {
   readonly property: string;
   /** One-sentence statement of the property. */
   readonly says: string;
   /** Line or state number of the violating step. */
   readonly line: number;
-  /** 0-based index of that step. */
+  /** The index of the violating step among the trace's steps, counted from 0. */
   readonly step: number;
   /** The instance or slot; null if the line concerns all of them or none. */
   readonly slot: number | null;
@@ -88,17 +103,23 @@ export interface ImportedViolation extends Pick<PropertyFailure, 'causeLike' | '
   readonly because: readonly number[];
 }
 
-/** A violation that something other than a bug could explain. */
+/**
+ * A violation that is uncertain, because something other than a bug could explain it. `unless`
+ * gives that other explanation.
+ */
 export interface PossibleViolation extends ImportedViolation {
   readonly unless:
     | { readonly type: 'missing-lines' }
-    /** This line may belong to the previous run. */
+    /** The given line may belong to the previous run in the log. */
     | { readonly type: 'late-line'; readonly line: number }
     /** A subtest may have started another cluster. */
     | { readonly type: 'new-cluster' }
-    /** It depends on whether the peers that never vote are acceptors. */
+    /** The violation depends on whether the peers that never vote are acceptors. */
     | { readonly type: 'idle-peers' }
-    /** It counts a leader's vote for its own proposal, which is not logged. */
+    /**
+     * The violation depends on a leader's vote for its own proposal, which is assumed but not
+     * logged.
+     */
     | { readonly type: 'own-vote' };
 }
 

@@ -14,7 +14,7 @@ import {
 } from './proposals.ts';
 import { citeLines, formatSlotSuffix } from './sentenceParts.ts';
 
-// Proposals that depart from the textbook but were safe in this run.
+// Notes on proposals that depart from textbook Paxos but were safe in this run.
 
 export function noteSkippedPhase(
   { trace, step }: LineCheckContext,
@@ -26,7 +26,11 @@ export function noteSkippedPhase(
   };
 }
 
-/** A shortfall for a decided value must not displace one that could have done harm. */
+/**
+ * Returns the topic of the note for a proposal with too few promises. Only the first note on a
+ * topic is shown, so proposals of an already decided value get their own topic and cannot hide a
+ * dangerous one.
+ */
 const getShortfallTopic = (context: LineCheckContext, { ballot, position }: Proposal): string =>
   isSettled(context, ballot, position) ? 'shortfall-after-decision' : 'shortfall';
 
@@ -38,7 +42,10 @@ export function noteShortfall(context: LineCheckContext, proposal: Proposal): Pr
   };
 }
 
-/** The proposal is safe, but its majority of promises is complete only after its first vote. */
+/**
+ * Returns a note if the proposal is safe, but its majority of promises is complete only after its
+ * first vote.
+ */
 export function noteLatePromises(
   context: LineCheckContext,
   proposal: Proposal,
@@ -67,7 +74,10 @@ export const describeShortfall = (
 export const findHighest = (votes: readonly ConflictingVote[]): ConflictingVote =>
   votes.reduce((a, b) => (compareBallots(b.ballot, a.ballot) > 0 ? b : a));
 
-/** The proposal is safe, but no majority of the promises that it had leads to its value. */
+/**
+ * Returns a note if the proposal is safe, but its value does not follow from any majority of the
+ * promises that the proposer had received.
+ */
 export function noteIgnoredReport(
   context: LineCheckContext,
   proposal: Proposal,

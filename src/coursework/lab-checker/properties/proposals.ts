@@ -13,20 +13,26 @@ import type { LineCheckContext } from './property.ts';
 // Lamport's condition for proposing v at ballot b (ShowsSafeAt): a majority has reached b, and none
 // of them has voted between b and the highest lower ballot that proposed v.
 
-/** The first line that shows a value proposed in a ballot, with the promises behind it. */
+/**
+ * A value proposed in a ballot, as seen on the first line that shows it, with the promises for that
+ * ballot.
+ */
 export interface Proposal {
   readonly ballot: Ballot;
   readonly position: number;
-  /** Null if it is known only from a vote that was logged without its value. */
+  /**
+   * The proposed value. It is null if the proposal is known only from a vote that was logged
+   * without its value.
+   */
   readonly value: string | null;
   readonly promises: readonly SeenPromise[];
   /** Number of further acceptors that may have promised without it being logged. */
   readonly unseen: number;
-  /** The line is a vote for the proposal, not its accept request. */
+  /** Whether the line is a vote for the proposal, rather than its accept request. */
   readonly isFromVote: boolean;
 }
 
-/** Returns null unless the line shows a new proposal. */
+/** Returns the proposal on the current line, or null if the line does not show a new proposal. */
 export function findProposal(context: LineCheckContext): Proposal | null {
   const { step } = context;
   const { act, position, ballot } = step;
@@ -63,7 +69,10 @@ function fromRequest(context: LineCheckContext, ballot: Ballot, position: number
 export const assumesOwnPromise = ({ hasAllMessages = false, shows }: ImportedTrace): boolean =>
   hasAllMessages && shows !== 'all';
 
-/** A vote does not show when its proposal was made, so promises count wherever they are logged. */
+/**
+ * Infers a proposal from the first vote for it, in a trace that is declared complete. A vote does
+ * not show when its proposal was made, so promises count wherever they are logged.
+ */
 function fromVote(context: LineCheckContext, ballot: Ballot, position: number): Proposal | null {
   const { trace, step, ledger, coverage, getFullLedger } = context;
   if (trace.shows !== 'all') return null;
@@ -80,7 +89,8 @@ function fromVote(context: LineCheckContext, ballot: Ballot, position: number): 
   }
   const promises = coverage.hasAllPromises ? getFullLedger().promises(ballot, position) : [];
   const proposal = { ballot, position, value, promises, unseen: 0, isFromVote: true };
-  // In a log without any promise, phase 1 is missed only where it could have changed the value.
+  // In a log without any promise, a missing phase 1 is reported only where it could have changed
+  // the value.
   const isJudged =
     coverage.hasAllPromises ||
     isUnprepared(context, proposal) ||
@@ -88,13 +98,19 @@ function fromVote(context: LineCheckContext, ballot: Ballot, position: number): 
   return isJudged ? proposal : null;
 }
 
-/** Whether the first leader makes the proposal without phase 1. No lower ballot can have a vote. */
+/**
+ * Whether the proposal is the first leader's and skips phase 1. No lower ballot can have a vote
+ * then.
+ */
 export const isUnprepared = (
   { unpreparedBallot }: LineCheckContext,
   { ballot }: Proposal,
 ): boolean => isSameBallot(unpreparedBallot, ballot);
 
-/** The highest vote below the proposal, if it is for another value. */
+/**
+ * Returns the highest vote below the proposal's ballot, if that vote is for another value.
+ * Otherwise returns null.
+ */
 export function findOverriddenVote(
   { trace, ledger, fullLedger }: LineCheckContext,
   { ballot, position, value }: Proposal,
@@ -118,7 +134,10 @@ export const listLowerBallots = (
     .filter((other) => compareBallots(other.ballot, ballot) < 0)
     .sort((a, b) => compareBallots(b.ballot, a.ballot));
 
-/** The proposal with only the promises that can have reached the proposer before this line. */
+/**
+ * Returns the proposal with only those promises that can have reached the proposer before the
+ * current line.
+ */
 export function withEarlierPromises(
   { trace, step }: LineCheckContext,
   proposal: Proposal,
@@ -128,9 +147,10 @@ export function withEarlierPromises(
 }
 
 /**
- * A decided value may be sent without phase 1, because more votes for it cannot choose another.
- * Once every peer has decided and one has forgotten, peers answer in ways that a log of promises
- * does not show. Another value is then left to the properties about chosen values.
+ * Whether the slot is already decided, so that this proposal needs no phase 1. That holds for the
+ * decided value, because more votes for it cannot choose another. It also holds for any value once
+ * every peer has decided and one has forgotten the slot, because peers then answer in ways that
+ * logged promises do not show. The properties about chosen values check that case instead.
  */
 export function isSettled(
   { trace, step: { peer, value }, ledger, fullLedger }: LineCheckContext,
@@ -149,8 +169,10 @@ export function isSettled(
 }
 
 /**
- * Whether the slot is settled, or the proposal is the first leader's, or the slot's lowest and in
- * round 0. Phase 1 only guards against lower ballots, and in the last two cases the run has none.
+ * Whether the proposal is safe without phase 1. That holds if the slot is already decided (see
+ * `isSettled`), if the first leader makes the proposal, or if its ballot is the slot's lowest and
+ * in round 0. Phase 1 only guards against lower ballots, and in the last two cases the run has
+ * none.
  */
 export function needsNoPromises(context: LineCheckContext, proposal: Proposal): boolean {
   const { ballot, position } = proposal;
@@ -160,7 +182,10 @@ export function needsNoPromises(context: LineCheckContext, proposal: Proposal): 
   return [...ballots.values()].every((other) => compareBallots(other.ballot, ballot) >= 0);
 }
 
-/** A proposer that asks for promises means to wait for a majority, until the slot is forgotten. */
+/**
+ * Whether the proposer is expected to wait for a majority of promises. It is if it has started
+ * phase 1 for this ballot, unless the slot has been garbage-collected.
+ */
 function awaitsPromises(
   { trace, ledger, fullLedger }: LineCheckContext,
   ballot: Ballot,
@@ -172,15 +197,21 @@ function awaitsPromises(
   return known.isPrepared(ballot, position) && !isCollected;
 }
 
-/** Whether a proposal with too few promises is no sign of miscounting. */
+/**
+ * Whether the proposer deliberately and safely skipped phase 1, so that having too few promises is
+ * no sign of miscounting.
+ */
 export const skipsPhase1OnPurpose = (context: LineCheckContext, proposal: Proposal): boolean =>
   !awaitsPromises(context, proposal.ballot, proposal.position) &&
   needsNoPromises(context, proposal);
 
-/** A vote between a proposal's ballot and the latest one that proposed the same value. */
+/**
+ * A vote that makes a proposal unsafe. Its ballot is below the proposal's, and above the latest
+ * earlier ballot that proposed the same value.
+ */
 export interface ConflictingVote extends SeenVote {
   readonly acceptor: Address;
-  /** Its line is a promise of the proposal's ballot. */
+  /** Whether the vote's `line` is a promise for the proposal's ballot that reports the vote. */
   readonly isReported: boolean;
 }
 
@@ -188,7 +219,9 @@ export interface Support {
   readonly isSafe: boolean;
   /** The number of acceptors that can no longer vote below the ballot. */
   readonly reached: number;
-  /** At most one for each of those acceptors. */
+  /**
+   * The votes that conflict with the proposal, at most one for each acceptor counted in `reached`.
+   */
   readonly conflicts: readonly ConflictingVote[];
 }
 
@@ -217,13 +250,20 @@ function listReports({ trace, step }: LineCheckContext, { position, value, promi
   return { reporters, reports, agreeing };
 }
 
-/** Applies Lamport's condition to the proposal's own promises alone, as the textbook does. */
+/**
+ * Checks whether a proposal's value is safe (Lamport's ShowsSafeAt), using only the promises for
+ * its ballot, as textbook Paxos does.
+ */
 export function findReportedSupport(context: LineCheckContext, proposal: Proposal): Support {
   const { reporters, reports, agreeing } = listReports(context, proposal);
   return weigh(context, reporters.length, reports, agreeing);
 }
 
-/** Applies Lamport's condition. A promise's report is believed: a false one is its acceptor's fault. */
+/**
+ * Checks whether a proposal's value is safe (Lamport's ShowsSafeAt), using everything that the
+ * trace shows. The votes that a promise reports are believed, because a false report is the
+ * acceptor's fault.
+ */
 export function findSupport(context: LineCheckContext, proposal: Proposal): Support {
   const { trace, ledger, fullLedger, coverage } = context;
   const { ballot, position, value, promises } = proposal;

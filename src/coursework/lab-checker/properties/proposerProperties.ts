@@ -67,7 +67,11 @@ export const uniqueBallotsProperty: ImportedProperty = {
   },
 };
 
-/** Two majorities share an acceptor. If it promises a number once, only one proposer can use it. */
+/**
+ * Creates the failure for a ballot that two proposers use, with the exception under which that is
+ * safe. Two majorities share an acceptor, so if acceptors promise each number only once, only one
+ * proposer can use it.
+ */
 const sharedBallot = (sentence: Phrase, ...because: number[]): PropertyFailure => ({
   ...definiteFailure(sentence, ...because),
   exception: 'Sharing ballot numbers is safe if no acceptor ever promises the same number twice.',
@@ -138,8 +142,9 @@ export const promiseQuorumProperty: ImportedProperty = {
 };
 
 /**
- * Some leaders ask for a promise for one slot, and get one for all later slots too. If it reports
- * their votes, it is an ordinary phase 1 for each of them.
+ * Returns the exception to add to a failure if a majority has promised the same ballot for an
+ * earlier slot. Some leaders request a promise for one slot, and get one for all later slots too.
+ * If that promise reports the votes in those slots, it is an ordinary phase 1 for each of them.
  */
 function findCoveringException(
   { trace, ledger, fullLedger }: LineCheckContext,
@@ -155,7 +160,10 @@ function findCoveringException(
   };
 }
 
-/** The proposer may have learned of votes in any way, so any majority may justify the value. */
+/**
+ * The property that a proposer adopts the value of the highest vote. The proposer may have learned
+ * of votes in any way, so any majority may justify the value.
+ */
 export const adoptsHighestVoteProperty: ImportedProperty = {
   id: 'SD-P2c',
   says: 'A proposer proposes the value of the highest vote reported by its majority, and its own value only if there is none.',
@@ -188,7 +196,8 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
         causeLike: promiseQuorumProperty.id,
         ...findCoveringException(context, proposal),
       };
-    // A vote is adopted only because its value may be chosen. See `findExcuse` for when it was.
+    // A vote is adopted only because its value may be chosen. See `findExcuse` for the case in
+    // which it was chosen.
     return {
       ...failure,
       exception: 'Ignoring a vote is safe if the promises prove that it can no longer be chosen.',
@@ -196,7 +205,11 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
   },
 };
 
-/** A proposer cannot have ignored a report that came after its proposal. It did not wait for it. */
+/**
+ * Returns the failure for a proposal that does not adopt an earlier vote. If the vote was reported
+ * only after the proposal, the failure says that the proposer did not wait for the report, rather
+ * than that it ignored the report.
+ */
 function describeMissedVote(
   context: LineCheckContext,
   proposal: Proposal,
@@ -230,7 +243,11 @@ function describeMissedVote(
   );
 }
 
-/** A vote does not show who proposed, and its acceptor did nothing wrong. */
+/**
+ * Returns the phrase that describes a proposal, such as "S1 proposes x at 2.S1". If the line is a
+ * vote, the ballot is the subject, because a vote does not show the proposer and its acceptor did
+ * nothing wrong.
+ */
 function describeProposal(
   { trace, step, ledger }: LineCheckContext,
   { ballot, position, value, isFromVote }: Proposal,
@@ -244,7 +261,11 @@ function describeProposal(
   return phrase`${name} proposes ${what} at ${mentionBallot(ballot)}${place}`;
 }
 
-/** Empty if the proposer is known, and its promise is logged or would not count. */
+/**
+ * Returns a sentence saying that the missing promise may be the proposer's unlogged promise to
+ * itself. It is empty if the line is not a vote, or if the proposer is known and its promise is
+ * logged or would not count.
+ */
 function hintAtOwnPromise(
   { trace, ledger }: LineCheckContext,
   { ballot, position, promises, isFromVote }: Proposal,

@@ -36,15 +36,18 @@ import { guessTimeUnit, type TimeUnit, toMicros } from './timestamps.ts';
 export interface AssemblyOptions extends Pick<ImportedTrace, 'files' | 'isMerged'> {
   readonly completeness: TraceCompleteness;
   readonly hasInvalidLines: boolean;
-  /** Lines were left out that may be the only requests of their ballots. */
+  /** Whether some lines could not be read that may be the only requests of their ballots. */
   readonly mayLackRequests: boolean;
   readonly hasAllMessages: boolean;
   readonly lateLines: readonly number[];
-  /** Replaces what the log declares. */
+  /** The acceptors that the user specified, which override those that the log declares. */
   readonly acceptors: DeclaredAcceptors | null;
 }
 
-/** Builds a trace from the statements of one run, which may have parts in several files. */
+/**
+ * Builds a trace from the statements (parsed log lines) of one run, which may be spread over
+ * several files.
+ */
 export function assembleTrace(
   parts: readonly RunPart[],
   statements: readonly LogStatement[],
@@ -75,7 +78,7 @@ export function assembleTrace(
     logged === 'some' ? inferRejections(statements, options.mayLackRequests) : statements;
   const normalized = normalizeBallots([...ballots.values()]);
   const steps = stepsOf(resolved, peers, normalized, declared('unit'), logged);
-  // Of several files, one without promises cannot tell that they name slots.
+  // If there are several files, one without promises does not show that promises name slots.
   const hasSlotsInP1b = parts.some((part) => part.hasSlotsInP1b);
   const written = statements.find(({ kind }) => kind.protocol)?.kind.protocol ?? 'basic';
   const protocol = hasSlotsInP1b ? 'basic' : written;
@@ -130,9 +133,10 @@ function ownerIn(statements: readonly LogStatement[]): readonly [number, Address
 }
 
 /**
- * In many labs a reply carries the acceptor's current ballot instead of the one it answers. If it
- * is sent to anyone but that ballot's owner, it is a rejection.
- * @param mayLackRequests then a reply is left out if the owner of its ballot is unknown
+ * Marks as a rejection each reply that is sent to a peer other than its ballot's owner. In many
+ * labs a reply carries the acceptor's current ballot instead of the ballot that it answers.
+ * @param mayLackRequests whether requests may be missing. If so, a reply is dropped when it has no
+ *   explicit outcome and its ballot's owner is unknown.
  */
 function inferRejections(
   statements: readonly LogStatement[],

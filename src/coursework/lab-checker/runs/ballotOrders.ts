@@ -10,29 +10,42 @@ import {
 } from './ballots.ts';
 import { getStatementBallots, type LogStatement } from './statement.ts';
 
-// Paxos is safe under any order of ballots that all peers share, and a log does not say which it is.
+// Paxos is safe under any order of ballots that all peers share, and a log does not say which order
+// they use.
 
 /** One way to compare ballots that have several parts. */
 export interface BallotOrder {
-  /** The indexes of the parts, most significant first. */
+  /** The indices of a ballot's parts, most significant first. */
   readonly indexes: readonly number[];
-  /** Whether the lower number wins in the last of those parts. */
+  /**
+   * Whether the ballot with the lower number in its least significant part, usually the server, is
+   * the higher ballot.
+   */
   readonly lowerWins: boolean;
-  /** The parts' names, if ballots are objects. */
+  /** The field names of the ballots' parts, if ballots are objects. */
   readonly fields: RawBallot['fields'];
   /** Whether the ballots are printed times, which usually compare by character. */
   readonly areTimes: boolean;
   /** Whether names are compared as plain strings, so that "n10" comes before "n9". */
   readonly isByCharacter: boolean;
-  /** The owners' names in the log, with their ranks from 1. The usual order needs none. */
+  /**
+   * Maps the name of each ballot owner in the log to its rank in this order, counted from 1. It is
+   * empty for the default order.
+   */
   readonly ranks: ReadonlyMap<string, number>;
-  /** Whether names decide between ballots, other than by a number as in "server2". */
+  /**
+   * Whether the order of some ballots depends on comparing their owners' names, and not just a
+   * number in them as in "server2".
+   */
   readonly comparesNames: boolean;
 }
 
 export interface BallotOrders {
   readonly usual: BallotOrder;
-  /** Leaves out the orders that make no difference, which takes a sort of all ballots for each. */
+  /**
+   * Returns the alternative orders that would rank the log's ballots differently. This is costly,
+   * because it sorts all ballots for each candidate order.
+   */
   listOthers(): BallotOrder[];
 }
 
@@ -93,7 +106,10 @@ function listPermutations(items: readonly number[]): number[][] {
   );
 }
 
-/** All that a verdict can depend on: how the ballots are sorted, and which are in round 0. */
+/**
+ * Returns a key that is equal for two ballot orders that lead to the same verdict. It encodes how
+ * the ballots are sorted, and which of them are in round 0.
+ */
 function getRanking(ballots: readonly RawBallot[], order: BallotOrder): string {
   return ballots
     .flatMap((written, index) => {
@@ -110,7 +126,10 @@ const movesParts = ({ indexes }: BallotOrder): boolean => indexes.some((index, i
 const changesLastPart = ({ lowerWins, isByCharacter, areTimes }: BallotOrder): boolean =>
   lowerWins || isByCharacter !== areTimes;
 
-/** Returns null if the round turns out to be negative. */
+/**
+ * Rewrites a ballot so that comparing its parts from left to right gives `order`. Returns null if
+ * the part that becomes its round is negative.
+ */
 function reorderBallot(ballot: RawBallot, order: BallotOrder): RawBallot | null {
   const { indexes, lowerWins, ranks } = order;
   if (ballot.parts.length !== indexes.length) return ballot;
@@ -130,7 +149,10 @@ function moveParts(ballot: RawBallot, indexes: readonly number[]): RawBallot | n
   );
 }
 
-/** Rewrites the ballots, so that comparing their parts from left to right gives this order. */
+/**
+ * Rewrites the ballots in the statements, so that comparing their parts from left to right gives
+ * this order.
+ */
 export function applyBallotOrder(
   statements: readonly LogStatement[],
   order: BallotOrder,
@@ -155,7 +177,10 @@ export function applyBallotOrder(
   }));
 }
 
-/** The sentences that state the order. There are none if the trace format defines it. */
+/**
+ * Returns the sentences that tell the user how ballots were compared. There are none if the trace
+ * format defines the order.
+ */
 export function describeBallotOrder(order: BallotOrder): string[] {
   if (order.areTimes) {
     const unit = order.isByCharacter ? 'character' : 'number';

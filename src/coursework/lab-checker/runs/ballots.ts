@@ -3,31 +3,52 @@ import { isObject } from '#engine/scenario/format/primitiveSchemas';
 import { type Address, parseAddress } from '#simulator/address';
 import { createNumericBallot, type ImportedBallot } from '../trace.ts';
 
-/** A number, or the name or address of the ballot's owner, which can only be its last part. */
+/**
+ * One component of a ballot: a number, or the name or address of the ballot's owner. A name or
+ * address can only be the last component.
+ */
 export type BallotPart = number | bigint | string;
 
 /** A ballot as written in a file, and the parts that determine its order. */
 export interface RawBallot {
   readonly text: string;
   readonly parts: readonly BallotPart[];
-  /** The names of the parts, if the ballot is an object. Their order is then only a guess. */
+  /**
+   * The field names of the parts, if the ballot is an object. The order of the parts is then only a
+   * guess.
+   */
   readonly fields: readonly string[] | undefined;
-  /** It is a printed time. That compares as text, because .5 seconds come after .45. */
+  /**
+   * Whether the ballot is a printed date and time. Such ballots are compared as text, because .5
+   * seconds come after .45.
+   */
   readonly isTime?: boolean;
 }
 
 const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a number from 0';
-/** A ballot may contain its owner's address, and a host name has up to 253 characters. */
+/**
+ * The maximum length of a ballot's text. A ballot may contain its owner's address, and a host name
+ * has up to 253 characters.
+ */
 const MAX_LENGTH = 500;
 const MAX_PARTS = 3;
 
-/** Consecutive lines mostly have the same ballot, and sharing it saves time and memory. */
+/**
+ * The most recently parsed ballot. Consecutive lines mostly have the same ballot, so reusing the
+ * object saves time and memory.
+ */
 let latest: RawBallot | undefined;
 
-/** The first number has a minus sign, unlike the dash in "ballot-1". */
+/**
+ * Matches a ballot whose first number has a minus sign. The dash in "ballot-1" does not count as
+ * one.
+ */
 const NEGATIVE_ROUND = /^\D*(?<![a-z])-\d/i;
 
-/** Returns null for no ballot, which logs write as nothing or with a negative round. */
+/**
+ * Parses a logged ballot. Returns null if the log means "no ballot", which it writes as an empty
+ * value or with a negative round.
+ */
 export function parseRawBallot(given: unknown, pointer: string): RawBallot | null {
   if (given === undefined || given === null) return null;
   // The number 1.25 is below 1.3, whereas the text "1.25" is round 1 of server 25.
@@ -61,7 +82,10 @@ export function parseRawBallot(given: unknown, pointer: string): RawBallot | nul
 
 const DATE_AND_TIME = /^\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d[^()[\]{}]*$/;
 
-/** The year takes the place of the round, and the rest that of a name. */
+/**
+ * Parses a ballot that is a date and time, or returns null. The year serves as the round, and the
+ * rest of the text as the owner's name.
+ */
 function parseTime(text: unknown): RawBallot | null {
   if (typeof text !== 'string' || text.length > MAX_LENGTH || !DATE_AND_TIME.test(text))
     return null;
@@ -77,7 +101,10 @@ const isDecimal = (given: unknown): given is number =>
   Number.isFinite(given) && !Number.isInteger(given);
 
 const NAME_OR_ADDRESS = /\p{L}|\d\.\d+\.\d+\.\d|:\d/u;
-/** A numbered server, no server, or a number with an exponent. */
+/**
+ * Matches text that contains letters but is not an owner's name: a numbered server such as "S1", a
+ * word for null, or a number with an exponent.
+ */
 const NOT_A_NAME = /^(S[1-9]\d?|null|<?nil>?|None|\d\.?\d*e[+-]\d+)$/;
 
 const isName = (value: unknown): value is string =>
@@ -85,9 +112,12 @@ const isName = (value: unknown): value is string =>
 
 const listNumbers = (text: string): BallotPart[] => text.match(/\d+/g)?.map(numberOf) ?? [];
 
-/** One or two numbers and whatever follows them, as in "3A", "7@10.0.0.1:80" or "1.2.server3". */
+/**
+ * Matches a ballot that starts with one or two numbers, and captures them and the rest, as in "3A",
+ * "7@10.0.0.1:80" or "1.2.server3".
+ */
 const NUMBERS_FIRST = /^(\D*\d+(?:\.\d+(?=\.\p{L}))?)[^\p{L}\d]*(.*)$/su;
-/** "A3" or "alice:3". */
+/** Matches a ballot that has its owner's name before its round, such as "A3" or "alice:3". */
 const NAME_FIRST = /^(\p{L}+)[^\p{L}\d]*(\d+)$/u;
 
 function splitBallot(text: string, entries: readonly Field[] | null): BallotPart[] {
@@ -112,11 +142,17 @@ function textOf(given: unknown): string | null {
 
 type Field<T = unknown> = readonly [name: string, value: T];
 
-/** An initial ballot may have no server yet, as in [0, null]. */
+/**
+ * Lists the fields of a ballot object with the round first. Null fields are left out, because an
+ * initial ballot may have no server yet, as in [0, null].
+ */
 const listEntries = (given: object): Field[] =>
   putRoundFirst(Object.entries(given)).filter(([, value]) => value !== null);
 
-/** The fields of "Ballot(round=1, id=a)", "(1, 'a')" or "{1 a}". Null unless one is a name. */
+/**
+ * Lists the fields of a printed ballot such as "Ballot(round=1, id=a)", "(1, 'a')" or "{1 a}".
+ * Returns null unless one of the fields holds the owner's name.
+ */
 function listPrintedEntries(given: unknown): Field[] | null {
   if (typeof given !== 'string' || given.length > MAX_LENGTH) return null;
   const body = /^[\w.$&]*[([{](.*)[)\]}]$/.exec(given)?.[1];
@@ -136,7 +172,10 @@ function joinValues(fields: readonly Field[]): string | null {
   return values.every((value) => typeof value !== 'object') ? values.join('.') : null;
 }
 
-/** An object may be printed as "Ballot(owner=4, attempt=1)", or by Go's %v as "{4 1}". */
+/**
+ * Returns the field names of a ballot that is a printed object, such as "Ballot(owner=4,
+ * attempt=1)". For Go's nameless "{4 1}", they are "field 1" and "field 2".
+ */
 function namePrintedFields(text: string): string[] | undefined {
   if (text.length > MAX_LENGTH || !/[)\]}]$/.test(text)) return undefined;
   if (/^\{[-\d ]+\}$/.test(text)) return text.split(' ').map((_, i) => `field ${i + 1}`);
@@ -162,7 +201,10 @@ function numberOf(digits: string): number | bigint {
   return Number.isSafeInteger(number) ? number : BigInt(digits);
 }
 
-/** Ballots tie only if they differ in nothing but punctuation. */
+/**
+ * Compares two logged ballots part by part. Ballots are equal only if they differ in nothing but
+ * punctuation.
+ */
 export function compareRawBallots(a: RawBallot, b: RawBallot): number {
   if (a.isTime && b.isTime) return compareCharacters(a.text, b.text);
   for (const [i, part] of a.parts.entries()) {
@@ -180,7 +222,10 @@ export const getLetters = ({ text }: RawBallot): string => text.replace(/\P{L}+/
 
 export const compareCharacters = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** As strings, except that numbers compare by value, so that "n9" comes before "n10". */
+/**
+ * Compares two names as strings, except that numbers in them compare by value, so that "n9" comes
+ * before "n10".
+ */
 export function compareNames(a: string, b: string): number {
   let first = 0;
   while (first < a.length && a.charCodeAt(first) === b.charCodeAt(first)) first++;
@@ -202,7 +247,10 @@ function skipDigits(text: string, start: number): number {
   return end;
 }
 
-/** Whether the ballots have a server as their last part, and differ at most in that. */
+/**
+ * Whether two ballots are in the same round: both have several parts, and they differ at most in
+ * the last one, which is the server.
+ */
 export function isInSameRound({ parts: a }: RawBallot, { parts: b }: RawBallot): boolean {
   return (
     a.length > 1 &&
@@ -211,7 +259,7 @@ export function isInSameRound({ parts: a }: RawBallot, { parts: b }: RawBallot):
   );
 }
 
-/** Written like "2.S3". */
+/** Whether the ballot is written in Paxoscope's own notation, such as "2.S3". */
 const isNamedBallot = ({ text }: RawBallot): boolean => /^\d{1,9}\.S[1-9]\d?$/.test(text);
 
 /**

@@ -11,15 +11,20 @@ import {
 import { findUnknownField, screenUnknownFields, toUnparsedLine } from './unknownFields.ts';
 
 // An RPC needs neither a sender in its request nor a ballot in its reply, so logs often lack them.
+// This file fills them in.
 
 export interface CompletedMessages {
   readonly statements: readonly LogStatement[];
-  /** The lines that remain incomplete. A line may have several problems. */
+  /** The problems with the lines that could not be completed. A line may have several problems. */
   readonly problems: readonly UnparsedLine[];
   readonly hasPairedReplies: boolean;
 }
 
-/** @param isOrdered whether the order between different peers' lines is reliable */
+/**
+ * Fills in what logged messages leave out, such as the slot and ballot of a reply. Messages that
+ * remain incomplete are dropped and reported.
+ * @param isOrdered whether the order between different peers' lines is reliable
+ */
 export function completeMessages(
   all: readonly LogStatement[],
   isOrdered: boolean,
@@ -62,12 +67,13 @@ function describeGap(statement: LogStatement): string {
     : gap;
 }
 
-/** The share of replies that may lack their request, because lines were lost. */
+/** The fraction of replies that may lack a matching request because log lines were lost. */
 const MAX_UNEXPLAINED_SHARE = 0.1;
 
 /**
- * A request with neither `from` nor `to` is a broadcast by its proposer, unless the peers that reply
- * to a request also log it. Then it is a receipt from an unknown sender.
+ * Decides whether the requests that have neither `from` nor `to` are sends or receipts. Such a
+ * request is normally a broadcast by its proposer. But if the peers that reply to a request also
+ * log it, it is a receipt from an unknown sender.
  */
 function resolveRequestDirection(statements: readonly LogStatement[]): readonly LogStatement[] {
   const hasNoEnds = (it: LogStatement) => isRequest(it) && it.isSenderGuessed && it.to === null;
@@ -90,7 +96,10 @@ function resolveRequestDirection(statements: readonly LogStatement[]): readonly 
   return statements.map((it) => (hasNoEnds(it) ? { ...it, from: null, to: it.peer } : it));
 }
 
-/** Which parts a reply has, and where to look for its request. */
+/**
+ * Which fields a logged reply has and which end logged it. This determines where to look for its
+ * request.
+ */
 interface ReplyShape {
   readonly hasSlot: boolean;
   readonly hasBallot: boolean;
@@ -98,7 +107,10 @@ interface ReplyShape {
   readonly isByAcceptor: boolean;
 }
 
-/** Gives a reply the slot and ballot of its request, if only one can be meant. */
+/**
+ * Fills in the missing slot and ballot of each reply from its request, if only one request can be
+ * meant.
+ */
 function pairReplies(
   statements: readonly LogStatement[],
   isOrdered: boolean,
@@ -119,7 +131,10 @@ const shapeOf = ({ position, ballot, peer, from, to, isReceipt }: LogStatement):
   isByAcceptor: peer === from && !isReceipt,
 });
 
-/** The unanswered requests of one phase between two peers. `only` is null if they differ. */
+/**
+ * The unanswered requests of one phase between two peers. `only` is one of them if they all have
+ * the same slot and ballot, and null otherwise.
+ */
 interface OpenRequests {
   count: number;
   only: LogStatement | null;
@@ -131,7 +146,8 @@ function pairRepliesOfShape(
   isOrdered: boolean,
   paired: LogStatement[],
 ): void {
-  // A peer's own view of its requests is preferred, because the other end's includes lost ones.
+  // The requests that the replying or receiving peer logged itself are preferred, because the other
+  // end's log includes lost ones.
   const isAtAcceptor = (it: LogStatement) =>
     it.peer === it.to && (it.from !== it.to || it.isReceipt);
   const isOwnView = (it: LogStatement) => isRequest(it) && isAtAcceptor(it) === shape.isByAcceptor;

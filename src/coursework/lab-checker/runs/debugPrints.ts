@@ -3,9 +3,10 @@ import type { RunPart } from './groupRuns.ts';
 import type { ParsedFile } from './parseFile.ts';
 
 /**
- * Decides what a file without events is. Beside a trace that is declared complete, it is the test
- * runner's output, and what the solution prints there is irrelevant, even if it is about Paxos.
- * Beside any other trace, it may be a peer's log in another format.
+ * Decides how to treat the files that have no Paxos events. If they accompany a trace that is
+ * declared complete, they are the test runner's output, so their prints are ignored even if they
+ * are about Paxos. If they accompany any other trace, they may be a peer's log in another format,
+ * so their lines about Paxos count as unread messages.
  */
 export function classifyPrints(files: readonly ParsedFile[]): readonly ParsedFile[] {
   const clusters = files.flatMap(({ parts }) => parts.flatMap(({ cluster }) => cluster ?? []));
@@ -17,7 +18,10 @@ export function classifyPrints(files: readonly ParsedFile[]): readonly ParsedFil
   return files.map((file) => (file.parts.every(hasOnlyPrints) ? classify(file) : file));
 }
 
-/** A damaged event is no print, since it could hide a violation. */
+/**
+ * Whether this part of a run contains nothing but debug prints. A damaged event does not count as a
+ * print, since it could hide a violation.
+ */
 function hasOnlyPrints({ statements, clientEvents, cluster, unread }: RunPart): boolean {
   const hasEvents = statements.length > 0 || clientEvents.length > 0 || cluster !== null;
   const mayHideEvents =

@@ -6,14 +6,17 @@ import { isTimeUnit, type TimeUnit } from './timestamps.ts';
 /** A list of peers, or a number n meaning the first n peers. */
 export type DeclaredAcceptors = readonly RawPeer[] | number;
 
-/** A file's declaration of its cluster. Fields are null if not declared. */
+/** What a log file declares about its cluster. A field is null if it is not declared. */
 export interface DeclaredCluster {
   readonly peers: number | null;
   readonly acceptors: DeclaredAcceptors | null;
-  /** What a trace writer declares when a peer joins: that all are acceptors. `acceptors` overrides it. */
+  /**
+   * The number of acceptors that a trace writer logs by default when a peer joins, which says that
+   * all peers are acceptors. `acceptors` overrides it.
+   */
   readonly defaultAcceptors: number | null;
   readonly unit: TimeUnit | null;
-  /** The file records everything that happened. */
+  /** True if the file declares that it records everything that happened. */
   readonly isComplete: true | null;
 }
 
@@ -25,7 +28,10 @@ export const UNDECLARED_CLUSTER: DeclaredCluster = {
   isComplete: null,
 };
 
-/** @throws ParseError */
+/**
+ * Parses a log line of the kind "cluster".
+ * @throws ParseError if one of its fields is invalid
+ */
 export function parseDeclaredCluster({ fields }: LogEntry): DeclaredCluster {
   const [peers, acceptors, unit] = ['peers', 'acceptors', 'unit'].map((key) => {
     const given = fields.get(key);
@@ -65,7 +71,7 @@ export function parseAcceptorList(text: string): DeclaredAcceptors | null {
   return isCount(names.length) ? names : null;
 }
 
-/** A later cluster line of a run changes only the fields that it has. */
+/** Merges two cluster lines of the same run. The later line changes only the fields that it has. */
 export function mergeDeclarations(
   earlier: DeclaredCluster | null,
   later: DeclaredCluster,

@@ -1,6 +1,6 @@
 import { isObject } from '#engine/scenario/format/primitiveSchemas';
 
-/** The name of a field or a type, in JSON or as a language prints it. */
+/** Matches the name of a field or a type, in JSON or in a language's own print format. */
 const NAME = /\b\w+"?\s*[:=({[]/g;
 const EMPTY_WORD = /\b(0+|null|nil|none|false|Optional\.empty|0001-01-01T00:00:00Z)\b|\bb''/gi;
 
@@ -9,7 +9,10 @@ export function isEmptyValue(text: string): boolean {
   return /^[\s"',.&<>(){}[\]]*$/.test(text.replace(EMPTY_WORD, ' ').replace(NAME, ' '));
 }
 
-/** Whether two JSON values are the same, except that one has lost fields that Go would not send. */
+/**
+ * Whether two different JSON values are equal, except that some lowercase fields are empty in one
+ * of them. Go's RPC library does not send fields with lowercase names.
+ */
 export function differInLowercaseFields(a: string, b: string): boolean {
   if (a === b || !/^[[{]/.test(a)) return false;
   try {

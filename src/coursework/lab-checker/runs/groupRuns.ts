@@ -10,22 +10,34 @@ export interface RunPart extends Omit<RawRun, 'unread'> {
   readonly hasSlotsInP1b: boolean;
   readonly isDslabs: boolean;
   readonly unread: UnreadSummary;
-  /** The same if the file is a log, so that every line about Paxos counts as a message. */
+  /**
+   * The summary of unread lines to use if the file turns out to be a peer's log. Unlike `unread`,
+   * it counts every line about Paxos as a message.
+   */
   readonly unreadAsLog: UnreadSummary;
-  /** It is the file's last run, and the end of the file is missing. */
+  /** Whether this is the file's last run, and the end of the file is missing. */
   readonly isTruncated: boolean;
 }
 
 export interface RunGroup {
   readonly title: string | null;
   readonly parts: readonly RunPart[];
-  /** Parts without events that still concern this run, such as a file with its test's result. */
+  /**
+   * The parts of log files that have no events but still concern this run, such as a file with its
+   * test's result.
+   */
   readonly eventless: RunPart[];
-  /** Other files hold the other peers' lines, but it is unknown which of their runs match. */
+  /**
+   * Whether the other peers' lines are in other files, but it is unknown which runs of those files
+   * belong to this one.
+   */
   readonly isUnmatched: boolean;
 }
 
-/** The runs of all files in order, including tests and clusters that logged no event. */
+/**
+ * Combines the parts of runs from all files into whole runs, in order. Tests and clusters that
+ * logged no event are included.
+ */
 export function groupRuns(files: readonly (readonly RunPart[])[]): RunGroup[] {
   const groups = groupEvents(files.map((parts) => parts.filter(hasEvents)));
   const byName = new Map<string, RunGroup[]>();
@@ -94,8 +106,8 @@ const isTestOrCluster = ({ id, title, cluster, isDeclared, clientEvents }: RunPa
   id !== null || cluster !== null || (isDeclared && title !== null) || clientEvents.length > 0;
 
 /**
- * Parts with the same cluster id are one run. Without ids, files written by different peers are
- * merged run by run, and other files hold separate runs.
+ * Groups the parts that have events into runs. Parts with the same cluster id are one run. Without
+ * ids, files written by different peers are merged run by run, and other files hold separate runs.
  */
 function groupEvents(files: readonly (readonly RunPart[])[]): RunGroup[] {
   const nonEmpty = files.filter((parts) => parts.length > 0);

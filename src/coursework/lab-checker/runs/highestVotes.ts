@@ -1,7 +1,10 @@
 import { type Ballot, compareBallots, maxBallot } from '#protocols/shared/ballot';
 import type { ReportedVote } from '../trace.ts';
 
-/** An acceptor may list every vote that it has cast, as in PMMC. It then reports each slot's highest. */
+/**
+ * Splits the votes in a promise into each slot's highest votes and the superseded ones. This is
+ * needed because an acceptor may list every vote that it has cast, as in PMMC.
+ */
 export function findHighestVotes(votes: readonly ReportedVote[]): {
   readonly highest: readonly ReportedVote[];
   readonly superseded?: readonly ReportedVote[];

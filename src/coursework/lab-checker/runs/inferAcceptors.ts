@@ -7,9 +7,10 @@ const REPLIES: ReadonlySet<ImportedAction> = new Set(['promise', 'accepted', 're
 const REQUESTS: ReadonlySet<ImportedAction> = new Set(['prepare', 'accept']);
 
 /**
- * Uses the declared acceptors if there are any. Otherwise a peer that never votes is left out if
- * its name sets it apart, as "proposer1" from "acceptor1", or if the peers have different roles.
- * Only the name is certain, because a majority that is too small looks like a separate role.
+ * Determines which peers are acceptors, using the declared ones if there are any. Otherwise a peer
+ * that never votes is left out if its name sets it apart, as "proposer1" differs from "acceptor1",
+ * or if the peers appear to have different roles. Only the name is certain evidence, because a
+ * majority that is too small also looks like a separate role.
  */
 export function inferAcceptors(
   steps: readonly ImportedStep[],
@@ -60,7 +61,10 @@ export function inferAcceptors(
   };
 }
 
-/** Whether some peers propose, or some decide, and none of them is among those that vote. */
+/**
+ * Whether the proposers, or the peers that decide, form a separate role, meaning that none of them
+ * votes.
+ */
 function hasRoleThatNoVoterHas(
   steps: readonly ImportedStep[],
   voters: ReadonlySet<Address | null>,
@@ -75,7 +79,10 @@ function hasRoleThatNoVoterHas(
   return isApart(proposers) || isApart(learners);
 }
 
-/** Whether one proposer sends requests to all the other acceptors, of which there are several. */
+/**
+ * Whether there are more than two acceptors, and some proposer sends requests to all of them apart
+ * from itself.
+ */
 function isEveryoneAsked(steps: readonly ImportedStep[], acceptors: readonly Address[]): boolean {
   const asked = new Map<Address, Set<Address | null>>();
   for (const { act, from, to } of steps)

@@ -1,10 +1,7 @@
 import { findLineKind, type LineKind } from '../lineKinds.ts';
 import { getPhase, type LogStatement } from './statement.ts';
 
-/**
- * Equivalent messages in basic Paxos, which promises per instance, and Multi-Paxos, which promises
- * for all slots.
- */
+/** For each Paxos action, the name of its message in basic Paxos and in Multi-Paxos. */
 const EQUIVALENT_KINDS: Readonly<Record<string, { basic: string; multi: string }>> = {
   prepare: { basic: 'prepare', multi: 'p1a' },
   promise: { basic: 'promise', multi: 'p1b' },
@@ -14,7 +11,10 @@ const EQUIVALENT_KINDS: Readonly<Record<string, { basic: string; multi: string }
   decided: { basic: 'decided', multi: 'decision' },
 };
 
-/** One request may be answered by a promise for each slot. */
+/**
+ * The kind for a prepare request that has no slot, in a log whose promises each cover one slot. One
+ * such request may be answered by a promise for each slot.
+ */
 const PREPARE_FOR_ALL_SLOTS: LineKind = {
   name: 'prepare',
   act: 'prepare',
@@ -22,13 +22,18 @@ const PREPARE_FOR_ALL_SLOTS: LineKind = {
   hasSlot: false,
 };
 
-/** A promise that names a slot covers only that slot, even if it is called p1b. Slot 0 counts as an unset field. */
+/**
+ * Whether any p1b message names a slot. Such a promise covers only that slot, despite its name.
+ * Slot 0 counts as an unset field.
+ */
 export const hasSlotsInP1b = (statements: readonly LogStatement[]): boolean =>
   statements.some(({ kind, position }) => kind.name === 'p1b' && position);
 
 /**
- * Gives the messages the kinds of the protocol that their fields imply.
- * @param areNamesGuessed the kinds come from students' message names, which may be of either protocol
+ * Converts the messages' kinds to those of the protocol that their fields imply, basic Paxos or
+ * Multi-Paxos.
+ * @param areNamesGuessed whether the kinds were guessed from students' message names, which may
+ *   belong to either protocol
  */
 export function normalizeProtocol(
   statements: readonly LogStatement[],
@@ -49,7 +54,10 @@ export function normalizeProtocol(
   });
 }
 
-/** Multi-Paxos if only phase 2 names slots, or if a promise without a slot reports several. */
+/**
+ * Guesses a log's protocol. It is Multi-Paxos if only phase 2 messages name slots, or if a promise
+ * without a slot reports votes that have slots.
+ */
 function guessProtocol(statements: readonly LogStatement[]): 'basic' | 'multi' {
   const has = (phase: 1 | 2, hasSlot: boolean) =>
     statements.some((it) => getPhase(it) === phase && (it.position !== null) === hasSlot);

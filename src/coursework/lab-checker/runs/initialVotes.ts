@@ -4,10 +4,10 @@ import { isEmptyValue } from './emptyValues.ts';
 import { getPhase, isRejection, type LogStatement, NULL_VALUE, type RawVote } from './statement.ts';
 
 /**
- * An acceptor that has not voted reports its initial state: any value, in round 0 or below every
- * ballot in use. But round 0 may be in use too, so a report there stays a vote if the run shows
- * that it could be one.
- * @param statements one run, in order
+ * Removes the reported votes that are only an acceptor's initial state. An acceptor that has not
+ * voted may report any value, in round 0 or below every ballot in use. But round 0 may be in use
+ * too, so a report in that round is kept if the run shows that it could be a real vote.
+ * @param statements the parsed lines of one run, in order
  */
 export function dropInitialVotes(
   statements: readonly LogStatement[],
@@ -21,7 +21,10 @@ export function dropInitialVotes(
     valueWithoutBallot !== undefined || votes?.some(mayBeInitial);
   if (!statements.some(mayReportInitialState)) return statements;
   const proposals = findRoundZeroProposals(statements);
-  /** By acceptor and slot. A forgotten vote has no ballot. */
+  /**
+   * The latest vote of each acceptor in each slot. A vote that the acceptor has forgotten has a
+   * null ballot.
+   */
   const latestVotes = new Map<string, Pick<LogStatement, 'ballot' | 'value'>>();
   const initialValues = new Set([NULL_VALUE]);
 
@@ -39,7 +42,11 @@ export function dropInitialVotes(
     return vote.value === null || values.size === 0 || values.has(vote.value);
   }
 
-  /** A value such as 0 counts only if the acceptor voted for it, and no acceptor starts with it. */
+  /**
+   * Returns the value that a promise reports without a ballot, unless it is just an initial value.
+   * An empty value such as 0 counts only if the acceptor voted for it, and no acceptor starts with
+   * it.
+   */
   function findValueWithoutBallot({ from, position, votes, valueWithoutBallot }: LogStatement) {
     const value = valueWithoutBallot ?? votes?.[0]?.value ?? NULL_VALUE;
     if (!isEmptyValue(valueWithoutBallot ?? '')) return valueWithoutBallot;
@@ -61,9 +68,10 @@ export function dropInitialVotes(
 }
 
 /**
- * Some acceptors signal "no vote" by an empty value alone, beside any ballot. That hides nothing if
- * the acceptor has not voted, and a proposer can tell it from a vote if nobody proposes that value.
- * @param statements one run, in order
+ * Removes the reported votes that mean "no vote". Some acceptors signal this with an empty value
+ * and an arbitrary ballot. That is harmless if the acceptor has not voted and nobody proposes the
+ * empty value, because a proposer can then distinguish it from a real vote.
+ * @param statements the parsed lines of one run, in order
  */
 export function dropEmptyReports(
   statements: readonly LogStatement[],
@@ -117,7 +125,7 @@ function findLowestBallot(statements: readonly LogStatement[]): RawBallot | null
   return lowest;
 }
 
-/** The values that are logged for each slot and ballot. */
+/** Returns the values proposed in the ballots of round 0, keyed by slot and ballot. */
 function findRoundZeroProposals(statements: readonly LogStatement[]): Map<string, Set<string>> {
   const proposals = new Map<string, Set<string>>();
   for (const it of statements) {

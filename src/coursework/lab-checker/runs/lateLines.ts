@@ -2,10 +2,11 @@ import { compareRawBallots, type RawBallot } from './ballots.ts';
 import { getPhase, getPhaseKey, isReply, isRequest, type LogStatement } from './statement.ts';
 
 /**
- * Goroutines of a killed cluster may still log after the next test has begun. Returns the lines
- * without a cluster id that could belong to the previous run: they follow from something in it, and
- * either it still lacks them or nothing in this run explains them. They stay in this run, but a
- * violation that depends on them is not certain.
+ * Returns the numbers of the lines that could belong to the previous run, because goroutines of a
+ * killed cluster may still log after the next test has begun. Such a line has no cluster id and
+ * follows from something in the previous run. In addition, either that run still lacks it or
+ * nothing in this run explains it. The lines stay in this run, but a violation that depends on them
+ * is not certain.
  */
 export function findLateLines(
   previous: readonly LogStatement[],
@@ -38,13 +39,16 @@ export function findLateLines(
   return late;
 }
 
-/** What the lines of a run have shown so far. */
+/**
+ * Creates a record of what the lines of a run have shown so far, such as its ballots, values and
+ * decisions.
+ */
 function createFacts() {
   const logged = new Set<string>();
   const values = new Set<string>();
   const starts = new Set<string>();
   const deciders = new Set<string>();
-  /** The value of each ballot in each phase; null if it has none. */
+  /** The value seen with each ballot in each phase, or null if none was seen. */
   const ballots = new Map<string, string | null>();
   const prepared = new Map<string, RawBallot>();
   const promised = new Map<string, RawBallot>();

@@ -1,6 +1,9 @@
 import type { LogStatement } from './statement.ts';
 
-/** Picks the line that shows the most of what the user has mapped. Returns null if none is mapped. */
+/**
+ * Returns the number of the line that best illustrates the user's mappings of message and field
+ * names. Returns null if no line uses a mapping.
+ */
 export function findMappedLine(statements: readonly LogStatement[]): number | null {
   let best: number | null = null;
   let bestScore = 0;

@@ -31,7 +31,7 @@ export function mergeStatements(statements: readonly LogStatement[]): readonly L
   }
 }
 
-/** Ignores lines without a timestamp. */
+/** Whether the statements' timestamps never decrease. Lines without a timestamp are ignored. */
 export function isChronological(statements: readonly LogStatement[]): boolean {
   let latest = 0;
   return statements.every(({ time }) => {

@@ -7,8 +7,9 @@ export type MessageGapReason =
   | { readonly gap: 'unread' | 'no-start' | 'filtered' };
 
 /**
- * At its finest level, DSLabs logs every message at both ends. Returns null if this run is such a
- * log from its start, and all of it was read.
+ * Returns the reason why a DSLabs run may not show every message, or null if it shows them all. At
+ * its finest log level, DSLabs logs every message at both ends. So nothing is missing if the run is
+ * logged that way from its start, and all of it could be read.
  */
 export function findMessageGap(
   [part, other]: readonly RunPart[],

@@ -29,24 +29,30 @@ import {
 } from './statement.ts';
 import { findUnknownField, toUnparsedLine } from './unknownFields.ts';
 
-/** Line numbers include the offset of the file. */
+/**
+ * The result of parsing one log file. Its line numbers are offset by the lines of the files before
+ * it.
+ */
 export interface ParsedFile {
   readonly parts: readonly RunPart[];
-  /** Non-empty lines. */
+  /** The number of non-empty lines. */
   readonly lines: number;
-  /** Lines with an event or a cluster declaration, including those in `unread`. */
+  /** The number of lines with an event or a cluster declaration, including those in `unread`. */
   readonly eventLines: number;
   readonly unread: readonly UnparsedLine[];
-  /** The name on each line whose message maps to no kind. */
+  /** The message names that map to no kind of event, repeated for each line on which they occur. */
   readonly unknownNames: readonly string[];
-  /** Lines of other text. */
+  /** The number of lines with text that was not recognized as an event or a message. */
   readonly unmatched: number;
-  /** The first object that is not an event at all, such as another tool's output. */
+  /** The first JSON object that is not an event at all, such as another tool's output. */
   readonly other: UnparsedLine | null;
   readonly assumptions: ReadonlySet<string>;
 }
 
-/** Consumes the items one by one, so that only their statements stay in memory. */
+/**
+ * Converts a file's classified lines into statements, and splits those into runs. It consumes
+ * `items` one by one, so that only the statements stay in memory.
+ */
 export function parseFile(
   file: TextFile,
   items: Iterable<ClassifiedLine>,
@@ -200,7 +206,10 @@ export function parseFile(
 const isFailure = (marker: RunMarker): boolean =>
   marker.type === 'runner-end' || (marker.type === 'test-end' && marker.result === 'failed');
 
-/** A wrong or missing mapping says more than the parse error that it causes. */
+/**
+ * Returns the problem to report for a line that failed to parse. If a field mapping is wrong or
+ * missing, that is reported instead of the less helpful parse error that it causes.
+ */
 function explainInvalidLine(
   line: number,
   fields: LogEntry['fields'],
@@ -233,7 +242,7 @@ function findUnknownKind(fields: LogEntry['fields']): string | undefined {
   return isUnknown ? kind : undefined;
 }
 
-/** Returns the reason for a parse error, or null on success. */
+/** Calls `read`, and returns the reason if it throws a parse error, or null if it succeeds. */
 function attempt(read: () => void): string | null {
   try {
     read();
@@ -245,7 +254,10 @@ function attempt(read: () => void): string | null {
   }
 }
 
-/** Requires one protocol and one ballot format throughout a file. */
+/**
+ * Creates a check that throws if a statement has another protocol or ballot format than the file's
+ * earlier statements.
+ */
 function createConsistencyCheck(offset: number): (statement: LogStatement) => void {
   let protocol: { readonly name: ProtocolName; readonly line: number } | null = null;
   let ballots: { readonly parts: number; readonly line: number } | null = null;

@@ -44,83 +44,104 @@ export interface ImportedRun {
   /** The name of its test, cluster or file, if known. */
   readonly title: string | null;
   readonly trace: ImportedTrace;
-  /** Absent for a model checker's states. */
+  /**
+   * How completely the run could be read from its log. It is absent if the run comes from a model
+   * checker's states.
+   */
   readonly reading?: RunReading;
 }
 
 /** How well a run could be read from its files. */
 export interface RunReading {
   readonly unread: UnreadSummary;
-  /** A cluster line shows that the run logs JSON, so any amount of other text is debug output. */
+  /**
+   * Whether a cluster line shows that the run is logged as JSON, so that any amount of other text
+   * is debug output.
+   */
   readonly isJsonDeclared: boolean;
-  /** The first line that must show a value but does not, and the key that seems to hold it. */
+  /**
+   * The first line that should have a value but does not, and the JSON key that seems to hold the
+   * value instead.
+   */
   readonly missingValue: { readonly line: number; readonly key: string | null } | null;
   readonly typeDifference: TypeDifference | null;
-  /** What the test runner said, if its output is among the files. */
+  /** The result of the run's test, if the test runner's output is among the files. */
   readonly testResult: TestResult | null;
   /** The last message of a failed test, or the line about its timeout or crash. */
   readonly testFailure: string | null;
   /** The files that end in the middle of this run. */
   readonly truncatedFiles: readonly string[];
-  /** Other files hold the other peers' lines, but it is unknown which of their runs match. */
+  /**
+   * Whether the other peers' lines are in other files, but it is unknown which runs of those files
+   * belong to this one.
+   */
   readonly isUnmatched: boolean;
   readonly isDslabs: boolean;
-  /** A line that was read with the user's names for messages or fields. */
+  /**
+   * The number of an example line that was read with the user's mappings of message or field names.
+   */
   readonly mappedLine: number | null;
   /** Why a DSLabs log may not show every message between servers. */
   readonly messageGap: MessageGapReason | null;
   readonly assumptions: readonly string[];
-  /** The assumptions about how ballots compare. */
+  /** The sentences that state how ballots were assumed to compare. */
   readonly guessedOrder: readonly string[];
 }
 
 export interface LineStats {
-  /** Non-empty lines. */
+  /** The number of non-empty lines. */
   readonly lines: number;
   readonly read: number;
   /** Lines that look like events but could not be parsed. */
   readonly unread: readonly UnparsedLine[];
-  /** Lines of other text, apart from the output of a test runner. */
+  /** The number of lines with unrecognized text, not counting the output of a test runner. */
   readonly unmatched: number;
-  /** Most frequent first. */
+  /** The message names that map to no kind of event, most frequent first. */
   readonly unknownMessages: readonly UnknownMessage[];
 }
 
 /** A message name that a pattern found but that maps to no kind. */
 export interface UnknownMessage {
   readonly name: string;
-  /** The number of lines that use it. */
+  /** The number of lines that use the name. */
   readonly count: number;
 }
 
 export interface ImportedLog {
-  /** With ballots in their usual order. */
+  /** The log's runs, read with the default order of ballots. */
   readonly runs: readonly ImportedRun[];
-  /** For each other order that ballots may have, a function that reads the run at an index. */
+  /**
+   * Lists the other orders that the log's ballots may have. Each is a function that reads the run
+   * at a given index with that order.
+   */
   readonly listOtherOrders?: () => readonly ((index: number) => ImportedRun)[];
   readonly lineStats: LineStats;
   readonly files: readonly ImportedFile[];
 }
 
-/** The runs, or the first invalid line with a one-sentence reason. */
+/**
+ * The result of importing a log: its runs, or the first invalid line with a one-sentence reason.
+ */
 export type ImportResult =
   | ({ readonly ok: true; readonly hasOnlyClusters?: boolean } & ImportedLog)
-  /** `line` is 1-based; 0 refers to the whole text. */
+  /** The import failed. `line` is counted from 1, and 0 refers to the whole text. */
   | {
       readonly ok: false;
       readonly line: number;
       readonly reason: string;
-      /** The text has lines in another format, which line rules might parse. */
+      /** Set if the text has lines in an unknown format, which custom line patterns might parse. */
       readonly isLog?: true;
-      /** The text was understood, but the declared acceptors do not fit it. */
+      /** Set if the text was understood, but the acceptors that the user declared do not fit it. */
       readonly isOptionWrong?: true;
     };
 
 /**
- * Parses untrusted text. Lenient about everything except the meaning of events. Never throws.
- * @param readItems reads the lines of a file, by default as JSON
- * @param completeness 'some' for lines found by patterns
- * @param acceptors the user's declaration for all runs
+ * Parses untrusted log files into runs, and never throws. It is lenient about everything except the
+ * meaning of events.
+ * @param readItems classifies the lines of a file, by default as JSON
+ * @param completeness how much of the runs the files show. It is 'some' if the lines are found by
+ *   patterns.
+ * @param acceptors the acceptors that the user has declared for all runs
  */
 export function parseLogFiles(
   texts: readonly TextFile[],
@@ -255,7 +276,10 @@ function areClustersSilent(files: readonly ParsedFile[]): boolean {
   return declaring.length > 0 && !hasOtherText && !hasUnreadMessages;
 }
 
-/** `flatMap` takes many times longer for long lists. */
+/**
+ * Returns the statements of all parts of a run. It uses `concat`, because `flatMap` is many times
+ * slower for long lists.
+ */
 const getStatements = ({ parts }: RunGroup): LogStatement[] =>
   ([] as LogStatement[]).concat(...parts.map(({ statements }) => statements));
 
@@ -289,11 +313,17 @@ function completeRun(group: RunGroup) {
   };
 }
 
-/** Whether the part begins with its test's header, and shows no sign of a lost or unread send. */
+/**
+ * Whether this part of a DSLabs log begins with its test's header, and shows no sign of a lost or
+ * unread send.
+ */
 const isWholeDslabsTest = ({ isDslabs, mayHaveLateLines, unread, gap }: RunPart): boolean =>
   isDslabs && !mayHaveLateLines && unread.messages === 0 && gap?.gap !== 'unsent';
 
-/** Among numbered peers, one that never appears may just be silent. */
+/**
+ * Returns an error message if a declared acceptor does not appear in the log, or null. If peers are
+ * numbered, a missing one is not an error, because it may just be silent.
+ */
 function describeUnknownAcceptor(
   acceptors: readonly RawPeer[],
   runs: readonly { readonly statements: readonly LogStatement[] }[],

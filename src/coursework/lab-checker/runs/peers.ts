@@ -5,14 +5,17 @@ import { type Address, formatAddress, parseAddress } from '#simulator/address';
 export type RawPeer = number | string;
 
 export interface PeerDirectory {
-  /** Ordered by address, starting at 1. */
+  /** The peers' names, ordered by address. The first name has address 1. */
   readonly names: readonly string[];
   readonly isFromZero?: boolean;
   readonly isNamed?: boolean;
   addressOf(raw: RawPeer): Address;
 }
 
-/** The number of lanes a diagram can show, including clients. */
+/**
+ * The maximum number of peers in an imported run, including clients. It is the number of lanes (one
+ * per peer) that the timeline can show.
+ */
 export const MAX_IMPORTED_PEERS = 40;
 
 export interface PeerNumberingHints {
@@ -23,8 +26,8 @@ export interface PeerNumberingHints {
 }
 
 /**
- * Numbers and names like "S1" may be mixed. Numbering may start at 0, as in the MIT lab, or at 1.
- * Other names are sorted in natural order.
+ * Assigns an address to each peer in a log. Numbers and names like "S1" may be mixed, and numbering
+ * may start at 0, as in the MIT lab, or at 1. Other names are sorted in natural order.
  */
 export function assignPeerAddresses(
   used: ReadonlySet<RawPeer>,
@@ -34,7 +37,10 @@ export function assignPeerAddresses(
   return given.every(isNumbered) ? numbered(given, hints) : named(given, hints);
 }
 
-/** A lower bound that is cheap to compute. Numbered peers include those that are never named. */
+/**
+ * Returns a lower bound on the number of peers, which is cheap to compute. If peers are numbered,
+ * it includes lower numbers that never appear.
+ */
 export function countPeers(
   statements: readonly Record<'peer' | 'from' | 'to', RawPeer | null>[],
 ): number {

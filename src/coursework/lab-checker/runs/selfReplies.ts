@@ -2,10 +2,12 @@ import type { RawPeer } from './peers.ts';
 import { isReply, type LogStatement } from './statement.ts';
 
 /**
- * Decides which line of a reply to oneself shows the acceptor's state. If the reply has a logged
- * send, that is the line, and its receipt may come much later. If it has none although it would
- * have been logged, the server has called its own handler, so the receipt is the line.
- * @param logsLocalCalls the framework logs such a call as a receipt, and no send is lost or unread
+ * Decides which line of a peer's reply to itself shows the acceptor's state, and sets `isReceipt`
+ * on the others. If the reply's send is logged, that line shows the state, and the receipt may come
+ * much later. If no send is logged although it would have been, the server has called its own
+ * handler, so the receipt shows the state.
+ * @param logsLocalCalls whether the framework logs such a call as a receipt, and no send is lost or
+ *   unread
  */
 export function markSelfReceipts(
   statements: readonly LogStatement[],

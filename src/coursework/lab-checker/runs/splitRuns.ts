@@ -9,7 +9,7 @@ import type { LogStatement } from './statement.ts';
 /** The lines of one cluster's lifetime in one file. */
 export interface RawRun {
   readonly id: string | null;
-  /** The name of its test, if known. */
+  /** The name of the run's test, if known. */
   readonly title: string | null;
   readonly testResult: TestResult | null;
   readonly firstLine: number;
@@ -21,15 +21,26 @@ export interface RawRun {
   readonly unread: readonly UnreadLine[];
   /** Whether a cluster id, a cluster line or a test header says where the run begins. */
   readonly isDeclared: boolean;
-  /** Lines of subtest headers, at which an undeclared run may have started another cluster. */
+  /**
+   * The numbers of the lines with subtest headers. If the run's start is not declared, another
+   * cluster may have started at each of them.
+   */
   readonly subtestLines: readonly number[];
-  /** DSLabs waits for its nodes to stop, while goroutines may outlive their test. */
+  /**
+   * Whether the run may contain lines from the previous test. Goroutines may outlive their test,
+   * whereas DSLabs waits for its nodes to stop.
+   */
   readonly mayHaveLateLines: boolean;
-  /** The first sign that its lines do not show every message. */
+  /**
+   * The first line that suggests that the run's log does not show every message, with the reason.
+   */
   readonly gap: { readonly line: number; readonly gap: MessageGap } | null;
 }
 
-/** A line other than a Paxos event that says something about runs. */
+/**
+ * A log line that is not a Paxos event but matters when the log is split into runs, such as a test
+ * header or a cluster line.
+ */
 export type RunMarker = { readonly line: number } & (
   | Exclude<TestOutput, { type: 'irrelevant' }>
   | { readonly type: 'client'; readonly event: ClientEvent }
@@ -57,10 +68,11 @@ type Draft = { -readonly [K in keyof RawRun]: RawRun[K] } & {
 };
 
 /**
- * A test suite creates many clusters in one file. They are told apart only by cluster ids, cluster
- * lines and test headers, never by what the peers do: a peer that forgets its state is a bug, not
- * a new run. Some of the results have no statements.
- * @param markers in order of their lines
+ * Splits the statements of one file into runs, because a test suite creates many clusters in one
+ * file. Runs are separated only by cluster ids, cluster lines and test headers, never by what the
+ * peers do: a peer that forgets its state is a bug, not a new run. Some of the returned runs have
+ * no statements.
+ * @param markers the lines that are not Paxos events, in order
  * @param offset the number of lines before this file
  */
 export function splitIntoRuns(
@@ -73,13 +85,16 @@ export function splitIntoRuns(
   const hasTestHeaders = markers.some(({ type }) => type === 'test');
   const restarts = findRestartDeclarations(statements, markers);
   let testTitle: string | null = null;
-  /** The subtest header and the declaring peers since the last event. */
+  /** The title of the latest subtest header, if no event has been logged since. */
   let subtestTitle: string | null = null;
   const declarers = new Set<RawPeer>();
   /** The index of the first run since the latest test header. */
   let firstOfTest = 0;
   const awaitingResult = new Map<string, Draft[]>();
-  /** They have failed, unless a result follows after all. */
+  /**
+   * The runs during which the test runner crashed or failed. They count as failed, unless their
+   * test's result is logged after all.
+   */
   const interrupted = new Set<Draft>();
   let previous: Draft | undefined;
   let current = startRun(offset, false);
@@ -143,7 +158,10 @@ export function splitIntoRuns(
     runs.push(run);
   }
 
-  /** Go names the test that has ended, which need not be the latest one if tests run in parallel. */
+  /**
+   * Records a test's result on its runs. Go names the test that has ended, which need not be the
+   * latest one if tests run in parallel.
+   */
   function endTest(title: string | null, result: TestResult, line: number): void {
     if (title === null && testTitle === null) return;
     const named = awaitingResult.get(title ?? '') ?? [];
@@ -162,7 +180,11 @@ export function splitIntoRuns(
     current = startRun(line);
   }
 
-  /** Without headers, the test that crashed is the last one, whose lines may be in another file. */
+  /**
+   * Marks the unfinished runs as interrupted when the test runner fails or crashes. In a log
+   * without test headers, the test that crashed is the last one, whose lines may be in another
+   * file.
+   */
   function endRunner(isCrash: boolean): void {
     const running = hasTestHeaders
       ? [...[...awaitingResult.values()].flat(), ...(testTitle ? drafts.slice(firstOfTest) : [])]
@@ -223,7 +245,10 @@ export function splitIntoRuns(
   return drafts;
 }
 
-/** A peer that is created late declares the cluster for the first time, so it joins the same run. */
+/**
+ * Whether a cluster line starts a new cluster rather than joining `run`. A peer that is created
+ * late declares the cluster for the first time, so it joins the same run.
+ */
 function startsNewCluster(run: Draft, peer: RawPeer | null, { peers }: DeclaredCluster): boolean {
   if (run.cluster === null) return !run.isDeclared;
   return (

@@ -16,12 +16,12 @@ export interface RawVote {
   readonly position: number | null;
   readonly ballot: RawBallot;
   readonly value: string | null;
-  /** See `LogStatement.isString`. */
+  /** Whether the value was logged as a JSON string. See `LogStatement.isString`. */
   readonly isString: boolean;
   readonly isDecided: boolean;
 }
 
-/** An entry of a promise, which needs no ballot if it is marked as chosen. */
+/** A log entry that a promise reports. It needs no ballot if it is marked as chosen. */
 type ReportedEntry = Omit<RawVote, 'ballot'> & { readonly ballot: RawBallot | null };
 
 const hasBallot = (entry: ReportedEntry): entry is RawVote => entry.ballot !== null;
@@ -37,44 +37,61 @@ export interface LogStatement {
   readonly peer: RawPeer;
   readonly from: RawPeer | null;
   readonly to: RawPeer | null;
-  /** The line has no `from`, so it is taken for a send by its peer. */
+  /** Whether the line has no `from` field, in which case its peer is assumed to be the sender. */
   readonly isSenderGuessed: boolean;
-  /** The line records the arrival of a peer's message to itself. */
+  /** Whether the line records the arrival of a peer's message to itself. */
   readonly isReceipt: boolean;
   readonly time: number | null;
   readonly position: number | null;
   readonly ballot: RawBallot | null;
-  /** The line has a ballot, but it is negative and so was read as none. */
+  /** Whether the line has a negative ballot, which was read as no ballot. */
   readonly hasNegativeBallot: boolean;
   readonly promised: RawBallot | null;
   readonly value: string | null;
-  /** The value was logged as a string, which its text does not show. See `separateValueTypes`. */
+  /**
+   * Whether the value was logged as a JSON string, which distinguishes "7" from 7. See
+   * `separateValueTypes`.
+   */
   readonly isString: boolean;
-  /** A key such as "v" that seems to hold the value of a line without one. */
+  /** If the line has no "value" key, another key that seems to hold the value, such as "v". */
   readonly misnamedValueKey: string | undefined;
   readonly ok: boolean | null;
   /** The votes that a promise reports; null if they were not logged. */
   readonly votes: readonly RawVote[] | null;
-  /** The chosen entries that it reports without a ballot. See `screenUnreadContent`. */
+  /** The chosen entries that a promise reports without a ballot. See `screenUnreadContent`. */
   readonly chosenEntries: readonly ReportedEntry[] | undefined;
-  /** A value that a promise reports with no ballot, so that it is not a vote. */
+  /**
+   * A value that a promise reports without a ballot, and that therefore does not count as a vote.
+   */
   readonly valueWithoutBallot: string | undefined;
-  /** See `dropEmptyReports`. */
+  /**
+   * Whether a promise reported a ballot with an empty value, which was read as no vote. See
+   * `dropEmptyReports`.
+   */
   readonly hasEmptyReport?: boolean;
   readonly cleared: number | null;
-  /** Fields of a printed message that may hold the parts that it lacks. */
+  /**
+   * The unrecognized fields of a printed message that may hold the parts that it lacks, such as its
+   * ballot.
+   */
   readonly unknownFields: readonly UnknownField[] | undefined;
-  /** The log entries in the message that are new to its peer. */
+  /** The log entries in the message that the logging peer had not sent or received before. */
   readonly entries: readonly PrintedEntry[] | undefined;
   readonly reading: MessageReading | undefined;
 }
 
 type Fields = LogEntry['fields'];
 
-/** This reason is a bug in the program, whereas the others are mistakes in its logging. */
+/**
+ * The reason given for a line whose ballot is negative. It indicates a bug in the student's
+ * program, whereas the other reasons are mistakes in its logging.
+ */
 export const NEGATIVE_BALLOT = 'the ballot is negative';
 
-/** @throws ParseError if the line is not an event or lacks a required field */
+/**
+ * Parses one JSON log entry into a statement.
+ * @throws ParseError if the line is not an event or lacks a required field
+ */
 export function parseLogStatement({ fields, line, before }: LogEntry): LogStatement {
   const kind = findLineKind(fields.get('kind'));
   if (!kind) {
@@ -136,22 +153,34 @@ function separateChosenEntries(
   };
 }
 
-/** A JSON line cannot have this key, because its keys are lowercased. */
+/**
+ * Returns the unrecognized fields that the parser of printed messages attached to an entry. A JSON
+ * line cannot supply this key, because its keys are lowercased.
+ */
 export const getUnknownFields = (fields: Fields): LogStatement['unknownFields'] =>
   fields.get('unknownFields') as LogStatement['unknownFields'];
 
 export const getMessageReading = (fields: Fields): LogStatement['reading'] =>
   fields.get('messageReading') as LogStatement['reading'];
 
-/** Every line has much the same keys. */
+/**
+ * Whether a JSON key is a common name for a value. The result is cached, because every line has
+ * much the same keys.
+ */
 const isValueKey = memoize(isValueField, 100);
 
-/** A clean-up loop may start at the initial Done, which is -1. */
+/**
+ * Whether the entry is a `forget` event for a negative slot. A clean-up loop may log one, because
+ * it may start at the initial Done, which is -1.
+ */
 export const forgetsNothing = ({ fields }: LogEntry): boolean =>
   findLineKind(fields.get('kind'))?.act === 'forget' &&
   /^-\d+$/.test(valueText(fields.get('seq') ?? fields.get('slot')) ?? '');
 
-/** On these lines a null is a value. On others it is a field that the logger left empty. */
+/**
+ * The actions on whose lines a null is a real value. On other lines it is a field that the logger
+ * left empty.
+ */
 const VALUE_ACTS: ReadonlySet<string> = new Set(['accept', 'accepted', 'decided', 'decide']);
 export const NULL_VALUE = 'null';
 
@@ -164,8 +193,8 @@ export const isReply = ({ kind: { act } }: Pick<LogStatement, 'kind'>): boolean 
   act === 'promise' || act === 'accepted' || act === 'reject';
 
 /**
- * A reply is a rejection if it says so, or if its acceptor has promised a ballot of a higher round
- * or a different one of the same round.
+ * Whether the statement is a reply that rejects its request. A reply does so if it says so, or if
+ * its acceptor has promised a ballot of a higher round or a different ballot of the same round.
  */
 export function isRejection(statement: LogStatement): boolean {
   const { kind, ok, ballot, promised } = statement;
@@ -176,7 +205,10 @@ export function isRejection(statement: LogStatement): boolean {
   return order > 0 || (order < 0 && isInSameRound(promised, ballot));
 }
 
-/** Null for a rejection, which may answer either phase, and for anything but requests and replies. */
+/**
+ * Returns the Paxos phase of a request or reply. Returns null for a `reject` line, which may answer
+ * either phase, and for all other events.
+ */
 export function getPhase({ kind: { act } }: LogStatement): 1 | 2 | null {
   if (act === 'prepare' || act === 'promise') return 1;
   return act === 'accept' || act === 'accepted' ? 2 : null;
@@ -200,14 +232,20 @@ export function parseClusterId(fields: Fields): string | null {
   return isAbsent(given) || typeof given === 'object' ? null : String(given);
 }
 
-/** Loggers that write every field leave unused ones empty. */
+/**
+ * Whether a field is missing, null or an empty string. Loggers that write every field leave unused
+ * ones empty.
+ */
 function isAbsent(value: unknown): boolean {
   return value === undefined || value === null || value === '';
 }
 
 const EXPECTED_PEER = 'expected a peer: "S1", its number, or its name';
 
-/** Labs write -1 for an unknown peer. */
+/**
+ * Parses the peer under `key`. Returns null if it is absent or -1, which labs write for an unknown
+ * peer.
+ */
 export function parsePeer(fields: Fields, key: string): RawPeer | null {
   const given = fields.get(key);
   if (isAbsent(given) || given === -1 || given === '-1') return null;
@@ -220,7 +258,10 @@ export function parsePeer(fields: Fields, key: string): RawPeer | null {
   );
 }
 
-/** These have no sender or receiver, even if the logger filled them in. */
+/**
+ * The actions that happen within one peer. They have no sender or receiver, even if the logger
+ * filled those in.
+ */
 const LOCAL_ACTS: ReadonlySet<string> = new Set(['decide', 'forget', 'start', 'crash', 'restart']);
 
 function parseEndpoints(
@@ -270,15 +311,18 @@ function booleanIn(fields: Fields, key: string): boolean | null {
 }
 
 /**
- * Accepts any JSON, since labs propose operations that are objects. The text is canonical and
- * Unicode-normalized, so equal values compare equal.
+ * Converts a logged value to text. It accepts any JSON, since labs propose operations that are
+ * objects. The text is canonical and Unicode-normalized, so equal values compare equal.
  */
 function valueText(given: unknown): string | null {
   if (given === undefined || given === null) return null;
   return (typeof given === 'object' ? canonicalJson(given) : String(given)).normalize();
 }
 
-/** `vote` is for this instance. `votes` is a list or a map by slot. */
+/**
+ * Parses the votes that a promise reports, or returns null if it logs none. The key `vote` holds
+ * one vote for the line's instance, and `votes` holds a list or a map by slot.
+ */
 function votesIn(fields: Fields, position: number | null): readonly ReportedEntry[] | null {
   if (fields.has('vote')) return voteOf(fields.get('vote'), position, '/vote');
   if (!fields.has('votes')) return null;
@@ -290,7 +334,10 @@ function votesIn(fields: Fields, position: number | null): readonly ReportedEntr
   return Object.entries(given).flatMap(([slot, vote]) => voteOf(vote, Number(slot), '/votes'));
 }
 
-/** Labs log "no vote" as null or with a negative round. See also `dropInitialVotes`. */
+/**
+ * Parses one reported vote into a list of at most one entry. The list is empty for "no vote", which
+ * labs log as null or with a negative round. See also `dropInitialVotes`.
+ */
 function voteOf(
   given: unknown,
   position: number | null,

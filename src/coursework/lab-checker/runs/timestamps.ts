@@ -8,13 +8,13 @@ export function isTimeUnit(given: unknown): given is TimeUnit {
   return typeof given === 'string' && Object.hasOwn(MICROS, given);
 }
 
-/** A time with an optional date, as loggers write it. */
+/** Matches a time with an optional date, as loggers write it. */
 const STAMP =
   /(?:(\d{4}[-/]\d\d[-/]\d\d)[T ]+)?(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(Z|[+-]\d\d:?\d\d)?/;
 
 /**
- * Numbers keep their unknown unit. A date or time becomes milliseconds since 1970 or since
- * midnight. Returns null if there is none.
+ * Parses a logged timestamp, or returns null if there is none. A number is returned unchanged, in
+ * its unknown unit. A date or time becomes milliseconds since 1970 or since midnight.
  */
 export function parseTimestamp(given: unknown): number | null {
   if (typeof given === 'number') return Number.isFinite(given) && given >= 0 ? given : null;

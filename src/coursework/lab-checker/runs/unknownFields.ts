@@ -15,7 +15,10 @@ export const toUnparsedLine = (line: number, field: UnknownField): UnparsedLine 
   field,
 });
 
-/** Leaves out the statements that could be misread. One that only says less than its line stays. */
+/**
+ * Reports the statements that have unrecognized fields which matter, and removes those that could
+ * be misread as a result. A statement that merely lacks some of its line's content is kept.
+ */
 export function screenUnknownFields(given: readonly LogStatement[]): {
   statements: readonly LogStatement[];
   problems: UnparsedLine[];
@@ -27,7 +30,7 @@ export function screenUnknownFields(given: readonly LogStatement[]): {
   const slots = findVaryingFields(doubtful, 'slot').filter((name) => namesSlots(given, name));
   const statements = given.filter((it) => {
     const misleading =
-      // Without a yes or no, only its ballot tells a rejection from a promise or a vote.
+      // Without a success flag, only its ballot distinguishes a rejection from a promise or a vote.
       (isReply(it) && it.ballot === null && it.ok === null && findUnknownField(it, 'ballot')) ||
       narrow(findUnknownField(it, 'ok'), outcomes) ||
       (getPhase(it) === 1 && narrow(findUnknownField(it, 'slot'), slots));
@@ -47,7 +50,10 @@ function narrow(field: UnknownField | undefined, names: readonly string[]): Unkn
   return field !== undefined && candidates.length > 0 && { ...field, candidates };
 }
 
-/** A field that is the same in every message does not tell them apart. */
+/**
+ * Returns the names of the unrecognized fields that may hold `part` and whose text varies between
+ * messages. A field that is the same in every message cannot distinguish them.
+ */
 function findVaryingFields(statements: readonly LogStatement[], part: FieldPart): string[] {
   const [first, varying] = [new Map<string, string>(), new Set<string>()];
   for (const it of statements)
@@ -57,7 +63,11 @@ function findVaryingFields(statements: readonly LogStatement[], part: FieldPart)
   return [...varying];
 }
 
-/** Whether each proposal has a promise with its slot in this field, so that promises are per slot. */
+/**
+ * Whether this unrecognized field of the promises is a slot number, so that promises are per slot.
+ * That is assumed if every accept request has a promise with its ballot and with its slot in this
+ * field.
+ */
 function namesSlots(statements: readonly LogStatement[], field: string): boolean {
   const promised = new Set<string>();
   for (const it of statements) {

@@ -3,8 +3,8 @@ import type { RawBallot } from './ballots.ts';
 import { getPhase, isRejection, type LogStatement, type RawVote } from './statement.ts';
 
 /**
- * Reports the messages whose votes or command cannot be read, so that they are not taken to have
- * none. They stay in the run, because their ballots still count.
+ * Reports the messages whose votes or command cannot be read, so that they are not mistaken for
+ * messages that have none. They stay in the run, because their ballots still count.
  */
 export function screenUnreadContent(given: readonly LogStatement[]): {
   statements: readonly LogStatement[];
@@ -41,8 +41,9 @@ function findUnreadContent({
 }
 
 /**
- * A server that only learns a decision may store it without a ballot. Such an entry counts as a vote
- * in the first ballot that proposed its value. If there is none, the promise's votes are unknown.
+ * Turns the chosen entries that promises report without a ballot into votes. A server that only
+ * learns a decision may store it without a ballot. Such an entry counts as a vote in the first
+ * ballot that proposed its value. If there is no such ballot, the promise's votes become unknown.
  */
 function placeChosenEntries(statements: readonly LogStatement[]): readonly LogStatement[] {
   if (!statements.some(({ chosenEntries }) => chosenEntries)) return statements;

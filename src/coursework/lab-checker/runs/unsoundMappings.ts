@@ -3,15 +3,19 @@ import type { UnparsedLine } from '../lines/logEntries.ts';
 import type { ImportedAction } from '../trace.ts';
 import { isRejection, type LogStatement } from './statement.ts';
 
-// A wrong mapping makes a correct run look broken, or a broken run correct.
+// A wrong mapping of a message or field name can make a correct run look broken, or a broken run
+// look correct.
 
 interface Contradiction {
   readonly problem: UnparsedLine;
-  /** What the patterns map wrongly. */
+  /** What the user's rules map wrongly: a message part, or the kind of a message class. */
   readonly part: FieldPart | 'kind';
 }
 
-/** If a DSLabs run contradicts a mapping, leaves out every statement that rests on it. */
+/**
+ * If a DSLabs run contradicts one of the user's name mappings, removes and reports every statement
+ * that depends on that mapping.
+ */
 export function screenMappings(given: readonly LogStatement[]): {
   statements: readonly LogStatement[];
   problems: UnparsedLine[];
@@ -41,7 +45,10 @@ function findMisfit(statements: readonly LogStatement[]): Contradiction | null {
   return null;
 }
 
-/** A counter that is mapped as the slot shows when a vote names a slot that no request does. */
+/**
+ * Finds a vote for a slot that no accept request names. That indicates that the user has mapped
+ * some other counter to the slot.
+ */
 function findStraySlot(statements: readonly LogStatement[]): Contradiction | null {
   const requests = statements.filter(
     ({ kind, position }) => kind.act === 'accept' && position !== null,
@@ -68,7 +75,11 @@ const IN_OTHER_PHASE: Partial<Record<ImportedAction, ImportedAction>> = {
   accepted: 'promise',
 };
 
-/** A class seems to serve both phases if it comes in two forms, and the other phase has no class. */
+/**
+ * Finds a message class that the user has mapped to one phase but that seems to serve both. That is
+ * assumed if its messages come in two forms within one ballot, and no class is mapped to the other
+ * phase.
+ */
 function findSharedClass(statements: readonly LogStatement[]): Contradiction | null {
   const acts = new Set(statements.map(({ kind }) => kind.act));
   const firstTexts = new Map<string, string>();

@@ -6,15 +6,19 @@ export interface TypeDifference {
   readonly text: string;
   readonly line: number;
   readonly stringLine: number;
-  /** Such strings stand only on kinds of line whose every value is a string. */
+  /**
+   * Whether the logging call may have converted the value to a string. That is assumed if such
+   * strings occur only on kinds of line whose values are all strings.
+   */
   readonly mayBeStringified: boolean;
 }
 
 type LoggedValue = Pick<RawVote, 'value' | 'isString'>;
 
 /**
- * Puts quotes around each string of a JSON run that reads like one of its other values, so that the
- * two differ. If a log call may have made those strings, they stay equal, and other faults still show.
+ * Distinguishes logged values that differ only in their JSON type, such as 7 and "7", by putting
+ * quotes around the string. If the logging call may have converted the values to strings, they are
+ * left equal, so that other faults can still be found.
  */
 export function separateValueTypes(statements: readonly LogStatement[]): {
   statements: readonly LogStatement[];
@@ -46,7 +50,10 @@ export function separateValueTypes(statements: readonly LogStatement[]): {
   return { statements: quoted, difference };
 }
 
-/** Visits the strings, or else the other values. A rejection's value may be an unused field. */
+/**
+ * Calls `visit` for each logged value that is a string or, if `wantsStrings` is false, for each one
+ * that is not. Rejections are skipped, because their value may be an unused field.
+ */
 function forEachValue(
   statements: readonly LogStatement[],
   wantsStrings: boolean,

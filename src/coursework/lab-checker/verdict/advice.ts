@@ -12,7 +12,10 @@ import { adviseOnTimeout } from './timeoutAdvice.ts';
 import type { RunVerdict } from './verdict.ts';
 import type { CheckedRun } from './verdictText.ts';
 
-/** For a log that points to no particular mistake. */
+/**
+ * The usual cause of a violation, keyed by property id. It is shown if the log points to no
+ * particular mistake.
+ */
 export const USUAL_CAUSES: Readonly<Record<string, string>> = {
   'SD-promise-monotone':
     'The prepare handler does not compare the ballot with its promise, or the promise was lowered or lost.',
@@ -42,14 +45,23 @@ export interface Advice {
   readonly property: string;
   readonly rule: string;
   readonly cause: string;
-  /** Null if `cause` only lists the handlers that fit the lines. */
+  /**
+   * The code of the specific mistake that the log points to. It is null if `cause` only lists the
+   * handlers that could be at fault.
+   */
   readonly causeCode: LikelyCause['code'] | null;
-  /** When it is safe to break the rule. Null if it never is, or if it did harm here. */
+  /**
+   * The condition under which it is safe to break the rule. It is null if that is never safe, or if
+   * it led to a wrong outcome in this run.
+   */
   readonly exception: string | null;
   readonly lesson: NumberedLesson | undefined;
 }
 
-/** The rule behind a finding, its likely cause, and where to learn more, for page and terminal. */
+/**
+ * Returns the rule behind a finding, its likely cause and a lesson about it, for both the web page
+ * and the terminal.
+ */
 export function getAdvice(
   run: CheckedRun,
   finding: Finding,
@@ -71,7 +83,10 @@ export function getAdvice(
   };
 }
 
-/** Names each handler that fits the lines, the likeliest first. */
+/**
+ * Returns the text that names each message handler that could have caused the violation, the
+ * likeliest first.
+ */
 function describeHandlers(trace: ImportedTrace, violation: ImportedViolation): string {
   const usual =
     describeIgnoredPromise(trace, violation) ??
@@ -86,11 +101,14 @@ function describeHandlers(trace: ImportedTrace, violation: ImportedViolation): s
 const UNSEEN_BUGS =
   'look for a bug that stalls progress, a decided value that is not stored as it was logged, or a bug outside Paxos.';
 
-/** The lesson on the mistake that a run's notes point to, if there is one. */
+/**
+ * Returns the lesson on forgetting instances if the run's notes suggest that a peer forgot one too
+ * early.
+ */
 export const findLeadLesson = ({ leads }: RunVerdict): NumberedLesson | undefined =>
   leads.some(({ code }) => code === 'early-forgetting') ? findForgettingLesson() : undefined;
 
-/** What to do after a run that violates nothing. */
+/** Returns advice on what to do next after a run that violates no property. */
 export function getAdviceForOk({ testResult, testFailure, validity, leads }: RunVerdict): string {
   const timeout = adviseOnTimeout(testFailure);
   if (timeout) return timeout;

@@ -7,7 +7,7 @@ const REQUESTS_FOR_REPLY: Partial<Record<ImportedAction, readonly ImportedAction
   accepted: ['accept'],
   reject: ['prepare', 'accept'],
 };
-/** The replies that an accept request or a decision depends on. */
+/** Maps an accept request or a decision to the kind of reply that it depends on. */
 const REQUIRED_REPLIES: Partial<Record<ImportedAction, ImportedAction>> = {
   accept: 'promise',
   decide: 'accepted',
@@ -44,8 +44,9 @@ export function findDirectCauses({ steps }: ImportedTrace, index: number): reado
 }
 
 /**
- * One reply per acceptor, at the step's ballot. A decision has no ballot, so the latest votes are
- * used.
+ * Returns the indices of the replies that the step at `index` depends on: one per acceptor, at the
+ * step's ballot. A decision has no ballot, so the ballot of the latest accept request for its value
+ * is used.
  */
 function findReplies(
   steps: readonly ImportedStep[],
@@ -71,7 +72,10 @@ function findReplies(
   return [...found.values()].sort((a, b) => a - b);
 }
 
-/** A Multi-Paxos promise covers every slot. */
+/**
+ * Whether two steps have the same ballot and slot. A step without a slot, such as a Multi-Paxos
+ * promise, matches every slot.
+ */
 function isAboutSame(a: ImportedStep, b: ImportedStep): boolean {
   const isSamePlace = a.position === null || b.position === null || a.position === b.position;
   return isSamePlace && a.ballot !== null && b.ballot !== null && isSameBallot(a.ballot, b.ballot);
@@ -79,7 +83,10 @@ function isAboutSame(a: ImportedStep, b: ImportedStep): boolean {
 
 const MAX_HISTORY_STEPS = 60;
 
-/** The step and its transitive causes. If there are too many, the nearest are kept. */
+/**
+ * Returns the indices of a step and its transitive causes. If there are too many causes, the
+ * nearest ones are kept.
+ */
 export function getCausalHistory(trace: ImportedTrace, index: number): ReadonlySet<number> {
   const all = new Set([index]);
   for (const step of all) {

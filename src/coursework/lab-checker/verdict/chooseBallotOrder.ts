@@ -8,19 +8,19 @@ import { type ImportedStep, isNumericBallot } from '../trace.ts';
 import { findExcuse } from './finding.ts';
 import type { CheckedRun } from './verdictText.ts';
 
-/** How badly a log fits an order. */
+/** How badly a log fits one way of ordering its ballots. */
 interface Misfit {
   /** 2 for a violation, 1 for a possible one, 0 for neither. */
   readonly severity: number;
-  /** The number of lines that speak against the order. */
+  /** The number of log lines that contradict the order. */
   readonly lines: number;
 }
 
 const PERFECT_FIT: Misfit = { severity: 0, lines: 0 };
 
 /**
- * Checks all runs under the ballot order that gives the fewest findings, or the earliest of several
- * such orders. One program wrote the whole log, so its runs share the order.
+ * Checks all runs under the ballot order that gives the fewest findings, preferring the first such
+ * order in a tie. One program wrote the whole log, so its runs share the order.
  */
 export function checkInBestOrder({ runs, listOtherOrders }: ImportedLog): CheckedRun[] {
   const logsForgetting = runs.some(({ trace }) => trace.steps.some(({ act }) => act === 'forget'));
@@ -45,7 +45,11 @@ export function checkInBestOrder({ runs, listOtherOrders }: ImportedLog): Checke
   return best;
 }
 
-/** Whether another order needs a safe exception just as the best one does, and finds a bug besides. */
+/**
+ * Whether checking with another ballot order only adds a violation. That is so if the `best` order
+ * finds only violations that may be safe, and the other order finds such a violation as well as a
+ * real bug.
+ */
 function onlyAddsBlame(other: readonly CheckedRun[], best: readonly CheckedRun[]): boolean {
   const listExcused = (runs: readonly CheckedRun[]) =>
     runs.flatMap(({ checkResult: { violations } }) =>
@@ -67,15 +71,19 @@ function addMisfit(total: Misfit, { trace, checkResult: { orderFindings } }: Che
 const isLess = (a: Misfit, b: Misfit): boolean =>
   (a.severity - b.severity || a.lines - b.lines) < 0;
 
-/** A rejection in favour of a lower ballot, or a promise that reports a higher one. */
+/**
+ * Whether a step contradicts the assumed ballot order: it is a rejection in favour of a lower
+ * ballot, or a promise that reports a vote in a higher one.
+ */
 const isInverted = ({ act, ballot, promised, votes }: ImportedStep): boolean =>
   act === 'reject'
     ? compareBallots(promised ?? ballot, ballot) < 0
     : (votes?.some((vote) => compareBallots(vote.ballot, ballot) > 0) ?? false);
 
 /**
- * "2.S3" has a defined order. Only a promise or a rejection casts doubt on it, because a vote that
- * goes against it is more likely a missing guard.
+ * Whether the run's ballots are written like "2.S3", which has a defined order, and nothing casts
+ * doubt on that order. Only a promise or a rejection can, because a vote that goes against the
+ * order is more likely due to a missing check.
  */
 const hasDefinedOrder = ({ trace, checkResult }: CheckedRun): boolean =>
   checkResult.orderFindings.every(({ property }) => property !== keepsPromisesProperty.id) &&

@@ -5,20 +5,30 @@ import type { ImportedViolation, PossibleViolation } from '../properties/propert
 import type { Mention } from '../properties/sentenceParts.ts';
 import { getViolationKind } from './violationKinds.ts';
 
-/** What the card says and the diagram shows: a broken rule, the harm in the same slot, or both. */
+/**
+ * The problem that the lab checker presents for a run: a broken protocol rule, the harm (a wrong
+ * outcome, such as two chosen values) in the same slot, or both.
+ */
 export interface Finding {
-  /** The one whose line is selected. It is the rule or the harm. */
+  /** The violation whose log line is selected. It is either `rule` or `harm`. */
   readonly violation: ImportedViolation;
   readonly rule: ImportedViolation | undefined;
   readonly harm: ImportedViolation | undefined;
-  /** Null if it concerns all slots or none. */
+  /** The slot of the violation, or null if it concerns all slots or none. */
   readonly slot: number | null;
   readonly isCertain: boolean;
-  /** When it is safe to break the rule. Null if it never is, or if it did harm here. */
+  /**
+   * The condition under which it is safe to break the rule. It is null if that is never safe, or if
+   * it led to a wrong outcome in this run.
+   */
   readonly exception: string | null;
 }
 
-/** The finding about a violation, or else the leading one: the first, certain or possible, that has no excuse. */
+/**
+ * Returns the finding for the violation of `property` on `line`. If there is no such violation, it
+ * uses the run's leading violation instead, which is the first one, certain or else possible, that
+ * cannot be excused as safe.
+ */
 export function getFinding(
   { violations, possibleViolations }: TraceCheckResult,
   property?: string,
@@ -52,7 +62,10 @@ const findLeading = <T extends ImportedViolation>(found: readonly T[]): T | unde
 const ABOUT_PROPOSALS = ['SD-quorum-distinct', 'SD-P2c'];
 export const ABOUT_CHOSEN_VALUES: readonly string[] = ['SD-future', 'SD-agreement'];
 
-/** A proposal loses its excuse if another value was chosen in its slot. */
+/**
+ * Returns the condition under which a violation is safe, or null if there is none. A bad proposal
+ * cannot be excused if another value was chosen in its slot.
+ */
 export function findExcuse(
   violation: ImportedViolation,
   all: readonly ImportedViolation[],
@@ -64,7 +77,10 @@ export function findExcuse(
   return isRefuted ? null : exception;
 }
 
-/** The slot that its sentence names. The line itself may be a promise for all slots. */
+/**
+ * Returns the slot that a violation's sentence names, or else the slot of its line. The sentence
+ * comes first, because the line may be a promise for all slots.
+ */
 export const getViolationSlot = ({ sentence, slot }: ImportedViolation): number | null =>
   listMentions(sentence).find((it) => it.slot !== undefined)?.slot ?? slot;
 

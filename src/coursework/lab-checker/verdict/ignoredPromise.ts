@@ -3,7 +3,10 @@ import type { ImportedViolation } from '../properties/property.ts';
 import { citeLines } from '../properties/sentenceParts.ts';
 import { getPeerName, type ImportedStep, type ImportedTrace, isPhase2Step } from '../trace.ts';
 
-/** The promise with the highest vote that was reported to a ballot which then proposed another value. */
+/**
+ * For a ballot that ignores a chosen value, finds the promise that reported the highest vote to
+ * that ballot, if the ballot then proposed another value.
+ */
 function findIgnoredPromise(
   { steps, isMerged }: ImportedTrace,
   { property, slot, line, because }: ImportedViolation,
@@ -29,7 +32,11 @@ function findIgnoredPromise(
   return isAdopted ? undefined : highest.promise;
 }
 
-/** Null unless the log has such a promise. It may have been lost, so the proposer need not have seen it. */
+/**
+ * Returns advice that names the promise whose vote the proposer did not adopt, or null if the log
+ * has no such promise. The promise may have been lost, so the advice allows that the proposer never
+ * saw it.
+ */
 export function describeIgnoredPromise(
   trace: ImportedTrace,
   violation: ImportedViolation,
