@@ -15,7 +15,10 @@ const isLeading = (
 const formatViolation = ({ file, line, property, message }: ReportedViolation): string =>
   `${file}:${line}: ${property}: ${message}`;
 
-/** The line for standard output. Scripts rely on its first fields. */
+/**
+ * Formats the line that is printed to standard output for one checked run, or for invalid input.
+ * Scripts parse its first fields, so those must not change.
+ */
 export function formatCheckLine(line: CheckLine): string {
   if (line.verdict === 'invalid') return `invalid  ${line.file}  ${line.message}`;
   const { verdict, run, title, summary, leadingFinding, testResult } = line;
@@ -42,7 +45,10 @@ function formatExplanation(line: RunLine): string[] {
   ];
 }
 
-/** What to do next, and what was checked and assumed. */
+/**
+ * Returns the sentences that are printed to standard error below a run's verdict. They explain the
+ * verdict, suggest what to do next, and list what was checked and assumed.
+ */
 function listCheckDetails(line: CheckLine): string[] {
   if (line.verdict === 'invalid') return [];
   const { violations, reasons, checkSummary, assumptions, notes, validity } = line;
@@ -71,7 +77,10 @@ function listCheckDetails(line: CheckLine): string[] {
   return needsNumbering ? [...sentences, PEER_NUMBERING] : sentences;
 }
 
-/** Returns null if the input was invalid. */
+/**
+ * Formats the closing summary, which counts the checked runs by verdict. Returns null if the input
+ * was invalid, so that no run was checked.
+ */
 export function formatCheckTotal(lines: readonly CheckLine[]): string | null {
   const checked = lines.filter((line) => line.verdict !== 'invalid');
   const [first] = checked;

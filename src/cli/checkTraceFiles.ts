@@ -13,9 +13,12 @@ import { describeOffence, getViolationKind } from '#coursework/lab-checker/verdi
 import { readText } from './readText.ts';
 import { suggestCommand } from './suggestCommand.ts';
 
-/** What the page's card says about a run's leading finding. */
+/**
+ * The explanation of the main problem that the lab checker found in a run. The web app shows the
+ * same texts on its result card.
+ */
 interface Explanation {
-  /** Such as "Rule broken" or "Safety violated". */
+  /** The heading of the explanation, such as "Rule broken" or "Safety violated". */
   readonly title: string;
   readonly rule: string;
   readonly cause: string;
@@ -44,11 +47,14 @@ const invalidLine = (file: string, message: string): InvalidLine => {
 interface Options {
   readonly patternsFile?: string | undefined;
   readonly acceptors?: string | undefined;
-  /** The files are still being written. */
+  /** Whether the log files are still being written while they are checked. */
   readonly isGrowing?: boolean;
 }
 
-/** Checks the files as one trace. */
+/**
+ * Reads the log files, combines them into one trace and checks it. Returns one result for each run
+ * in the trace, or a single `invalid` result if the input cannot be checked.
+ */
 export async function checkTraceFiles(
   paths: readonly string[],
   { patternsFile, acceptors, isGrowing = false }: Options = {},
@@ -108,7 +114,10 @@ function openLog(name: string, isGrowing: boolean): LogSource {
   return { name, size: getSize(name), isGrowing, read: () => createReadStream(name) };
 }
 
-/** Reading reports the error if there is one. */
+/**
+ * Returns the file's size in bytes, or 0 if the file cannot be examined. The error is ignored here,
+ * because it is reported when the file is read.
+ */
 function getSize(path: string): number {
   try {
     return statSync(path).size;

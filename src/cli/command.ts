@@ -18,7 +18,7 @@ interface FileFlag {
 
 interface TextFlag {
   readonly about: string;
-  /** The value's name in the help, such as "LIST". */
+  /** The placeholder for the flag's value in the `--help` text, such as "LIST". */
   readonly takes: string;
 }
 
@@ -30,18 +30,28 @@ interface SwitchFlag {
 
 type Flag = NumberFlag | FileFlag | TextFlag | SwitchFlag;
 
-/** Usage information, apart from the file arguments and `--json`, which all commands share. */
+/**
+ * Describes a command, for parsing its arguments and for its `--help` text. `--json` and `--help`
+ * are not listed in `flags`, because all commands have them.
+ */
 interface CommandHelp {
   readonly name: string;
   readonly about: string;
   /** The arguments in the usage line. Default: "FILE…". */
   readonly operands?: string;
-  /** What the arguments are, if not files: "table". They may start with a dash, and have no wildcards. */
+  /**
+   * Set if the command's positional arguments are text rather than files. It is the noun for one
+   * argument in error messages, such as "table". Text arguments may start with a dash, and
+   * wildcards in them are not expanded.
+   */
   readonly textOperand?: string;
   readonly flags: Readonly<Record<string, Flag>>;
   /** Exit status for each verdict. */
   readonly statuses: Readonly<Record<string, number>>;
-  /** Which result line determines the exit status, if not the one with the highest. */
+  /**
+   * The phrase in `--help` that says which result determines the exit status. The default is "the
+   * highest of all".
+   */
   readonly statusRule?: string;
 }
 
@@ -51,12 +61,12 @@ export type FlagValues = Readonly<Record<string, number>>;
 export interface CliCommand<Line extends { readonly verdict: string }> extends CommandHelp {
   readonly statuses: Readonly<Record<Line['verdict'], number>>;
   readonly checkFile: (file: string, numbers: FlagValues) => Iterable<Line>;
-  /** One line of text, or several. */
+  /** Formats a result as text for the terminal. An array is printed as several lines. */
   readonly formatLine: (line: Line) => string | readonly string[];
 }
 
 interface Arguments {
-  /** With wildcards expanded. */
+  /** The positional arguments. If they are file paths, their wildcards have been expanded. */
   readonly files: readonly string[];
   readonly json: boolean;
   readonly switches: ReadonlySet<string>;
@@ -72,7 +82,10 @@ export function runCommand<Line extends { readonly verdict: string }>(command: C
   if (args) process.exitCode = checkFiles(command, args);
 }
 
-/** Returns null after printing the help or a usage error. */
+/**
+ * Parses the arguments of this process. If the user passed `--help` or invalid arguments, it prints
+ * the help or the usage error and returns null.
+ */
 export function readCommandLine(command: CommandHelp): Arguments | null {
   const read = readArguments(command, process.argv.slice(2));
   if (typeof read !== 'string') return read;
@@ -149,8 +162,8 @@ function numberOf(text: string, flag: string, { min = 0, fractions }: NumberFlag
 }
 
 /**
- * In a checkout, commands run through `npm run --silent`, which keeps npm's own output out of the
- * results.
+ * Returns the usage line of a command. When the command is run from a checkout, the line shows `npm
+ * run --silent`, which keeps npm's own output out of the results.
  */
 function usage({ name, operands = 'FILE…' }: CommandHelp): string {
   const isPackage = basename(process.argv[1] ?? '').startsWith('paxoscope');

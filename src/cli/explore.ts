@@ -26,11 +26,11 @@ import { type FlagValues, runCommand } from './command.ts';
 import { readScenarioFile } from './readScenarioFile.ts';
 
 /**
- * Losses are not separate steps by default: a message that is never delivered is equivalent to a
- * dropped one.
+ * The default bounds of a search. They allow no message losses, because a message that the search
+ * never delivers is already equivalent to a lost one.
  */
 const DEFAULTS = { seconds: 60, timeouts: 2 } as const satisfies SearchBounds;
-/** Cuts off an endless script before the search starts. */
+/** The time for which the search runs in one call of `exploration.run`, in milliseconds. */
 const SLICE_MS = 200;
 
 interface ResultLine {
@@ -45,10 +45,17 @@ interface ResultLine {
   readonly asIfRight?: true;
   readonly from?: number;
   readonly tryFrom?: number;
-  /** The bounds that go with `tryFrom`, where they differ. */
+  /**
+   * The search bounds to suggest together with `tryFrom`, the suggested value of `--from`. They are
+   * set if the script itself violates safety, and are derived from the events that led to that
+   * violation.
+   */
   readonly tryBounds?: SearchBounds;
   readonly bounds?: SearchBounds;
-  /** The event of the script that already violates safety; no search was run. */
+  /**
+   * The number of the event at which the scenario's own script already violates safety. If it is
+   * set, no search was run.
+   */
   readonly violatedAt?: number;
   readonly scope?: {
     readonly start: string;
@@ -121,8 +128,9 @@ function explore(file: string, { from, ...given }: FlagValues): ResultLine {
 }
 
 /**
- * Finds an event of the script from which the same search, with the same bugs enabled, would be
- * informative.
+ * Returns a better value for `--from` after a search that proved nothing, for example because it
+ * never triggered a bug. It looks for another event of the script, with the same bugs enabled, from
+ * which a short search gives an informative result.
  */
 function findBetterStart(request: ExploreRequest, from: number): number | undefined {
   const { scenario, snapshot } = request;
@@ -152,7 +160,12 @@ function summarize(finding: SearchResult) {
   };
 }
 
-/** @param length the number of events played, if the search started before the end of the script */
+/**
+ * Returns the `violated` and `counterexample` fields of the result, or no fields if the search
+ * found no violation. The counterexample is a scenario that replays the violation.
+ * @param length the number of events that were played before the search, or null if the search
+ *   started at the end of the script
+ */
 function getCounterexampleFields(
   { scenario, snapshot }: ExploreRequest,
   { violated, run }: SearchResult,

@@ -3,7 +3,10 @@ import { resolve, sep } from 'node:path';
 import { isGradeReport } from './gradeReport.ts';
 import { readText } from './readText.ts';
 
-/** Whether writing to `out` would destroy one of the inputs, or a file in an input folder. */
+/**
+ * Whether writing to `out` would destroy one of the inputs, or a file in an input folder. An
+ * earlier report of the `grade` command may be overwritten.
+ */
 export function wouldOverwriteInput(out: string, inputs: readonly string[]): boolean {
   const target = getRealPath(out);
   if (target === null) return false;
@@ -18,7 +21,10 @@ export function wouldOverwriteInput(out: string, inputs: readonly string[]): boo
 export const isSameFile = (a: string, b: string): boolean =>
   (getRealPath(a) ?? resolve(a)) === (getRealPath(b) ?? resolve(b));
 
-/** Follows symbolic links and corrects the letter case. Null if there is no such file. */
+/**
+ * Returns the canonical path of a file, with symbolic links resolved and the letter case as it is
+ * on disk. Returns null if there is no such file.
+ */
 function getRealPath(path: string): string | null {
   try {
     return realpathSync.native(path);
@@ -27,7 +33,7 @@ function getRealPath(path: string): string | null {
   }
 }
 
-/** Writes UTF-8. Returns an error message, or null. */
+/** Writes the lines to the file `out` as UTF-8. Returns an error message, or null on success. */
 export function writeLines(out: string, lines: readonly string[]): string | null {
   try {
     writeFileSync(out, lines.map((line) => `${line}\n`).join(''));

@@ -8,7 +8,10 @@ import { IDENTITY_KEYS } from './submissions/identity.ts';
 
 export type GradeLine = SubmissionSource & Grade;
 
-/** Links begin alike, and end in their checksum. */
+/**
+ * Shortens a submission's name for printing if it is a long link. The end is kept, because all
+ * links begin alike and differ in the checksum at their end.
+ */
 const shortenLink = (file: string): string =>
   isLink(file) && file.length > 60 ? `${file.slice(0, 40)}…${file.slice(-12)}` : file;
 
@@ -24,7 +27,10 @@ export function formatTextLine(line: GradeLine): string {
 
 const COLUMNS = ['student', 'verdict', 'actions', 'par', 'message', 'file', 'row'];
 
-/** The header and one row per line. Without the byte-order mark, Excel garbles accented names. */
+/**
+ * Formats the grades as CSV: a header, and then one row for each grade. The header starts with a
+ * byte-order mark, because Excel garbles accented names without one.
+ */
 export function formatCsv(lines: readonly GradeLine[]): string[] {
   const hasIdentities = lines.some((line) => IDENTITY_KEYS.some((key) => line[key]));
   const columns = hasIdentities ? [...COLUMNS, ...IDENTITY_KEYS] : COLUMNS;
@@ -34,7 +40,10 @@ export function formatCsv(lines: readonly GradeLine[]): string[] {
   ];
 }
 
-/** A text that a spreadsheet would run as a formula gets a leading apostrophe. */
+/**
+ * Formats one grade as a CSV row. A cell that a spreadsheet would run as a formula is escaped with
+ * a leading apostrophe.
+ */
 function formatCsvLine(line: GradeLine, columns: string[]): string {
   const isNamedByFile = line.row === undefined && !isLink(line.file);
   const student = line.student ?? (isNamedByFile ? basename(line.file) : '');

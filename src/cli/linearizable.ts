@@ -21,7 +21,10 @@ interface ResultLine {
 const DEFAULT_SECONDS = 30;
 const NO_EFFECTIVE_CALLS = 'no call took effect, so there was nothing to check';
 
-/** Uses a monotonic clock. */
+/**
+ * Returns the seconds that have passed since `start`, a reading of the monotonic clock
+ * `process.hrtime.bigint()`.
+ */
 function secondsSince(start: bigint): number {
   return Number(process.hrtime.bigint() - start) / 1e9;
 }

@@ -13,7 +13,7 @@ interface SearchLine extends TimeBounds {
   readonly file: string;
   readonly verdict: 'pass' | 'fail' | 'inconclusive';
   readonly message: string;
-  /** The number of faults in each solution; null if none was found. */
+  /** The number of faults in each of the shortest solutions, or null if no solution was found. */
   readonly fewestFaults: number | null;
   readonly maxFaults: number;
   readonly runs: number;
@@ -24,18 +24,25 @@ type ResultLine = SearchLine | { file: string; verdict: 'invalid'; message: stri
 
 const DEFAULT_FAULTS = 3;
 const DEFAULT_SECONDS = 60;
-/** How much more time for faults is suggested when nothing was found. */
+/**
+ * When no solution is found, the command suggests a longer time window for faults (`--within`).
+ * This is how much longer, in milliseconds.
+ */
 const FURTHER_MS = 100;
 
 interface SearchResult {
-  /** The number of faults that the search had got to. */
+  /** The number of faults per run that the search was trying when it ended. */
   readonly faultCount: number;
   readonly solutions: readonly (readonly Deviation[])[];
   readonly runs: number;
   readonly isOutOfTime: boolean;
 }
 
-/** Judges the runs with no fault, then those with one, and so on until some solve the puzzle. */
+/**
+ * Searches for the solutions of a puzzle that need the fewest faults. It tries the run without
+ * faults, then all runs with one fault, and so on, until it finds solutions, passes `maxFaults` or
+ * runs out of time.
+ */
 function findShortest(
   run: Run,
   maxFaults: number,

@@ -9,10 +9,12 @@ import { runCommand } from './command.ts';
 interface ResultLine {
   readonly table: string;
   readonly verdict: 'reachable' | 'unreachable' | 'invalid';
-  /** Null for an invalid table. */
+  /** Whether Paxos can reach the acceptor states in the table, or null if the table is invalid. */
   readonly reachable: boolean | null;
   readonly message: string;
-  /** The table as it was read, such as `1:x,none,2:y`. */
+  /**
+   * The table of votes as the parser understood it, in a normalized form such as `1:x,none,2:y`.
+   */
   readonly read?: string;
   readonly notes?: readonly string[];
 }

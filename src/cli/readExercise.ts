@@ -49,7 +49,8 @@ function readHomeworkLink(text: string): Exercise | string {
   const resolved = resolveLinkScenario(decoded.link, null);
   if (!resolved.ok) return formatParseError(resolved);
   const exercise = toExercise(resolved.scenario);
-  // A student's link may have another goal, so it must not set the standard.
+  // A student's link is refused here. It may have a different goal, so it must not define the
+  // exercise.
   const isAttempt = typeof exercise !== 'string' && path.length > exercise.setup.length;
   return isAttempt ? `this link is an attempt: ${EXPECTED}` : exercise;
 }

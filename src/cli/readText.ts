@@ -5,8 +5,10 @@ import { createDecoder, type DecodedText, decodeText } from '#lib/decodeText';
 import { suggestCommand } from './suggestCommand.ts';
 
 /**
- * Reads a command's input file. Stops just past the size limit, so huge files and endless pipes are
- * refused at once. For a file of another kind, names the right command.
+ * Reads a command's input file as text. It stops just past the size limit, so huge files and
+ * endless pipes are refused at once.
+ * @param expected the kind of file that the command takes. If the file is of another kind, the
+ *   error names the command that handles it.
  */
 export function readText(file: string, expected?: 'scenario' | 'history'): DecodedText {
   let bytes: Uint8Array;

@@ -4,7 +4,7 @@ import { listWatchedFiles } from '../../bin/watchedFiles.mjs';
 import { printCheckLine } from './checkOutput.ts';
 import { type CheckLine, checkTraceFiles } from './checkTraceFiles.ts';
 
-// A thread of `paxoscope watch` that prints each run's verdict whenever it changes.
+// A worker thread of `paxoscope watch` that prints each run's verdict whenever it changes.
 
 const { paths, ...options } = workerData as {
   paths: string[];
@@ -13,10 +13,16 @@ const { paths, ...options } = workerData as {
 };
 
 const POLL_MS = 300;
-/** Files are reread from the start, so the thread then idles for this multiple of the time it took. */
+/**
+ * After each check, the thread sleeps for this multiple of the time that the check took. This
+ * limits CPU use, because every check rereads the log files from the start.
+ */
 const IDLE_FACTOR = 2;
 
-/** Leaves out the counts, which change with every line. */
+/**
+ * Returns a string that summarizes a run's result, so that `watch` can detect when the result has
+ * changed. It leaves out the counts of events, which change with every new log line.
+ */
 function getFinding(line: CheckLine): string {
   if (line.verdict === 'invalid') return line.message;
   const { verdict, title, violations, reasons, testResult, notes, validity } = line;

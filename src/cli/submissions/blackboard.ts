@@ -3,19 +3,31 @@ import type { Entry } from './entries.ts';
 import { createIdentity, type Identity } from './identity.ts';
 import { openEntry } from './openEntry.ts';
 
-/** A student's latest attempt in an export of Blackboard. */
+/** A student's latest submission in an assignment export from the Blackboard course platform. */
 interface BlackboardAttempt {
   readonly identity: Identity;
-  /** What the names of its entries begin with. */
+  /**
+   * The prefix that the names of all files of this submission share:
+   * `ASSIGNMENT_USER_attempt_TIME`.
+   */
   readonly prefix: string;
   readonly files: readonly Entry[];
-  /** It holds the text that the student typed, which may be a link. */
+  /**
+   * The receipts that Blackboard wrote for this submission. A receipt is a `.txt` file that
+   * includes any text the student typed, which may be a link.
+   */
   readonly receipts: readonly Entry[];
 }
 
-/** `ASSIGNMENT_USER_attempt_TIME`, then `.txt` for the receipt, or the name of a file. */
+/**
+ * Matches a file name in a Blackboard export. It begins with `ASSIGNMENT_USER_attempt_TIME`,
+ * followed by `.txt` for Blackboard's receipt, or by `_` and the name of an uploaded file.
+ */
 const FILE_NAME = /^(([^_]*_.+?)_attempt_\d{4}(?:-\d\d){5})(?:(\.txt$)|_)/;
-/** A receipt begins with "Name: Ann Lee (alee)", in the language of the course. */
+/**
+ * Captures the student's name and user name from the start of a Blackboard receipt, such as "Name:
+ * Ann Lee (alee)". The label before the colon is in the language of the course.
+ */
 const RECEIPT_NAME = /^[^:\n]{1,40}:(.{1,200})\(([^()\s]+)\)/;
 
 const getAttemptPrefix = ({ name }: Entry): string | undefined => FILE_NAME.exec(name)?.[1];
@@ -24,7 +36,10 @@ const isReceipt = ({ name }: Entry): boolean => FILE_NAME.exec(name)?.[3] !== un
 
 export const isFromBlackboard = ({ name }: Entry): boolean => FILE_NAME.test(name);
 
-/** Finds each student's latest attempt among the entries that are named as Blackboard names them. */
+/**
+ * Finds each student's latest submission in a Blackboard export. Files whose names do not follow
+ * Blackboard's pattern are ignored.
+ */
 export async function findBlackboardAttempts(
   entries: readonly Entry[],
 ): Promise<BlackboardAttempt[]> {
@@ -43,7 +58,11 @@ export async function findBlackboardAttempts(
   return attempts;
 }
 
-/** Both the assignment and the user name may contain underscores, so only a receipt tells them apart for certain. */
+/**
+ * Returns a student's user name and full name, read from Blackboard's receipt file. The prefix
+ * `ASSIGNMENT_USER` is ambiguous, because both parts may contain underscores. Without a matching
+ * receipt, the text after the last underscore is taken as the user name.
+ */
 async function identify(prefix: string, receipt: Entry | undefined): Promise<Identity> {
   const content = receipt && (await openEntry(receipt));
   const [, name, id] = (content?.kind === 'text' && RECEIPT_NAME.exec(content.text)) || [];

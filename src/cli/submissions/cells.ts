@@ -9,7 +9,10 @@ const LINK_CELL = /^ *"?([a-z]+:\/\/|#).*run(=|%)/i;
 
 export const hasText = (cells: Cells): boolean => cells.some((cell) => cell !== '');
 
-/** Matches each cell that begins with a quotation mark. Its group is set if the cell also ends with one. */
+/**
+ * Returns a pattern that matches each CSV cell that begins with a quotation mark. Its capture group
+ * is set only if the cell is properly quoted, which means that it also ends with a quotation mark.
+ */
 function getQuotePattern(delimiter: string): RegExp {
   const plain = `[^${delimiter}\\r\\n]`;
   const quoted = `("[^"]*(?:""[^"]*)*") *(?!${plain})`;
@@ -18,8 +21,9 @@ function getQuotePattern(delimiter: string): RegExp {
 }
 
 /**
- * A quotation mark that does not enclose a whole cell is text. It is escaped first, because the
- * library would read on to the next one, in any row.
+ * Parses CSV text into rows of trimmed cells. A quotation mark that does not enclose a whole cell
+ * is treated as ordinary text. It is escaped before parsing, because the CSV library would
+ * otherwise read on to the next quotation mark, even in a later row.
  */
 export function parseRecords(text: string, delimiter: string, maxRows: number): Cells[] {
   const escaped = text.replace(
@@ -32,7 +36,10 @@ export function parseRecords(text: string, delimiter: string, maxRows: number): 
   }).map((cells) => cells.map((cell) => cell.trim()));
 }
 
-/** The one that leaves the fewest rows in one piece. */
+/**
+ * Guesses the delimiter of CSV text. It picks the candidate that leaves the fewest rows with only
+ * one cell.
+ */
 export function detectDelimiter(text: string): string {
   const unsplit = DELIMITERS.map(
     (delimiter) =>
@@ -42,8 +49,9 @@ export function detectDelimiter(text: string): string {
 }
 
 /**
- * Looks for quotation marks that leave it open where a row ends.
- * @returns why the rows cannot be told apart, or else the readings to point out
+ * Checks CSV text for quotation marks that make it unclear where a row ends.
+ * @returns an error message if the rows cannot be separated reliably, and otherwise a list of
+ *   warnings about lines that were joined into one row
  */
 export function checkQuotes(
   text: string,
@@ -54,7 +62,9 @@ export function checkQuotes(
   if (width === null) return [];
   const lines = text.split(LINE_BREAK);
   const pattern = getQuotePattern(delimiter);
-  /** Reads each line as if it were a row. */
+  /**
+   * Splits the lines `from` to `to` into cells, treating each non-blank line as a row of its own.
+   */
   const readLines = (from: number, to: number): Cells[] =>
     lines
       .slice(from, to + 1)
@@ -78,7 +88,8 @@ export function checkQuotes(
     } else if (last > first && cell.includes(delimiter)) {
       const rows = readLines(first, last);
       const areRows = rows.every(({ length }) => length === width);
-      // Prose has commas and semicolons, so those can add up by chance.
+      // Prose contains commas and semicolons, so with those delimiters the number of cells can
+      // match by chance.
       if (haveLinksInOneColumn(rows) || (areRows && !',;'.includes(delimiter)))
         return `${mark} is closed only on line ${last + 1}, which would join several rows: remove it`;
       if (areRows) notes.push(`${mark} joins it with line ${last + 1}; check that this is one row`);
@@ -89,7 +100,10 @@ export function checkQuotes(
 
 const countLineBreaks = (text: string): number => text.split(LINE_BREAK).length - 1;
 
-/** Null for a table of one column. */
+/**
+ * Returns the most common number of cells in a row, ignoring rows with a single cell. Returns null
+ * if the table has only one column.
+ */
 function getUsualWidth(records: readonly Cells[]): number | null {
   const counts = new Map<number, number>();
   for (const { length } of records)

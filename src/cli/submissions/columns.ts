@@ -2,7 +2,8 @@ import { range } from 'd3-array';
 import type { Cells } from './cells.ts';
 import type { Identity } from './identity.ts';
 
-// Tells what the columns of a class list hold, by their headers or, in any language, their contents.
+// Works out what the columns of a class list hold, from their headers or else from their contents,
+// which works in any language.
 
 export const RUN = /run(=|%(25)*3D|-3D|&#)|"format"+\s*:/i;
 
@@ -13,7 +14,7 @@ const OTHER_HEADER =
 const ID_HEADER =
   /^((your|student|user|sis|login)[ _]?){0,2}(id([ _]?number)?|number|no|login|user[ _]?name|sid|matrikel(nummer|nr)|identifier)\W*$/i;
 const EMAIL = /^[^\s@]+@[^\s@.]+\.[^\s@]+$/;
-/** A time of day, or a date in digits. */
+/** Matches a short text that contains a time of day or a numeric date. */
 const TIME = /^(?=.{0,60}$).*(\d:\d\d|\d[./-]\d\d?[./-]\d)/;
 
 export const isStudentHeader = (cell: string): boolean =>
@@ -25,7 +26,11 @@ const getColumn = (rows: readonly Cells[], column: number): string[] =>
 const isMostly = (cells: Cells, pattern: RegExp): boolean =>
   cells.filter((cell) => pattern.test(cell)).length > cells.length / 2;
 
-/** Whether a cell is a known header, or stands above addresses or times without being one. */
+/**
+ * Whether a row of a class list looks like its header row. It does if one of its cells is a known
+ * header such as "Name", or is above a column of email addresses or times but is not an address or
+ * time itself.
+ */
 export const looksLikeHeader = (cells: Cells, rowsBelow: readonly Cells[]): boolean =>
   cells.some((cell, column) => {
     const below = getColumn(rowsBelow, column);
@@ -33,7 +38,11 @@ export const looksLikeHeader = (cells: Cells, rowsBelow: readonly Cells[]): bool
     return cell !== '' && [EMAIL, TIME].some((kind) => !kind.test(cell) && isMostly(below, kind));
   });
 
-/** The columns that say who a student is. A time or a serial number alone does not. */
+/**
+ * Returns the indexes of the columns of a class list that identify the student, such as names or
+ * email addresses. A timestamp or a serial number alone is avoided, because it does not say who the
+ * student is.
+ */
 export function findNameColumns(header: Cells, rows: readonly Cells[]): number[] {
   const width = Math.max(...rows.map(({ length }) => length), header.length);
   const columns = Array.from({ length: width }, (_, column) => getColumn(rows, column));
@@ -54,8 +63,9 @@ export function findNameColumns(header: Cells, rows: readonly Cells[]): number[]
 }
 
 /**
- * The columns that hold the parts of a student's identity. A name may be spread over several.
- * @param studentColumns those that `findNameColumns` gives
+ * Returns the indexes of the columns of a class list that hold the student's id, name and email
+ * address. A name may be spread over several columns.
+ * @param studentColumns the result of `findNameColumns`
  */
 export function findIdentityColumns(
   header: Cells,

@@ -7,13 +7,16 @@ import { readAtMost } from '../readText.ts';
 export type Entry = FileEntry | FolderEntry;
 
 interface NamedEntry {
-  /** As printed, such as `export.zip/ann.txt`. */
+  /**
+   * The path that is printed in the results. It can lead into a zip file, as in
+   * `export.zip/ann.txt`.
+   */
   readonly path: string;
   readonly name: string;
 }
 
 export interface FileEntry extends NamedEntry {
-  /** The number of zip files and mails around it. */
+  /** The number of zip files and emails in which this file is nested. */
   readonly depth: number;
   read(): Buffer | Promise<Buffer>;
 }
@@ -22,7 +25,10 @@ interface FolderEntry extends NamedEntry {
   list(): readonly Entry[];
 }
 
-/** Its message is printed as it is. */
+/**
+ * The error for a file that is deliberately not read, for example because it is too large. Its
+ * message is shown to the user without a prefix.
+ */
 export class RefusedFile extends Error {}
 
 export const MIB = 2 ** 20;
@@ -32,14 +38,17 @@ export function checkSize(bytes: number, max = MAX_FILE_BYTES): void {
   if (bytes > max) throw new RefusedFile(`expected at most ${max / MIB} MiB`);
 }
 
-/** Hidden files, and what operating systems and Office leave in folders. */
+/**
+ * Whether a name belongs to a hidden file, or to a file that operating systems and Office leave in
+ * folders, such as `Thumbs.db`.
+ */
 export const isClutter = (name: string): boolean =>
   /^(\.|~\$|(__MACOSX|Thumbs\.db|desktop\.ini)$)/i.test(name);
 
 export const byName = (a: NamedEntry, b: NamedEntry): number =>
   a.name.localeCompare(b.name, 'en', { numeric: true });
 
-/** Whether folders leave out this file. */
+/** Decides whether a file is left out when its folder is listed. */
 export type IsSkipped = (path: string) => boolean;
 
 export function getFileSystemEntry(path: string, isSkipped: IsSkipped): Entry {
@@ -55,7 +64,10 @@ export function getFileSystemEntry(path: string, isSkipped: IsSkipped): Entry {
   return { path, name, list };
 }
 
-/** What cannot be examined counts as a file, so that reading it reports the cause. */
+/**
+ * Returns what kind of file system object is at `path`. A path that cannot be examined counts as a
+ * file, so that the later attempt to read it reports the cause.
+ */
 function getKind(path: string): 'file' | 'folder' | 'pipe or device' {
   try {
     const stats = statSync(path);

@@ -8,31 +8,41 @@ import { type Content, openEntry } from './openEntry.ts';
 import { groupByStudent, groupMoodleFolders, isFromMoodle, type StudentFiles } from './students.ts';
 import { readClassTable } from './table.ts';
 
-/** Says whose submission this is. A file that is named on the command line has only `file`. */
+/**
+ * Says where a submission comes from and which student it belongs to. If the submission is a single
+ * file named on the command line, only `file` is set.
+ */
 export interface SubmissionSource extends Identity {
   readonly file: string;
   readonly row?: number;
   readonly student?: string;
 }
 
-/** All that one student handed in. */
+/** Everything that one student handed in. */
 export interface Submission {
   readonly source: SubmissionSource;
   readonly parts: readonly SubmissionPart[];
 }
 
-/** Receives an assumption that the instructor should check. */
+/**
+ * A callback that reports an assumption made while reading the submissions, so that the instructor
+ * can check it.
+ */
 type Note = (text: string) => void;
 
 const MAX_ENTRIES_PER_STUDENT = 1000;
 
-/** A link is only decoded, never fetched. */
+/**
+ * Whether a command-line argument is a link rather than a file path. A link contains the run
+ * itself, so it is only decoded and never fetched.
+ */
 export const isLink = (argument: string): boolean =>
   /^[a-z]+:\/\/|#.*run(=|%3D)/i.test(argument) && !existsSync(argument);
 
 /**
- * Splits the arguments of `grade` into students. A folder or zip file is a class, with one student
- * per entry. So are arguments that name all entries of a folder, as `submissions/*` does.
+ * Yields one submission for each student in the arguments of the `grade` command. A folder or zip
+ * file is treated as a whole class, with one student for each entry. Arguments that name all
+ * entries of a folder, as `submissions/*` does, are also treated as a class.
  */
 export async function* findSubmissions(
   args: readonly string[],
@@ -98,8 +108,10 @@ async function openAll(entries: readonly Entry[]): Promise<Content> {
 }
 
 /**
- * One student, unless the content is a class list.
- * @param isClass false if the file is known to be one student's, whose name a single row then leaves as it is
+ * Yields the submissions in an opened file or folder: one for each row if it is a class list (a
+ * table of students), and otherwise just one.
+ * @param isClass false if the file is known to belong to one student. A table with a single row
+ *   then keeps the name in `source` instead of using the name in the row.
  */
 async function* readStudents(
   source: SubmissionSource,
@@ -124,7 +136,11 @@ async function* readStudents(
   }
 }
 
-/** Refuses a table in a code page if its rows name the students, since their names would be garbled. */
+/**
+ * Reads a text as a class list, like `readClassTable`. If the text is in a legacy code page and the
+ * students' names would come from its rows, this returns an error message, because the names would
+ * be garbled.
+ */
 function readTable(
   file: string,
   { text, encodingError }: Extract<Content, { kind: 'text' }>,

@@ -4,14 +4,20 @@ const MARKUP = /<(html|body|meta|div|p|a|pre|span|br|wbr|td|li)(\s|\/?>)|&(#x?[\
 const LINE_ELEMENTS = new Set(['br', 'div', 'p', 'pre', 'li', 'tr']);
 const RUN = /run(=|%|-3D)|"format"/;
 
-/** Keeps no stack of open elements, whose upkeep is quadratic in their depth. */
+/**
+ * An HTML parser that treats every element as empty, so that it keeps no stack of open elements.
+ * Maintaining that stack takes time that is quadratic in the nesting depth.
+ */
 class FlatParser extends Parser {
   protected override isVoidElement(): boolean {
     return true;
   }
 }
 
-/** Turns HTML into its text, followed by its attribute values. Any other text is returned as it is. */
+/**
+ * Converts HTML to its text, followed by its attribute values, which include the targets of links.
+ * Text that is not HTML is returned unchanged.
+ */
 export function stripHtml(source: string): string {
   if (/^\s*\{/.test(source) || !MARKUP.test(source)) return source;
   const [texts, attributes]: [string[], string[]] = [[], []];

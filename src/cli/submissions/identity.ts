@@ -1,6 +1,9 @@
-/** What joins a result to a gradebook. Each part is present only if the export gives it. */
+/**
+ * The details that identify a student, for matching a grade to a row in a gradebook. Each field is
+ * present only if the course platform's export provides it.
+ */
 export interface Identity {
-  /** The platform's id or user name. */
+  /** The student's id or user name on the course platform. */
   readonly id?: string;
   readonly name?: string;
   readonly email?: string;
@@ -8,7 +11,7 @@ export interface Identity {
 
 export const IDENTITY_KEYS = ['id', 'name', 'email'] as const;
 
-/** Leaves out the parts that are empty. */
+/** Creates a student's `Identity`, leaving out the fields that are empty or undefined. */
 export const createIdentity = ({
   id,
   name,

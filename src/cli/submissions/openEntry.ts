@@ -16,7 +16,10 @@ export type Content =
   | {
       readonly kind: 'text';
       readonly text: string;
-      /** Set if letters beyond ASCII were lost. That cannot harm a link, but garbles a name. */
+      /**
+       * The decoding error if non-ASCII characters were lost while decoding the file, or null. The
+       * loss cannot damage a link, but it garbles a student's name.
+       */
       readonly encodingError: string | null;
     }
   | { readonly kind: 'unread'; readonly reason: string };
@@ -25,7 +28,10 @@ const MAX_MAIL_DEPTH = 3;
 
 const unread = (reason: string): Content => ({ kind: 'unread', reason });
 
-/** Never throws, so that one student's file cannot end the grading. */
+/**
+ * Reads a submitted file or folder and classifies its content. A failure is returned as `unread`
+ * content and never thrown, so that one student's file cannot abort the grading.
+ */
 export async function openEntry(entry: Entry): Promise<Content> {
   try {
     return 'list' in entry ? toFolder(entry.list(), 'folder') : await openFile(entry);
@@ -54,7 +60,8 @@ async function openFile(file: FileEntry): Promise<Content> {
   const encodingError = decoded.ok ? null : decoded.reason;
   if (!otherFormat && isUnmarkedUtf16(text)) return unread(UNMARKED_UTF16);
   if (otherFormat || text.includes('\0')) {
-    // Some of these formats keep a link as it is, and a text may have the wrong extension.
+    // Some of these formats store a link as plain text, and a text file may have the wrong
+    // extension.
     const hasRun = /^\s*\{\s*"/.test(text) || findRunLinks(text, 1).intact.length > 0;
     if (!hasRun) return unread(otherFormat ?? 'this is not text, a zip file or a mail');
   }

@@ -7,28 +7,41 @@ import { type Entry, RefusedFile } from './entries.ts';
 import { createIdentity, type Identity } from './identity.ts';
 import { openEntry } from './openEntry.ts';
 
-/** The entries of a class's folder that one student handed in. */
+/** The files and folders that one student handed in, out of those of the whole class. */
 export interface StudentFiles {
-  /** The path of the only entry, or a pattern for several. */
+  /**
+   * The path to print for this submission. If there are several entries, it is a wildcard pattern
+   * that matches them.
+   */
   readonly file: string;
-  /** Undefined unless the export of a course platform names the student. */
+  /**
+   * The label for the student in the results. It is undefined unless the files come from a course
+   * platform's export that names the student.
+   */
   readonly student?: string;
   readonly identity?: Identity;
   readonly entries: readonly Entry[];
 }
 
 interface Owner {
-  /** What the entry's name begins with. */
+  /**
+   * The start of the entry's file name, which the course platform added to identify the student.
+   */
   readonly prefix: string;
   readonly student: string;
   readonly identity: Identity;
 }
 
-/** Moodle exports a student's online text and files separately. Its default group has no number. */
+/**
+ * Matches the name of a file or folder in a Moodle export, and captures the student's name and
+ * number. Moodle exports a student's online text and files as separate entries. The number is
+ * optional, because Moodle's default group has none.
+ */
 const MOODLE_NAME = /^((.+?)(?:_(\d+))?)_assignsubmission_/;
 /**
- * `NAME_[LATE_]USERID_`, then a file's id and name, or the page with a link or text. A group's name
- * may end in a short number, as `team_1` does.
+ * Matches a file name in a Canvas export. It begins with `NAME_[LATE_]USERID_`, followed by an
+ * uploaded file's id and name, or by `link.html` or `text.html`. The name of a group may end in a
+ * short number, as `team_1` does.
  */
 const CANVAS_NAME =
   /^((?:([^\p{Lu}\s.]+?(?:_\d{1,2})?)_(?:LATE_|late_)?(\d+)|(?:LATE_)?(anon_[A-Za-z\d]{5}))_)(?:\d+_.|((?:link|text)\.html$))/u;
@@ -36,7 +49,11 @@ const GRADESCOPE_METADATA = 'submission_metadata.yml';
 
 export const isFromMoodle = ({ name }: Entry): boolean => MOODLE_NAME.test(name);
 
-/** Splits a class into students: one per entry, unless it is an export of a course platform. */
+/**
+ * Groups the files and folders of a whole class by student. Each entry counts as one student,
+ * unless the entries are an export from a course platform (Gradescope, Blackboard, Moodle or
+ * Canvas).
+ */
 export async function groupByStudent(entries: readonly Entry[]): Promise<StudentFiles[]> {
   const metadata = entries.find(({ name }) => name === GRADESCOPE_METADATA);
   if (metadata) return groupGradescope(metadata, entries);
@@ -46,7 +63,11 @@ export async function groupByStudent(entries: readonly Entry[]): Promise<Student
   return [...(await groupBlackboard(entries)), ...groupByOwner(others, getOwner)];
 }
 
-/** A student is named after the first file, or after the receipt if there is none. */
+/**
+ * Groups the files of a Blackboard export by student, keeping only each student's latest
+ * submission. A student is labelled with the name of their first uploaded file, or with the name of
+ * Blackboard's receipt if they uploaded nothing.
+ */
 async function groupBlackboard(all: readonly Entry[]): Promise<StudentFiles[]> {
   return (await findBlackboardAttempts(all)).map(({ identity, prefix, files, receipts }) => {
     const entries = [...files, ...receipts];
@@ -56,7 +77,10 @@ async function groupBlackboard(all: readonly Entry[]): Promise<StudentFiles[]> {
   });
 }
 
-/** Among arguments that are not a whole class, only a student's folders from Moodle belong together. */
+/**
+ * Groups command-line arguments by student when they do not make up a whole class. Only the Moodle
+ * folders of the same student are merged, and every other entry forms its own group.
+ */
 export const groupMoodleFolders = (entries: readonly Entry[]): StudentFiles[] =>
   groupByOwner(entries, (entry) => ('list' in entry ? getMoodleOwner(entry) : null));
 
@@ -76,7 +100,7 @@ function groupByOwner(
     const owner = getOwner(first);
     if (!owner) return { file: first.path, entries: own };
     const { prefix, student, identity } = owner;
-    // Two downloads of Canvas may differ in the mark for a late submission.
+    // In two Canvas downloads, a student's file names may differ in the `LATE_` marker.
     const isAlike = own.every(({ name }) => name.startsWith(prefix));
     const pattern = isAlike ? `${prefix}*` : `*${student.replace(/_(?=[^_]*$)/, '*_')}_*`;
     const file = own.length > 1 ? getSiblingPath(first, pattern) : first.path;
@@ -96,9 +120,11 @@ function getCanvasOwner(entry: Entry): Owner | null {
 }
 
 /**
- * `hw_2_101_ann.txt` and `hw_2_102_bo.txt` fit Canvas's pattern too, but are two students. In a real
- * export, most entries fit, no two names share a user id, and the names vary. One name alone needs
- * another sign: a page, a late mark, or a long id and no two files of one type.
+ * Whether the entries are an export from Canvas. Matching its name pattern is not enough, because
+ * `hw_2_101_ann.txt` and `hw_2_102_bo.txt` match too but belong to two students. In a real export,
+ * most entries match, no two student names share a user id, and there are several names. If there
+ * is only one name, more evidence is needed: a `link.html` or `text.html` page, a `LATE_` marker,
+ * or a long id and no two files of the same type.
  */
 function isCanvasExport(entries: readonly Entry[]): boolean {
   const matches = entries.flatMap(({ name }) => {
@@ -126,10 +152,16 @@ const submitterSchema = v.object({
   ':sid': v.optional(v.string()),
   ':email': v.optional(v.string()),
 });
-/** By the name of a submission's folder or file. */
+/**
+ * The schema of Gradescope's `submission_metadata.yml`. It maps the name of each submission's
+ * folder or file to the students who submitted it.
+ */
 const metadataSchema = v.record(v.string(), v.object({ ':submitters': v.array(submitterSchema) }));
 
-/** Each member of a group gets the group's files. */
+/**
+ * Groups the files of a Gradescope export by student, using its metadata file. Each member of a
+ * group submission gets all of the group's files.
+ */
 async function groupGradescope(metadata: Entry, all: readonly Entry[]): Promise<StudentFiles[]> {
   const entries = all.filter((entry) => entry !== metadata);
   const submitters = await readSubmitters(metadata);
@@ -158,7 +190,10 @@ const toRefused = (sibling: Entry, name: string, reason: string): Entry => ({
 
 type Submitters = Map<string, Pick<StudentFiles, 'student' | 'identity'>[]>;
 
-/** Students get ids only if the export has any, or if two of them share a name. */
+/**
+ * Returns the students of each submission in Gradescope's metadata. Their identities include an id
+ * only if the export has student ids, or if two students have the same name.
+ */
 function identifySubmitters(submissions: v.InferOutput<typeof metadataSchema>): Submitters {
   const groups = Object.entries(submissions).map(([name, submission]) => ({
     name,
@@ -185,7 +220,9 @@ function identifySubmitters(submissions: v.InferOutput<typeof metadataSchema>): 
   );
 }
 
-/** Returns the students of each submission, or an error message. */
+/**
+ * Reads Gradescope's metadata file. Returns the students of each submission, or an error message.
+ */
 async function readSubmitters(metadata: Entry): Promise<Submitters | string> {
   const content = await openEntry(metadata);
   if (content.kind !== 'text') return content.kind === 'unread' ? content.reason : 'expected YAML';

@@ -10,7 +10,7 @@ import {
 import { createIdentity, type Identity } from './identity.ts';
 
 export interface StudentRow {
-  /** From 1, as in a spreadsheet. */
+  /** The number of the row, counted from 1 as in a spreadsheet. */
   readonly row: number;
   readonly student: string;
   readonly identity: Identity;
@@ -19,7 +19,10 @@ export interface StudentRow {
 
 export interface ClassTable {
   readonly rows: readonly StudentRow[];
-  /** Assumptions that the instructor should check. */
+  /**
+   * The assumptions made while reading the table, such as which row is the header. They are printed
+   * for the instructor to check.
+   */
   readonly notes: readonly string[];
 }
 
@@ -29,9 +32,10 @@ const MAX_TITLE_ROWS = 20;
 const CODE_FENCE = /^```\w*$/;
 
 /**
- * Reads a class list with one student per row. A file of another name than `.csv` or `.tsv` must
- * clearly be a table.
- * @returns null if this is no table of links or recordings, or a message if it cannot be read
+ * Reads a class list, which is a CSV table with one student's submission in each row. If the file's
+ * extension is not `.csv` or `.tsv`, its content must clearly be a table.
+ * @returns the table, null if the text is not a table of links or recorded runs, or an error
+ *   message if it cannot be read
  */
 export function readClassTable(file: string, text: string): ClassTable | string | null {
   const isNamedTable = /\.[ct]sv$/i.test(file);
@@ -55,7 +59,7 @@ export function readClassTable(file: string, text: string): ClassTable | string 
 }
 
 const hasRun = (cells: Cells): boolean => cells.some((cell) => RUN.test(cell));
-/** A link or a recording, without words around it. */
+/** Whether a cell contains only a link or a recorded run in JSON, with no other words around it. */
 const isOnlyRun = (cell: string): boolean => RUN.test(cell) && /^(\{|\S*$)/.test(cell);
 
 function isClearlyTable(records: readonly Cells[], delimiter: string): boolean {
@@ -65,7 +69,10 @@ function isClearlyTable(records: readonly Cells[], delimiter: string): boolean {
   return delimiter === '\t' ? !header.includes('') : looksLikeHeader(header, rows);
 }
 
-/** A title or a question may quote the homework link, which makes it no student's row. */
+/**
+ * Replaces the links in a table's title and header rows with "…". A title or a form's question may
+ * quote the homework link, and its row must not be mistaken for a student's submission.
+ */
 function withoutHeaderLinks(records: readonly Cells[]): readonly Cells[] {
   for (const [index, cells] of records.slice(0, MAX_TITLE_ROWS).entries()) {
     const isTitle = !hasText(cells.slice(1));
@@ -81,7 +88,10 @@ function withoutHeaderLinks(records: readonly Cells[]): readonly Cells[] {
   return records;
 }
 
-/** Labels stand in the first column, as in "Name, Ann" above "Link, https://…". */
+/**
+ * Whether the table is a form filled in by one student rather than a class list. Such a form has
+ * its labels in the first column, as in a row "Name, Ann" above a row "Link, https://…".
+ */
 function isOneStudentsForm(records: readonly Cells[]): boolean {
   const [[label = ''] = [], other] = records.filter(hasRun);
   return !other && /^(link|url|attempt|answer|solution)$|:$/i.test(label);
@@ -119,7 +129,10 @@ function findStudents(file: string, records: readonly Cells[]): ClassTable | nul
   return { rows, notes: [...notes, ...describeRepeats(file, rows)] };
 }
 
-/** Whether the first or the last attempt counts is the instructor's decision. */
+/**
+ * Returns a note for each student who has several rows in the table. Every row is graded, because
+ * the instructor decides whether the first or the last submission counts.
+ */
 const describeRepeats = (file: string, rows: readonly StudentRow[]): string[] =>
   groups(rows, ({ student }) => student)
     .filter(([student, own]) => student !== '' && own.length > 1)

@@ -1,9 +1,15 @@
 interface Format {
   readonly name: string;
   readonly extensions: RegExp;
-  /** Matches the file's beginning, read as Latin-1. */
+  /**
+   * Recognizes the format by its magic number. It is matched against the first bytes of the file,
+   * read as Latin-1.
+   */
   readonly signature?: RegExp;
-  /** Matches a top-level name, if the format is a zip file. */
+  /**
+   * For a format that is a zip file inside, this matches the name of a top-level entry that
+   * identifies the format.
+   */
   readonly zipEntry?: RegExp;
   readonly advice?: string;
 }
@@ -39,7 +45,10 @@ const describe = (format: Format | undefined): string | undefined =>
   format &&
   `this is ${format.name}, which is not read: ${format.advice ?? 'save it as plain text'}`;
 
-/** The error for a file of a format that is not read; undefined for any other file. */
+/**
+ * Returns the error message for a file in a format that the grader cannot read, such as PDF or
+ * Word. Returns undefined for any other file.
+ */
 export function describeUnreadFormat(name: string, bytes?: Buffer): string | undefined {
   const head = bytes?.toString('latin1', 0, 8) ?? '';
   return describe(
@@ -48,7 +57,11 @@ export function describeUnreadFormat(name: string, bytes?: Buffer): string | und
   );
 }
 
-/** The same for an office document that has lost its extension, from the names in its zip file. */
+/**
+ * Recognizes an office document that has lost its extension from the top-level names in its zip
+ * file, and returns the error message for that unsupported format. Returns undefined for any other
+ * zip file.
+ */
 export function describeOfficeZip(names: readonly string[]): string | undefined {
   if (!names.includes('[Content_Types].xml') && !names.includes('mimetype')) return undefined;
   return describe(FORMATS.find(({ zipEntry }) => names.some((name) => zipEntry?.test(name))));

@@ -12,18 +12,24 @@ import {
   RefusedFile,
 } from './entries.ts';
 
-/** For a zip file on the disk, and for one inside a zip file or a mail. */
+/**
+ * The size limits for a zip file, indexed by nesting depth. The first entry is for a zip file on
+ * disk, and the second for one inside another zip file or an email.
+ */
 const LIMITS = [
   { entries: 10_000, unpackedBytes: MAX_ZIP_BYTES },
   { entries: 1000, unpackedBytes: 20 * MIB },
 ];
-/** Deeper folders are joined to the file's name. */
+/**
+ * The maximum depth of folders that is kept from a zip file. The names of deeper folders become
+ * part of the file's name.
+ */
 const MAX_FOLDER_DEPTH = 20;
 
 interface Member {
-  /** The rest of its path. */
+  /** The segments of the zip member's path, relative to the folder that is being listed. */
   readonly names: readonly string[];
-  /** Null for a folder. */
+  /** Unpacks the member's content. It is null if the member is a folder. */
   readonly read: FileEntry['read'] | null;
 }
 
@@ -57,7 +63,10 @@ export async function listZip(file: FileEntry, bytes: Buffer): Promise<readonly 
   return toEntries(members, file.path, file.depth + 1);
 }
 
-/** macOS writes names in UTF-8 without saying so. */
+/**
+ * Decodes the file name of a zip entry. It tries UTF-8 first, because macOS writes names in UTF-8
+ * without setting the flag that declares it.
+ */
 function decodeName({ fileNameRaw, generalPurposeBitFlag, extraFields }: yauzl.Entry): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(fileNameRaw);

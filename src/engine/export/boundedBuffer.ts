@@ -1,19 +1,31 @@
 import { MAX_FILE_BYTES } from '../scenario/format/limits.ts';
 
-/** An export that exceeds its size limit is truncated at the end. */
+/**
+ * The text of an exported run, and how much of the run it covers. An export that would exceed its
+ * size limit is truncated at the end.
+ */
 export interface ExportResult {
   readonly text: string;
-  /** Number of entries written (events of the run or of the client history), out of `of`. */
+  /**
+   * The number of entries that were written, out of the total in `of`. An entry is an event of the
+   * run, or an event of the client history in a Jepsen export.
+   */
   readonly told: number;
   readonly of: number;
 }
 
-/** In UTF-8. Equals the import limit, so that exports can be read back. */
+/**
+ * The size limit of an export, in bytes of UTF-8. It equals the import limit, so that every export
+ * can be read back.
+ */
 export const MAX_EXPORT_BYTES = MAX_FILE_BYTES;
 
 /** A string builder with a size limit. */
 export interface BoundedBuffer {
-  /** Returns false and adds nothing if the piece does not fit. */
+  /**
+   * Appends the piece and returns true. If the piece would exceed the size limit, it adds nothing
+   * and returns false.
+   */
   add(piece: string): boolean;
   text(): string;
 }

@@ -7,7 +7,10 @@ import { formatMessageLabel, formatStepTitle } from './labels.ts';
 import { iterateSteps, type RecordedRun, type StepWithBefore } from './recordedRun.ts';
 import { toSingleLine, truncateWithDigest } from './truncate.ts';
 
-/** One entry of the Trace Event Format. `ts` and `dur` are in microseconds, like virtual time. */
+/**
+ * One entry of Chrome's Trace Event Format. `ts` and `dur` are in microseconds, like the
+ * simulator's virtual time.
+ */
 export interface ChromeTraceEvent {
   readonly name: string;
   readonly ph: 'X' | 'M' | 'b' | 'e' | 's' | 'f' | 'i';
@@ -17,15 +20,24 @@ export interface ChromeTraceEvent {
   readonly dur?: Micros;
   readonly cat?: string;
   readonly id?: number;
-  /** Binds the end of a flow to the enclosing slice. */
+  /**
+   * The Trace Event Format's "binding point". `'e'` attaches the end of a flow (an arrow) to the
+   * slice that encloses it.
+   */
   readonly bp?: 'e';
-  /** Gives an instant event process scope. */
+  /**
+   * The scope of an instant event in the Trace Event Format. `'p'` makes the event apply to the
+   * whole process rather than one thread.
+   */
   readonly s?: 'p';
   readonly args?: object;
 }
 
 const PID = 1;
-/** Steps take no time, but a slice needs a duration for arrows to attach to it. */
+/**
+ * The duration given to each simulation step in a Chrome trace, in microseconds. Steps take no
+ * virtual time, but a slice needs a duration for arrows to attach to it.
+ */
 const STEP_DURATION_US = 1;
 
 const HEADER_RESERVE_BYTES = 2_000;
@@ -88,12 +100,18 @@ function threadsOf({ nodes, clerks }: ClusterWorld): ChromeTraceEvent[] {
   return [named('process_name', { name: 'Cluster' }), ...threads];
 }
 
-/** Messages that have a sending slice. Manually duplicated ones have none. */
+/**
+ * The ids of the messages whose sending step was written as a slice, so that an arrow can start
+ * there. A duplicate that the user created has no such slice.
+ */
 type InFlightIds = ReadonlySet<number>;
 
 function createTracer({ wires: envelopes }: ClusterWorld) {
   const inFlight = new Set<number>(envelopes.map(({ id }) => id));
-  /** Since when a node has been down or paused. */
+  /**
+   * The nodes that are currently crashed or paused, each with the name of that state and the time
+   * at which it began.
+   */
   const away = new Map<Address, { readonly name: string; readonly since: Micros }>();
 
   function eventsOf(step: StepWithBefore): ChromeTraceEvent[] {
@@ -102,7 +120,9 @@ function createTracer({ wires: envelopes }: ClusterWorld) {
     return [...downtimeSlice(step), ...sliceOf(step), ...lossesOf(step), ...life];
   }
 
-  /** Updates the tracer's state once a step has been written. */
+  /**
+   * Updates the messages in flight and the crashed or paused nodes after a step has been written.
+   */
   function note({ event, outcome }: StepWithBefore): void {
     if (outcome.node !== null)
       for (const { wire: envelope, fate } of outcome.posted)
@@ -112,13 +132,19 @@ function createTracer({ wires: envelopes }: ClusterWorld) {
     if (event.type === 'pause') away.set(event.node, { name: 'paused', since: event.at });
   }
 
-  /** The slice for a crash or pause is written when it ends. A crash may end a pause. */
+  /**
+   * Returns the slice for the period in which a node was crashed or paused, if this step ends that
+   * period. A crash can also end a pause.
+   */
   function downtimeSlice({ event }: StepWithBefore): ChromeTraceEvent[] {
     const gone = endsDowntime(event) && away.get(event.node);
     return gone ? [slice(event.node, gone.name, gone.since, event.at - gone.since)] : [];
   }
 
-  /** Closes the messages still in flight and the nodes still down at the end of the run. */
+  /**
+   * Returns the trace events for everything that is still unfinished at the end of the run: the
+   * messages in flight or held, and the nodes that are crashed or paused.
+   */
   function openAt({ now, wires: open, held }: ClusterWorld): ChromeTraceEvent[][] {
     const slices = [...away].map(([node, { name, since }]) => [
       slice(node, name, since, now - since),
@@ -160,7 +186,8 @@ function lossesOf({ event, outcome }: StepWithBefore): ChromeTraceEvent[] {
 type ClusterEnvelope = Envelope<ClusterMessage>;
 
 /**
- * Writes all of a message's events when it ends, so that a truncated file has no unmatched ones.
+ * Returns the trace events for a message that has just been received or lost. They are all written
+ * at that point, so that a truncated file never has a begin event without its end.
  */
 function messageEvents(
   envelope: ClusterEnvelope,

@@ -9,12 +9,18 @@ import {
 } from './recordedRun.ts';
 import { toSingleLine } from './truncate.ts';
 
-/** Milliseconds with exactly three decimals ("12.345"), so that columns line up. */
+/**
+ * Formats a step's virtual time as milliseconds with exactly three decimals ("12.345"), so that
+ * columns line up.
+ */
 export function formatStepTime(step: Pick<StepWithBefore, 'event'>): string {
   return microsToMs(step.event.at).toFixed(3);
 }
 
-/** One readable line per event, with its number, time and node. */
+/**
+ * Exports a run as plain text. Each event gets one line with its number, time, node and
+ * description.
+ */
 export function writeEventLog(
   run: RecordedRun,
   describe: StepDescriber,

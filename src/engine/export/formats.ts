@@ -2,13 +2,13 @@ import type { WRITERS } from './writers.ts';
 
 export interface ExportFormat {
   readonly id: keyof typeof WRITERS;
-  /** Menu label. */
+  /** The name of the format in the export menu. */
   readonly title: string;
   /** One sentence on what the format is for. */
   readonly summary: string;
   readonly extension: string;
   readonly type: string;
-  /** Only available for runs with clerks. */
+  /** Set if the format is available only for runs that have clerks (key/value clients). */
   readonly needsClerks?: true;
 }
 

@@ -10,7 +10,10 @@ import { formatEntryLabel, formatMessageLabel, formatStepTitle } from './labels.
 import { iterateSteps, type RecordedRun, type StepWithBefore } from './recordedRun.ts';
 import { toSingleLine } from './truncate.ts';
 
-/** Mermaid's default `maxTextSize`. */
+/**
+ * The size limit of a Mermaid export. It equals Mermaid's default `maxTextSize`, above which
+ * Mermaid refuses to draw a diagram.
+ */
 export const MAX_MERMAID_BYTES = 50_000;
 
 const TRUNCATION_NOTE_BYTES = 100;
@@ -45,7 +48,8 @@ function linesOf(step: StepWithBefore, whole: string): string[] {
 }
 
 /**
- * Notes for calls, faults and manual actions. Timers get none, since the arrows show their effect.
+ * Returns the Mermaid note for a step that is a call, a fault or a manual action. Deliveries, drops
+ * and timers get no note, because the arrows already show their effect.
  */
 function noteOf(step: StepWithBefore, whole: string): string[] {
   const { event } = step;
@@ -92,7 +96,7 @@ function arrow({ from, to, message }: Envelope, how: DeliveryResult | LossReason
   return `${formatAddress(from)}${line}${head}${formatAddress(to)}: ${escaped(formatMessageLabel(message) + why)}`;
 }
 
-/** Notes for values newly chosen or decided. */
+/** Returns the Mermaid notes for the values that were chosen or decided in this step. */
 function factsIn({ before, after }: StepWithBefore, whole: string): string[] {
   const place = getProtocol(after.protocol).slotName;
   return changedKeys(before.facts.instances, after.facts.instances).flatMap((position) => {
@@ -116,9 +120,9 @@ function note(over: string, text: string): string {
 }
 
 /**
- * Encodes everything but letters, digits and plain punctuation as numeric entities, so that text
- * cannot end a line or start a comment, directive or markup. A colon without a following space
- * could be read as a style.
+ * Escapes text for a Mermaid diagram. Everything but letters, digits and plain punctuation becomes
+ * a numeric entity, so that the text cannot end a line or start a comment, a directive or markup. A
+ * colon without a following space is escaped too, because Mermaid could read it as a style.
  */
 function escaped(text: string): string {
   return toSingleLine(text).replace(UNSAFE, (sign) => `#${sign.codePointAt(0)};`);

@@ -9,8 +9,8 @@ export interface RecordedStep {
 }
 
 /**
- * A finished run, the input of every export. The page builds it from a branch, the CLI from a
- * scenario.
+ * A finished run with all its steps, which is the input of every export. The web app builds it from
+ * a branch of the run's history, and the CLI builds it by playing a scenario.
  */
 export interface RecordedRun {
   readonly scenario: Scenario;

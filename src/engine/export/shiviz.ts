@@ -17,13 +17,16 @@ import { toSingleLine } from './truncate.ts';
 /** ShiViz's parser expression: an event on one line, its host and vector clock on the next. */
 const PARSER = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';
 
-/** For each node, the number of its events that causally precede the owner's latest event. */
+/**
+ * A vector clock. For each node, it counts that node's events that causally precede the event that
+ * has this clock.
+ */
 type VectorClock = ReadonlyMap<Address, number>;
 
 /**
- * Exports each event of a server or clerk with its vector clock. The first line is the parser
- * expression; the second, the delimiter between runs, is empty. Network-only events have no host
- * and are omitted.
+ * Exports a run as a ShiViz log, which has each event of a server or clerk with its vector clock.
+ * The first line is ShiViz's parser expression. The second line is the delimiter between runs, and
+ * is empty. Events that concern only the network have no host and are omitted.
  */
 export function writeShiViz(
   run: RecordedRun,
@@ -49,8 +52,9 @@ export function writeShiViz(
 }
 
 /**
- * Writes a start event for every node, so that all appear. Some send messages before the first
- * event.
+ * Writes a start event for every node, so that ShiViz shows all nodes. Messages that were sent
+ * before the run's first event get the clock of their sender's start event. Returns false if the
+ * buffer is full.
  */
 function begin({ initial }: RecordedRun, buffer: BoundedBuffer, clocks: Clocks): boolean {
   const { nodes, clerks, wires: envelopes } = initial.world;
@@ -62,7 +66,10 @@ function begin({ initial }: RecordedRun, buffer: BoundedBuffer, clocks: Clocks):
   return all;
 }
 
-/** Crashes and pauses also count as events of their node. */
+/**
+ * Returns the node to which ShiViz attributes a step, or null if the step concerns only the
+ * network. Crashing, pausing and resuming count as events of the affected node.
+ */
 function hostOf({ event, outcome }: StepWithBefore): Address | null {
   if (outcome.node !== null) return outcome.node;
   return event.type === 'crash' || event.type === 'pause' || event.type === 'resume'
@@ -70,7 +77,7 @@ function hostOf({ event, outcome }: StepWithBefore): Address | null {
     : null;
 }
 
-/** Id of the message that triggered the step. */
+/** Returns the id of the message that was received in this step, or null if none was. */
 function causeOf({ outcome }: StepWithBefore): number | null {
   return outcome.ended?.how === 'received' ? outcome.ended.wire.id : null;
 }
@@ -82,7 +89,7 @@ function entry(text: string, address: Address, clock: VectorClock): string {
 
 interface Clocks {
   tick(node: Address, cause: number | null): VectorClock;
-  /** A message carries the clock of the event that sent it. */
+  /** Attaches the sender's current vector clock to the message with the id `envelope`. */
   carry(envelope: number, from: Address): void;
   send(step: StepWithBefore, host: Address | null): void;
 }
@@ -107,7 +114,10 @@ function createClocks(): Clocks {
     carried.set(envelope, present.get(from) ?? new Map());
   }
 
-  /** A manual duplicate carries the clock of the original, since its sender did nothing. */
+  /**
+   * Attaches a vector clock to each message that the step put in flight. A duplicate that the user
+   * created gets the original message's clock, because the sender did not act again.
+   */
   function send({ event, outcome }: StepWithBefore, host: Address | null): void {
     const original = event.type === 'duplicate' ? carried.get(event.wire) : undefined;
     for (const { wire: envelope, fate } of outcome.posted) {

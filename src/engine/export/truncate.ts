@@ -1,12 +1,18 @@
 import { digestToHex, EMPTY_DIGEST, updateDigest } from '#lib/digest';
 import { formatThousands } from '#protocols/shared/ruleText';
 
-/** Longer values are truncated, since they would be repeated in every state of a file. */
+/**
+ * The maximum length of a value in an export. Longer values are truncated, because they would be
+ * repeated in every state of a file.
+ */
 const MAX_VALUE_LENGTH = 200;
 const PREFIX_LENGTH = 60;
 const MAX_LINE_LENGTH = 500;
 
-/** Appends the length and a digest to a truncated text, so that different texts stay different. */
+/**
+ * Truncates a long text and appends its length and a digest, so that different texts stay
+ * different. A short text is returned unchanged.
+ */
 export function truncateWithDigest(text: string): string {
   if (text.length <= MAX_VALUE_LENGTH) return text;
   const print = digestToHex(updateDigest(EMPTY_DIGEST, text));
@@ -24,7 +30,10 @@ function wellFormed(text: string): string {
   return text.replace(/\p{Cs}/gu, '\uFFFD');
 }
 
-/** Never splits a surrogate pair. */
+/**
+ * Returns at most the first `length` UTF-16 code units of the text, without splitting a surrogate
+ * pair.
+ */
 function head(text: string, length: number): string {
   return text.slice(0, length).replace(/[\uD800-\uDBFF]$/, '');
 }

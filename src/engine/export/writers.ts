@@ -9,7 +9,10 @@ import { writeShiViz } from './shiviz.ts';
 
 export type Writer = (run: RecordedRun, describe: StepDescriber) => ExportResult;
 
-/** The writer of each export format. The page downloads them at the first export. */
+/**
+ * The function that writes each export format. The web app loads this module lazily, at the first
+ * export.
+ */
 export const WRITERS = {
   itf: (run) => writeItf(run),
   'jepsen-json': (run) => writeJepsenJson(run),

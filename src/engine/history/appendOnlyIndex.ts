@@ -1,29 +1,33 @@
 import { bisectLeft } from 'd3-array';
 
-/** In ascending order. */
+/** Positions of items in a list, in ascending order. */
 export type ListIndexes = readonly number[];
 
 interface ListIndex<K> {
-  /** How many items have been examined. */
+  /** The number of items at the start of the list that have been indexed so far. */
   noted: number;
   readonly places: Map<K, number[]>;
 }
 
-/** For each list that began as a copy, the original and the number of items that were copied. */
+/**
+ * Maps each list that began as a copy of another list to that original list and the number of items
+ * that were copied.
+ */
 const ORIGINS = new WeakMap<readonly unknown[], readonly [readonly unknown[], number]>();
 
 /**
- * Records that a list is so far a copy of the beginning of another. Its indexes then take those
- * items from the original's indexes, instead of examining them again.
+ * Records that `copy` currently holds the same items as the start of `original`. An index of `copy`
+ * (see `createAppendOnlyIndex`) then reuses the original's index for those items, instead of
+ * examining them again.
  */
 export function noteCopy<T>(copy: readonly T[], original: readonly T[]): void {
   ORIGINS.set(copy, [original, copy.length]);
 }
 
 /**
- * Indexes append-only lists, such as those of a trace. Each item is examined once, however many
- * lookups follow.
- * @param keyOf returns null to leave an item out
+ * Creates a function that groups the positions of an append-only list's items by key. The result is
+ * cached for each list and extended as the list grows, so each item is examined only once.
+ * @param keyOf returns an item's key, or null to leave the item out
  */
 export function createAppendOnlyIndex<T, K>(
   keyOf: (item: T) => K | null,

@@ -12,32 +12,57 @@ import { getMessageSlot } from '../snapshot/messageTitles.ts';
 import type { RunTrace, TracedMessage } from './runTrace.ts';
 import type { MarkedStep, SlotEvent } from './slotTrace.ts';
 
-/** One server's ballot in one slot, or its election. An event that has not happened is infinite. */
+/**
+ * The record of one server's try to get a value chosen in one slot with one ballot, or to be
+ * elected leader with one ballot. The fields that end in `At` are event indexes, and are `Infinity`
+ * if the event has not happened.
+ */
 export interface Attempt {
   readonly server: Address;
-  /** Null for an election. */
+  /**
+   * The slot in which the server tries to get a value chosen, or null if the attempt is a leader
+   * election.
+   */
   readonly slot: number | null;
   readonly ballot: Ballot;
-  /** The event of its first prepare or accept. */
+  /** The index of the event in which the server sent the attempt's first prepare or accept. */
   readonly startedAt: number;
-  /** The ids of the client's request and of the replica's proposal that led to it, in that order. */
+  /**
+   * The ids of the messages that led to this attempt, if any: the client's request, and then the
+   * replica's proposal.
+   */
   readonly triggerIds: readonly number[];
   readonly followsTimeout: boolean;
-  /** Some server had decided the slot when it began. */
+  /** Whether some server had already decided the slot when this attempt began. */
   readonly isRedundant: boolean;
-  /** What the server wanted, and what it sent in its accepts at `proposedAt`. */
+  /**
+   * The value that the server wanted to get chosen. `value` is the one that it actually sent in its
+   * accepts at the event `proposedAt`, and may have been adopted from another ballot.
+   */
   readonly ownValue: Value | null;
   readonly value: Value | null;
   readonly proposedAt: number;
-  /** The events at which its prepares and accepts arrived or were lost, without resends and delayed ones. */
+  /**
+   * The indexes of the events at which this attempt's prepares and accepts arrived or were lost.
+   * Resent and delayed messages are left out.
+   */
   readonly landings: readonly number[];
-  /** When an acceptor first rejected it for a higher ballot. */
+  /**
+   * The index of the event at which an acceptor first rejected this attempt because of a higher
+   * ballot.
+   */
   readonly rejectedAt: number;
-  /** When the server had the votes of a majority, or became leader. */
+  /**
+   * The index of the event at which the server had collected the votes of a majority, or became
+   * leader.
+   */
   readonly succeededAt: number;
 }
 
-/** A majority has accepted a value in one ballot. */
+/**
+ * The record that a value was chosen: at the event `eventIndex`, a majority had accepted it in one
+ * ballot.
+ */
 export interface TracedChoice {
   readonly slot: number;
   readonly ballot: Ballot;
@@ -48,11 +73,17 @@ export interface TracedChoice {
 type Recorded = Pick<RunTrace, 'attempts' | 'choices'>;
 
 interface AttemptTracer extends Recorded {
-  /** @param events what the step has added to the slot events */
+  /**
+   * Updates the attempts and the chosen values with the next step of the run.
+   * @param events the slot events (such as proposals and decisions) that this step produced
+   * @param messages all messages of the run so far
+   */
   append(step: MarkedStep, events: readonly SlotEvent[], messages: readonly TracedMessage[]): void;
 }
 
-/** Bounds the search for the request behind a replica's proposal. */
+/**
+ * How many earlier messages are searched for the client request that led to a replica's proposal.
+ */
 const MAX_MESSAGES_SINCE_REQUEST = 100;
 
 const UNFINISHED = {
@@ -73,7 +104,10 @@ const getKey = (slot: number | null, ballot: Ballot | null): string =>
 const getMessageKey = (message: ClusterMessage): string =>
   getKey(getMessageSlot(message), getMessageBallot(message));
 
-/** The attempt as it stood after an event. */
+/**
+ * Returns the attempt as it was just after the event `eventIndex`, without anything that happened
+ * to it later.
+ */
 export function getAttemptAt(attempt: Attempt, eventIndex: number): Attempt {
   const keepIfPast = (at: number): number => (at <= eventIndex ? at : Infinity);
   return {
@@ -86,7 +120,7 @@ export function getAttemptAt(attempt: Attempt, eventIndex: number): Attempt {
   };
 }
 
-/** Servers may campaign before the first event. */
+/** Returns the leader elections that servers started at startup, before the run's first event. */
 export const listInitialAttempts = (notables: RunTrace['notables']): readonly Attempt[] =>
   notables.flatMap(({ kind, server, ballot }) => {
     if (kind !== 'elect' || !ballot) return [];
@@ -95,7 +129,10 @@ export const listInitialAttempts = (notables: RunTrace['notables']): readonly At
     return { ...UNFINISHED, server, slot: null, ballot, startedAt: 0, succeededAt };
   });
 
-/** Goes on from what was recorded up to an event. */
+/**
+ * Creates the recorder that tracks what becomes of each ballot as a run advances. It starts with
+ * the records in `earlier`, cut back to the event `lastEvent`.
+ */
 export function createAttemptTracer(earlier: Recorded, lastEvent: number): AttemptTracer {
   const attempts = earlier.attempts
     .filter(({ startedAt }) => startedAt <= lastEvent)
@@ -205,7 +242,11 @@ export function createAttemptTracer(earlier: Recorded, lastEvent: number): Attem
 const findProposedValue = (events: readonly SlotEvent[], slot: number | null): Value | null =>
   events.filter((one) => one.kind === 'proposal').find((one) => one.slot === slot)?.value ?? null;
 
-/** A PMMC leader need not be a replica, so it may announce a decision without recording it. */
+/**
+ * Whether the attempt's own server finds out in this step that its slot is decided. Sending a
+ * decision message also counts, because a PMMC leader need not be a replica and may announce a
+ * decision without recording it.
+ */
 function concludes(
   { outcome }: MarkedStep,
   events: readonly SlotEvent[],

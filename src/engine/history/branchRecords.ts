@@ -12,20 +12,32 @@ export interface BranchRecords {
   snapshotAt(eventIndex: number): Snapshot | undefined;
 }
 
-/** Selects a server's roles for one instance. `seq` is null if its roles cover all slots. */
+/**
+ * Selects the roles (acceptor, proposer and so on) that one server has for the Paxos instance
+ * `seq`. `seq` is null in a protocol whose roles cover all slots.
+ */
 export interface RoleScope {
   readonly server: Address;
   readonly seq: number | null;
 }
 
-/** The instance that a server's roles belong to in `slot`; null if they cover all slots. */
+/**
+ * Returns the Paxos instance whose roles handle `slot`, which in basic Paxos is the slot itself.
+ * Returns null for a protocol with a leader, whose roles cover all slots.
+ */
 export const getRoleInstance = (protocol: ProtocolName, slot: number): number | null =>
   getProtocol(protocol).hasLeader ? null : slot;
 
-/** These exist once on a server, even if its other roles exist once for each instance. */
+/**
+ * The roles that exist only once on a server, even in a protocol whose other roles exist once for
+ * each instance.
+ */
 const SERVER_WIDE_ROLES: readonly string[] = ['library', 'replica'];
 
-/** The explanations that these roles gave for an event, in order. */
+/**
+ * Returns the explanations (the rules that fired, with their facts) that the selected roles of a
+ * server reported for one event, in order.
+ */
 export function getScopeExplanations(
   { server, seq }: RoleScope,
   record: ClusterOutcome | undefined,
@@ -45,7 +57,10 @@ export function getFiredRules(
   return getScopeExplanations(scope, recordAt(eventIndex)).map(({ rule }) => rule);
 }
 
-/** `acceptor` for `acceptor.promise`. Log rules belong to the learner. */
+/**
+ * Returns the role that a rule id belongs to, such as `acceptor` for `acceptor.promise`. The
+ * `log.*` rules belong to the learner.
+ */
 export function getRuleRole(rule: string): string {
   const role = rule.slice(0, rule.indexOf('.'));
   return role === 'log' ? 'learner' : role;

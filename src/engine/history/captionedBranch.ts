@@ -3,7 +3,10 @@ import type { Run } from '../scenario/run.ts';
 import type { RecordedCaption, RecordedQuestion } from '../scenario/sharing/record/scriptWriter.ts';
 import type { Branch } from './branch.ts';
 
-/** `order` sorts the slides and questions at the same event index. */
+/**
+ * The position of a slide or question in a lesson that is being edited. `order` sorts the slides
+ * and questions that have the same event index.
+ */
 export interface DraftPosition {
   readonly eventIndex: number;
   readonly order: number;
@@ -13,10 +16,10 @@ export type DraftSlide = RecordedCaption & DraftPosition;
 
 export type DraftQuestion = RecordedQuestion & DraftPosition;
 
-/** The current branch, as the lesson editor sees it. */
+/** The current branch of a run, with the slides and questions that the lesson editor needs. */
 export interface CaptionedBranch {
   readonly run: Run;
-  /** The script's own slides on this branch. */
+  /** The slides of the scenario's script that this branch has reached, without the user's edits. */
   readonly slides: readonly DraftSlide[];
   readonly questions: readonly DraftQuestion[];
   idAt(eventIndex: number): SnapshotId | undefined;

@@ -7,17 +7,27 @@ import type { BranchEntry, BranchTree } from './branchTree.ts';
 
 interface ReplayedTree {
   readonly tree: BranchTree;
-  /** Why a branch ended early; null if none did. */
+  /**
+   * The reason why one of the branches could not be replayed to its end, or null if all were
+   * replayed completely.
+   */
   readonly stopped: string | null;
 }
 
 export interface TreeCopier {
   copy(tree: BranchTree): BranchTree<RunPath>;
-  /** Leaves any of the branches as the current one. */
+  /**
+   * Rebuilds a tree of branches from its portable copy by replaying each branch. Afterwards any of
+   * those branches may be the current one, so the caller must switch to the one it wants.
+   */
   replay(tree: BranchTree<RunPath>): Generator<unknown, ReplayedTree, void>;
 }
 
-/** The trees of an undo history share most of their branches, so each is converted only once. */
+/**
+ * Creates a converter between a run's tree of branches and a portable copy, in which each branch is
+ * a list of actions to replay. Results are cached per branch, because every undo step has its own
+ * tree and those trees share most of their branches.
+ */
 export function createTreeCopier(branch: Branch): TreeCopier {
   const copies = new WeakMap<BranchEntry, BranchEntry<RunPath>>();
   const originals = new WeakMap<BranchEntry<RunPath>, BranchEntry>();
@@ -45,13 +55,16 @@ export function createTreeCopier(branch: Branch): TreeCopier {
   };
 }
 
-/** The number of actions with which both paths begin. */
+/** Returns the number of leading actions that two branches have in common. */
 export function countSharedActions(a: RunPath, b: RunPath): number {
   const first = a.deviations.findIndex((one, i) => !isJsonEqual(one, b.deviations[i]));
   return first < 0 ? a.deviations.length : first;
 }
 
-/** Makes the path the current branch, and replays only what they do not share. */
+/**
+ * Makes `path` the current branch. It keeps the events that `path` shares with the current branch,
+ * and replays only the rest. Returns the reason if the replay ended early, or null.
+ */
 function* replayFromFork(branch: Branch, path: RunPath): Generator<unknown, string | null, void> {
   const own = branch.runPath();
   const shared = countSharedActions(path, own);

@@ -4,20 +4,26 @@ import type { Run } from '../scenario/run.ts';
 import type { BranchReader } from './branch.ts';
 import { type DraftStop, isDraftQuestion, type LessonDraft } from './lessonDraft.ts';
 
-/** A slide or question with the id of its branch. */
+/** A slide or question that the user wrote, together with the id of the branch that it is on. */
 export interface CopiedStop {
   readonly stop: DraftStop;
   readonly branch: number;
 }
 
-/** What the user has written about a run, in a form that outlasts a reload. */
+/**
+ * The user's edits to a lesson (its title, summary, slides and questions), in a form that can be
+ * saved and restored after a reload.
+ */
 export interface CopiedLesson extends Pick<LessonDraft, 'title' | 'summary' | 'log'> {
   readonly stops: readonly CopiedStop[];
 }
 
 type Branches = ReadonlyMap<number, BranchReader>;
 
-/** Leaves out the slides and questions that are on none of the branches. */
+/**
+ * Converts the user's edits to a lesson into a form that can be saved. Slides and questions that
+ * are on none of `branches` are left out.
+ */
 export function copyLesson(lesson: LessonDraft, branches: Branches): CopiedLesson {
   const { run: _, notes, questions, ...heading } = lesson;
   const stops = [...notes, ...questions].flatMap(({ snapshot, ...stop }) => {
@@ -27,7 +33,10 @@ export function copyLesson(lesson: LessonDraft, branches: Branches): CopiedLesso
   return { ...heading, stops };
 }
 
-/** Turns a copy back into edits of a run that has the same branches. */
+/**
+ * Restores the user's edits to a lesson from a saved copy. `run` must have the same branches as the
+ * run from which the copy was made.
+ */
 export function adoptLesson(copy: CopiedLesson, run: Run, branches: Branches): LessonDraft {
   const { stops, ...heading } = copy;
   const edits = stops.flatMap(({ stop, branch }) => {

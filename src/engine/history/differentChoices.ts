@@ -11,8 +11,9 @@ export interface DifferentChoice {
 }
 
 /**
- * The slots in which a branch chose another value than the one that it is compared with. A slot that
- * only one of them has chosen is left out, since the other may not have been played that far.
+ * Returns the slots in which one branch chose a different value than the branch that it is compared
+ * with. A slot that is chosen on only one of them is left out, because the other branch may not
+ * have been played that far.
  */
 export function listDifferentChoices(
   facts: HistoryVariables,

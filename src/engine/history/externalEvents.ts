@@ -30,7 +30,10 @@ export function isExternalEvent(event: ClusterEvent, world: ClusterWorld): boole
   }
 }
 
-/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
+/**
+ * Returns the next event of a run whose messages are delivered manually. That is the delivery of
+ * the oldest message or, if there is none, the firing of the next timer.
+ */
 export function nextManualEvent(snapshot: Snapshot): ClusterEvent | null {
   const { world } = snapshot;
   const statusOf = (address: number) => getNode(world, address).status;
@@ -47,12 +50,17 @@ export function nextManualEvent(snapshot: Snapshot): ClusterEvent | null {
   return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
 }
 
-/** How long a client's timeout waits for the servers, in microseconds. */
+/**
+ * How long an overdue client timeout is postponed so that servers' timers can fire first, in
+ * microseconds.
+ */
 const MAX_CLIENT_DELAY = 1_000_000;
 
 /**
- * A script lets its clients' timeouts become overdue. Without a leader, each retry takes another
- * instance, so servers that can reach each other first finish the instances that they have begun.
+ * Returns the timer to fire next in a run with manual delivery, which is normally the earliest one.
+ * A script can leave a client's timeout overdue, however, and without a leader each retry uses up
+ * another instance. So if the servers can reach each other, the timer of a server with unfinished
+ * instances goes before the client's.
  */
 function findNextTimer(snapshot: Snapshot): PendingTimer | undefined {
   const { world, protocol } = snapshot;
@@ -68,8 +76,9 @@ function findNextTimer(snapshot: Snapshot): PendingTimer | undefined {
 }
 
 /**
- * Whether somebody made the event happen. With manual delivery that is true of every event, until
- * the user leaves the lesson: from then on its messages arrive in turn.
+ * Whether the user or a script caused this event, rather than the simulation. With manual delivery,
+ * every event counts as an action. The exception is after the user has left a lesson's script: from
+ * then on, the deliveries and timers that come in their normal order do not count.
  */
 export function isAction({
   event,
@@ -89,6 +98,6 @@ export function isAction({
 export interface Action {
   readonly eventIndex: number;
   readonly event: ClusterEvent;
-  /** The message that was dropped, held, released or duplicated. */
+  /** The message that the action dropped, held, released or duplicated, if any. */
   readonly message: TracedMessage | undefined;
 }

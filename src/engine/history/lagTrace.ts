@@ -24,13 +24,21 @@ import { createAppendOnlyIndex } from './appendOnlyIndex.ts';
 import type { RunTrace, TracedMessage } from './runTrace.ts';
 import type { Happening, MarkedStep } from './slotTrace.ts';
 
-/** The time from when a replica misses a slot until it has all that it has missed. */
+/**
+ * A period in which a replica is behind. It starts when the replica misses the decision of a slot,
+ * and ends when it has learned all the decisions that it missed.
+ */
 export interface Lag {
   readonly server: Address;
   readonly openedAt: number;
-  /** Null while it lacks any of the slots. */
+  /**
+   * The index of the event at which the server caught up, or null while it still lacks any of the
+   * missed slots.
+   */
   readonly closedAt: number | null;
-  /** Both lists are in the order of their events. */
+  /**
+   * The slots whose decisions the server missed. This list and `learned` are both in event order.
+   */
   readonly missed: readonly MissedSlot[];
   readonly learned: readonly LearnedSlot[];
 }
@@ -41,9 +49,16 @@ interface MissedSlot {
 }
 
 export interface LearnedSlot extends MissedSlot {
-  /** The id of the message on whose arrival the server decided, if there was one. */
+  /**
+   * The id of the message whose arrival made the server decide this slot, or null if no message
+   * did.
+   */
   readonly causeId: number | null;
-  /** The decision or, in a round of the server's own, the promise that reported the value in time to count. */
+  /**
+   * The message from which the server learned the value. That is normally the decision message. If
+   * the server ran a round of its own, it is the promise that reported the value before the server
+   * sent its accepts.
+   */
   readonly report: Pick<TracedMessage, 'id' | 'from'> | undefined;
 }
 
@@ -53,19 +68,28 @@ interface GrowingLag extends Lag {
   readonly learned: LearnedSlot[];
 }
 
-/** What the tracer knows about one replica. */
+/** The state that is kept for each replica in order to detect when it falls behind. */
 interface Replica {
   readonly server: Address;
-  /** The decided slots that it lacks, but may still learn as usual. */
+  /**
+   * The decided slots that the replica does not know yet, but may still learn in the normal way.
+   * They do not count as missed.
+   */
   readonly awaited: Set<number>;
-  /** The slots of its open lag that it has yet to learn. */
+  /** The slots that the replica has missed and not yet learned. */
   readonly lacking: Set<number>;
   lag: GrowingLag | undefined;
-  /** By sender: the event at which a message to it was last lost. */
+  /**
+   * For each sender, the index of the latest event at which one of its messages to this replica was
+   * lost.
+   */
   readonly losses: Map<Address, number>;
 }
 
-/** A slot event, of which the tracer does not need the standing. */
+/**
+ * A `SlotEvent` (such as a proposal, a decision or a crash) without its summary of the cluster,
+ * which is not needed for detecting that a server is behind.
+ */
 export type TimedHappening = Happening & { readonly eventIndex: number };
 
 interface Past {
@@ -74,14 +98,20 @@ interface Past {
 }
 
 export interface LagTracer {
-  /** @param events what the step has added to the slot events */
+  /**
+   * Updates the records of which servers are behind with the next step of the run.
+   * @param events the slot events (such as proposals and decisions) that this step produced
+   */
   append(step: MarkedStep, events: readonly Happening[], past: Past): void;
   getLags(): readonly Lag[];
-  /** The slots of a server's open lag that it has yet to learn. */
+  /** Returns the slots whose decisions a server has missed and not yet learned. */
   getLacking(server: Address): ReadonlySet<number>;
 }
 
-/** Bounds the search for the promise that reported a value. */
+/**
+ * How many earlier messages are searched for the promise that reported a value to a server that is
+ * catching up.
+ */
 const MAX_ROUND_MESSAGES = 1000;
 
 const BY_EVENT = bisector(({ eventIndex }: MissedSlot) => eventIndex);
@@ -101,7 +131,11 @@ function copyUpTo(lag: Lag, eventIndex: number): GrowingLag {
   };
 }
 
-/** The lags that were open at any of these events or were closed by one, as they stood after the last. */
+/**
+ * Returns the lags (periods in which a server is behind) that overlap the events `first` to `last`,
+ * including those that end at one of these events. Each lag is returned as it was just after the
+ * event `last`.
+ */
 export function listLagsBetween({ lags }: RunTrace, first: number, last: number): readonly Lag[] {
   const byOpening = bisector((index: number) => (lags[index] as Lag).openedAt);
   const byClosing = bisector((index: number) => (lags[index] as Lag).closedAt ?? Infinity);
@@ -111,7 +145,10 @@ export function listLagsBetween({ lags }: RunTrace, first: number, last: number)
     .map((index) => copyUpTo(lags[index] as Lag, last));
 }
 
-/** A server's latest lag, as it stood after this event. */
+/**
+ * Returns a server's latest lag (a period in which it is behind), as it was just after the event
+ * `eventIndex`. Returns null if the server had never been behind by then.
+ */
 export function findLatestLag({ lags }: RunTrace, server: Address, eventIndex: number): Lag | null {
   const own = indexByServer(lags).get(server) ?? [];
   const byOpening = bisector((index: number) => (lags[index] as Lag).openedAt);
@@ -120,7 +157,7 @@ export function findLatestLag({ lags }: RunTrace, server: Address, eventIndex: n
   return lag.closedAt !== null && lag.closedAt <= eventIndex ? lag : copyUpTo(lag, eventIndex);
 }
 
-/** The missed slots that the server has not learned yet. */
+/** Returns the slots that a server missed while it was behind and has not learned yet. */
 export function listLackingSlots({ missed, learned }: Lag): readonly number[] {
   // After the loss of a disk, a server misses a slot that it has already learned once.
   const learnedAt = new Map(learned.map(({ slot, eventIndex }) => [slot, eventIndex]));
@@ -129,7 +166,12 @@ export function listLackingSlots({ missed, learned }: Lag): readonly number[] {
     .map(({ slot }) => slot);
 }
 
-/** Goes on from the snapshot after an event, given the messages up to that event. */
+/**
+ * Creates the recorder that tracks when servers fall behind and catch up. It continues from the
+ * event `eventIndex`.
+ * @param snapshot the state after that event
+ * @param earlier the lags recorded so far, and the messages sent up to that event
+ */
 export function createLagTracer(
   snapshot: Snapshot,
   eventIndex: number,
@@ -203,7 +245,7 @@ function hasMissed(
   { world, facts }: Snapshot,
   { slotEvents }: Past,
 ): boolean {
-  // No message brings anything to a server that is not running.
+  // A server that is not running cannot receive the decision from any message.
   if (world.nodes[server - 1]?.status !== 'up') return true;
   const isAboutSlot = ({ to, message }: Envelope<ClusterMessage>): boolean =>
     to === server && isMessageAboutSlot(message, slot);

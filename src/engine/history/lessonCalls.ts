@@ -15,35 +15,51 @@ import { getServerRoles } from '../snapshot/serverRoles.ts';
 import type { Branch } from './branch.ts';
 import { nextManualEvent } from './externalEvents.ts';
 
-/** The steps of a lesson that can still happen in a what-if. Its faults, repairs and message deliveries do not. */
+/**
+ * The script verbs that still run after the user has changed a lesson's run (a what-if): proposals
+ * and client calls. The script's faults, repairs and message deliveries no longer run.
+ */
 const CALL_ACTIONS = ['start', 'propose', 'reconfigure', 'call', 'workload'] as const;
 type CallStep = Extract<Step, { verb: (typeof CALL_ACTIONS)[number] }>;
 type CallEvent = Extract<ClusterEvent, { type: 'call' }>;
 
 const INSTANT_ACTIONS: ReadonlySet<ScriptVerb> = new Set(['say', 'ask', 'note', 'expect', 'never']);
 
-/** A call waits at most this many events for the cluster to settle, which dueling leaders never do. */
+/**
+ * The maximum number of events for which a lesson's next call waits for the cluster to settle. The
+ * limit is needed because a cluster with dueling leaders never settles.
+ */
 const MAX_EVENTS_BETWEEN_CALLS = 60;
 
 interface PendingCall {
   readonly step: CallStep;
-  /** Its index in the script. */
+  /** The index of the call's step in the lesson's script. */
   readonly index: number;
 }
 
-/** Which of a lesson's proposals and client calls a what-if has made so far. */
+/**
+ * Which of a lesson's proposals and client calls have been made, and which are still pending, on a
+ * branch where the user has left the script.
+ */
 interface LessonCalls {
   readonly pending: readonly PendingCall[];
-  /** The depths at which the others were made, in ascending order. */
+  /**
+   * The event indexes at which the calls that are no longer pending were made, in ascending order.
+   */
   readonly madeAt: readonly number[];
-  /** The script index of the latest call made, or of the step before the what-if began. */
+  /**
+   * The script index of the latest call that was made. If there is none, it is the index of the
+   * last step that ran before the user left the script.
+   */
   readonly lastIndex: number;
   readonly lastEventIndex: number;
 }
 
 /**
- * Derived from the events since the user's first action, so it needs no state of its own and is the same after a
- * reload. The calls are ordinary recorded actions: replaying a link does not involve this module.
+ * Returns which of a lesson's proposals and client calls are still to be made after the user has
+ * left the script. The result is derived from the events since the user's first action, so it needs
+ * no stored state and is the same after a reload. The calls are recorded as ordinary actions, so
+ * replaying a link does not use this module.
  */
 export function getPendingLessonCalls(branch: Branch, lastEvent = branch.eventIndex): LessonCalls {
   const firstUserAction = Math.min(branch.departures[0] ?? Infinity, lastEvent + 1);
@@ -71,10 +87,11 @@ export function getPendingLessonCalls(branch: Branch, lastEvent = branch.eventIn
 }
 
 /**
- * A what-if is about the requests in progress, so the script's later ones are left out. If
- * there has been none yet, the first is still made. Servers that decide alone take no time for a
- * request, so their lessons make them all.
- * @param first the first step of the script that has not been played
+ * Returns the script's calls that are still made after the user has changed a lesson's run. The
+ * change concerns the requests already in progress, so later calls are dropped, but the script's
+ * first call is kept if it has not been made yet. Lessons in which servers decide alone, without
+ * Paxos, keep all their calls, because a request takes no time there.
+ * @param first the index of the first script step that has not been played
  */
 function selectCalls(scenario: Scenario, first: number): PendingCall[] {
   const calls = scenario.script.flatMap((step, index) => (isCallStep(step) ? { step, index } : []));
@@ -85,7 +102,11 @@ function selectCalls(scenario: Scenario, first: number): PendingCall[] {
 /** Given each snapshot of a run in turn, returns the event that follows it. */
 export type EventSequence = (snapshot: Snapshot) => ClusterEvent | null;
 
-/** How a what-if goes on after an event. Of the script, only the calls of `selectCalls` still happen. */
+/**
+ * Returns a function that produces the events after the event `from`, on a branch where the user
+ * has left a lesson's script. The simulation runs by itself, and only the script's calls that
+ * `selectCalls` picks are still made.
+ */
 export function continueWithoutScript(branch: Branch, from: number): EventSequence {
   let calls = getPendingLessonCalls(branch, from);
   let eventIndex = from;
@@ -122,7 +143,10 @@ function callEventOf(step: CallStep, snapshot: Snapshot): CallEvent | null {
   return action && 'event' in action && action.event.type === 'call' ? action.event : null;
 }
 
-/** Like a client, tries another server if the one that the lesson names cannot take the command. */
+/**
+ * Returns the event for a script's `propose` step, or null if no server can take the command. If
+ * the server that the script names cannot take it, another server is used, as a client would do.
+ */
 function commandEventOf({ arg }: StepOf<'propose'>, snapshot: Snapshot): CallEvent | null {
   const { world, protocol } = snapshot;
   const takers = world.nodes.filter(({ address, status, state }) => {
@@ -148,7 +172,10 @@ function followsAtOnce(script: readonly Step[], lastIndex: number, index: number
     .every((step) => INSTANT_ACTIONS.has(step.verb) || isCallStep(step));
 }
 
-/** Only heartbeats are in flight, and no client is waiting for an answer that can still come. */
+/**
+ * Whether the cluster is idle: only heartbeats are in flight to running servers, and no client is
+ * waiting for an answer that can still come.
+ */
 function isSettled(snapshot: Snapshot): boolean {
   const { world } = snapshot;
   const isQuiet = world.wires.every(

@@ -15,24 +15,37 @@ export const isDraftQuestion = (stop: DraftStop): stop is DraftQuestion => 'ques
 /** The user's edits to a run's slides and questions. A draft applies only to its own run. */
 export interface LessonDraft {
   readonly run: Run;
-  /** Null keeps the scenario's own. */
+  /** The title that the user gave the lesson, or null to keep the scenario's title. */
   readonly title: string | null;
   readonly summary: string | null;
-  /** Whether the log is beside the cluster. Without it, the scenario decides. */
+  /**
+   * Whether the lesson shows the log beside the cluster diagram. If undefined, the scenario's own
+   * setting applies.
+   */
   readonly log?: boolean;
-  /** A slide without text, drawing keys or notes is deleted. */
+  /**
+   * The slides that the user added or edited. An entry with no text, drawing options or speaker
+   * notes deletes the slide at its position.
+   */
   readonly notes: readonly Edit<DraftSlide>[];
-  /** A question without options is deleted. */
+  /**
+   * The questions that the user added or edited. An entry with no options deletes the question at
+   * its position.
+   */
   readonly questions: readonly Edit<DraftQuestion>[];
 }
 
 /**
- * Replaces any slide or question with the same order at that snapshot. Edits belong to
- * snapshots, not event indexes, so they follow their branch when the user switches or undoes.
+ * A slide or question that the user wrote. It replaces any that has the same `order` at the same
+ * snapshot. An edit is tied to a snapshot rather than an event index, so it stays with its branch
+ * when the user switches branches or undoes.
  */
 export type Edit<T extends DraftPosition> = T & { readonly snapshot: SnapshotId };
 
-/** Returns an empty draft if `draft` is null or belongs to another run. */
+/**
+ * Returns the user's edits to the lesson in this branch's run. That is `draft`, or an empty draft
+ * if `draft` is null or belongs to another run.
+ */
 export const getDraftForBranch = (
   draft: LessonDraft | null,
   { run }: CaptionedBranch,
@@ -65,7 +78,10 @@ export function getDraftSlides(
   return [...withoutEdited(branch.slides, edits), ...written].sort(comparePositions);
 }
 
-/** The caption that the user's edits give a position of the script's slides. */
+/**
+ * Returns the caption to show at a position in the lesson, taking the user's edits into account. It
+ * is the text of the last captioned slide at or before that position, or null if there is none.
+ */
 export function getEditedCaption(
   draft: LessonDraft,
   branch: CaptionedBranch,
@@ -93,7 +109,10 @@ export function getDraftQuestions(
   return [...withoutEdited(branch.questions, edits), ...written].sort(comparePositions);
 }
 
-/** What a file of the lesson contains: the slides and questions that have a text, in order. */
+/**
+ * Returns the slides and questions that go into the lesson's file, in order. Unfinished ones, such
+ * as a slide without a caption, are left out.
+ */
 export function getDraftNarration(
   draft: LessonDraft | null,
   branch: CaptionedBranch,
@@ -104,7 +123,10 @@ export function getDraftNarration(
   ].sort(comparePositions);
 }
 
-/** What keeps a slide or question out of the lesson's file, such as "no caption". Null if it is finished. */
+/**
+ * Returns what is missing from an unfinished slide or question, such as "no caption", or null if it
+ * is finished. Unfinished ones are left out of the lesson's file.
+ */
 export function findGap(stop: DraftStop): string | null {
   if (!isDraftQuestion(stop)) return stop.text === '' ? 'no caption' : null;
   if (stop.question === '') return 'no text';
@@ -114,7 +136,10 @@ export function findGap(stop: DraftStop): string | null {
 
 const isFinished = (stop: DraftStop): boolean => findGap(stop) === null;
 
-/** Leaves out the options of which nothing has been written. */
+/**
+ * Returns the question without its blank options, which have neither a text nor a reason. The index
+ * of the right answer is adjusted to match.
+ */
 function withoutBlankOptions(question: DraftQuestion): DraftQuestion {
   const { options, reasons, answer } = question;
   const isWritten = (_: string, i: number): boolean => Boolean(options[i] || reasons?.[i]);

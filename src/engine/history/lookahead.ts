@@ -1,20 +1,27 @@
 import type { ClusterEvent } from '#protocols/api/world';
 import type { Run, RunStep, Snapshot } from '../scenario/run.ts';
 
-/** Enough for a request, and for the routine events that show that the run rests after it. */
+/**
+ * The maximum number of steps that are cached when simulating ahead. It is enough for one request,
+ * and for the routine events after it that show that the run has become idle.
+ */
 const MAX_KEPT_STEPS = 600;
 
 interface Lookahead {
-  /** Simulates a step of the future, and keeps it. */
+  /** Simulates a future step without recording it in the run, and caches the result. */
   stepAhead(before: Snapshot, event: ClusterEvent): RunStep;
   /**
-   * Takes a step that really happens. If it was foreseen, its result is the kept snapshot itself,
-   * so the future after it need not be simulated again.
+   * Performs a step that really happens in the run. If the step was simulated ahead, it returns the
+   * cached snapshot itself, so the cached steps after it remain usable.
    */
   readonly step: Run['step'];
 }
 
-/** Autoplay, Next phase and the forecast all simulate the same future. Steps are pure, so each is computed once. */
+/**
+ * Creates a cache for steps that are simulated ahead of the run. Autoplay, *Next phase* and the
+ * timeline's forecast all simulate the same future. Steps are pure, so each needs to be computed
+ * only once.
+ */
 export function createLookahead(run: Run): Lookahead {
   const kept = new Map<Snapshot, { readonly event: ClusterEvent; readonly step: RunStep }>();
 

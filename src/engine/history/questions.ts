@@ -2,17 +2,26 @@ import type { Scenario } from '../scenario/format/index.ts';
 import type { StepArgs } from '../scenario/format/types.ts';
 import { getSlides } from './slides.ts';
 
-/** One `ask` step of the expanded script, between two slides. */
+/**
+ * A multiple-choice question between two slides of a lesson. It comes from an `ask` step of the
+ * script.
+ */
 export type QuizQuestion = StepArgs['ask'] & {
-  /** Its index in the script. */
+  /** The index of the question's `ask` step in the script. */
   readonly step: number;
 };
 
-/** An answer is submitted once the lesson moves on. */
+/**
+ * The user's answer to a quiz question. It counts as submitted once the lesson has moved past the
+ * question.
+ */
 export interface QuizAnswer {
   /** The index of the selected option, or null. */
   readonly option: number | null;
-  /** A reader sees the verdict at once and may then select the other options, so the first one counts. */
+  /**
+   * The index of the first option that the user selected, or null. This is the answer that counts,
+   * because a reader sees at once whether it is right and can then select the other options.
+   */
   readonly firstOption: number | null;
   readonly isSubmitted: boolean;
 }
@@ -21,7 +30,10 @@ export type QuizAnswers = ReadonlyMap<QuizQuestion, QuizAnswer>;
 
 const cache = new WeakMap<Scenario, readonly QuizQuestion[]>();
 
-/** Returns the same objects for the same scenario, because answers are keyed by them. */
+/**
+ * Returns the quiz questions in a scenario's script. The same scenario always gives the same
+ * objects, because answers are keyed by them.
+ */
 export function getQuestions(scenario: Scenario): readonly QuizQuestion[] {
   const found =
     cache.get(scenario) ??
@@ -36,7 +48,10 @@ export function getQuestionsToAsk(scenario: Scenario, quizMe: boolean): readonly
   return getQuestions(scenario).filter(({ starred }) => starred || quizMe);
 }
 
-/** The reason for the chosen option if it is wrong and has one, otherwise why the answer is right. */
+/**
+ * Returns the explanation to show after a question is answered. If the chosen option is wrong and
+ * has its own reason, that reason is returned. Otherwise it is the explanation of the right answer.
+ */
 export function explainAnswer(
   { answer, because, reasons }: QuizQuestion,
   chosen: number | null,
@@ -44,13 +59,16 @@ export function explainAnswer(
   return (chosen !== null && chosen !== answer && reasons?.[chosen]) || because;
 }
 
-/** Whether the question was answered wrongly at first, or passed without an answer. */
+/** Whether the user's first answer to the question was wrong, or the user skipped the question. */
 export function isMissed(question: QuizQuestion, answers: QuizAnswers): boolean {
   const answer = answers.get(question);
   return answer !== undefined && answer.firstOption !== question.answer;
 }
 
-/** `after` and `before` are exclusive step indexes. */
+/**
+ * Returns the questions between the script steps with the indexes `after` and `before`, both
+ * exclusive.
+ */
 export function getQuestionsBetween(
   questions: readonly QuizQuestion[],
   after: number,
@@ -59,7 +77,10 @@ export function getQuestionsBetween(
   return questions.filter(({ step }) => step > after && step < before);
 }
 
-/** The questions answered just before a slide and, for the last slide, also those after it. */
+/**
+ * Returns the submitted questions between the previous slide and this one. For the last slide, it
+ * also includes those that come after it.
+ */
 export function getAnsweredQuestionsAtSlide(
   scenario: Scenario,
   answers: QuizAnswers,

@@ -8,43 +8,60 @@ import type {
 import { isExperiment, type SteppingMode, stopsOnlyAtCaptions } from '../scenario/runKinds.ts';
 import type { QuizQuestion } from './questions.ts';
 
-/** One `say` step of the expanded script. */
+/**
+ * One slide of a lesson: a caption and its drawing options. It comes from a `say` step of the
+ * script.
+ */
 export interface Slide extends DrawingKeys {
-  /** Its index in the script. */
+  /** The index of the slide's `say` step in the script. */
   readonly step: number;
   readonly text: string;
-  /** The diagrams of the slide, or the panels of the sandbox. */
+  /** Which diagrams the slide shows or, in the sandbox, which panels. */
   readonly show?: readonly ScriptPanelName[];
   readonly machines?: PeerName;
 }
 
-/** A lesson stops at each slide, and at any question that follows it. */
+/** A point at which a lesson pauses: a slide, or a question that follows that slide. */
 export interface LessonStop {
   readonly slide: number;
   readonly question: QuizQuestion | null;
 }
 
 export interface RequestedStop extends Partial<LessonStop> {
-  /** A what-if stays on the slide that it began on, wherever its cursor is. */
+  /**
+   * Set if the user has changed the lesson's run on this slide (a what-if). The lesson then stays
+   * on this slide, wherever the cursor is.
+   */
   readonly isWhatIf?: boolean;
 }
 
 export interface LessonPosition {
   readonly stepping: SteppingMode;
-  /** The number of slides, the index of the current one (-1 before the first) and the caption to show. */
+  /**
+   * The number of slides in the lesson. `slide` is the index of the current one (-1 before the
+   * first), and `text` is the caption to show.
+   */
   readonly slides: number;
   readonly slide: number;
   readonly text: string | null;
-  /** The panels to show; null for all. */
+  /** The panels that the current slide shows, or null to show all of them. */
   readonly show: readonly ScriptPanelName[] | null;
-  /** The items to highlight; null for none. */
+  /**
+   * The items that the current caption highlights, such as servers and messages, or null for none.
+   */
   readonly point: readonly ScriptHighlightTarget[] | null;
   readonly isAtSlideStart: boolean;
   /** The question to answer before the lesson continues. */
   readonly question: QuizQuestion | null;
-  /** The slide at which a user action diverted the run; null while it follows its script. */
+  /**
+   * The index of the slide at which the user first acted and left the script, or null while the run
+   * follows its script.
+   */
   readonly leftAtSlide: number | null;
-  /** The index of that action. */
+  /**
+   * The index of the event at which the user first acted and left the script, or null while the run
+   * follows its script.
+   */
   readonly leftAtEvent: number | null;
 }
 
@@ -54,13 +71,24 @@ export function getSlides({ script }: Scenario): readonly Slide[] {
   );
 }
 
-/** What an experiment is about. Its rounds in other slots are routine. */
+/**
+ * What an experiment (a scripted demonstration in the sandbox) is about, derived from its script.
+ * Rounds in slots other than `slot` are treated as routine.
+ */
 export interface ExperimentTopic {
-  /** The slot whose chosen value the last caption points at, if it does. */
+  /**
+   * The slot whose chosen value the experiment's last caption highlights. It is undefined unless
+   * that caption highlights exactly one such slot.
+   */
   readonly slot: number | undefined;
-  /** The steps from which the script gets to its next caption without delivering or awaiting anything. */
+  /**
+   * The indexes of the script steps from which the script reaches its next caption without
+   * delivering or awaiting anything.
+   */
   readonly stepsBeforeCaption: ReadonlySet<number>;
-  /** The step of the last caption. Undefined in a script without captions. */
+  /**
+   * The script index of the experiment's last caption, or undefined if the script has no captions.
+   */
   readonly conclusion: number | undefined;
   readonly stopsOnlyAtCaptions: boolean;
 }
@@ -76,7 +104,10 @@ function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
   return steps;
 }
 
-/** Null if the scenario is no experiment. */
+/**
+ * Returns what an experiment (a scripted demonstration in the sandbox) is about, or null if the
+ * scenario is not an experiment.
+ */
 export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null {
   if (!isExperiment(scenario)) return null;
   const conclusion = getSlides(scenario).at(-1);
@@ -91,13 +122,14 @@ export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null 
 }
 
 /**
- * Records the event index at which a branch reaches each slide or question. Even a lenient script
- * never skips them, so those reached are always a prefix. One event can reach several.
+ * Creates a tracker that records the event index at which a branch reaches each slide or question.
+ * A script never skips one, even when it skips impossible steps, so those reached are always the
+ * first ones of the list. One event can reach several.
  */
 export function createSlideTracker(slides: readonly Pick<Slide, 'step'>[]) {
   const eventIndexes: number[] = [];
   return {
-    /** The starting event index of each slide reached. */
+    /** The event index at which each slide begins, for the slides that have been reached. */
     eventIndexes: eventIndexes as readonly number[],
     /** Records that the script has passed step `passed` at this event. */
     append(eventIndex: number, passed: number | null): void {
@@ -114,14 +146,16 @@ export function createSlideTracker(slides: readonly Pick<Slide, 'step'>[]) {
   };
 }
 
-/** The last slide that has begun; -1 before the first. */
+/**
+ * Returns the index of the last slide that has begun at or before this event, or -1 if none has.
+ */
 export function findSlideAtEvent(eventIndexes: readonly number[], eventIndex: number): number {
   return eventIndexes.findLastIndex((begin) => begin <= eventIndex);
 }
 
 /**
- * Several slides can begin at the same event. A lesson starts with the first, so that none is
- * skipped.
+ * Returns the first of the slides that begin at the same event as `slide`. A lesson that arrives at
+ * that event starts with this slide, so that none is skipped.
  */
 export function findFirstSlideAtSameEvent(eventIndexes: readonly number[], slide: number): number {
   let first = slide;
@@ -130,8 +164,8 @@ export function findFirstSlideAtSameEvent(eventIndexes: readonly number[], slide
 }
 
 /**
- * The target of "back": the start of the current slide or, from there, the previous slide. -1 is
- * the start of the run.
+ * Returns the slide that *Back* goes to. That is the current slide if the cursor is past its start,
+ * and otherwise the previous slide. -1 means the start of the run.
  */
 export function findPreviousSlide(
   eventIndexes: readonly number[],
@@ -150,7 +184,10 @@ interface BranchSlides {
   readonly departures: readonly number[];
 }
 
-/** The index of the first user action up to the cursor, or null. */
+/**
+ * Returns the event index of the user's first action, or null if the user has not acted at or
+ * before the cursor.
+ */
 export function findFirstUserAction({
   eventIndex,
   departures,
@@ -160,8 +197,10 @@ export function findFirstUserAction({
 }
 
 /**
- * The caption of the stop that the run is heading for. Most of its messages have yet to be sent, so
- * it points only at those that the last caption has pointed at too, which keeps their labels in place.
+ * Returns the caption to show while playback is on its way to a slide. Most of that slide's
+ * messages have not been sent yet, so the caption highlights only servers and the items that the
+ * previous caption also highlighted. That keeps their labels in place.
+ * @param last the previous slide
  */
 function getComingCaption(
   { text, point = [] }: Slide,
@@ -173,7 +212,10 @@ function getComingCaption(
   return { text, point: point.filter(isKept) };
 }
 
-/** If several slides begin at the cursor, uses the requested one. */
+/**
+ * Returns where the cursor is in a lesson: the current slide, with its caption, highlights and
+ * question. If several slides begin at the cursor's event, the requested slide is used.
+ */
 export function getLessonPosition(
   branch: BranchSlides,
   stepping: SteppingMode,

@@ -24,8 +24,9 @@ import { findMinStanding } from '../snapshot/minStanding.ts';
 import { getPartitionGroups } from '../snapshot/partitionGroups.ts';
 
 /**
- * One step in the story of a run's log: a proposal, a decision, a fault or a new leader. Each holds
- * how the cluster stood after it, so that any part of a long run can be drawn without a replay.
+ * An event in the history of a run's log, such as a proposal, a decision, a fault or a new leader.
+ * Each includes a summary of the cluster after it, so that any part of a long run can be drawn
+ * without a replay.
  */
 export type SlotEvent = ProposalEvent | DecisionEvent | StatusEvent | NetworkEvent | QuietEvent;
 
@@ -40,7 +41,10 @@ export interface ProposalEvent extends BaseEvent {
   readonly server: Address;
   readonly slot: number;
   readonly value: Value;
-  /** Some server knew the decision already, so the round can only help to catch up. */
+  /**
+   * Whether some server already knew the slot's decision, so that this round can only help the
+   * proposer catch up.
+   */
   readonly isRedundant: boolean;
 }
 
@@ -49,9 +53,9 @@ export interface DecisionEvent extends BaseEvent {
   readonly server: Address;
   readonly slot: number;
   readonly value: Value;
-  /** No server knew the decision before. */
+  /** Whether this server is the first to decide the slot. */
   readonly isFirst: boolean;
-  /** The slot was decided before, but never with this value. That violates safety. */
+  /** Whether the slot was decided before, but never with this value. That violates safety. */
   readonly isConflict: boolean;
   /** The id of the message that brought the decision, if one did. */
   readonly causeId: number | null;
@@ -60,44 +64,56 @@ export interface DecisionEvent extends BaseEvent {
 export interface StatusEvent extends BaseEvent {
   readonly kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lead';
   readonly server: Address;
-  /** It restarted with an empty disk. */
+  /** Whether the server restarted with an empty disk. */
   readonly hasLostDisk?: boolean;
 }
 
 export interface NetworkEvent extends BaseEvent {
   readonly kind: 'network';
-  /** The cut links that a partition has replaced with its own. */
+  /**
+   * The links that were cut before this partition, and that the partition reconnected when it
+   * replaced the earlier cuts.
+   */
   readonly replacedCuts?: readonly CutLink[];
 }
 
-/** Only the standing has changed, as when Min moves or a leader steps down. */
+/**
+ * An event that changes only the summary of the cluster in `after`, such as Min advancing or a
+ * leader stepping down.
+ */
 interface QuietEvent extends BaseEvent {
   readonly kind: 'quiet';
 }
 
 export interface ClusterStanding {
-  /** In the order of their addresses. */
+  /** The status and progress of each server, in the order of their addresses. */
   readonly servers: readonly ServerStanding[];
-  /** How many slots at least one server has decided. */
+  /** The number of slots that at least one server has decided. */
   readonly decidedCount: number;
   /** The highest Min of any server. */
   readonly min: number;
-  /** The servers for which Min waits because they are, or were, down or cut off. */
+  /** The servers that keep Min from advancing because they are, or were, down or cut off. */
   readonly minHeldBy: readonly Address[];
 }
 
 export interface ServerStanding {
   readonly status: ServerStatus;
   readonly isLeader: boolean;
-  /** It is on a minority side of a partition. */
+  /** Whether the server is on a minority side of a partition. */
   readonly isCutOff: boolean;
-  /** It may have forgotten that slot since. */
+  /**
+   * The highest slot that the server has decided, or -1 if there is none. The server may have
+   * forgotten that slot since.
+   */
   readonly lastDecided: number;
-  /** Its lowest hole, together with the holes that follow it directly. */
+  /** The server's lowest range of consecutive holes, or null if its log has no hole. */
   readonly holes: readonly [first: number, last: number] | null;
 }
 
-/** One step of a run, with the kinds of the notable events that it left. */
+/**
+ * One step of a run, with the kinds of notable event (such as `decide` or `lead`) that occurred in
+ * it.
+ */
 export interface MarkedStep extends EventStep {
   readonly eventIndex: number;
   readonly notables: readonly NotableKind[];
@@ -107,14 +123,20 @@ export interface MarkedStep extends EventStep {
 type WithoutBase<T> = T extends BaseEvent ? Omit<T, keyof BaseEvent> : never;
 export type Happening = WithoutBase<SlotEvent>;
 
-/** A proposal far beyond the log's end leaves more holes than are worth counting. */
+/**
+ * The maximum number of consecutive holes that are counted in a server's log. A proposal far beyond
+ * the end of the log would otherwise leave a huge range to scan.
+ */
 const MAX_COUNTED_HOLES = 100;
 const STATUS_KINDS = ['crash', 'restart', 'pause', 'resume'] as const;
 
 export const isPresent = ({ status, isCutOff }: ServerStanding): boolean =>
   status === 'up' && !isCutOff;
 
-/** A trace begins with this event, so that there is always a standing. */
+/**
+ * Creates the slot event with which every trace begins. It holds the summary of the initial
+ * cluster, so that such a summary exists for every event.
+ */
 export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
   const { first } = getProtocol(initial.protocol);
   const servers = getServerStandings(initial, [], null);
@@ -122,7 +144,11 @@ export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
   return { kind: 'quiet', eventIndex: 0, after };
 }
 
-/** Most steps add nothing. */
+/**
+ * Returns the slot events (proposals, decisions, faults and leader changes) that a step adds to the
+ * trace. For most steps the list is empty.
+ * @param previous the summary of the cluster before the step
+ */
 export function findSlotEvents(
   step: MarkedStep,
   previous: ClusterStanding,
@@ -167,8 +193,10 @@ const listMendedLinks = ({ before, after }: EventStep): readonly CutLink[] =>
   before.world.cuts.filter(({ from, to }) => !isLinkCut(after.world.cuts, from, to));
 
 /**
- * Whether a step only cuts a link again that the partition just before it has replaced. The user
- * has kept that cut, so it is no new fault, unless it divides a side.
+ * Whether a step merely cuts a link again that a partition just before it reconnected, because a
+ * partition replaces all earlier cuts. Such a step preserves the user's earlier cut, so it does not
+ * count as a new fault, unless it splits one side of the partition.
+ * @param latest the latest slot event before the step
  */
 export function keepsCut(
   { event, eventIndex, before, after }: Omit<MarkedStep, 'notables' | 'changesNetwork'>,
@@ -186,7 +214,10 @@ export function keepsCut(
 const isAbsent = (server: ServerStanding | undefined): boolean =>
   server !== undefined && !isPresent(server);
 
-/** Whether a step restarts a server with an empty disk. A disk is lost either at the restart, or already at the crash. */
+/**
+ * Whether a step restarts a server with an empty disk. The disk may have been lost at the restart,
+ * or earlier at the crash.
+ */
 export function hasLostDisk({ event, before }: Pick<MarkedStep, 'event' | 'before'>): boolean {
   if (event.type !== 'restart') return false;
   return event.storage === 'lost' || before.world.nodes[event.node - 1]?.disk === null;
@@ -217,7 +248,10 @@ export function findProposals({
   });
 }
 
-/** One rule may decide several slots, so they are read from the history variables. */
+/**
+ * Returns the decisions that a server made in one step. They are read from the history variables
+ * rather than from the rules that fired, because one rule may decide several slots.
+ */
 export function findDecisions({
   event,
   outcome,
@@ -238,7 +272,12 @@ export function findDecisions({
   });
 }
 
-/** @param restarted may have lost its disk, so nothing that was known about it still holds */
+/**
+ * Returns the status and log progress of each server.
+ * @param previous the result for the previous event, which is reused where possible
+ * @param restarted the server that has just restarted, if any. Its previous entry is ignored,
+ *   because it may have lost its disk.
+ */
 function getServerStandings(
   snapshot: Snapshot,
   previous: readonly ServerStanding[],
@@ -259,7 +298,10 @@ function getServerStandings(
   });
 }
 
-/** The search goes on where it ended before, so its work does not grow with the log. */
+/**
+ * Returns a server's highest decided slot and its lowest range of holes. The search resumes from
+ * the previous result in `known`, so its cost does not grow with the log.
+ */
 function findHoles(
   { world, protocol }: Snapshot,
   server: Address,
@@ -279,7 +321,10 @@ function findHoles(
   return { lastDecided, holes: [first, last] };
 }
 
-/** A server that is back goes on holding Min until it has caught up and said so. */
+/**
+ * Returns the servers that keep Min from advancing because of a fault. A server that has recovered
+ * stays in the list until it has caught up and reported its progress.
+ */
 function findMinHolders(
   snapshot: Snapshot,
   servers: readonly ServerStanding[],

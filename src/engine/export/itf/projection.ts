@@ -26,8 +26,9 @@ import {
 } from './values.ts';
 
 /**
- * The variables exported for each snapshot; `docs/exports.md` describes them. A crashed server is
- * represented by its disk. Long values are truncated and carry a fingerprint.
+ * The variables that an ITF (Informal Trace Format) export has for each state of the run;
+ * `docs/exports.md` describes them. A crashed server is represented by what is on its disk. Long
+ * values are truncated and get a digest.
  */
 export const ITF_VARIABLES = [
   'now',
@@ -99,7 +100,10 @@ function perServer(
   });
 }
 
-/** A promise covers either the whole log or one slot. */
+/**
+ * Returns a server's promises as entries of an ITF map. The key is the server's name if the promise
+ * covers the whole log, or a tuple of the name and the slot if it covers one slot.
+ */
 function promisesOf(serverData: ServerData, name: string): Pairs {
   const promises = getProtocolOf(serverData).getPromises(serverData);
   return promises.map(([slot, ballot]) => [
@@ -142,7 +146,10 @@ function envelopeValue({ id, from, to, sentAt, at, message }: Envelope<ClusterMe
   });
 }
 
-/** Converts any part of a message. Absent values are omitted, because ITF has no null. */
+/**
+ * Converts a message, or any part of one, to an ITF value. Returns null for null or undefined,
+ * which the caller omits because ITF has no null.
+ */
 function dataValue(data: Json | undefined): ItfValue | null {
   if (data === null || data === undefined) return null;
   if (typeof data === 'number') return BigInt(data);

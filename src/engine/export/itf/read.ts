@@ -5,7 +5,10 @@ import type { ItfState } from './projection.ts';
 import { decodeItf } from './values.ts';
 import { ITF_SOURCE } from './write.ts';
 
-/** A trace of states from Paxoscope or any other tool. */
+/**
+ * A parsed ITF (Informal Trace Format) file, which is a sequence of states. It may come from
+ * Paxoscope or from any other tool.
+ */
 export interface ItfTrace {
   readonly meta: Readonly<Record<string, unknown>>;
   readonly vars: readonly string[];
@@ -19,7 +22,10 @@ export type ItfParseResult =
 const MAX_VARS = 100;
 const MAX_STATES = 100_000;
 
-/** Parses an untrusted file. Limits its size, is strict about the format and never throws. */
+/**
+ * Parses an untrusted ITF (Informal Trace Format) file. It limits the size and validates the format
+ * strictly. Invalid input gives an error result rather than an exception.
+ */
 export function parseItf(text: string): ItfParseResult {
   try {
     return { ok: true, trace: traceOf(parseUntrustedJson(text)) };
@@ -61,7 +67,10 @@ function listOf(json: unknown, pointer: string, max: number): readonly unknown[]
   return json;
 }
 
-/** Ignores keys that are not declared as variables, such as a state's `#meta` or a parameter. */
+/**
+ * Decodes one state of an ITF trace. Keys that are not declared in `vars`, such as `#meta` or a
+ * parameter, are ignored.
+ */
 function stateOf(json: unknown, vars: readonly string[], pointer: string): ItfState {
   if (!isObject(json))
     throw new ParseError(pointer, `expected a state, found ${describeJsonValue(json)}`);

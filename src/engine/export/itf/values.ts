@@ -50,10 +50,17 @@ export function encodeItf(value: ItfValue): Json {
   }
 }
 
-/** No real ballot or value has more digits. */
+/**
+ * Matches the digits of an ITF `#bigint`. The limit of 40 digits is more than any real ballot or
+ * value needs.
+ */
 const INTEGER = /^-?\d{1,40}$/;
 
-/** @throws ParseError if the JSON is not an ITF value */
+/**
+ * Decodes parsed JSON into an ITF value.
+ * @param pointer the JSON Pointer of the value in its file, for error messages
+ * @throws ParseError if the JSON is not an ITF value
+ */
 export function decodeItf(json: unknown, pointer: string): ItfValue {
   if (typeof json === 'boolean' || typeof json === 'string') return json;
   if (typeof json === 'number') return integer(json, pointer);
@@ -121,7 +128,10 @@ function decodeRecord(json: Readonly<Record<string, unknown>>, pointer: string):
   return { kind: 'record', fields: new Map(fields) };
 }
 
-/** Equal exactly for equal values, ignoring the order within sets, maps and records. */
+/**
+ * Returns a string for comparing ITF values. Two values give the same string exactly if they are
+ * equal, ignoring the order within sets, maps and records.
+ */
 export function toCanonicalItfString(value: ItfValue): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value !== 'object') return String(value);

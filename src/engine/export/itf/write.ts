@@ -32,7 +32,11 @@ export function writeItf(run: RecordedRun, maxBytes: number = MAX_EXPORT_BYTES):
   return { text: `${head},"states":[\n${buffer.text()}\n]}\n`, told: writtenCount, of };
 }
 
-/** The run's first state, after the states of its prelude. A checker needs those to see that each vote was allowed. */
+/**
+ * Returns the first states of an ITF export, serialized: the states of the prelude (the steps that
+ * set up the run before it begins), and then the run's initial state. A checker needs the prelude's
+ * states to see that each vote was allowed.
+ */
 function listOpeningStates({ scenario, initial }: RecordedRun): readonly string[] {
   const steps = getPlayedPrelude(scenario)?.steps ?? [];
   // Most of a prelude's messages never arrive, and would fill every state.

@@ -5,7 +5,10 @@ import type { JepsenFunction } from './events.ts';
 
 interface JepsenHistory {
   readonly operations: readonly HistoryOperation[];
-  /** They had no effect, so they are not among the operations. */
+  /**
+   * The writes that the history reports as failed. They had no effect, so they are not in
+   * `operations`.
+   */
   readonly failedWrites: readonly HistoryOperation[];
 }
 
@@ -16,8 +19,10 @@ export type JepsenParseResult =
 const MAX_EVENTS = 100_000;
 
 /**
- * Parses untrusted Jepsen events on registers, ignoring the nemesis. Never throws. List positions
- * serve as times; recorded timestamps are ignored. Process 0 becomes the client P0.
+ * Parses an untrusted Jepsen history of operations on registers. Invalid input gives an error
+ * result rather than an exception. Events of the nemesis (Jepsen's fault injector) are ignored. An
+ * event's position in the list serves as its time, and recorded timestamps are ignored. Process 0
+ * becomes the client P0.
  */
 export function parseJepsenEvents(events: readonly unknown[]): JepsenParseResult {
   try {
@@ -28,7 +33,7 @@ export function parseJepsenEvents(events: readonly unknown[]): JepsenParseResult
   }
 }
 
-/** The fields of an event that matter here. */
+/** The fields of a Jepsen event that the linearizability checker needs, after validation. */
 interface Entry {
   readonly pointer: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
@@ -36,7 +41,7 @@ interface Entry {
   readonly f: JepsenFunction;
   readonly key: string;
   readonly argument: unknown;
-  /** Index in the list. */
+  /** The index of the event in the history, which serves as its time. */
   readonly at: number;
   readonly result: unknown;
 }
@@ -49,8 +54,9 @@ function historyIn(events: readonly unknown[]): JepsenHistory {
 }
 
 /**
- * The checker compares strings, so a number is labelled if its key also holds the string with the
- * same digits. Appended numbers are left alone, because they become part of a string.
+ * Keeps the number 1 distinct from the string "1", although the linearizability checker compares
+ * all values as strings. If a key has both, the number becomes "1 (a number)". Keys that are
+ * appended to are left alone, because an appended number becomes part of a string.
  */
 function distinguishNumbers(entries: readonly Entry[]): Entry[] {
   const appendedKeys = new Set(entries.flatMap(({ f, key }) => (f === 'append' ? [key] : [])));
@@ -92,7 +98,10 @@ function entryOf(raw: unknown, at: number): Entry | null {
   };
 }
 
-/** Ignores case and surrounding whitespace, and accepts numbers written as strings. */
+/**
+ * Normalizes a field of a Jepsen event. A string is trimmed and lowercased, and a string of digits
+ * becomes a number.
+ */
 function normalize(given: unknown): unknown {
   if (typeof given !== 'string') return given;
   const word = given.trim().toLowerCase();
@@ -101,7 +110,10 @@ function normalize(given: unknown): unknown {
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 const FUNCTIONS = ['read', 'write', 'append', 'cas'] as const;
-/** The names in Porcupine's key/value histories, which also have a separate `key`. */
+/**
+ * Maps the operation names of Porcupine's key/value histories to Jepsen's names. Those histories
+ * also have the key in a separate `key` field.
+ */
 const FUNCTION_ALIASES = new Map<unknown, JepsenFunction>([
   ['get', 'read'],
   ['put', 'write'],
@@ -123,8 +135,9 @@ function fieldError(pointer: string, key: string, expected: string, found: unkno
 }
 
 /**
- * The value is [key, argument]; without a key there is a single register. The argument of a
- * compare-and-swap is itself a pair.
+ * Splits the `value` of a Jepsen event, which is normally `[key, argument]`. A value without a key
+ * refers to a single register, whose key is the empty string. The argument of a compare-and-swap is
+ * itself a pair, so `[1, 2]` has no key there.
  */
 function splitKeyAndArgument(f: JepsenFunction, value: unknown, pointer: string) {
   const pair = Array.isArray(value) && value.length === 2 ? value : null;
@@ -133,7 +146,11 @@ function splitKeyAndArgument(f: JepsenFunction, value: unknown, pointer: string)
   return { key: textOf(pair[0], pointer), argument: pair[1] };
 }
 
-/** Numbers are converted to decimal strings. */
+/**
+ * Returns a key or value from a Jepsen history as a string, converting an integer to decimal
+ * digits.
+ * @throws ParseError for anything else
+ */
 function textOf(given: unknown, pointer: string): string {
   if (typeof given === 'string') return given;
   if (Number.isSafeInteger(given)) return String(given);
@@ -173,8 +190,9 @@ function pairCallsWithReturns(entries: readonly Entry[]): JepsenHistory {
 }
 
 /**
- * Returns null for a failed call. It had no effect and proves nothing, not even that a
- * compare-and-swap compared.
+ * Combines an invocation and its outcome into one operation. Returns null if the call failed,
+ * because a failed call had no effect and proves nothing about the value. That holds even for a
+ * compare-and-swap, which may have failed before comparing.
  */
 function ended(call: Entry, end: Entry): HistoryOperation | null {
   if (end.f !== call.f || end.key !== call.key)

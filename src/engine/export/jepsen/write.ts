@@ -4,9 +4,9 @@ import { getFinalSnapshot, type RecordedRun } from '../recordedRun.ts';
 import { type JepsenEvent, toJepsenEvents } from './events.ts';
 
 /**
- * Exports the client history as a list of maps. Values are written in full, because checkers
- * compare them. An oversized history is truncated, which is safe: a prefix of a linearizable
- * history is linearizable.
+ * Exports the clients' calls and results as a Jepsen history in JSON. Values are written in full,
+ * because checkers compare them. An oversized history is truncated, which is safe because a prefix
+ * of a linearizable history is linearizable.
  */
 export function writeJepsenJson(
   run: RecordedRun,
@@ -20,7 +20,10 @@ export function writeJepsenJson(
   });
 }
 
-/** The same in EDN, one map per line, like Jepsen's `history.edn`. */
+/**
+ * Exports the clients' calls and results as a Jepsen history in EDN, with one map on each line like
+ * Jepsen's `history.edn`.
+ */
 export function writeJepsenEdn(
   run: RecordedRun,
   maxBytes: number = MAX_EXPORT_BYTES,
@@ -54,7 +57,10 @@ function ednOf({ index, type, process, f, value, time, result }: JepsenEvent): s
   return `{:index ${index}, :type :${type}, :process ${process}, :f :${f}, :value ${pair}, :time ${time}${writtenCount}}`;
 }
 
-/** EDN readers accept every JSON escape. */
+/**
+ * Formats a string as an EDN literal, or null as `nil`. It uses JSON's quoting, because EDN readers
+ * accept every JSON escape.
+ */
 function ednText(text: string | null): string {
   return text === null ? 'nil' : JSON.stringify(text);
 }
