@@ -7,18 +7,27 @@ import { getPointOnRoute, listTakenBoxes, type Tokens } from './placeTokens.ts';
 
 // All lengths are in em.
 
-/** The fractions of an arrow's length beside which the hint to click it may stand, best first. */
+/**
+ * The points along an arrow, as fractions of its length, beside which the hint "click this arrow"
+ * may be placed, best first.
+ */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8] as const;
-/** The distances to try between an arrow and the nearest corner of the hint to click it. */
+/**
+ * The distances, in em, to try between an arrow and the nearest corner of the hint that invites the
+ * user to click it.
+ */
 const DISTANCES = [0.5, 1, 1.6] as const;
-/** The least gap between the hint to click an arrow and anything else that is drawn. */
+/**
+ * The minimum gap, in em, between the hint that invites a click on an arrow and anything else that
+ * is drawn.
+ */
 const CLEARANCE = 0.2;
 const LANE_CLEARANCE = 0.4;
 
 export interface PlacedInvitation {
   readonly arrow: TimelineArrow;
   readonly box: Box;
-  /** The arrow's x position at the height of the box's middle. */
+  /** The x position of the arrow at the height of the centre of `box`. */
   readonly arrowX: number;
 }
 
@@ -37,9 +46,10 @@ function listBoxes(placed: PlacedArrow, size: Size): readonly Box[] {
 }
 
 /**
- * Places the hint that invites a click on an arrow, beside the earliest message that has room for
- * it, so that it stays still while later ones are sent. It covers nothing, and no other arrow is
- * nearer to it.
+ * Places the hint that invites the user to click an arrow. It goes beside the earliest message that
+ * has space for it, so that it stays still while later messages are sent. The hint must cover
+ * nothing and be nearer to its own arrow than to any other. Returns null if there is no such
+ * position.
  */
 export function placeInvitation(
   layout: TimelineLayout,

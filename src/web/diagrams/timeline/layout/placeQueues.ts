@@ -15,7 +15,10 @@ interface ClientQueue {
 }
 
 interface PlacedQueuePart {
-  /** A request is a chip. The words before and after the chips are plain text. */
+  /**
+   * Whether this part of a client's queue is a request, which is drawn as a small box, or plain
+   * text around the requests, such as "queued" or "+1".
+   */
   readonly kind: 'request' | 'words';
   readonly text: string;
   readonly box: Box;
@@ -24,16 +27,25 @@ interface PlacedQueuePart {
 type QueuePart = Omit<PlacedQueuePart, 'box'>;
 
 const HEIGHT = 1.3;
-/** How far a client's queue reaches above its lane. The phases' brackets run just above that. */
+/**
+ * How far the boxes of a client's queued requests extend above the client's lane, in em. The
+ * brackets that name the phases are just above that.
+ */
 const ABOVE_LANE = 0.35;
 const PADDING = 0.35;
 const GAP = 0.2;
 const CLEARANCE = 0.4;
-/** Where a client's queue usually begins, as a share of the current round's width. There it can stay between the request and the reply. */
+/**
+ * Where a client's queue of requests normally begins, as a fraction of the current round's width.
+ * At that position it fits between the request's arrow and the reply's arrow.
+ */
 const USUAL_SHARE = 0.36;
-/** The distance between the places that are tried. */
+/** The distance, in em, between the positions that are tried for a client's queue of requests. */
 const STRIDE = 0.5;
-/** The greatest width of a queued request's chip. A longer one would crowd out the others. */
+/**
+ * The maximum width of the box for one queued request, in em. A wider box would crowd out the
+ * others.
+ */
 const MAX_CHIP_WIDTH = 8;
 
 /** The ways to write a client's queue, longest first: "queued a=y a=z", "queued a=y +1" and "2 queued". */
@@ -57,7 +69,10 @@ function lineUp(parts: readonly QueuePart[], start: number, y: number): readonly
   });
 }
 
-/** Whether nothing is drawn in or close to a box. A timer's bar runs along the lane itself. */
+/**
+ * Whether nothing is drawn in or close to a box on this lane. That includes timer bars, which run
+ * along the lane itself.
+ */
 function isFree(layout: TimelineLayout, taken: readonly Box[], lane: number, box: Box): boolean {
   const { arrows, model, xOf } = layout;
   const padded = { ...box, x: box.x - CLEARANCE, width: box.width + 2 * CLEARANCE };
@@ -73,8 +88,8 @@ function isFree(layout: TimelineLayout, taken: readonly Box[], lane: number, box
 }
 
 /**
- * Places a client's queue on its lane, in the longest wording that has room. `taken` has the boxes
- * of all else that is drawn, apart from the arrows.
+ * Places a client's queue of requests on its lane, in the longest form that fits.
+ * @param taken the boxes of everything else that is drawn, except the arrows
  */
 function placeQueue(
   layout: TimelineLayout,
@@ -98,8 +113,9 @@ function placeQueue(
 }
 
 /**
- * Places each client's queue on its lane in the open band, with as many chips as fit without covering
- * anything. A queue has no parts if not even its length fits.
+ * Places each client's queue of unsent requests on the client's lane in the current round, naming
+ * as many requests as fit without covering anything. A queue gets no `parts` if not even its count,
+ * such as "2 queued", fits.
  */
 export function placeQueues(
   layout: TimelineLayout,

@@ -3,7 +3,10 @@ import { getTextWidth } from '../../textWidth.ts';
 import type { TimelineLayout } from './layout.ts';
 import { placeStub } from './phases/placeStubs.ts';
 
-/** The size of the label of a message to a crashed server, and its distances from its line and from other labels, in em. */
+/**
+ * The measurements, in em, of the "to S3" label on a message to a crashed server: its gap from the
+ * message's line, its height, and its clearance from other labels.
+ */
 const LABEL = { gap: 0.55, height: 1, clearance: 1.1 };
 
 interface StubLabel {
@@ -13,8 +16,8 @@ interface StubLabel {
 }
 
 /**
- * Places a label such as "to S3" at the first message to a crashed server that has room. Its short
- * line would otherwise seem to point at the next lane.
+ * Places a label such as "to S3" on the first message to a crashed server that has space for it.
+ * Such a message is drawn as a short line, which would otherwise seem to point at the next lane.
  */
 export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
   const { model, labels, phases, arrows, left, width } = layout;

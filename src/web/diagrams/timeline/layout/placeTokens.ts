@@ -16,27 +16,33 @@ import type { TimelineLayout } from './layout.ts';
 import { getStarBox, placeStars } from './phases/placeStars.ts';
 import { placeStubLabel } from './placeStubLabel.ts';
 
-/** A message's way through the picture, from its sender to its receiver or its cross. */
+/**
+ * The path of a message through the timeline, from its sender to its receiver, or to the cross
+ * where it is lost.
+ */
 export interface Route extends Segment {
   readonly journey: Journey;
   readonly isPale: boolean;
   readonly isPointed: boolean;
   /**
-   * Whether the message was dropped. Its dot is then not drawn, but other messages still keep off
-   * its place.
+   * Whether the message was dropped in flight. Its moving dot is then not drawn, but other messages
+   * still keep its position free.
    */
   readonly isVacated?: boolean;
   /**
-   * The y position at which the solid trail behind a moving message begins. Null for a reply that
-   * travels along a column's vertical line, which is solid already.
+   * The y position at which the solid trail behind a moving message begins. It is null for a reply
+   * that travels along a column's vertical line, because that line is already solid.
    */
   readonly trailY: number | null;
 }
 
-/** A message in flight, drawn as a chip with its value or else as a dot. */
+/**
+ * A message in flight, drawn on its arrow as a small box with its value (`chip`), or as a dot if
+ * `chip` is null.
+ */
 export interface PlacedToken extends Route {
   readonly chip: LabelPart | null;
-  /** The fraction of its arrow at which the message stands while nothing moves. */
+  /** The fraction of its arrow at which the message is drawn while playback is paused. */
   readonly rest: number;
 }
 
@@ -44,25 +50,33 @@ export const CHIP_HEIGHT = 1.45;
 const HELD_CHIP: LabelPart = { text: 'held', kind: 'value' };
 const DOT_SIZE = 0.7;
 /**
- * The most servers for which messages in flight are drawn as chips with their values. With more
- * servers, the chips of one broadcast would cover each other.
+ * The maximum number of servers for which messages in flight are drawn as boxes with their values.
+ * With more servers, the boxes of one broadcast would cover each other, so dots are used.
  */
 const MAX_SERVERS_WITH_CHIPS = 5;
 const MIN_GAP_FOR_CHIPS = 2.6;
 /**
- * The least length of an arrow on which a message in flight is drawn, in em. The message's dot or
- * chip would hide a shorter arrow.
+ * The minimum length of an arrow, in em, on which a message in flight is drawn. The message's dot
+ * or box would hide a shorter arrow.
  */
 const MIN_LENGTH = 1.4;
-/** The fractions of its arrow at which a message in flight may rest, best first. */
+/**
+ * The fractions of its arrow at which a message in flight may be drawn while playback is paused,
+ * best first.
+ */
 const RESTS = [0.6, 0.72, 0.5, 0.8, 0.4, 0.3, 0.15] as const;
 const HELD_RESTS = [...RESTS, ...range(0.05, 0.9, 0.05)];
-/** The size of an arrowhead, which a resting message must not cover. */
+/**
+ * The size of an arrowhead, in em. A message in flight must not cover it while playback is paused.
+ */
 const HEAD_SIZE = { width: 1.2, height: 1.2 };
 const MARK_CLEARANCE = 1.5;
 const LANE_CLEARANCE = 0.3;
 const CLEARANCE = 0.08;
-/** How far a held message's chip may overlap a text's box as a last resort. Boxes are larger than their letters. */
+/**
+ * How far, in em, the "held" badge of a message may overlap a text's box as a last resort. This is
+ * harmless because a text's box is larger than its letters.
+ */
 const TIGHT_CLEARANCE = -0.3;
 
 export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
@@ -134,7 +148,10 @@ function getChip({ journey, isPale }: Route, { model, lanes }: TimelineLayout): 
   return hasRoom && carriesValue && !isPale ? (journey.value ?? null) : null;
 }
 
-/** Removes a value from an arrow's label, because the message's moving chip shows it. The remaining words move away from the arrow. */
+/**
+ * Removes a value from an arrow's label, because the box that travels along the arrow already shows
+ * it. The remaining words move away from the arrow.
+ */
 function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabel {
   const { request, box } = label;
   const isChip = ({ kind, text }: LabelPart): boolean => kind === 'value' && text === chip.text;
@@ -152,7 +169,10 @@ function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabe
   return { ...label, request: { ...request, rows }, box: { ...box, x, width, height } };
 }
 
-/** Whether a message's chip lies near a lane, where it would seem to have arrived, or hides another event's arrow. */
+/**
+ * Whether the box that shows a message in flight would hide the arrow of another event, or be so
+ * near a lane that the message would seem to have arrived.
+ */
 function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayout): boolean {
   const laneMargin = Math.max(LANE_CLEARANCE, (lanes.gap - CHIP_HEIGHT) / 4);
   // In a column, it would also seem to belong to a mark just above or below it.
@@ -165,9 +185,9 @@ function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayou
 }
 
 /**
- * The path of a message that was dropped in flight, so that its place stays free while the rest of
- * its broadcast travels. The other messages would otherwise move just as the user aims to drop the
- * next. Null for any other message.
+ * Returns the path of a message that was dropped in flight while the rest of its broadcast is still
+ * travelling, and null for any other message. Its position is kept free, because the other messages
+ * would otherwise move just as the user aims to drop the next one.
  */
 function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route | null {
   const { id, status, sent, end } = route.journey;
@@ -182,11 +202,13 @@ function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route
 
 export interface Tokens {
   readonly tokens: readonly PlacedToken[];
-  /** The layout's labels, without the values that the messages in flight show as chips. */
+  /** The layout's labels, without the values that the messages in flight already display. */
   readonly labels: readonly PlacedLabel[];
 }
 
-/** The boxes of the texts and marks that do not depend on the messages in flight. */
+/**
+ * Lists the boxes of the timeline's texts and markers that do not depend on the messages in flight.
+ */
 function listFixedTexts(layout: TimelineLayout): Box[] {
   const { columns, phases, brackets, bands } = layout;
   const texts = [
@@ -204,7 +226,10 @@ function listFixedTexts(layout: TimelineLayout): Box[] {
   ];
 }
 
-/** The boxes of all texts, marks and messages in flight, which anything added later must avoid. */
+/**
+ * Lists the boxes of all texts, markers and messages in flight, which anything added to the
+ * timeline later must avoid.
+ */
 export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Tokens): Box[] => [
   ...listFixedTexts(layout),
   ...labels.map(({ box }) => box),
@@ -212,9 +237,9 @@ export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Token
 ];
 
 /**
- * Places each message in flight on its arrow, as a chip with its value or as a dot. No label moves
- * aside for a chip, so a chip that finds no free place becomes a dot, and the arrow's label keeps
- * the value.
+ * Places each message in flight on its arrow, as a small box with its value or as a dot. Labels
+ * never move aside for a box. If a box finds no free position, the message becomes a dot and the
+ * arrow's label keeps the value.
  */
 export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   const routes = listRoutes(layout).flatMap((route) =>
@@ -246,7 +271,10 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     });
   }
 
-  /** Places a held message's chip. Nothing else says that it is held, so the chip may also lie on a lane or an arrow, or touch a text. */
+  /**
+   * Places the "held" badge of a message that the user is holding. Nothing else shows that the
+   * message is held, so the badge may overlap a lane or an arrow, or touch a text.
+   */
   function placeHeldToken(route: Route): PlacedToken {
     const held = { ...route, chip: HELD_CHIP };
     const findAnyRest = (clearance: number): number | undefined =>
@@ -263,13 +291,13 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
   function placeToken(route: Route): PlacedToken {
     if (route.journey.awaitsRelease) return placeHeldToken(route);
     const { sent, end, status } = route.journey;
-    // To scale, a message is where the clock has brought it.
+    // In a timeline drawn to scale, a message's position follows from the current time.
     if (layout.clock && status === 'pending') {
       const share = (layout.clock.now - sent.time) / (end.time - sent.time || 1);
       return { ...route, chip: null, rest: share };
     }
     const chip = getChip(route, layout);
-    // A transition ends this flight, so it only passes by.
+    // This message arrives during the transition, so it never pauses on its arrow.
     if (status !== 'pending') return { ...route, chip, rest: RESTS[0] };
     if (chip && !areValuesListed(route, layout.labels)) {
       const shortened = labels.map((label) =>
@@ -297,9 +325,9 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
 }
 
 /**
- * Whether the labels name several values that were sent in the same step as this message. The
- * labels then keep all their values, because a chip on one arrow could be read with the slot in
- * another arrow's label.
+ * Whether the labels name several values that were sent in the same event as this message. The
+ * labels then keep all their values, because a value travelling on one arrow could be misread as
+ * belonging to the slot in another arrow's label.
  */
 function areValuesListed({ journey }: Route, labels: readonly PlacedLabel[]): boolean {
   const values = labels

@@ -22,7 +22,10 @@ export interface PlotInBox {
 
 const MAX_STRETCH = 4;
 
-/** The text size and layout options of a timeline in this box. `rows` are those of a log beside it. */
+/**
+ * Returns the font size and the layout options for a timeline in this box.
+ * @param rows the rows that the timeline shares with a log beside it, if there is one
+ */
 export function fitPlotInBox(
   box: TimelineBox,
   lanes: readonly TimelineLane[],

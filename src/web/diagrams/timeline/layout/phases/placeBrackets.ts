@@ -23,14 +23,20 @@ export interface PlacedBracket extends Extent {
 
 interface Bracket extends Extent {
   readonly firstStep: number;
-  /** The phase's name, such as "Phase 1 prepare". Only its first part is shown where room is short. */
+  /**
+   * The phase's name, such as "Phase 1 prepare". Only its first part ("Phase 1") is shown if space
+   * is short.
+   */
   readonly name: Label;
 }
 
 /** The distance from a phase's name down to the tips of its bracket, in em. */
 export const BRACKET_HEIGHT = 0.55;
 const LANE_DISTANCE = { least: 0.2, most: 1 };
-/** The height left for labels between the brackets and the first lane, if that is a server's. */
+/**
+ * The height, in em, left for labels between the phase brackets and the first lane, if that lane is
+ * a server's and not a client's.
+ */
 const LABEL_ROOM = 1.5;
 const NAME_GAP = 0.4;
 
@@ -38,7 +44,10 @@ export const getPhaseName = ({ kind }: TimelinePhase): Label => [
   { text: kind === 'prepare' ? 'Phase 1' : 'Phase 2' },
 ];
 
-/** The "Learn" bracket, over the decisions that the proposer sends after phase 2. Empty if none is drawn. */
+/**
+ * Returns the "Learn" bracket, which spans the decision messages that the proposer sends after
+ * phase 2. Returns an empty list if no such message is drawn.
+ */
 function findLearning(
   { arrows }: TimelineModel,
   last: PhaseExtent | undefined,
@@ -59,8 +68,9 @@ function findLearning(
 }
 
 /**
- * Places a named bracket above each phase of a round, below `top`, where the round's title ends.
- * Returns none if the picture is too low for them, or a phase too narrow for its name.
+ * Places a named bracket above each phase of a round. Returns no brackets if the diagram is too low
+ * for them, or if a phase is too narrow for its name.
+ * @param top the y position at which the round's title ends
  */
 export function placeBrackets(
   round: TimelineModel,

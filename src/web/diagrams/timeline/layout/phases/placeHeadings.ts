@@ -40,7 +40,10 @@ interface Surroundings {
 /** The greatest distance between a phase's heading and its lane, in em. */
 const LANE_DISTANCE = 0.3;
 const TEXT_DISTANCE = 0.4;
-/** The offsets to try from the start of a broadcast's arrows to the start of its heading. */
+/**
+ * The horizontal offsets, in em, to try between the start of a broadcast's arrows and the start of
+ * the heading that names it.
+ */
 const SHIFTS = [0.35, -0.6, 1, -1.5, 1.8, 2.6, -2.5, -4];
 
 /** The costs by which the possible places of a phase's heading are compared. */
@@ -55,7 +58,10 @@ const COSTS = {
   onText: 100,
 };
 
-/** The y positions for a heading above and below a lane, the side with fewer arrows first. */
+/**
+ * Returns the y positions for a heading above and below a lane, with the side that has fewer arrows
+ * first.
+ */
 export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [number, number] {
   const distance = clamp((lanes.gap - LINE_HEIGHT) / 4, 0, LANE_DISTANCE);
   const laneY = lanes.yOf(lane);
@@ -65,8 +71,9 @@ export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [numb
 }
 
 /**
- * Places the label of each phase's broadcast at its sender. `round` should be the finished round
- * where that is known, so that no label has to make way for a later arrow.
+ * Places each phase's heading, such as "prepare 1.S1", next to the server that sends the phase's
+ * broadcast.
+ * @param round the finished round if it is known, so that no heading has to move for a later arrow
  */
 export function placeHeadings(
   round: TimelineModel,
@@ -75,7 +82,8 @@ export function placeHeadings(
 ): readonly PlacedHeading[] {
   const arrows = round.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
   const stubs = (round.stubs ?? []).map((stub) => placeStub({ lanes, xOf }, stub));
-  // No plan foresees a crash, so a heading that made way for its note would hop.
+  // A crash is never planned ahead, so a heading that avoided the crash's note would jump when the
+  // crash happens.
   const notes = getLabelRequests({ ...round, arrows: [] }, lanes, 'inline')
     .filter(({ note }) => !note?.kinds.some((kind) => kind === 'chosen' || kind === 'crash'))
     .flatMap(({ getCandidates }) => getCandidates(xOf).find(({ x }) => x >= room.x1) ?? []);

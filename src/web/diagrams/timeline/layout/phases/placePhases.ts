@@ -27,10 +27,16 @@ import { getBracketBox, getPhaseName, type PlacedBracket, placeBrackets } from '
 import { type PlacedHeading, placeHeadings } from './placeHeadings.ts';
 
 export interface PlacedPhase extends PhaseExtent, PlacedHeading {
-  /** The phase's name, written before its vote count in a picture that is too low for brackets. */
+  /**
+   * The phase's name, written before its vote count. It is empty unless the diagram is too low for
+   * the brackets that normally name the phases.
+   */
   readonly tallyName: Label;
   readonly hasBriefTally: boolean;
-  /** The box of the phase's vote count. It fits the longest result, so that its dots never move. */
+  /**
+   * The box of the phase's vote count. It is wide enough for the longest result text, so that its
+   * dots never move.
+   */
   readonly tally: Box;
 }
 
@@ -42,10 +48,13 @@ export interface PlacedRound {
 export const TALLY_GAP = 0.15;
 /** The least gap between two phases' vote counts, which would otherwise be read as one. */
 const GAP = 0.8;
-/** The least room between the last lane and the tallies, which are otherwise read as its labels. */
+/**
+ * The minimum distance, in em, between the last lane and the vote counts below it. Any closer, they
+ * would be read as labels of that lane.
+ */
 const MIN_TALLY_DISTANCE = 1.6;
 const MAX_BOTTOM_PADDING = 0.9;
-/** The greatest distance between the picture's top edge and the row of headings. */
+/** The maximum distance between the diagram's top edge and the row of phase headings, in em. */
 const MAX_HEADING_TOP = 0.45;
 const HEADING_CLEARANCE = 0.6;
 const ROUNDING = 0.01;
@@ -77,7 +86,10 @@ function getTallyWidth(phase: TimelinePhase, { isNamed, isBrief }: TallyForm): n
   return nameWidth + tally.size * DOT_SPACING + TALLY_GAP + Math.max(...results.map(getLabelWidth));
 }
 
-/** The horizontal extent of each phase: from its broadcast until its last reply, or until the next phase begins. */
+/**
+ * Returns the horizontal range of each phase, from its broadcast until its last reply or until the
+ * next phase begins.
+ */
 function getExtents(
   phases: readonly TimelinePhase[],
   arrows: readonly TimelineArrow[],
@@ -93,7 +105,10 @@ function getExtents(
   return extents.map((one, i) => ({ ...one, x2: Math.min(one.x2, extents[i + 1]?.x1 ?? one.x2) }));
 }
 
-/** The left edges of a row of texts, each centred on its phase and moved apart from its neighbours. Null if one would leave its phase. */
+/**
+ * Returns the left edges for a row of texts, one for each phase. Each text is centred on its phase,
+ * and then moved apart from its neighbours. Returns null if a text would end up outside its phase.
+ */
 function placeRow(
   widths: readonly number[],
   extents: readonly Extent[],
@@ -120,7 +135,10 @@ function placeRow(
   return lefts;
 }
 
-/** Places one text for each phase in a row, in the first of the forms that fits. Null if none does. */
+/**
+ * Places one text for each phase in a row, using the first of `forms` that fits. Returns null if
+ * none fits.
+ */
 function placeBoxes<Form>(
   forms: readonly Form[],
   getWidths: (form: Form) => readonly number[],
@@ -138,9 +156,10 @@ function placeBoxes<Form>(
 }
 
 /**
- * Places the phases' vote counts where they will stand in the finished round. A result that is
- * longer for a while, such as "chosen, nobody knows", moves them only if it has no room there.
- * `current` has each planned phase as it is now.
+ * Places the phases' vote counts where they will be in the finished round, so that they do not move
+ * during playback. A temporarily longer result, such as "chosen, nobody knows", moves them only if
+ * it does not fit there.
+ * @param current the present state of each phase in `extents`
  */
 function placeTallies(
   forms: readonly TallyForm[],
@@ -166,14 +185,17 @@ function placeTallies(
   return placeBoxes(forms, (form) => getWidths(current, form), extents, room, y);
 }
 
-/** The tops of the row of headings and of the row of tallies. Null if the picture is too low for them. */
+/**
+ * Returns the y positions of the row of phase headings and of the row of vote counts, or null if
+ * the diagram is too low for them.
+ */
 export function getPhaseRows(
   lanes: LaneLayout,
 ): { readonly headingY: number; readonly tallyY: number } | null {
   const lastLane = lanes.ys.at(-1) ?? 0;
   const spareBelow = lanes.bottom - lastLane - MIN_TALLY_DISTANCE - LINE_HEIGHT;
   const insidePanel = lanes.bottom - LINE_HEIGHT - Math.min(0.6 * spareBelow, MAX_BOTTOM_PADDING);
-  // In a low picture, the tallies take the line of the key.
+  // In a low diagram, the vote counts use the legend's line.
   const tallyY = spareBelow >= 0 ? insidePanel : lanes.bottom - 0.1;
   if (tallyY - lastLane < MIN_TALLY_DISTANCE) return null;
   const spareHeight = (lanes.ys[0] ?? 0) - LINE_HEIGHT - HEADING_CLEARANCE;
@@ -186,8 +208,9 @@ const NO_PHASES: PlacedRound = { phases: [], brackets: [] };
 
 /**
  * Places the brackets, headings and vote counts of the phases that have begun, or nothing if the
- * counts do not all fit. The finished round decides the places where it is known, so that nothing
- * moves while it plays. `title` is the box of the round's title.
+ * vote counts do not all fit. If the finished round is known, it determines the positions, so that
+ * nothing moves during playback.
+ * @param title the box of the round's title
  */
 export function placePhases(
   { model, plannedArrows, xOf }: ArrowsFit,
@@ -227,7 +250,10 @@ export function placePhases(
   return { phases, brackets: brackets.filter(isShown) };
 }
 
-/** The phase in which this note's vote has completed a majority. */
+/**
+ * If this note says that a value is chosen, returns the phase whose majority was completed at the
+ * note's event.
+ */
 export const findChoosingPhase = (
   note: TimelineNote,
   phases: readonly TimelinePhase[],
@@ -250,8 +276,8 @@ function isReplacedByHeading(request: LabelRequest, phases: readonly TimelinePha
 }
 
 /**
- * Removes the name and ballot from the label of a message that the caption cites, if its phase's
- * heading has them. What is left is a value and a remark such as "own vote".
+ * Removes the message name and ballot from the label of a message that the caption cites, if the
+ * heading of its phase already shows them. What remains is a value and a remark such as "own vote".
  */
 function omitHeadingWords(
   request: LabelRequest,

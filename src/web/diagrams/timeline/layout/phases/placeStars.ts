@@ -6,7 +6,7 @@ import type { StepScale } from '../labels/labelCandidates.ts';
 import type { PlacedPhase } from './placePhases.ts';
 import { findChoosingPhase } from './placePhases.ts';
 
-/** The disc on the vote that makes a value chosen. */
+/** The star badge on a server's lane that marks the vote by which a value becomes chosen. */
 export interface PlacedStar extends Point {
   readonly step: number;
   readonly value: LabelPart | undefined;
@@ -19,9 +19,12 @@ interface PlacedRound {
   readonly xOf: StepScale;
 }
 
-/** The radius of the star's disc, in em. */
+/** The radius, in em, of the star badge that marks the vote by which a value becomes chosen. */
 export const STAR_RADIUS = 0.68;
-/** The radius of a violation's ring, which surrounds a star at the same event. */
+/**
+ * The radius, in em, of the ring that marks a violation on a server's lane. It is large enough to
+ * surround the star for a value chosen in the same event.
+ */
 export const RING_RADIUS = 0.92;
 
 export function placeStars({ model, phases, lanes, xOf }: PlacedRound): readonly PlacedStar[] {

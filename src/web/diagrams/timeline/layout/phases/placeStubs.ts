@@ -3,7 +3,10 @@ import type { TimelineStub } from '../../types/marks.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 
-/** The length of the short line for a message to a crashed server, as a share of the gap between lanes. */
+/**
+ * The length of the short line drawn for a message to a crashed server, as a fraction of the
+ * distance between lanes.
+ */
 const STUB_SHARE = 0.42;
 const STUB_WIDTH = 0.15;
 

@@ -9,12 +9,15 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { TimelineSource } from './timelineSource.ts';
 
-/** Bounds the search for what a server has heard. */
+/**
+ * The maximum number of earlier messages to search for the Done values that a server has received.
+ */
 const MAX_EARLIER_MESSAGES = 200;
 
 /**
- * The messages whose labels say which Done they carried: those that the caption is about, or else
- * the one that last moved the proposer's Min in this round.
+ * Returns the messages whose labels should show the Done value that they carried, by id. These are
+ * the messages that the caption cites for Min, or else the one that last advanced the proposer's
+ * Min in this round.
  * @param focus the ids of the round's messages
  */
 export function findDoneCarriers(
@@ -53,7 +56,10 @@ function findProposersMove(source: TimelineSource, focus: ReadonlySet<number>): 
   return move && !isHeld ? [move.eventIndex] : [];
 }
 
-/** The ids of the messages that carry a Done, in a puzzle about Min. Each may defeat the player's plan, so all are drawn. */
+/**
+ * In a puzzle about Min, returns the ids of the messages that carry a Done value. All of them are
+ * drawn, because any one may defeat the player's plan.
+ */
 export function listGoalCarriers({
   scenario,
   trace,
@@ -65,7 +71,10 @@ export function listGoalCarriers({
     .map(({ id }) => id);
 }
 
-/** The Done of a dropped message, if no message before it had brought that to its receiver. */
+/**
+ * Returns the Done value that a dropped message carried, or null if its receiver had already
+ * learned that value from an earlier message.
+ */
 export function findLostDone({ trace }: TimelineSource, dropped: TracedMessage): number | null {
   const readOwn = ({ message }: TracedMessage): number => describeMessage(message).done ?? -1;
   const readRelayed = ({ message }: TracedMessage): number =>

@@ -16,7 +16,11 @@ type Messages = readonly TracedMessage[];
 export const getAccepts = (messages: Messages): Messages =>
   messages.filter(({ message }) => getMessageCategory(message) === 'accept');
 
-/** The label of a message in focus. A round without a rival names its ballot and its value once. */
+/**
+ * Returns the label of a message in the current round, without what other labels already say. For
+ * example, a round without a rival proposer names its ballot and its value only once.
+ * @param focus the messages that are drawn prominently
+ */
 export function getFocusLabel(
   { id, category, lines, from }: TimelineArrow,
   focus: Messages,
@@ -52,7 +56,10 @@ export function getFocusLabel(
   return [...withColon, [{ text: 'no vote', kind: 'data' }]];
 }
 
-/** Where several servers send prepares or accepts, only its ballot tells whose a message is. */
+/**
+ * Whether several servers send prepares or accepts among these messages. Labels then need their
+ * ballots to show which proposer a message belongs to.
+ */
 export function hasRivals(focus: Messages): boolean {
   const requests = focus.filter(({ message }) =>
     ['prepare', 'accept'].includes(getMessageCategory(message)),

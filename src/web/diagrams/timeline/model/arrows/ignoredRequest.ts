@@ -4,7 +4,10 @@ import { isClerk } from '#protocols/api/clerkCalls';
 import type { TimelineArrow, TimelineNote } from '../../types/marks.ts';
 import type { TimelineSource } from './timelineSource.ts';
 
-/** Followers ignore every request, which is worth a note only if no copy has reached a leader. One note serves all retries. */
+/**
+ * Returns the note "ignored: not the leader" for a client's request of which no copy has reached a
+ * leader. Followers ignore every request, so other cases need no note. One note covers all retries.
+ */
 export function noteIgnoredRequest(
   { records, trace }: TimelineSource,
   arrows: readonly TimelineArrow[],
@@ -28,7 +31,8 @@ export function noteIgnoredRequest(
     .find((copies) => copies.every(isIgnored) && !hasUndrawnCopy(copies))
     ?.at(-1);
   if (!ignored) return [];
-  // Once the request has faded, the note would be read as the fate of the prepare that starts beside it.
+  // Once the request's arrow is pale, the note would seem to describe the prepare that starts
+  // beside it.
   const hasCampaignedSince = arrows.some(
     ({ category, from, sent }) =>
       category === 'prepare' && from === ignored.to && sent.step > ignored.end.step,

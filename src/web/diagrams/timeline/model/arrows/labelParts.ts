@@ -9,7 +9,7 @@ import { DEFAULT_STYLE, type TimelineStyle } from './timelineStyle.ts';
 export interface LabelContext {
   readonly scenario: Scenario;
   readonly terms: ProtocolLabels;
-  /** False if the run has only one slot, which then needs no mention. */
+  /** Whether labels mention slot numbers. It is false if the run has only one slot. */
   readonly namesSlots: boolean;
   readonly style: TimelineStyle;
   getMoment(step: number): Moment;
@@ -27,7 +27,9 @@ export function getValuePart(
   return { text: shortenEntryLabel(value, MAX_VALUE_LENGTH), kind: 'value', styleIndex };
 }
 
-/** "slot 2" or "slots 2–4"; null if slots need no mention. */
+/**
+ * Formats a range of slots as "slot 2" or "slots 2–4". Returns null if labels do not mention slots.
+ */
 export function formatSlots(first: number, last: number, context: SlotContext): string | null {
   if (!context.namesSlots) return null;
   return first === last
@@ -48,7 +50,10 @@ export function getSlotPart(
 export const getSlotWord = ({ terms, style }: SlotContext): string =>
   (style ?? DEFAULT_STYLE).abbreviatesSlots ? terms.shortPosition : terms.position;
 
-/** Joins neighbouring words into one part, and leaves out empty ones. */
+/**
+ * Builds a label from strings and label parts. Adjacent strings are joined into one part, and empty
+ * strings are dropped.
+ */
 export function createLabel(
   items: readonly (string | LabelPart)[],
   tone?: LabelPart['tone'],

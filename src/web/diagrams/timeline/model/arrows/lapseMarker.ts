@@ -8,8 +8,10 @@ import type { Moment, TimelineMarker } from '../../types/marks.ts';
 import type { TimelineSource } from './timelineSource.ts';
 
 /**
- * The markers of the violations, in which only the lapse stands for a broken rule once there is
- * harm. Another server's breach would be taken for the cause, although it may have been harmless.
+ * Returns the timeline's violation markers. Once the run has a wrong outcome, such as two chosen
+ * values, the only broken rule that is still marked is the lapse (the event that we blame for that
+ * outcome). Another broken rule would be mistaken for the cause, although it may have been
+ * harmless.
  */
 export function markLapse(
   source: TimelineSource,

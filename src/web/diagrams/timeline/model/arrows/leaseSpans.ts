@@ -10,7 +10,10 @@ const LOOKS = {
   expired: { kind: 'expired-lease', label: 'lease expired' },
 } as const;
 
-/** The periods between two steps in which servers rely on a lease. A window that would take long to replay has none. */
+/**
+ * Returns the periods between `firstStep` and `lastStep` in which a server relies on a valid or an
+ * expired lease. Returns none if the range would take too long to replay.
+ */
 export function getLeaseSpans(
   { records, snapshot, scenario }: TimelineSource,
   firstStep: number,
@@ -36,7 +39,7 @@ export function getLeaseSpans(
   return [...ended, ...open.values()];
 }
 
-/** The server that still relies on a lease after its end. */
+/** Returns the server that still relies on a lease that has expired, if there is one. */
 export function findExpiredLease(snapshot: Snapshot | undefined): Address | undefined {
   if (!snapshot) return undefined;
   const { getLease } = getPresenter(snapshot.protocol);

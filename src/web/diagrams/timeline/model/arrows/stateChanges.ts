@@ -26,7 +26,10 @@ import {
 
 export interface ServerStep extends EventStep {
   readonly server: Address;
-  /** The drawn messages that the server sent in this event, and the one that it received. */
+  /**
+   * The categories of the messages that the server sent in this event, counting only those that the
+   * timeline draws.
+   */
   readonly sent: readonly MessageCategory[];
   readonly received: TimelineArrow | undefined;
 }
@@ -34,25 +37,40 @@ export interface ServerStep extends EventStep {
 export interface NoteLine {
   readonly kind: NoteKind;
   readonly label: Label;
-  /** What remains of it once the event is past. */
+  /**
+   * The label to use once the event is in the earlier, pale part of the timeline. Without it, the
+   * line is omitted there.
+   */
   readonly past?: Label;
-  /** The label with its values, for a picture in which it could be taken to mean another. */
+  /** A version of the label that names its value, for a timeline that shows several values. */
   readonly explicit?: Label;
-  /** The label with its slot, for a picture of one value in several slots. */
+  /**
+   * A version of the label that names its slot, for a timeline that shows one value in several
+   * slots.
+   */
   readonly placed?: Label;
-  /** A fault or repair, a choice, or the vote that forced one. */
+  /**
+   * Whether the line reports something essential to the explanation, such as a fault, a repair or a
+   * value being chosen. Its label is then placed first.
+   */
   readonly isEvidence?: boolean;
 }
 
-/** Bounds the search for the first of a run of holes. */
+/**
+ * The maximum number of consecutive holes that a note names as a range. With more, it says "holes
+ * before slot N".
+ */
 const MAX_NAMED_HOLES = 20;
-/** More values that are applied at once are named by their last slot. */
+/**
+ * The maximum number of values that an "applied" note lists. If more are applied at once, it names
+ * only the last slot.
+ */
 const MAX_NAMED_VALUES = 2;
 
 /**
- * What one event changed at a server, in the order in which it happens. Leaves out what an arrow
- * beside it already says.
- * @param onlySlot leaves out changes to other slots
+ * Returns the lines of a note that describes what one event changed at a server, in the order of
+ * the changes. It omits what an arrow beside the note already says.
+ * @param onlySlot if not null, changes to other slots are omitted
  */
 export function describeStateChanges(
   step: ServerStep,
@@ -199,7 +217,10 @@ export function describeStateChanges(
   ];
 }
 
-/** What the key/value service decides without a message or a cell to show for it. */
+/**
+ * Returns a label for a decision of the key/value service, such as "skips duplicate", that no
+ * message or log cell shows. Returns an empty list for other rules.
+ */
 export function describeDecision({ rule, because }: Explanation, appliedTerm: string): Label[] {
   const applied = `already ${appliedTerm}`;
   const texts: Partial<Record<keyof KvRuleFacts | 'replica.readLocally', string | false>> = {
@@ -216,8 +237,9 @@ export function describeDecision({ rule, because }: Explanation, appliedTerm: st
 }
 
 /**
- * For example, "applied slot 4, Done 4, Min 3".
- * Beside the log only the call of Done remains, and what the style's `applyingServer` applied.
+ * Returns the note line for a server's progress in one event, such as "applied slot 4, Done 4, Min
+ * 3". If the log is shown beside the timeline, the line mentions only Done, and what the style's
+ * `applyingServer` applied.
  */
 function describeProgress(
   { server, before, after }: ServerStep,

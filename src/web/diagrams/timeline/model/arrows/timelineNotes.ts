@@ -18,16 +18,19 @@ import { describeStateChanges, type NoteLine } from './stateChanges.ts';
 
 export interface NoteSource {
   readonly records: BranchRecords;
-  /** The events whose changes are described. */
+  /** The indices of the events whose state changes get notes. */
   readonly steps: readonly number[];
   readonly arrows: readonly TimelineArrow[];
   readonly notables: readonly NotableEvent[];
-  /** Leaves out changes to other slots. */
+  /** If not null, changes to other slots get no notes. */
   readonly slot: number | null;
   readonly focusStep: number;
 }
 
-/** Describing an event's changes may replay it, so it is done only for this many. */
+/**
+ * The maximum number of events whose state changes get notes. It is limited because describing an
+ * event may require replaying it.
+ */
 export const MAX_DESCRIBED_STEPS = 200;
 
 const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
@@ -40,7 +43,10 @@ const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
   slot: 'minor',
 };
 
-/** What happened at the servers. Of the past, only crashes, leaders and chosen values are noted. */
+/**
+ * Returns the notes that say what happened at the servers. Before `focusStep`, only faults,
+ * repairs, new leaders and chosen values get a note.
+ */
 export function getNotes(
   { records, steps, arrows, notables, slot, focusStep }: NoteSource,
   context: LabelContext,
@@ -128,7 +134,10 @@ function isEmptyRestart({ kind, eventIndex }: NotableEvent, records: BranchRecor
   return event !== undefined && before !== undefined && hasLostDisk({ event, before });
 }
 
-/** The notable events that are not evident from a change of state. */
+/**
+ * Returns the note line for an event that a change of slot state does not reveal, such as a crash,
+ * a new leader or a retry.
+ */
 export function describeNotable({
   kind,
   ballot,

@@ -4,11 +4,14 @@ import type { Position } from '#engine/history/traceQueries';
 import type { Scenario } from '#engine/scenario/format/index';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 
-/** One branch of a run, up to a cursor. */
+/** The data from which a timeline is built: one branch of a run, up to the current event. */
 export interface TimelineSource extends Position {
   readonly scenario: Scenario;
   readonly records: BranchRecords;
   readonly vocabulary: VocabularyName;
-  /** The trace as it will be when the run rests, if that has been simulated. */
+  /**
+   * The run's trace (its index of messages and decisions) as it will be once the run becomes idle.
+   * It is set only if the run has been simulated ahead.
+   */
   readonly futureTrace?: RunTrace;
 }

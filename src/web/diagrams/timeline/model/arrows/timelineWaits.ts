@@ -20,20 +20,25 @@ interface WaitWindow {
   readonly lastStep: number;
   readonly slot: number | null;
   readonly arrows: readonly TimelineArrow[];
-  /** Leaves out how long a timer ran. */
+  /** Whether the timers' labels omit how long each timer ran. */
   readonly isBrief?: boolean;
-  /** Selects the waits to draw, given whether each matters by default. */
+  /** Decides which timers are drawn. It is told whether each timer would be drawn by default. */
   readonly showsWait?: WaitFilter | undefined;
 }
 
-/** Bounds the searches through waits and messages. */
+/** The maximum number of timers or messages that a search examines. */
 const MAX_SCANNED = 400;
-/** After the steps of the messages in flight. A whole step would be taken for a later event of the plan. */
+/**
+ * How many steps after the current event a running timer's bar ends. This is after the steps of the
+ * messages in flight. It is fractional, because a whole step would be mistaken for a later event
+ * when the layout is planned ahead.
+ */
 const RUNNING_STEP_OFFSET = 2.6;
 
 /**
- * The timers to draw as bars. By default these are the waits that matter: one that ran out and
- * caused a drawn message, the missed check before it, and a running one after a failure.
+ * Returns the timers to draw as bars. By default these are a timer that expired and caused a drawn
+ * message, the missed heartbeat check before such a timer, and a timer that is running after a
+ * failure.
  */
 export function getWaits(
   source: TimelineSource & LabelContext,
@@ -76,7 +81,10 @@ export function getWaits(
       (showsWait?.(wait, getKind(wait), matters(wait)) ?? matters(wait)),
   );
   const deadlines = drawn.flatMap(({ ending, dueAt }) => (ending ? [] : dueAt));
-  /** A running timer ends before the first message in flight that will come too late for it. */
+  /**
+   * Returns the position at which a running timer's bar ends, which is before the first message in
+   * flight that will arrive too late for the timer.
+   */
   function getDeadline(dueAt: Micros): Moment {
     const time = microsToMs(Math.max(dueAt, snapshot.world.now));
     const inFlight = arrows.filter(({ status }) => status === 'pending').map(({ end }) => end);
@@ -123,7 +131,10 @@ function getWaitSlot(
   return events.getEventSlot?.({ type: 'fire', node, timer, at: dueAt }) ?? null;
 }
 
-/** A proposer of basic Paxos backs off by waiting out the timeout of its rejected round. */
+/**
+ * Returns the rejection that turned a round's timeout into a backoff, if there is one. In basic
+ * Paxos, a proposer backs off by waiting for the timeout of its rejected round.
+ */
 function findRejection(
   source: TimelineSource,
   wait: TracedWait,
@@ -143,14 +154,20 @@ function findRejection(
 const getWaitKind = (source: TimelineSource, wait: TracedWait, lastStep: number): WaitKind =>
   findRejection(source, wait, lastStep) ? 'backoff' : wait.kind;
 
-/** Whether a wait after a rejection is a backoff, which it is not if the timeout never grows. */
+/**
+ * Whether a wait after a rejection counts as a backoff. It does not if the settings keep the
+ * timeout from growing.
+ */
 const isBackingOff = (
   { records, snapshot }: TimelineSource,
   wait: TracedWait,
   kind: WaitKind,
 ): boolean => kind === 'backoff' && backsOff(records.snapshotAt(wait.setEventIndex) ?? snapshot);
 
-/** What a closed band says of the timer that has fired at this event. It agrees with the bar that the open band drew. */
+/**
+ * Returns "backed off" or "timed out" for the timer that fired at this event. Collapsed rounds show
+ * this text, which matches the label that the timer's bar has when the round is expanded.
+ */
 export function describeExpiry(source: TimelineSource, step: number): string {
   const wait = sliceBetween(
     source.trace.waits,
@@ -164,7 +181,10 @@ export function describeExpiry(source: TimelineSource, step: number): string {
     : 'timed out';
 }
 
-/** The timeout that will wake a run in which no message is on its way. Undefined without a forecast. */
+/**
+ * If no message is in flight, returns the timeout that will make the run continue. Returns
+ * undefined if the run has not been simulated ahead, or if something else happens first.
+ */
 export function findAwaitedTimeout({
   futureTrace,
   snapshot,
