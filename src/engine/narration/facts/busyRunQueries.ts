@@ -14,8 +14,8 @@ import { getLeaders } from '../../snapshot/requestOutlook.ts';
 import type { RunSource } from './recentEvents.ts';
 
 /**
- * The leader that can reach a majority. Of two, it is the one with the higher ballot, since a
- * preempted leader steps down a moment late.
+ * Returns the leader that can reach a majority. If there are two, it returns the one with the
+ * higher ballot, because a preempted leader takes a moment to step down.
  */
 export function findConnectedLeader(snapshot: Snapshot): Address | undefined {
   const connected = listConnected(snapshot);
@@ -40,7 +40,7 @@ export function listNonVoters(snapshot: Snapshot, leader: Address): readonly Add
   });
 }
 
-/** The event of the latest fault or repair, or 0. */
+/** Returns the event of the latest fault or repair, or 0 if there has been none. */
 export const findLastAction = ({
   trace,
   eventIndex,

@@ -7,14 +7,17 @@ import { type Duel, findInterruptedDuel } from '../../snapshot/duel.ts';
 import type { RunSource } from './recentEvents.ts';
 
 export interface DuelEnd extends Duel {
-  /** The event that changed the timeouts, and the state before it. */
+  /** The event that changed the timeouts. `before` is the state just before that event. */
   readonly changedAt: number;
   readonly before: Snapshot;
   /** The first decision in the duel's slot, once there is one. */
   readonly decision: DecisionEvent | undefined;
 }
 
-/** The duel that the user's latest action has interrupted, up to the instant of its first decision. */
+/**
+ * If the user's latest action was to change the timeouts during a duel of proposers, returns that
+ * duel. Returns null once time has moved past the first decision in the duel's slot.
+ */
 export function findDuelEnd({ trace, records, eventIndex, snapshot }: RunSource): DuelEnd | null {
   const changedAt = trace.timeoutChanges.findLast((at) => at <= eventIndex);
   if (changedAt === undefined) return null;

@@ -4,14 +4,22 @@ import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Address } from '#simulator/address';
 
 export interface Evidence {
-  /** The server that the sentence is about. Null for a client, a majority or the whole cluster. */
+  /**
+   * The server that the caption is about. It is null if the caption is about a client, a majority
+   * or the whole cluster.
+   */
   readonly server: Address | null;
   readonly slot: number | null;
-  /** The messages that the sentence rests on. They are always drawn and labelled. */
+  /** The messages that the caption refers to. The diagram always draws and labels them. */
   readonly citations: readonly Citation[];
-  /** The holes that the sentence is about, or that no-ops have filled. The log shows them as cells. */
+  /**
+   * The holes that the caption is about, or that no-ops have filled. The log shows them as cells.
+   */
   readonly holes?: readonly number[] | undefined;
-  /** The state that the sentence is about: the server's cells or its Min, or a fault that stops the cluster. */
+  /**
+   * The part of the state that the caption is about: the server's log cells, its Min, or a fault
+   * that stops the cluster (`obstacle`).
+   */
   readonly state?: 'cells' | 'min' | 'obstacle' | undefined;
 }
 
@@ -21,9 +29,15 @@ export interface Evidence {
  */
 export interface Citation {
   readonly ids: readonly number[];
-  /** The detail of the message that the sentence mentions, and that its label must therefore show. */
+  /**
+   * The detail of the message that the caption mentions. The message's label in the diagram must
+   * show this detail.
+   */
   readonly fact?: 'ballot' | 'higherBallot' | 'done' | 'noVote' | 'copy' | undefined;
-  /** The slot in which a promise that covers all slots has no vote. */
+  /**
+   * For the fact `noVote`: the slot for which the promise reports no vote. It is needed because a
+   * promise to a leader covers all slots.
+   */
   readonly slot?: number | null;
 }
 
@@ -34,8 +48,8 @@ export interface Statement {
 }
 
 /**
- * The most messages that a caption refers to. Each gets a label in the diagram, and with more
- * labels none would stand out.
+ * The maximum number of messages that a caption refers to. Each gets a label in the diagram, and
+ * with more labels none would stand out.
  */
 export const MAX_CITATIONS = 2;
 
@@ -50,7 +64,10 @@ interface Message {
   readonly id: number;
 }
 
-/** The citation of one message. Empty if there is none, as when a server has asked its own acceptor. */
+/**
+ * Returns a caption's reference to one message, as a list. The list is empty if there is no
+ * message, as when a server has called its own acceptor directly.
+ */
 export const citeMessage = (
   message: Message | undefined,
   fact?: Citation['fact'],
@@ -59,7 +76,10 @@ export const citeMessage = (
 export const citeCopies = (copies: readonly Message[]): readonly Citation[] =>
   copies.length > 0 ? [{ ids: copies.map(({ id }) => id) }] : [];
 
-/** Combines the evidence of two statements in one caption. The first gives the server and the slot. */
+/**
+ * Combines what two statements in one caption refer to. The server and the slot come from the first
+ * statement, and the messages from both.
+ */
 export function joinEvidence(first: Evidence, second: Evidence): Evidence {
   const known = first.citations.flatMap(({ ids }) => ids);
   const further = second.citations.filter(({ ids }) => !ids.some((id) => known.includes(id)));

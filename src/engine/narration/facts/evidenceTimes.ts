@@ -10,10 +10,14 @@ import type { Violation } from '#protocols/api/properties/property';
 import { type Ballot, compareBallots } from '#protocols/shared/ballot';
 import type { Snapshot } from '../../scenario/run.ts';
 
-/** Looks up a state of the current branch. */
+/** Returns the snapshot after an event of the run's current branch. */
 export type SnapshotLookup = (eventIndex: number) => Snapshot | undefined;
 
-/** The event at which a server did something. What it holds or lacks belongs to the violating step. */
+/**
+ * Returns the event at which a server did something that a violation's proof mentions, such as
+ * voting. Evidence about the server's current state, or about a promise that it never made, is
+ * dated to the violating step.
+ */
 export function findDeedEvent(
   deed: ServerEvidence,
   violation: Violation,
@@ -24,7 +28,10 @@ export function findDeedEvent(
   return findFirstEvent(violation, snapshotAt, (facts, slot) => hasDone(facts, slot, deed));
 }
 
-/** The event at which the last member of a quorum joined it. */
+/**
+ * Returns the event at which a quorum in a violation's proof became complete, that is, when its
+ * last member promised or voted.
+ */
 export function findQuorumEvent(
   { acceptors, ...deed }: ProofQuorum,
   violation: Violation,
@@ -36,7 +43,10 @@ export function findQuorumEvent(
   );
 }
 
-/** Bisects the run up to the violation. The condition must stay true once it is. */
+/**
+ * Returns the first event at which `holds` is true, by binary search over the run up to the
+ * violation. Once `holds` is true, it must stay true.
+ */
 function findFirstEvent(
   { step, proof }: Violation,
   snapshotAt: SnapshotLookup,
@@ -53,7 +63,10 @@ function findFirstEvent(
   return high;
 }
 
-/** The history keeps only the higher promises and started ballots, so those stand for the lower ones. */
+/**
+ * Whether the history variables show that a server has done what `deed` says. They keep only the
+ * higher promises and started ballots, so a higher ballot counts as evidence for a lower one.
+ */
 function hasDone(facts: HistoryVariables, slot: number, deed: ServerEvidence): boolean {
   const { node, did, ballot, value } = deed;
   const { promises, begun, learned } = getSlotFacts(facts, slot);

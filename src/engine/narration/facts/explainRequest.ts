@@ -26,37 +26,45 @@ import { type Choice, findChoice } from './valueRoute.ts';
 export interface Request {
   readonly first: RecentMessage;
   readonly value: Value;
-  /** The client's messages, and the replies to them. */
+  /** The client's request messages, including retries. `replies` holds the replies to them. */
   readonly attempts: Messages;
   readonly replies: Messages;
-  /** The first reply that reached the client, or will. */
+  /**
+   * The first reply that has reached the client, or the reply in flight that will reach it first.
+   */
   readonly answer: RecentMessage | undefined;
 }
 
-/** A request with the rounds and messages that took it from its client to an answer. */
+/** A client's request, together with the rounds and messages that led to its answer. */
 export interface RequestRoute extends Request {
-  /** The slot that was worked on last: a hole before the value's slot, or else that slot. */
+  /**
+   * The slot that was last worked on for the request. This is an earlier hole if the request had to
+   * wait for one, and otherwise the slot of the request's value.
+   */
   readonly slot: number | null;
-  /** Where the request's value was first chosen. */
+  /** The slot, ballot and event in which the request's value was first chosen. */
   readonly choice: Choice | null;
   /**
    * The value that was chosen in an earlier, undecided slot (a hole), if the request had to wait
    * for that slot.
    */
   readonly filling: Choice | null;
-  /** The round that decided `slot`, or else the latest. */
+  /** The round that decided `slot`, or the latest round in that slot if none has. */
   readonly round: Round | undefined;
   /** The client's retry, if the answer depended on it. */
   readonly retry: RecentMessage | undefined;
   readonly messages: readonly TracedMessage[];
-  /** The event at which the answer arrived or the proposal was decided; infinite until then. */
+  /**
+   * The event at which the answer reached the client, or at which a direct proposal was decided. It
+   * is Infinity until then.
+   */
   readonly endedAt: number;
 }
 
-/** The most concurrent requests that fit in a picture. */
+/** The maximum number of concurrent requests that one diagram shows. */
 const MAX_REQUESTS = 3;
 
-/** The latest request, and those of other clients that overlap it. */
+/** Returns the latest request, and the requests of other clients that overlap it in time. */
 export function findLatestRequests(recent: RecentEvents): readonly Request[] {
   const { messages } = recent;
   // Of a request that has been stuck for long, only retries are recent.
@@ -101,7 +109,10 @@ function toRequest(recent: RecentEvents, first: RecentMessage): Request {
   };
 }
 
-/** Finds the round that decided a request, and whatever changed its course. */
+/**
+ * Finds the round that decided a request, and anything that delayed it, such as a failed round, a
+ * hole or a change of leader.
+ */
 export function explainRequest(recent: RecentEvents, request: Request): RequestRoute {
   const { messages, notables } = recent;
   const { first, attempts, answer } = request;
@@ -159,7 +170,7 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
       ...own.flatMap(({ accepts }) => accepts),
       ...(filling?.accepts ?? []),
       ...selectRoundMessages(course, progress, failure),
-      // Any second round needs the room.
+      // If there is a second round, the diagram has no space for these announcements.
       ...(course === 'direct' ? selectAnnouncements(recent, about, decisions) : []),
       ...request.replies.filter(
         (one) => isDropped(one) && (!answer || answer.view.routine === 'retry'),
@@ -172,7 +183,10 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
   };
 }
 
-/** How a request got through: in one round, after a failed one, once a hole was filled, or under a new leader. */
+/**
+ * How a request completed: in one round, in a second round after a failed one, after a hole was
+ * filled, or under a new leader.
+ */
 type Course = 'direct' | 'second round' | 'hole' | 'new leader';
 
 function selectRoundMessages(course: Course, progress: Messages, failure: Messages): Messages {
@@ -189,7 +203,10 @@ function selectRoundMessages(course: Course, progress: Messages, failure: Messag
   }
 }
 
-/** The messages from which servers learned the decision, or will. */
+/**
+ * Returns the messages from which servers learned a slot's decision, and the `decided` messages
+ * that are still in flight.
+ */
 const selectAnnouncements = (
   recent: RecentEvents,
   about: Messages,
@@ -200,8 +217,8 @@ const selectAnnouncements = (
 ];
 
 /**
- * Whether a message stays highlighted when two rounds share the diagram. All do, except delivered
- * `accepted` messages, and delivered prepares and accepts whose reply is not in `round`.
+ * Whether a message stays highlighted when two rounds share the diagram. Every message does, except
+ * delivered `accepted` messages, and delivered prepares and accepts whose reply is not in `round`.
  */
 function isBackbone(one: RecentMessage, round: Messages): boolean {
   const { category } = one.view;
@@ -226,8 +243,9 @@ function findSlots(
 }
 
 /**
- * The client's retry to which the answer is owed: the request whose arrival triggered the reply, or
- * else the first that the answering server acted on. Undefined if that request is not a retry.
+ * Returns the client's retry that led to the answer. It looks for the request message whose arrival
+ * triggered the reply, or else the first one that the answering server acted on. Returns undefined
+ * if that message is not a retry.
  */
 function findRetry({ attempts, answer }: Request): RecentMessage | undefined {
   const heard = attempts.filter(
@@ -239,7 +257,10 @@ function findRetry({ attempts, answer }: Request): RecentMessage | undefined {
   return cause?.view.routine === 'retry' ? cause : undefined;
 }
 
-/** The first message for an earlier slot that had to be decided before a chosen one could be applied. */
+/**
+ * Looks for a hole that had to be filled before the value chosen in `slot` could be applied.
+ * Returns the first prepare or accept for that hole, or undefined if there was no such hole.
+ */
 function findHole(
   { snapshot, messages, trace }: RecentEvents,
   slot: number,
@@ -264,7 +285,10 @@ function findHole(
   return filling.find(({ view }) => view.slots?.[0] === filling.at(-1)?.view.slots?.[0]);
 }
 
-/** The messages by which a request reached its proposer, or the request's latest copies while no proposer has it. */
+/**
+ * Returns the messages that carried a request to its proposer. While no proposer has the request,
+ * returns its most recently sent copies.
+ */
 function selectDelivery(request: Request, progress: Messages, recent: Messages): Messages {
   const { attempts, first, value, replies, answer } = request;
   const opening = progress.find(({ view }) => view.slots !== null);
@@ -289,7 +313,10 @@ function selectDelivery(request: Request, progress: Messages, recent: Messages):
   return [...lost, ...findCauses(arrival, recent), arrival];
 }
 
-/** The request whose arrival made a server send this message, if there is one. */
+/**
+ * Returns the request message whose arrival made a server send this message, as a list that is
+ * empty if there is none.
+ */
 const findCauses = ({ sentEventIndex }: RecentMessage, recent: Messages): Messages =>
   ofCategory(recent, 'request').filter(
     ({ fate, endEventIndex }) => fate === 'received' && endEventIndex === sentEventIndex,

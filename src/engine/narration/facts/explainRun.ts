@@ -28,42 +28,64 @@ import { type Adoption, type Choice, findAdoptions } from './valueRoute.ts';
 
 /**
  * The requests, faults and messages that matter at a run's current event. The caption and all
- * diagrams of the sandbox and the home page use it to decide what to show.
+ * diagrams of the sandbox and the home page use this to decide what to show.
  */
 export interface RunExplanation {
   readonly slot: number | null;
-  /** The first event of what is explained. */
+  /** The first event of the part of the run that is being explained. */
   readonly firstStep: number;
-  /** The faults and repairs that bear on what is explained. */
+  /** The faults and repairs that are relevant to the part of the run that is being explained. */
   readonly actions: readonly Action[];
-  /** The requests that ran at the same time, with the last to end first. Empty once the run has moved on. */
+  /**
+   * The latest concurrent requests, starting with the one that ends last. It is empty once the run
+   * has moved on to something else, such as a repair or an election.
+   */
   readonly requests: readonly RequestRoute[];
-  /** The request that the first fault hit, or else the last to end. */
+  /**
+   * The main request to explain: the one that the first fault affected, or else the one that ends
+   * last.
+   */
   readonly request: RequestRoute | undefined;
-  /** Where the requests' values were first chosen, and what filled the holes before them. */
+  /**
+   * Where the requests' values were first chosen, and the values chosen to fill any holes before
+   * them.
+   */
   readonly choices: readonly Choice[];
   readonly adoption: Adoption | null;
-  /** Where a server decided, became leader or stepped down since `firstStep`. */
+  /**
+   * The events since `firstStep` at which a server learned a decision, became leader or stepped
+   * down.
+   */
   readonly notables: readonly NotableEvent[];
-  /** The ids of the messages that mattered. */
+  /** The ids of the messages that affected the outcome. */
   readonly messages: ReadonlySet<number>;
-  /** The ids of the messages that the explanation cannot do without. */
+  /**
+   * The ids of the essential messages, such as one that the user dropped or a promise that reported
+   * an adopted vote.
+   */
   readonly evidence: ReadonlySet<number>;
 }
 
-/** A run together with its explanation. */
+/** A run together with the requests, faults and messages that matter at its current event. */
 export type ExplainedRun = RunSource & RunExplanation;
 
-/** The most messages that are shown of a catch-up. A longer one is shown by its end. */
+/**
+ * The maximum number of messages shown for a server that is catching up. If there are more, only
+ * the last ones are shown.
+ */
 const MAX_CATCH_UP_MESSAGES = 4;
 
-/** The explanation of each snapshot, cached because it depends only on that snapshot's past. */
+/**
+ * Caches the result of `explainRun` for each snapshot. This is safe because the result depends only
+ * on that snapshot's past.
+ */
 const EXPLANATIONS = new WeakMap<Snapshot, RunExplanation>();
 
 /**
- * Works out what a run is currently about: the latest request or proposal, with the faults that it
- * met. Once that request has ended, the subject is a new fault or repair and the election or
- * catch-up that follows. With a `slot`, only that slot's rounds are considered.
+ * Works out what a run is currently about, which is normally the latest request or proposal and the
+ * faults that affected it. Once that request has ended, a new fault or repair and the election or
+ * catch-up that follows become the subject.
+ * @param slot if given, only this slot's rounds are considered
  */
 export function explainRun(source: RunSource, slot: number | null = null): RunExplanation {
   if (slot !== null) return explain(getRecentEvents(source, slot), false);
@@ -72,11 +94,14 @@ export function explainRun(source: RunSource, slot: number | null = null): RunEx
   return known;
 }
 
-/** The requests, faults and election that a run's explanation is about. */
+/** The requests, faults and election that the caption and the diagrams currently focus on. */
 interface Subject extends Pick<RunExplanation, 'actions' | 'requests' | 'firstStep'> {
-  /** Phase 1 of an election that came after the requests. */
+  /** The phase 1 messages of an election that came after the requests. */
   readonly election: Messages;
-  /** What is explained: the latest requests, or the `aftermath`, a repair or an election after them. */
+  /**
+   * What is being explained: the latest `requests`, or their `aftermath`, which is a repair or an
+   * election that followed them.
+   */
   readonly kind: 'requests' | 'aftermath';
 }
 
@@ -177,7 +202,10 @@ function explain(recent: RecentEvents, showsElections: boolean): RunExplanation 
   };
 }
 
-/** Whether the action was on a message of the request's slot or client, or on the server that it went to first. */
+/**
+ * Whether a fault or repair affected the request. It did if it targeted a message of the request's
+ * slot or client, or the one server that the request was first sent to.
+ */
 export function isHit(
   { first, slot, choice, attempts }: RequestRoute,
   action: Action | undefined,
@@ -201,8 +229,9 @@ export function isHit(
 }
 
 /**
- * A request's messages without its finished phases, apart from the accepts that chose its value.
- * Beside another request, all of them would make a tangle.
+ * Returns a shorter list of a request's messages, for when it shares the diagram with another
+ * request. Once its value is chosen, only the accepts that chose a value, the requests, the replies
+ * and the rejections are kept. Showing everything would clutter the diagram.
  */
 function abridge({ messages, choice, filling }: RequestRoute): readonly TracedMessage[] {
   if (!choice) return messages;
@@ -215,9 +244,9 @@ function abridge({ messages, choice, filling }: RequestRoute): readonly TracedMe
 }
 
 /**
- * The faults and repairs since a request began at the event `start`. If the user has crashed or
- * repaired a server or the network after its `end`, only the latest series of faults, or of
- * repairs, is returned.
+ * Returns the faults and repairs since a request began at the event `start`. If the user has
+ * crashed or repaired a server or the network after the request ended at `end`, returns only the
+ * latest series of faults, or the latest series of repairs.
  */
 function selectActions(all: readonly Action[], start: number, end: number): readonly Action[] {
   const later = all.filter(({ eventIndex }) => eventIndex > end);
@@ -228,7 +257,10 @@ function selectActions(all: readonly Action[], start: number, end: number): read
   return later.filter(({ eventIndex }) => eventIndex > (previous?.eventIndex ?? end));
 }
 
-/** Phase 1 of the highest ballot with which a server has campaigned since the event `after`. */
+/**
+ * Returns the phase 1 messages of the highest ballot with which a server has tried to become leader
+ * since the event `after`.
+ */
 function selectElection(recent: Messages, after: number): Messages {
   const winner = findHighest(groupRounds(recent.filter(({ view }) => view.coversAllSlots)));
   const [first] = winner?.messages ?? [];
@@ -249,7 +281,10 @@ function findCatchUp(
   );
 }
 
-/** The messages from which servers learned what they had missed, or that they no longer lead. */
+/**
+ * Returns the messages from which servers learned the decisions that they had missed, or learned
+ * that they are no longer leader.
+ */
 function selectCatchUp(
   recent: RecentEvents,
   catchUp: readonly NotableEvent[],
@@ -271,8 +306,8 @@ function selectCatchUp(
 }
 
 /**
- * The messages of a round that adopted a value: the prepare that found the vote, and the accepts.
- * Empty if a request's messages already include them.
+ * Returns the messages of a round that adopted a value: the prepare that found the earlier vote,
+ * and the accepts. Returns none if a request's messages already include those accepts.
  */
 function selectAdoptionRound(
   recent: RecentEvents,
@@ -287,7 +322,10 @@ function selectAdoptionRound(
   return [...(prepare ? [prepare] : []), ...accepts.filter(({ fate }) => fate !== 'crashed')];
 }
 
-/** The messages of the latest round, for when its request is no longer recent, as in a duel of proposers. */
+/**
+ * Returns the messages of the latest round. This is the fallback for when the round's request is no
+ * longer among the recent events, as in a duel of proposers.
+ */
 function selectLatestRound(recent: Messages): Messages {
   const slot = recent.findLast(({ view }) => view.slots)?.view.slots?.[0] ?? -1;
   const about = recent.filter(({ message }) => isMessageAboutSlot(message, slot));

@@ -3,16 +3,17 @@ import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 
 /**
- * What a caption can state about Min, the log's slots and adoption. `sentences/factWords.ts` has the
- * words for each kind, and those for the faults of `faults.ts`.
+ * A fact that a caption can state about Min, about the log's slots, or about a proposer adopting a
+ * value. `sentences/factWords.ts` turns each kind into text, as it does for the faults of
+ * `faults.ts`.
  */
 export type Fact = MinFact | SlotFact | AdoptionFact;
 
 export type MinFact = Forgetting | MinReason | CollectionHeld | SlotsHeld | MinFormula | HolderFact;
 
 /**
- * One server's Min, below which it forgets slots, and the servers (`holders`) whose progress it
- * must hear of before that Min can rise.
+ * The Min of one server (`observer`), below which it forgets slots. `holders` are the servers whose
+ * progress it must hear of before that Min can rise.
  */
 export interface MinView {
   readonly observer: Address;
@@ -20,7 +21,10 @@ export interface MinView {
   readonly holders: readonly Address[];
 }
 
-/** The fact that a server cannot forget these slots while the servers in `holders` are out of reach. */
+/**
+ * The fact that the server `observer` cannot forget the slots from `first` to `last` while the
+ * servers in `holders` are unreachable.
+ */
 export interface SlotsHeld {
   readonly kind: 'slotsHeld';
   readonly observer: Address;
@@ -29,58 +33,76 @@ export interface SlotsHeld {
   readonly holders: readonly Address[];
 }
 
-/** The numbers from which one server, the observer, works out its Min. */
+/** The numbers from which the server `observer` computes its Min. */
 export interface MinFormula extends MinView {
   readonly kind: 'minFormula';
-  /** The lowest Done that the observer has heard. Null until it has heard one from every server. */
+  /**
+   * The lowest Done that the server `observer` has heard. It is null until it has heard a Done from
+   * every server.
+   */
   readonly lowestHeard: number | null;
 }
 
 /**
- * Why one server keeps another's Min from rising: it is behind, or the other server (`observer`)
- * has not heard of its progress.
+ * Why one server keeps the Min of another server (`observer`) from rising. Either it is behind, or
+ * the observer has not heard of its progress.
  */
 export type HolderFact =
   | { readonly kind: 'holderBehind' }
   | {
       readonly kind: 'holderUnheard';
       readonly observer: Address;
-      /** The last Done that has reached the observer, or null if none has. */
+      /**
+       * The latest Done that `observer` has received from the server that holds back its Min, or
+       * null if it has received none.
+       */
       readonly heard: number | null;
     };
 
-/** The fact that nothing more can be garbage-collected without these servers. */
+/** The fact that garbage collection cannot advance without the servers in `holders`. */
 interface CollectionHeld {
   readonly kind: 'collectionHeld';
   readonly holders: readonly Address[];
 }
 
-/** Why the observer's Min is no higher. Without holders, it has heard the same from every server. */
+/**
+ * Why a server's Min is not higher. If `holders` is empty, the server has heard the same Done from
+ * every server.
+ */
 export type MinReason = MinView &
   (
     | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
-    /** The brief form of any reason: the server waits to hear more from those that hold Min back. */
+    /**
+     * The short form of every other reason: the server is waiting to hear more from the servers
+     * that hold back its Min.
+     */
     | { readonly kind: 'progressAwaited' }
     | { readonly kind: 'newerDoneUnheard'; readonly done: number }
   );
 
-/** The servers have just forgotten the slots from `from` to just below `min`. */
+/**
+ * The fact that `servers` have just garbage-collected the slots from `from` up to, but not
+ * including, `min`.
+ */
 export interface Forgetting {
   readonly kind: 'forgetting';
   readonly servers: readonly Address[];
   readonly from: number;
   readonly min: number;
   /**
-   * Whether this is the run's first rise of Min, or a rise by several slots. The caption then gives
-   * the cause.
+   * Whether Min has risen for the first time in the run, or by several slots at once. If so, the
+   * caption also gives the cause.
    */
   readonly isNotable: boolean;
 }
 
 export type SlotFact =
-  /** The decision of slot `later` has just left these holes. */
+  /**
+   * The slot `later` has just been decided while the earlier `slots` are undecided, which makes
+   * them holes.
+   */
   | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
-  /** Only this server has the hole, because it has missed the decision. */
+  /** Only this server has holes in these slots, because it missed their decisions. */
   | { readonly kind: 'ownHoles'; readonly server: Address; readonly slots: readonly number[] }
   | {
       readonly kind: 'fillingOwnHole';
@@ -91,22 +113,31 @@ export type SlotFact =
   | { readonly kind: 'proposingNoOp'; readonly server: Address; readonly slots: readonly number[] }
   /** A no-op has just been decided in this slot, which was a hole. */
   | { readonly kind: 'fillingHole'; readonly slot: number }
-  /** These replicas can apply nothing more until the hole is filled. */
+  /** These replicas can apply nothing more until the hole in `slot` is filled. */
   | { readonly kind: 'holeAwaited'; readonly servers: readonly Address[]; readonly slot: number }
   /** The brief form of `holeAwaited`: nothing more can be applied until this slot is decided. */
   | { readonly kind: 'applyingBlocked'; readonly slot: number };
 
 export type AdoptionFact =
-  /** The proposer is now sending accepts for a value that an earlier ballot got accepted. */
+  /**
+   * The proposer is now sending accepts for a value that it adopted from a vote in an earlier
+   * ballot.
+   */
   | ({ readonly kind: 'adopting'; readonly proposer: Address } & SlotValue)
-  /** The proposer has heard of votes for different values, and takes that of the highest ballot. */
+  /**
+   * The proposer's promises report votes for different values, so it takes the value with the
+   * highest ballot.
+   */
   | {
       readonly kind: 'highestVote';
       readonly proposer: Address;
       readonly highest: Vote;
       readonly beaten: Vote;
     }
-  /** What a new leader proposes at once, in the slots that its predecessors left open. */
+  /**
+   * A new leader proposes in the slots that earlier leaders left open: it re-proposes the `adopted`
+   * values, and no-ops in the `filled` slots.
+   */
   | {
       readonly kind: 'takeover';
       readonly leader: Address;

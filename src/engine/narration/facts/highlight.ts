@@ -12,8 +12,8 @@ import type { SelectionTarget } from '../../snapshot/selectionTarget.ts';
 import { getProofMessages } from './proofMessages.ts';
 
 /**
- * Everything to highlight for a selected or hovered target. `causes` are the messages that it
- * causally depends on.
+ * Everything that the views highlight when the user selects or hovers over something. `causes` are
+ * the messages that a selected message causally depends on.
  */
 export interface Highlight {
   readonly messages: ReadonlySet<number>;
@@ -34,10 +34,14 @@ export const NO_HIGHLIGHT: Highlight = {
   instances: new Set(),
 };
 
-/** Looks up an event of the current branch. */
+/** Returns the event at an index of the run's current branch. */
 export type EventLookup = (eventIndex: number) => ClusterEvent | undefined;
 
-/** What to highlight for a selected target. For a safety property that is its proof, from the `violations` at the cursor. */
+/**
+ * Returns what the views should highlight for a selected target. For a safety property, this is the
+ * proof of its latest violation.
+ * @param violations the violations as of the current event
+ */
 export function getHighlight(
   target: SelectionTarget | null,
   trace: RunTrace,
@@ -84,7 +88,7 @@ function messageHighlight(
 }
 
 const bySlot = createAppendOnlyIndex(({ message }: TracedMessage) => getMessageSlot(message));
-/** Indexes the promises that cover every slot, by the leader that they go to. */
+/** An index of the promises that cover every slot, by the leader that they are sent to. */
 const promisesTo = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
   getMessageCategory(message) === 'promise' && getMessageSlot(message) === null ? to : null,
 );
@@ -92,7 +96,10 @@ const promisesTo = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
 const messagesAbout = ({ messages }: RunTrace, slot: number | null) =>
   slot === null ? [] : getItemsAt(messages, bySlot(messages).get(slot));
 
-/** Highlights a log cell, and the messages about its slot that were sent to its server. */
+/**
+ * Returns the highlight for a log cell: the cell itself, and the messages about its slot that were
+ * sent to its server.
+ */
 function cellHighlight(server: Address, seq: number, trace: RunTrace): Highlight {
   const received = messagesAbout(trace, seq).filter(({ to }) => to === server);
   return {
@@ -104,7 +111,10 @@ function cellHighlight(server: Address, seq: number, trace: RunTrace): Highlight
   };
 }
 
-/** Highlights the call's requests and replies, the slots it was proposed in, and their cells. */
+/**
+ * Returns the highlight for a client's call: its requests and replies, the slots in which it was
+ * proposed, and the log cells of those slots.
+ */
 function callHighlight(call: { clerk: Address; id: number }, trace: RunTrace): Highlight {
   const own = trace.messages.filter(({ message }) => isOfCall(message, call));
   const seqs = new Set(own.flatMap(({ message }) => getMessageSlot(message) ?? []));
@@ -122,8 +132,8 @@ function callHighlight(call: { clerk: Address; id: number }, trace: RunTrace): H
 }
 
 /**
- * Highlights the nodes in the proof, the cells of those that voted or learned, and the messages
- * involved.
+ * Returns the highlight for a violation's proof: the nodes that it names, the log cells of those
+ * that voted or learned, and the messages involved.
  */
 function proofHighlight({ proof, step }: Violation, trace: RunTrace): Highlight {
   const { nodes, position: slot, quorums, deeds } = proof;
@@ -184,7 +194,10 @@ function directCauses(
   return trigger ? [trigger, ...quorum] : quorum;
 }
 
-/** The replies of the majority that let a server send this message. All count as its causes, not only the last. */
+/**
+ * Returns the majority of replies that allowed a server to send this message. All of them count as
+ * causes of the message, not only the last to arrive.
+ */
 function quorumBehind(result: TracedMessage, trace: RunTrace): TracedMessage[] {
   const kind = describeMessage(result.message).quorumReplyKind;
   if (!kind) return [];

@@ -13,7 +13,10 @@ import type { RunSource } from './recentEvents.ts';
 const isAboutOtherSlot = (event: SlotEvent, slot: number | null): boolean =>
   'slot' in event && event.slot !== slot;
 
-/** The slot of the latest proposal, if the run has moved on to it from `slot`. Undefined otherwise. */
+/**
+ * If the run has moved on from `slot` to a newer proposal, returns that proposal's slot. Otherwise
+ * returns undefined.
+ */
 export function findLaterSlot(
   { trace, eventIndex, snapshot }: Omit<RunSource, 'records'>,
   slot: number | null,
@@ -39,8 +42,9 @@ export function findLaterSlot(
 }
 
 /**
- * The last event before the first request, or proposal in a slot other than `slot`, that follows
- * the event `step`. It is the cursor if neither has happened yet.
+ * Returns the last event of the round in `slot` that is current at the event `step`. The round ends
+ * just before the next request, or the next proposal in another slot. Returns the current event if
+ * neither has happened yet.
  */
 export function findRoundEnd(
   { trace, eventIndex }: Omit<Position, 'snapshot'>,
@@ -61,11 +65,14 @@ export function findRoundEnd(
   return Math.min(eventIndex, movedOnAt - 1);
 }
 
-/** The event of the latest request up to this one; 0 if there is none. */
+/** Returns the event of the latest request at or before `eventIndex`, or 0 if there is none. */
 export const getRequestedAt = (trace: Position['trace'], eventIndex: number): number =>
   trace.requests[countRequests(trace, eventIndex) - 1]?.eventIndex ?? 0;
 
-/** The slot of the latest attempt. Null for an election, and if it was over before the latest request. */
+/**
+ * Returns the slot of the latest round. Returns null if an election came after that round, or if
+ * the round had already succeeded before the latest request.
+ */
 export function findAttemptedSlot({
   trace,
   eventIndex,

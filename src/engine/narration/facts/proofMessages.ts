@@ -4,7 +4,9 @@ import { isSameBallot } from '#protocols/shared/ballot';
 import type { RunTrace, TracedMessage } from '../../history/runTrace.ts';
 import { getMessageSlot } from '../../snapshot/messageTitles.ts';
 
-/** The messages on the branch that a proof refers to, including duplicates. */
+/**
+ * Returns the messages sent up to `step` that a violation's proof refers to, including duplicates.
+ */
 export function getProofMessages(
   { messages }: Pick<ViolationProof, 'messages'>,
   step: number,

@@ -3,12 +3,15 @@ import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/bal
 import type { MessageCategory, MessageView } from '#protocols/shared/viewModels';
 import type { TracedMessage } from '../../history/runTrace.ts';
 
-/** A message as it stands at the cursor. One on its way to a crashed server already counts as lost. */
+/**
+ * A message with its status as of the current event. A message in flight to a crashed server
+ * already counts as lost.
+ */
 export interface RecentMessage extends Omit<TracedMessage, 'endEventIndex'> {
   readonly view: MessageView;
   /** The event at which the message arrived or was lost. Infinite while it is in flight. */
   readonly endEventIndex: number;
-  /** Whether the message made its receiver send a message, decide or become leader. */
+  /** Whether the message made its receiver send a message, learn a decision or become leader. */
   readonly hadEffect: boolean;
 }
 
@@ -17,7 +20,10 @@ export type Messages = readonly RecentMessage[];
 export interface Phase {
   readonly requests: Messages;
   readonly replies: Messages;
-  /** The event at which the proposer had a majority; infinite if it has none. */
+  /**
+   * The event at which the proposer had a majority of replies in this phase, or Infinity if it has
+   * no majority.
+   */
   readonly completedAt: number;
 }
 
@@ -32,7 +38,10 @@ export interface Round {
 export const ofCategory = (messages: Messages, category: MessageCategory): Messages =>
   messages.filter(({ view }) => view.category === category);
 
-/** Whether a message was dropped or lost by the network. One to a crashed or unreachable server is not. */
+/**
+ * Whether a message was dropped, or lost by the network. A message to a crashed or unreachable
+ * server does not count.
+ */
 export const isDropped = ({ fate }: RecentMessage): boolean =>
   fate === 'dropped' || fate === 'lost';
 
@@ -64,7 +73,9 @@ function getPhase(requests: Messages, replies: Messages): Phase {
   return { requests, replies, completedAt: Math.min(...ends) };
 }
 
-/** The messages that carried a round as far as it has come, and the losses that held it up. */
+/**
+ * Returns the messages that have advanced a round so far, and the lost messages that delayed it.
+ */
 export function selectProgress(round: Round): Messages {
   const { phase1, phase2, messages } = round;
   const latest = phase2.requests.length > 0 ? phase2 : phase1;
@@ -88,9 +99,10 @@ function selectPhase({ requests, replies, completedAt }: Phase): Messages {
 }
 
 /**
- * The messages of a failed round: its requests, and the rejection or losses that stopped it. Empty
- * if it has met neither and has nothing in flight. Messages that do not involve `winner`, the rival
- * proposer, are preferred, since third parties decide a race.
+ * Returns the messages of a failed round: its prepares or accepts, and the rejection or losses that
+ * stopped it. Returns none if it had no rejection or loss and has nothing in flight.
+ * @param winner the rival proposer. Messages that do not involve it are preferred, because the
+ *   other acceptors decide who wins a race.
  */
 export function selectFailure({ phase1, phase2, messages }: Round, winner: number): Messages {
   const viaOthers = (some: Messages): Messages =>
@@ -109,7 +121,11 @@ export function selectFailure({ phase1, phase2, messages }: Round, winner: numbe
 export const findHighest = (rounds: readonly Round[]): Round | undefined =>
   greatest(rounds, (a: Round, b: Round) => compareBallots(a.ballot, b.ballot));
 
-/** The round that decided a slot, or else the latest, and the last one that failed before it. */
+/**
+ * Selects the rounds to show for a slot. `main` is the round that decided the slot, or else the one
+ * with the highest ballot, and `progress` holds its messages. `failure` holds the messages of the
+ * last round that failed before it.
+ */
 export function selectRounds(rounds: readonly Round[]): {
   main?: Round;
   progress: Messages;

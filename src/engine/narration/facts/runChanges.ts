@@ -6,18 +6,29 @@ import { type BugCard, findBug } from '../../scenario/bugCatalogue.ts';
 import type { Lapse } from '../../scenario/lapse.ts';
 import type { Snapshot } from '../../scenario/run.ts';
 
-/** How a run has departed from what Paxos assumes. */
+/**
+ * The ways in which a run has broken the assumptions of Paxos: bugs, lost disks and suspended
+ * servers.
+ */
 export interface RunChanges {
-  /** The bugs that are to blame for the harm or, without a lapse, all bugs. */
+  /**
+   * The bugs that are to blame for the safety violation. If its cause is not known, this lists all
+   * bugs that were enabled.
+   */
   readonly bugs: readonly BugCard[];
   readonly otherBugs: readonly BugCard[];
   /** Each server's first restart with an empty disk. */
   readonly lostDisks: readonly StatusEvent[];
-  /** Each server's first suspension, if a property that assumes right clocks is violated. */
+  /**
+   * Each server's first suspension. It is empty unless a violated property assumes accurate clocks.
+   */
   readonly suspensions: readonly StatusEvent[];
 }
 
-/** The changes up to the last of these violations. A bug counts even if it has been disabled again. */
+/**
+ * Returns the bugs, lost disks and suspensions that occurred up to the last of these violations. A
+ * bug counts even if it has been disabled again.
+ */
 export function findRunChanges(
   protocol: Snapshot['protocol'],
   violations: readonly Violation[],

@@ -14,29 +14,43 @@ import { isHeartbeat } from '../../snapshot/messageTitles.ts';
 import { getCutOffServers } from '../../snapshot/obstacles.ts';
 import { getLeaders } from '../../snapshot/requestOutlook.ts';
 
-/** A follower's wait for a sign of its leader. */
+/** A timer with which a follower waits to hear from its leader. */
 interface LeaderWait {
   readonly status: 'running' | 'expired' | 'cancelled';
   readonly setEventIndex: number;
   readonly endEventIndex: number;
 }
 
-/** The replacement of a leader that has fallen silent. */
+/** The progress of replacing a leader that the followers no longer hear from. */
 export interface Takeover {
-  /** The event that began the first of the followers' waits. */
+  /**
+   * The event at which the first follower set the timer with which it waits for the silent leader.
+   */
   readonly waitingFrom: number;
-  /** Infinite while no leader can reach a majority. */
+  /**
+   * The event at which the new leader was elected. It is Infinity while no leader can reach a
+   * majority.
+   */
   readonly electedAt: number;
-  /** The old leader's last round has played out, or a follower has timed out. */
+  /**
+   * Whether the change of leader has begun: the old leader's last round has ended, or a follower
+   * has timed out.
+   */
   readonly hasBegun: boolean;
-  /** The new leader has sent an accept, or a request has found it. */
+  /**
+   * Whether the change of leader is complete: the new leader has sent an accept, or a request has
+   * been made since its election.
+   */
   readonly isOver: boolean;
 }
 
-/** How many of the latest messages are looked at. */
+/** How many of the latest messages are searched to find out how far a change of leader has got. */
 const MAX_SCANNED = 2000;
 
-/** The takeover in progress at the cursor, or else the one that elected the leader. Null if `waits` show none. */
+/**
+ * Returns the change of leader that is in progress at the current event, or else the one that
+ * elected the current leader. Returns null if the followers' timers (`waits`) show no such change.
+ */
 export function findTakeover(source: Position, waits: readonly LeaderWait[]): Takeover | null {
   const { trace, eventIndex, snapshot } = source;
   const leaders = getLeaders(snapshot.world);
@@ -74,9 +88,13 @@ export function findTakeover(source: Position, waits: readonly LeaderWait[]): Ta
   return { waitingFrom, electedAt, hasBegun, isOver };
 }
 
-/** Whether at some event since the fault nothing was on its way but heartbeats and requests. */
+/**
+ * Whether, at some event since the fault, no messages were in flight except heartbeats and client
+ * requests.
+ */
 function hasFallenQuiet({ trace, eventIndex, snapshot }: Position, waitingFrom: number): boolean {
-  // A last sign of the leader may have arrived after the fault, and begun the waits anew.
+  // A last message from the leader may have arrived after the fault, and restarted the followers'
+  // timers.
   const fault =
     listFaultsBetween(trace, waitingFrom, eventIndex)[0] ??
     listFaultsBetween(trace, 0, waitingFrom).at(-1);

@@ -7,7 +7,10 @@ import type { Micros } from '#simulator/time';
 import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace.ts';
 import { countSent } from '../../history/traceQueries.ts';
 
-/** A server, possibly the same one, became leader at `eventIndex` after a leader was lost. */
+/**
+ * A change of leader: after a leader was lost, a server (possibly the same one) became leader at
+ * `eventIndex`.
+ */
 export interface LeaderTakeover {
   readonly eventIndex: number;
   /** How long there was no leader in contact with a majority. */
@@ -21,7 +24,10 @@ interface LeaderTerm {
   /** The time at which the server became leader. */
   readonly at: Micros;
   readonly ballot: Ballot | null;
-  /** How the term ended from the leader's own view; null while it believes it leads. */
+  /**
+   * When the leader stopped regarding itself as leader, and whether that was by crashing. It is
+   * null while it believes that it leads.
+   */
   end: { readonly at: Micros; readonly crashed: boolean } | null;
   /** The event index at which each rival began to run for leader. */
   readonly rivals: Map<Address, number>;
@@ -29,9 +35,15 @@ interface LeaderTerm {
 
 type Messages = RunTrace['messages'];
 
-/** Tracks leadership through a trace's notable events. */
+/**
+ * Detects changes of leader by reading a run's notable events, such as elections and crashes, one
+ * at a time.
+ */
 export interface TakeoverTracker {
-  /** Processes the next notable event. `messages` must include all sent so far. */
+  /**
+   * Processes the next notable event, and returns the change of leader that it completes, if any.
+   * `messages` must include all messages sent so far.
+   */
   note(notable: NotableEvent, messages: Messages, servers: number): LeaderTakeover | null;
 }
 
@@ -74,7 +86,10 @@ export function createTakeoverTracker(): TakeoverTracker {
   };
 }
 
-/** The time at which a leader was lost: when it crashed or last reached a majority, whether or not it knew. */
+/**
+ * Returns the time at which a leader effectively stopped leading, whether or not it knew. That is
+ * when it crashed or was last in contact with a majority.
+ */
 function getLossTime(
   term: LeaderTerm,
   messages: Messages,
@@ -86,7 +101,10 @@ function getLossTime(
   return Math.min(touched, term.end?.at ?? touched);
 }
 
-/** The last time that a majority, including the leader, still followed it and heard from it. */
+/**
+ * Returns the last time at which a majority, counting the leader itself, still followed the leader
+ * and heard from it.
+ */
 function lastMajorityContact(
   term: LeaderTerm,
   messages: Messages,
@@ -117,7 +135,10 @@ function lastMajorityContact(
   return Math.max(term.at, latest ?? term.at);
 }
 
-/** The time until which a PMMC leader led. It sends no heartbeats, so that is when too many acceptors followed another ballot. */
+/**
+ * Returns the time at which a PMMC leader stopped leading. It sends no heartbeats, so this is the
+ * time at which so many acceptors had adopted a higher ballot that it had no majority left.
+ */
 function lastFollowed(term: LeaderTerm, during: Messages, acceptors: readonly Address[]): Micros {
   const departed = departures(term, during, term.ballot);
   const left = acceptors.flatMap((one) => departed.get(one) ?? []).sort((a, b) => a - b);

@@ -8,9 +8,12 @@ import { countSent } from '../../history/traceQueries.ts';
 import type { EventLookup } from './highlight.ts';
 
 export interface TimelineFilter {
-  /** Shows only what concerns this slot. */
+  /** If set, the timeline shows only the messages and events that concern this slot. */
   readonly slot: number | null;
-  /** Shows heartbeats, acknowledgements and retries even if they change nothing. */
+  /**
+   * Whether the timeline shows heartbeats, acknowledgements and retries even if they change
+   * nothing.
+   */
   readonly showsRoutine: boolean;
   readonly showsPolls: boolean;
 }
@@ -23,7 +26,10 @@ export const concernsSlot = ({ message }: TracedMessage, slot: number | null): b
 export const matchesFilter = (message: TracedMessage, filter: TimelineFilter): boolean =>
   (filter.showsRoutine || !isRoutine(message)) && concernsSlot(message, filter.slot);
 
-/** Creates an indexed view of the items of an append-only list that match, addressed by their rank among those. */
+/**
+ * Creates a function that gives indexed access to the matching items of an append-only list. Items
+ * are addressed by rank, which is their position among the matching items.
+ */
 export function createSelection<T>(matches: (item: T) => boolean, stepOf: (item: T) => number) {
   const index = createAppendOnlyIndex((item: T) => matches(item) || null);
   return (list: readonly T[]) => {
@@ -35,12 +41,15 @@ export function createSelection<T>(matches: (item: T) => boolean, stepOf: (item:
     return {
       at,
       countUpTo,
-      /** The last `count` matching items that have happened by this event. */
+      /** Returns the last `count` matching items that have happened by the event `step`. */
       latest(step: number, count: number): T[] {
         const end = countUpTo(step);
         return getItemsAt(list, indexes.slice(Math.max(0, end - count), end));
       },
-      /** At most `limit` matching items, evenly spread over the ranks from `from` to before `to`. */
+      /**
+       * Returns at most `limit` matching items, evenly spaced between the positions `from`
+       * (inclusive) and `to` (exclusive) among the matching items.
+       */
       sample(from: number, to: number, limit: number): T[] {
         const count = Math.max(0, Math.min(limit, to - from));
         const rankOf = (i: number) => to - 1 - Math.floor(((count - 1 - i) * (to - from)) / count);
@@ -67,7 +76,10 @@ const createSelections = (filter: TimelineFilter) => ({
 const MAX_CACHED_FILTERS = 4;
 const selectionsByFilter = new Map<string, ReturnType<typeof createSelections>>();
 
-/** The messages and notable events that pass a filter. Each is tested only once, so a step costs the same in a run of any length. */
+/**
+ * Returns the messages and notable events that pass a timeline filter. Each item is tested only
+ * once, so a step costs the same in a run of any length.
+ */
 export function select(trace: RunTrace, filter: TimelineFilter) {
   const key = `${filter.slot} ${filter.showsRoutine} ${filter.showsPolls}`;
   const selections = selectionsByFilter.get(key) ?? createSelections(filter);

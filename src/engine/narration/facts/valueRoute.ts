@@ -12,11 +12,14 @@ import { getLogCell } from '../../snapshot/logCells.ts';
 import type { RecentEvents } from './recentEvents.ts';
 import { type Messages, ofCategory, type RecentMessage } from './rounds.ts';
 
-/** Where a slot's value was first chosen. */
+/**
+ * The first value chosen in a slot, with the event at which it was chosen and the accepts that
+ * chose it.
+ */
 export interface Choice extends ChosenValue {
   readonly slot: number;
   readonly eventIndex: number;
-  /** The accepts that the majority voted on. The proposer's own vote needs none. */
+  /** The accept messages that the majority voted on. The proposer's own vote has no message. */
   readonly accepts: Messages;
 }
 
@@ -31,7 +34,10 @@ export interface Adoption {
   readonly accepts: Messages;
 }
 
-/** Where and by which accepts a slot's value was first chosen. Null if none is, or if that was too long ago. */
+/**
+ * Returns the event at which a slot's value was first chosen, and the accepts that chose it.
+ * Returns null if no value is chosen, or if those accepts are no longer among the recent messages.
+ */
 export function findChoice({ snapshot, messages }: RecentEvents, slot: number): Choice | null {
   const [chosen] = getSlotFacts(snapshot.facts, slot).chosen;
   if (!chosen) return null;
@@ -51,13 +57,17 @@ export function findChoice({ snapshot, messages }: RecentEvents, slot: number): 
 }
 
 /**
- * The ballot of the earlier vote whose value a proposer had to adopt, read from the facts that its
- * protocol rule recorded. Null if it adopted none.
+ * Returns the ballot of the earlier vote whose value a proposer had to adopt, or null if it adopted
+ * none.
+ * @param because the facts that the proposer's protocol rule recorded
  */
 export const getAdoptedBallot = (because: RuleFacts): Ballot | null =>
   (because.highest as Vote | undefined)?.ballot ?? readBallot(because.reported);
 
-/** The adoptions after this event, as the proposers' rules recorded them. */
+/**
+ * Returns the cases after the event `since` in which a proposer had to adopt the value of another
+ * server's earlier ballot. They are read from the facts that the proposers' rules recorded.
+ */
 export function findAdoptions(recent: RecentEvents, since: number): readonly Adoption[] {
   const { records, messages } = recent;
   const all = ofCategory(messages, 'accept').filter(({ sentEventIndex }) => sentEventIndex > since);

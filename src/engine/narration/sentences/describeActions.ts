@@ -4,7 +4,10 @@ import type { Action } from '../../history/externalEvents.ts';
 import type { LeftBehind } from '../../history/whatIf.ts';
 import { nameMessage } from './faultWords.ts';
 
-/** The sentences that say which of the user's later actions were lost when they changed the past. */
+/**
+ * Returns sentences that say which of the user's later actions were not carried over to the new
+ * branch when they changed a past event.
+ */
 export function describeLeftBehind({ impossible, later }: LeftBehind): readonly string[] {
   const sentences = impossible.map(({ event, message }) =>
     message

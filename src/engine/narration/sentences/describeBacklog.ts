@@ -8,9 +8,9 @@ import { countQueuedCalls, getQueueLength } from '../../snapshot/queuedCalls.ts'
 import type { RunSource } from '../facts/recentEvents.ts';
 
 /**
- * The caption for a request while clients have further requests queued. Null if none is queued. For
- * a client's first request it explains the queue, and for a later one it gives the answer to the
- * request before.
+ * Returns the caption for a request while clients have more requests queued, or null if none are
+ * queued. For a client's first request, the caption explains the queue. For a later request, it
+ * gives the answer to the previous one.
  */
 export function describeBacklog(source: RunSource): PhraseOrString | null {
   const { world, facts } = source.snapshot;
@@ -28,7 +28,10 @@ export function describeBacklog(source: RunSource): PhraseOrString | null {
     : `${name} pauses before its first request, with ${queued}.`;
 }
 
-/** Says that a client got its answer and sends its next request. Null unless that request has waited in a queue. */
+/**
+ * Returns text saying that a client got its answer and now sends its next request. Returns null
+ * unless that request has waited in a queue.
+ */
 function describeTurn({ trace, records, eventIndex, snapshot }: RunSource): PhraseOrString | null {
   const request = trace.requests[countRequests(trace, eventIndex) - 1];
   if (!request?.call || records.eventAt(request.eventIndex)?.type === 'call') return null;

@@ -28,10 +28,10 @@ import { describeLostSlot } from './describeLostSlot.ts';
 import { describeFact } from './factWords.ts';
 
 /**
- * The caption for an ordinary request while the *Keep sending* switch is on: which faults are
- * present, and how the cluster copes. How it copes is judged as of the latest request, fault or
- * repair, so that the text stays long enough to be read. An event that makes it untrue gets a
- * caption of its own.
+ * Returns the caption for an ordinary request while the *Keep sending* switch is on. It says which
+ * faults are present and how the cluster copes. The second part is evaluated as of the latest
+ * request, fault or repair, so that the text stays long enough to be read. An event that makes it
+ * untrue gets its own caption.
  */
 export function describeBusyCluster(source: RunSource): Statement {
   const { snapshot, trace, records } = source;
@@ -66,8 +66,9 @@ function describeHealth(snapshot: Snapshot): string {
 }
 
 /**
- * Says which servers are behind or cannot catch up, or null. A server that fell behind after the
- * event `start` is left out, since it may catch up before that can be read.
+ * Returns text saying which servers are behind or cannot catch up, or null if there are none. A
+ * server that fell behind after the event `start` is left out, because it may catch up before the
+ * text can be read.
  */
 function describeLag(source: RunSource, start: number): string | null {
   const catchUps = listCatchUps(source);

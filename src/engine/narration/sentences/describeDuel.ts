@@ -7,12 +7,13 @@ import { getCutOffServers, isUp } from '../../snapshot/obstacles.ts';
 import { cite, citeCopies, type Statement } from '../facts/evidence.ts';
 import { listMessagesSentAt } from '../facts/traceSelections.ts';
 
-/** Bounds the search for the rivals' latest ballots. */
+/** How many of the latest rounds are searched for the ballots of the dueling proposers. */
 const MAX_ATTEMPTS = 30;
 
 /**
- * Compares the newest ballot of a duel with its rival's, and gives the event at which that ballot
- * began. Null if there is no duel, or if no proposer has had to try again.
+ * Returns a caption that compares the newest ballot of a duel with the rival proposer's ballot, and
+ * the event at which the newest ballot began. Returns null if there is no duel, or if no proposer
+ * has had to retry.
  */
 export function describeDuel(
   position: Position,

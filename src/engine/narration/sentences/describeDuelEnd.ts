@@ -15,9 +15,11 @@ import { listTimers } from '../facts/timers.ts';
 import { formatSpan } from './timeoutWords.ts';
 
 /**
- * Names the wait during which a duel was decided, if a simulation shows that it would have gone on
- * with the old timeouts.
- * @param drawsWait whether the wait is drawn as a bar, so that its length may be quoted
+ * Returns the caption for a duel of proposers that ended because the user changed the timeouts. It
+ * says that one proposer got its value chosen while its rival was waiting. Returns null unless a
+ * simulation shows that the duel would have continued with the old timeouts.
+ * @param drawsWait whether the rival's wait is drawn as a bar, so that the caption may give its
+ *   length
  */
 export function describeDuelEnd(source: RunSource, run: Run, drawsWait: boolean): Statement | null {
   const { snapshot, records } = source;
@@ -51,7 +53,11 @@ export function describeDuelEnd(source: RunSource, run: Run, drawsWait: boolean)
   );
 }
 
-/** Another first timeout may have ended the duel by itself, so nothing is then singled out. */
+/**
+ * Names the change that ended a duel, such as "Backoff" or "Random timeouts". If the retry timeout
+ * itself was changed too, that alone may have ended the duel, so it returns just "The new
+ * timeouts".
+ */
 function nameCure(snapshot: Snapshot, { retryMs }: Duel): string {
   if (getTimeouts(snapshot.protocol, snapshot.world.timerMs).retry !== retryMs)
     return 'The new timeouts';

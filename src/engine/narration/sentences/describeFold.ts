@@ -11,8 +11,9 @@ import { describeLostSlot } from './describeLostSlot.ts';
 import { getPartEvidence } from './milestoneEvidence.ts';
 
 /**
- * The caption for a milestone at which servers catch up on several slots, worded to stay true until
- * they have finished. Undefined for any other milestone.
+ * Returns the caption for a milestone (an event that gets its own caption) at which servers catch
+ * up on several slots. It is worded to stay true until they have finished. Returns undefined for
+ * any other milestone.
  */
 export function describeFold({ parts }: Milestone, source: RunSource): Statement | undefined {
   const opening = parts.find((part) => part.fold) ?? (parts[0] as MilestonePart);
@@ -39,7 +40,10 @@ export function describeFold({ parts }: Milestone, source: RunSource): Statement
   );
 }
 
-/** The servers that have missed several slots, with those slots, if the milestone is only about their catching up. */
+/**
+ * If the events of a caption (`parts`) are only about servers catching up on several slots, returns
+ * those servers with the slots that they missed. Otherwise returns an empty list.
+ */
 function listShortLags(
   parts: readonly MilestonePart[],
   catchUps: readonly CatchUp[],
@@ -54,8 +58,8 @@ function listShortLags(
 }
 
 /**
- * The start of a sentence on servers that catch up. It first says that `leader`, if given, is
- * elected, because that election has no caption of its own.
+ * Returns the start of a sentence about servers that are catching up. If `leader` is given, it
+ * first says that this server is elected, because that election has no caption of its own.
  */
 function describeSubject(servers: readonly Address[], leader: Address | null): string {
   if (leader === null) return formatServers(servers);
@@ -64,7 +68,10 @@ function describeSubject(servers: readonly Address[], leader: Address | null): s
   return isOwnCatchUp ? `${election} and` : `${election}, and ${formatServers(servers)}`;
 }
 
-/** The number of slots that a server has missed, without those that were proposed after its return. */
+/**
+ * Returns the number of slots that a server has missed, not counting slots that were proposed after
+ * it came back.
+ */
 function countMissed({ server, missing }: MissedSlots, catchUps: readonly CatchUp[]): number {
   const own = catchUps.find(
     (one) => one.server === server && one.missed.includes(missing[0] ?? -1),

@@ -12,13 +12,19 @@ import { type EventSummary, summarizeEvent } from './eventSummary.ts';
 import { describeHeadline, describeSummaryItem } from './narrator.ts';
 import { getNamedServer } from './violationSummaries.ts';
 
-/** Names a harm's cause: "the bug “One promise makes a leader” at S3", or "a lost disk at S2". */
+/**
+ * Names the cause of a safety violation, such as "the bug “One promise makes a leader” at S3" or "a
+ * lost disk at S2".
+ */
 export function nameLapse({ server, bugs }: Lapse, protocol: ProtocolName): PhraseOrString {
   const cause = bugs.length > 0 ? nameBugs(bugs, protocol) : 'a lost disk';
   return phrase`${cause} at ${formatAddress(server)}`;
 }
 
-/** Names a harm's whole cause at the end of a sentence: the lapse, and any further bugs that are to blame. */
+/**
+ * Names the full cause of a safety violation, for use at the end of a sentence. It gives the bug or
+ * lost disk at the event that is blamed (`lapse`), and any further bugs that are also to blame.
+ */
 export function nameCause(lapse: Lapse, protocol: ProtocolName): PhraseOrString {
   const { furtherBugs, isEachEnough } = lapse;
   const cause = nameLapse(lapse, protocol);
@@ -31,7 +37,10 @@ export function nameCause(lapse: Lapse, protocol: ProtocolName): PhraseOrString 
 export const nameBugs = (bugs: readonly string[], protocol: ProtocolName): PhraseOrString =>
   phrase`the bug${bugs.length > 1 ? 's' : ''} ${formatQuotedBugTitles(protocol, bugs)}`;
 
-/** The rule that a lapse's server has broken by it, if any. */
+/**
+ * A lapse is the event that is blamed for a safety violation. Returns the protocol rule that the
+ * lapse's server broke in that event, or null if it broke none.
+ */
 export function findOwnBreach(
   { step, server, breaches }: Lapse,
   violations: readonly Violation[],
@@ -48,8 +57,9 @@ export function findOwnBreach(
 }
 
 /**
- * What the server did in its lapse. That is the rule that it broke, if it broke one. Otherwise it is
- * the first act in which it departed from a correct server, followed by the correct act.
+ * Describes what a server did wrong in the event that is blamed for a safety violation (`lapse`).
+ * If it broke a protocol rule, this describes that rule. Otherwise it gives the first action in
+ * which the server differed from a correct server, and then what a correct server does.
  */
 export function describeDeed(lapse: Lapse, records: BranchRecords): PhraseOrString {
   const { actual, correct, server, bugs } = lapse;
@@ -70,7 +80,10 @@ export function describeDeed(lapse: Lapse, records: BranchRecords): PhraseOrStri
 const summarizeStep = ({ event, outcome, before, after }: EventStep): EventSummary =>
   summarizeEvent(event, outcome, before, after);
 
-/** The sentence on the first rule that fires in one version of an event, but not in the other. */
+/**
+ * Takes two versions of an event, one with a bug and one without. Returns the sentence for the
+ * first protocol rule that fires in `step` but not in `other`, or null if there is none.
+ */
 function describeFirstOwnAct(step: EventStep, other: EventStep): PhraseOrString | null {
   const index = step.outcome.explanations.findIndex(
     (one) =>

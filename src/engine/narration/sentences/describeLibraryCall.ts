@@ -17,7 +17,10 @@ import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 import { cite, type Statement } from '../facts/evidence.ts';
 import { formatSlotRange } from './factWords.ts';
 
-/** Says which call a server has made and what came of it, given the states just before and after the call. */
+/**
+ * Returns the caption for a server's call of the Paxos library's Start or Done, which also says
+ * what effect the call had. `before` and `after` are the states just before and after the call.
+ */
 export const describeLibraryCall = (
   call: LibraryCall,
   before: Snapshot,
@@ -94,8 +97,8 @@ function describeDone(call: DoneCall, before: Snapshot, after: Snapshot): Statem
 }
 
 /**
- * An instance that a call of Done newly gives up, although its server has not decided it: the
- * call's own instance, or else the highest below that. Null if the server has decided them all.
+ * Returns an instance that this call of Done newly covers although the server has not decided it.
+ * If there are several, it returns the highest. Returns null if the server has decided them all.
  */
 function findUndecidedInstance(before: Snapshot, { server, seq }: DoneCall): number | null {
   const state = getServerState(before.world, server);

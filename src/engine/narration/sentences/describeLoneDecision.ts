@@ -5,8 +5,9 @@ import { formatAddress } from '#simulator/address';
 import type { Snapshot } from '../../scenario/run.ts';
 
 /**
- * The sentence for an event in a scenario whose servers decide without voting, so it mentions no
- * ballots or majorities. Empty if the server neither decided nor heard of a decision.
+ * Returns the sentence for an event in a scenario whose servers decide without voting. It mentions
+ * no ballots or majorities. Returns an empty string if the server neither decided nor heard of a
+ * decision.
  */
 export function describeLoneDecision(
   { node, ended }: ClusterOutcome,

@@ -3,7 +3,10 @@ import { type Address, formatAddress } from '#simulator/address';
 import type { Snapshot } from '../../scenario/run.ts';
 import { findLostSlot } from '../../snapshot/missingSlots.ts';
 
-/** Says that a server cannot catch up, because the others have garbage-collected a slot that it lacks. Null if it can. */
+/**
+ * Returns text saying that a server cannot catch up, because the others have garbage-collected a
+ * slot that it lacks. Returns null if the server can catch up.
+ */
 export function describeLostSlot(snapshot: Snapshot, server: Address): string | null {
   const slot = findLostSlot(snapshot, server);
   if (slot === null) return null;

@@ -28,13 +28,18 @@ import {
 import { describeSummaryItem } from './narrator.ts';
 import { countWords, toSentence } from './toSentence.ts';
 
-/** The most words in a caption that tells two events. "A no-op" counts as one word. */
+/**
+ * The maximum number of words in a caption that describes two events. "A no-op" counts as one word.
+ */
 const MAX_WORDS = 14;
 
-/** The most words in a caption with a remark on a copied reply, or the reason for a rejection. */
+/**
+ * The maximum number of words in a caption that also mentions a duplicated reply, or gives the
+ * reason for a rejection.
+ */
 const MAX_WORDS_WITH_REMARK = 16;
 
-/** A sentence, and the parts of its milestone that it tells. */
+/** A caption's sentence, together with the events (`told`) that it describes. */
 interface Summary {
   readonly text: PhraseOrString;
   readonly told: readonly MilestonePart[];
@@ -42,7 +47,10 @@ interface Summary {
   readonly tellsOfCopy?: boolean;
 }
 
-/** Each milestone's sentence, cached because its caption stays for many events. */
+/**
+ * Caches the sentence of each milestone (an event that gets its own caption), because the caption
+ * stays on screen for many events.
+ */
 const SUMMARIES = new WeakMap<Milestone, Summary>();
 
 function summarize(milestone: Milestone): Summary {
@@ -51,11 +59,18 @@ function summarize(milestone: Milestone): Summary {
   return summary;
 }
 
-/** One short sentence on a milestone's most important part, and on a second one if that fits. */
+/**
+ * Returns one short sentence for a milestone (a group of simultaneous events that gets its own
+ * caption). It describes the most important event, and a second one if that fits.
+ */
 export const describeMilestone = (milestone: Milestone, vocabulary: VocabularyName): string =>
   renderPhrase(summarize(milestone).text, vocabulary);
 
-/** A milestone's caption with its evidence. If a proposer has heard of votes for different values, the caption compares them. */
+/**
+ * Returns the caption for a milestone (a group of simultaneous events that gets its own caption),
+ * with the server, slot and messages that it refers to. If a proposer has heard of votes for
+ * different values, the caption compares them.
+ */
 export function explainMilestone(milestone: Milestone, source: RunSource): Statement {
   const first = selectNews(milestone.parts)[0] as MilestonePart;
   const beginsPhase2 = first.kind === 'accept' && !isVainAttempt(first);
@@ -73,15 +88,16 @@ export function explainMilestone(milestone: Milestone, source: RunSource): State
 }
 
 /**
- * The number of times that a text names a no-op. Each adds the word "a", which does not count
+ * Returns how many times a text names a no-op. Each mention adds the word "a", which does not count
  * towards a caption's word limit.
  */
 const countArticles = (text: PhraseOrString): number =>
   listNamedValues(text).filter((value) => value === NO_OP).length;
 
 /**
- * The events that a caption may mention. It leaves out a prepare or accept of a server in a
- * minority if another one can succeed, and a reply to a client that is getting its answer anyway.
+ * Returns the events that a caption may mention. It leaves out a prepare or accept from a server in
+ * a minority, if another server can succeed. It also leaves out a reply to a client that is already
+ * receiving its answer.
  */
 function selectNews(parts: readonly MilestonePart[]): readonly MilestonePart[] {
   const hasViableAttempt = parts.some((part) => isAttempt(part) && !isVainAttempt(part));
@@ -103,13 +119,16 @@ function summarizeParts(all: readonly MilestonePart[]): Summary {
   return { ...summary, text: toSentence(summary.text) };
 }
 
-/** A sentence that tells the milestone's main part together with a second one. Null if no other part fits. */
+/**
+ * Returns a sentence that describes a caption's main event together with a second of its `parts`.
+ * Returns null if no second event fits in the word limit.
+ */
 function addSecondPart(
   first: Wording,
   main: MilestonePart,
   parts: readonly MilestonePart[],
 ): Summary | null {
-  // A routine forgetting is plain from the log.
+  // Routine garbage collection is obvious from the log.
   for (const other of parts.filter((part) => part !== main && part.kind !== 'min')) {
     const second = getWording(other, parts);
     if (!second) continue;
@@ -126,8 +145,9 @@ function addSecondPart(
 }
 
 /**
- * Adds to a sentence that a duplicated reply counts once, shortening the rest if need be. Null if
- * it does not fit, or would displace an adoption or another event.
+ * Adds to a caption the remark that a duplicated reply counts only once, shortening the rest if
+ * necessary. Returns null if the remark does not fit, or if it would displace the mention of an
+ * adopted value or of another event.
  */
 function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart): Summary | null {
   const { copiedReply, step, slot = -1 } = main;
@@ -142,15 +162,15 @@ function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart)
 }
 
 /**
- * The event that a caption mentions first, among simultaneous ones sorted by importance. It is the
- * most important one, except that a new hole comes before the decision that leaves it, and a first
- * or large rise of Min before the ordinary start of a phase.
+ * Returns the event that a caption mentions first, given simultaneous events sorted by importance.
+ * Normally this is the most important one. However, a new hole comes before the decision that
+ * creates it, and a first or large rise of Min comes before the ordinary start of a phase.
  */
 export function findMainPart(all: readonly MilestonePart[]): MilestonePart {
   const parts = selectNews(all);
   const first = parts[0] as MilestonePart;
   const hole = parts.find(({ kind, step }) => kind === 'hole' && step === first.step);
-  // Below an earlier decision, the hole has been told already.
+  // If a later slot was already decided, an earlier caption has reported the hole.
   const isNewHole = hole && isUndecided(first.step.before, (first.slot ?? 0) + 1);
   if (first.kind === 'decided' && isNewHole) return hole;
   if (isVainAttempt(first)) return first;
@@ -162,10 +182,13 @@ export function findMainPart(all: readonly MilestonePart[]): MilestonePart {
   return moves.find(({ step }) => step.eventIndex === notable?.eventIndex) ?? first;
 }
 
-/** The steps of a round, each of which is a cause of the later ones. */
+/** The stages of a round, in order. Each stage is a cause of the later ones. */
 const ROUND_STEPS: readonly MilestoneKind[] = ['prepare', 'elected', 'accept', 'chosen', 'decided'];
 
-/** Whether one part is an earlier step of the other's round. A sentence tells a cause before its effect. */
+/**
+ * Whether `cause` is an earlier stage of the same round as `effect`. A caption mentions a cause
+ * before its effect.
+ */
 function leadsTo(cause: MilestonePart, effect: MilestonePart): boolean {
   const rank = ROUND_STEPS.indexOf(cause.kind);
   const isEarlierStep = rank >= 0 && rank < ROUND_STEPS.indexOf(effect.kind);
@@ -175,8 +198,8 @@ function leadsTo(cause: MilestonePart, effect: MilestonePart): boolean {
 
 /**
  * Joins the clauses for two events into one, without repeating a shared subject, verb or predicate.
- * Null if either has no `brief` form, and so needs a sentence of its own, or if the second predicate
- * would run on from the first one's reason.
+ * Returns null if either clause has no `brief` form, and so needs its own sentence. It also returns
+ * null if the first clause ends with a reason that the second predicate would seem to continue.
  */
 function join(first: Wording, second: Wording): PhraseOrString | null {
   if (!first.brief || !second.brief) return null;
@@ -194,8 +217,8 @@ function join(first: Wording, second: Wording): PhraseOrString | null {
 }
 
 /**
- * The general sentence for the event behind a milestone part, used when there is no special caption
- * wording for that part.
+ * Returns the generic sentence for one of a caption's events. This is the fallback for when there
+ * is no special caption wording for that event.
  */
 function describeEvent({ step }: MilestonePart): PhraseOrString {
   const { event, outcome, before, after } = step;

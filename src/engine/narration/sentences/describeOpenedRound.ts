@@ -41,7 +41,10 @@ export function describeOpenedRound(
     : toSentence(choice);
 }
 
-/** A clause on the servers that were in a condition, such as "S3 was down". Empty if none was. */
+/**
+ * Returns a clause about the servers that were in a condition, such as "S3 was down". The clause is
+ * in a list, which is empty if no server was in that condition.
+ */
 function describeServers(
   servers: readonly ServerStanding[],
   condition: string,

@@ -1,7 +1,10 @@
 import type { Scenario, ScriptVerb } from '../../scenario/format/index.ts';
 import type { ScriptFailure } from '../../scenario/scriptRunner.ts';
 
-/** The reasons shown when a script's check fails, in place of the messages for script authors. */
+/**
+ * The reasons shown to the user when a script's check fails, by the script's verb. They replace the
+ * more technical messages meant for script authors.
+ */
 const REASONS: Partial<Record<ScriptVerb, string>> = {
   say: 'this caption no longer matches the run',
   expect: 'an expectation does not hold',
@@ -9,7 +12,7 @@ const REASONS: Partial<Record<ScriptVerb, string>> = {
   never: 'a condition that it forbids became true',
 };
 
-/** One sentence on why the run deviates from its script. */
+/** Returns one sentence that says why the run deviates from its script. */
 export function describeScriptRemark(
   { script }: Scenario,
   { step, message }: ScriptFailure,

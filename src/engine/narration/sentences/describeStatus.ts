@@ -14,7 +14,10 @@ export interface StatusCall {
   readonly seq: number;
 }
 
-/** What a server's Status returns, and why. Null if the server is down. */
+/**
+ * Returns a caption that says what a server's `Status(seq)` call returns, and why. Returns null if
+ * the server is down.
+ */
 export function describeStatus(call: StatusCall, snapshot: Snapshot): Statement | null {
   const { server, seq } = call;
   const state = getServerState(snapshot.world, server);

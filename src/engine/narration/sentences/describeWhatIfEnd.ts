@@ -21,8 +21,9 @@ import { toSentence } from './toSentence.ts';
 import { describeViolation } from './violationSummaries.ts';
 
 /**
- * The caption that answers a slide's "What if …?": the outcome of what followed the user's actions.
- * `hidden` matches the messages that the slide leaves out.
+ * Returns the caption that answers a slide's "What if …?" by describing the outcome of the user's
+ * actions.
+ * @param hidden patterns for the messages that the slide does not show
  */
 export function describeWhatIfEnd(
   branch: Branch,
@@ -51,7 +52,10 @@ export function describeWhatIfEnd(
   );
 }
 
-/** Says only which value was chosen, if the slide hides the winner's promises, on which the usual explanation rests. Null otherwise. */
+/**
+ * If the slide hides the winning ballot's promises, returns a caption that says only which value
+ * was chosen, because the usual explanation depends on those promises. Otherwise returns null.
+ */
 function describeChoiceWithHiddenPhase1(
   { trace, snapshot }: Branch,
   leftAt: number,

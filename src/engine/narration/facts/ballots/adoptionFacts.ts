@@ -6,13 +6,16 @@ import type { RunSource } from '../recentEvents.ts';
 import { getAdoptedBallot } from '../valueRoute.ts';
 import { findLatestContest } from './contest.ts';
 
-/** Whether a proposer had to propose an earlier vote's value in this slot. */
+/** Whether, in this step, a proposer had to adopt the value of an earlier vote for the slot. */
 export const isAdopted = ({ explanations }: ClusterOutcome, slot: number): boolean =>
   explanations.some(
     ({ because }) => getAdoptedBallot(because) && Number(because.seq ?? because.slot) === slot,
   );
 
-/** The votes that a newly elected leader adopts in this step, and the holes that it fills. Null if there are none. */
+/**
+ * Returns the values that a newly elected leader adopts from earlier votes in this step, and the
+ * holes that it fills with no-ops. Returns null if there are neither.
+ */
 export function findTakeover(outcome: ClusterOutcome): AdoptionFact | null {
   const accepts = outcome.posted
     .map(({ wire }) => describeMessage(wire.message))
@@ -29,7 +32,11 @@ export function findTakeover(outcome: ClusterOutcome): AdoptionFact | null {
   return { kind: 'takeover', leader: outcome.node ?? 0, adopted, filled };
 }
 
-/** The fact that a proposer began phase 2 at this event with the highest of several votes for different values. Null otherwise. */
+/**
+ * Checks whether a proposer began phase 2 at this event after its promises reported votes for
+ * different values. If so, returns the highest vote, whose value it had to propose, and the highest
+ * vote for another value. Otherwise returns null.
+ */
 export function findHighestVote(source: RunSource, eventIndex: number): AdoptionFact | null {
   const ballot = findLatestContest(source)?.ballots.find(
     ({ proposal }) => proposal?.eventIndex === eventIndex,

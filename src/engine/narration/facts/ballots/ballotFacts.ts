@@ -15,7 +15,10 @@ function listOwn<T extends { readonly ballot: Ballot }>(
   return (byBallot.get(formatBallot(ballot)) ?? []) as readonly T[];
 }
 
-/** The values that one ballot has issued in a slot, and its votes. They are indexed, since a duel may have thousands of ballots. */
+/**
+ * Returns the values that one ballot has proposed in a slot, and the votes cast in that ballot. The
+ * lookup uses an index, because dueling proposers may go through thousands of ballots.
+ */
 export const getBallotFacts = ({ asked, ballots }: SlotFacts, ballot: Ballot): BallotFacts => ({
   asked: listOwn(asked, ballot),
   ballots: listOwn(ballots, ballot),

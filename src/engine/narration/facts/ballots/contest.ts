@@ -26,31 +26,49 @@ import { isRepair, type RunSource } from '../recentEvents.ts';
 import { listMessagesSentAt } from '../traceSelections.ts';
 import { type BallotProposal, findSlotBallot } from './slotVotes.ts';
 
-/** How the ballots of one slot competed. The timeline's *Ballots* and the caption both read this. */
+/**
+ * The ballots that competed for one slot, and what became of them. Both the timeline's *Ballots*
+ * view and the caption are built from this.
+ */
 export interface Contest {
   readonly slot: number;
   /** The first event at which one of `ballots` sent a prepare or an accept for the slot. */
   readonly firstEvent: number;
   readonly lastEvent: number;
-  /** The slot's ballots, in the order in which they began. A long contest lists only the latest. */
+  /**
+   * The slot's ballots, in the order in which they began. If there are very many, only the latest
+   * are listed.
+   */
   readonly ballots: readonly ContestBallot[];
-  /** The ballots before those, if there are any. */
+  /** A summary of the older ballots that `ballots` leaves out, if there are any. */
   readonly earlier?: EarlierBallots | undefined;
-  /** The first choice of each value. Only a bug makes that more than one. */
+  /**
+   * For each value chosen in the slot, the first time that it was chosen. There is more than one
+   * entry only if a bug is enabled.
+   */
   readonly choices: readonly ChosenValue[];
 }
 
 interface EarlierBallots {
   readonly count: number;
   readonly first: Ballot;
-  /** All values that servers have wanted in the slot, also in these ballots. */
+  /**
+   * Every value that a server has set out to propose in the slot, including in the older ballots
+   * that are summarized here.
+   */
   readonly values: readonly Value[];
 }
 
-/** One use of a ballot. After a lost disk or with a bug, there may be several. */
+/**
+ * One use of a ballot number by a proposer. The same ballot number can be used several times after
+ * a lost disk or with a bug.
+ */
 export interface ContestBallot {
   readonly ballot: Ballot;
-  /** The ballot's server, unless a bug lets servers share ballots. */
+  /**
+   * The server that used the ballot. This is the server named in the ballot number, unless a bug
+   * lets servers share ballots.
+   */
   readonly proposer: Address;
   readonly startedAt: number;
   /** The value that the proposer set out to propose. Null for a leader, whose phase 1 is not about one value. */
@@ -59,7 +77,10 @@ export interface ContestBallot {
   readonly messages: readonly TracedMessage[];
   /** What the ballot proposed in phase 2. Null until then. */
   readonly proposal: ContestProposal | null;
-  /** The event at which the ballot's proposer learned the decision and so left out phase 2, or null. */
+  /**
+   * The event at which the proposer learned the slot's decision and therefore skipped phase 2, or
+   * null if that has not happened.
+   */
   readonly abandonedAt: number | null;
   /** The event at which the ballot's proposer began its next ballot, or null. */
   readonly supersededAt: number | null;
@@ -67,12 +88,18 @@ export interface ContestBallot {
 
 interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
   readonly eventIndex: number;
-  /** The highest vote that phase 1 found. `beaten` is the highest one for another value. */
+  /**
+   * The highest vote that the promises of phase 1 reported. `beaten` is the highest reported vote
+   * for a different value.
+   */
   readonly highest: Vote | null;
   readonly beaten: Vote | null;
 }
 
-/** How many of a slot's latest ballots are examined. A duel may never end, and the widest window has room for fewer. */
+/**
+ * How many of a slot's latest ballots are examined. Dueling proposers may produce ballots forever,
+ * and even the widest window cannot show this many.
+ */
 export const MAX_BALLOTS_IN_VIEW = 24;
 /** A slot in which no ballot has begun for this many events is no longer contested. */
 const MAX_CONTEST_EVENTS = 3000;
@@ -80,7 +107,10 @@ const MAX_EVENTS_SINCE_REQUEST = 300;
 /** How many of the latest slots are searched for competing ballots. */
 const MAX_RECENT_SLOTS = 6;
 
-/** Prepares and accepts by their slot. A leader's prepares are for all slots. */
+/**
+ * An index of the prepares and accepts by slot. A leader's prepares cover all slots, so they have
+ * the key `'all'`.
+ */
 const indexRequests = createAppendOnlyIndex(({ message }: TracedMessage) => {
   const { category, slots, coversAllSlots } = describeMessage(message);
   if (category !== 'prepare' && category !== 'accept') return null;
@@ -101,11 +131,17 @@ const indexRestarts = createAppendOnlyIndex(({ kind, server }: NotableEvent) =>
   kind === 'restart' ? server : null,
 );
 
-/** Whether the network or the user has made this message from another, which its sender sent only once. */
+/**
+ * Whether the message is a duplicate that the network or the user made of a message that was sent
+ * only once.
+ */
 export const isCopy = ({ uncounted, from, to }: TracedMessage): boolean =>
   uncounted === true && from !== to;
 
-/** The message as its sender sent it, which is the message itself unless it is a copy. */
+/**
+ * If the message is a duplicate made by the network or the user, returns the original. Otherwise
+ * returns the message itself.
+ */
 export function findOriginal(
   { trace }: Pick<RunSource, 'trace'>,
   traced: TracedMessage,
@@ -120,7 +156,10 @@ export function findOriginal(
   return traced;
 }
 
-/** A key that is equal for the prepares and accepts that one server sends in one ballot, without a restart between them. */
+/**
+ * Returns a key that identifies one use of a ballot. Prepares and accepts have the same key if one
+ * server sent them in the same ballot and did not restart in between.
+ */
 function getBallotKey(source: RunSource, request: TracedMessage): string {
   const { trace } = source;
   const { message, from, sentEventIndex } = findOriginal(source, request);
@@ -129,7 +168,10 @@ function getBallotKey(source: RunSource, request: TracedMessage): string {
   return `${formatBallot(getMessageBallot(message))} ${from} ${restart?.eventIndex}`;
 }
 
-/** The prepares and accepts for a slot, or a leader's prepares, from the event `since` up to the cursor. */
+/**
+ * Returns the prepares and accepts for a slot that were sent from the event `since` up to the
+ * current event. If `key` is `'all'`, returns the leaders' prepares instead.
+ */
 function listRequests(
   { trace: { messages }, eventIndex }: RunSource,
   key: number | 'all',
@@ -146,7 +188,11 @@ function listRequests(
   return getItemsAt(messages, indexes.slice(start, Math.min(countUpTo(eventIndex), start + limit)));
 }
 
-/** The ballots of a slot, or the leaders' elections, by their rank in the order in which they began. */
+/**
+ * Gives access to a slot's rounds, or to the leader elections if `key` is `'all'`, in the order in
+ * which they began. `at` returns the one at a position in that order, and `countUpTo` counts those
+ * that had begun by an event.
+ */
 function selectAttempts({ trace: { attempts } }: RunSource, key: number | 'all') {
   const indexes = indexAttempts(attempts).get(key) ?? [];
   const at = (rank: number): Attempt | undefined => attempts[indexes[rank] ?? -1];
@@ -155,7 +201,10 @@ function selectAttempts({ trace: { attempts } }: RunSource, key: number | 'all')
   return { at, countUpTo };
 }
 
-/** The event at which the election for this request's ballot began. */
+/**
+ * Returns the event at which the leader election for this message's ballot began, or 0 if there is
+ * no such election.
+ */
 function findElectionStart(source: RunSource, { message, sentEventIndex }: TracedMessage): number {
   const elections = selectAttempts(source, 'all');
   for (let rank = elections.countUpTo(sentEventIndex) - 1; rank >= 0; rank--) {
@@ -166,8 +215,9 @@ function findElectionStart(source: RunSource, { message, sentEventIndex }: Trace
 }
 
 /**
- * The leaders' prepares from the event `since` on. A leader resends its prepare for as long as a
- * server is down, so the resends before the event `firstEvent` count only if they arrived.
+ * Returns the leaders' prepares from the event `since` on. A leader keeps resending its prepare
+ * while a server is down, so resends before the event `firstEvent` are included only if they
+ * arrived.
  */
 function listElectionRequests(
   source: RunSource,
@@ -180,7 +230,7 @@ function listElectionRequests(
   );
 }
 
-/** Where servers have learned the slot's decision, in order. */
+/** Returns, in order, the events so far at which servers learned the slot's decision. */
 export function listDecisions(
   { trace, eventIndex }: RunSource,
   slot: number,
@@ -189,12 +239,16 @@ export function listDecisions(
   return all.filter((notable) => notable.eventIndex <= eventIndex);
 }
 
-/** The latest contest at each snapshot, cached because it depends only on that snapshot's past. */
+/**
+ * Caches the result of `findLatestContest` for each snapshot. This is safe because the result
+ * depends only on that snapshot's past.
+ */
 const LATEST_CONTESTS = new WeakMap<Snapshot, Contest | null>();
 
 /**
- * The competing ballots that the run is currently about, if any. They stay the subject while the
- * loser tries another slot, so that the picture does not change back and forth.
+ * Returns the competing ballots of the recent slot that the caption and the timeline should focus
+ * on, or null if there are none. The result stays the same while the losing proposer tries another
+ * slot, so that the view does not switch back and forth.
  */
 export function findLatestContest(source: RunSource): Contest | null {
   if (!LATEST_CONTESTS.has(source.snapshot))
@@ -226,7 +280,10 @@ interface ExplainedSlot
   readonly requestCount: number;
 }
 
-/** The ballots of the slot that was explained last, cached because the caption and the picture ask about the same slot at each step. */
+/**
+ * Caches the described ballots of the most recently requested slot, because the caption and the
+ * diagram both ask about the same slot at each step.
+ */
 const LAST_EXPLAINED = new WeakMap<RunSource['trace'], ExplainedSlot>();
 
 function explainBallotsOnce(
@@ -245,9 +302,10 @@ function explainBallotsOnce(
 }
 
 /**
- * How the ballots of a slot competed. Null if fewer than `minBallots` were active before a majority
- * knew its decision.
- * @param maxBallots of more ballots than this, only the latest are described, and those since a value was chosen
+ * Describes how the ballots of a slot competed. Returns null if fewer than `minBallots` were active
+ * before a majority knew the slot's decision.
+ * @param maxBallots how many of the latest ballots to describe. If an older ballot chose a value,
+ *   the list goes back to that ballot.
  */
 export function findContest(
   source: RunSource,
@@ -270,7 +328,8 @@ export function findContest(
   const endRank = attempts.countUpTo(hasLeader ? Math.min(settledAt, eventIndex) : eventIndex);
   const latestStart = Math.max(openedAt, attempts.at(endRank - 1)?.startedAt ?? 0);
   if (eventIndex - latestStart > MAX_CONTEST_EVENTS) return null;
-  // The later ballots make no sense without the choice that binds them, so its ballot is never left out.
+  // Later ballots make no sense without the chosen value that they must adopt, so the ballot that
+  // chose it is always listed.
   const { chosen, proposed } = getSlotFacts(snapshot.facts, slot);
   const latestRank = Math.max(firstRank, endRank - maxBallots);
   const findRank = ({ ballot }: ChosenValue): number =>
@@ -326,9 +385,9 @@ export function findContest(
 }
 
 /**
- * The leader election to which this prepare belongs, as a contest of one ballot in the next unused
- * slot. It stands in for a slot in which the leader has not proposed. Null after a reconfiguration,
- * since the acceptors then depend on the slot.
+ * Describes the leader election to which this prepare belongs, as a `Contest` with a single ballot
+ * in the next unused slot. It is a substitute for when the leader has not proposed in any slot.
+ * Returns null after a reconfiguration, because the acceptors then depend on the slot.
  */
 export function findElection(source: RunSource, prepare: TracedMessage): Contest | null {
   const { snapshot, eventIndex } = source;
@@ -349,8 +408,9 @@ export function findElection(source: RunSource, prepare: TracedMessage): Contest
 }
 
 /**
- * The slot's competing ballots together with those of every leader election in the run, even before
- * anything is proposed in the slot. Null if there are no such ballots, or only very old ones.
+ * Describes the slot's competing ballots together with the ballots of every leader election in the
+ * run, even before anything is proposed in the slot. If the run has no election, or its first
+ * election was very long ago, returns only the slot's own ballots, or null.
  */
 export function findContestWithElections(source: RunSource, slot: number): Contest | null {
   const contest = findContest(source, slot, 1);
@@ -362,12 +422,16 @@ export function findContestWithElections(source: RunSource, slot: number): Conte
   return { slot, lastEvent: source.eventIndex, choices: [], ...contest, ...whole };
 }
 
-/** So many ballots are more than the picture has room for. */
+/**
+ * How many of the latest leader elections are described for a slot that has no proposal yet. The
+ * diagram cannot fit this many ballots, so more are never needed.
+ */
 const MAX_OPEN_ELECTIONS = 8;
 
 /**
- * The latest leader elections, as the contest for a slot in which nothing has been proposed. Null
- * after a reconfiguration, since the acceptors then depend on the slot.
+ * Describes the latest leader elections as the competing ballots of a slot in which nothing has
+ * been proposed yet. Returns null if the slot has a proposal. It also returns null after a
+ * reconfiguration, because the acceptors then depend on the slot.
  */
 export function findOpenElections(source: RunSource, slot: number): Contest | null {
   const { eventIndex, snapshot } = source;
@@ -395,7 +459,10 @@ function explainBallots(
   return [...byBallot.values()].map((sent) => explainBallot(source, slot, sent, inOrder));
 }
 
-/** The event of the request or proposal that came shortly before this event, or else this event. */
+/**
+ * Returns the event of the latest client request or user proposal, if it came shortly before
+ * `eventIndex`. Otherwise returns `eventIndex`.
+ */
 function findRequestBefore({ trace }: RunSource, eventIndex: number): number {
   const requestedAt = getRequestedAt(trace, eventIndex);
   const isRecent = requestedAt > 0 && eventIndex - requestedAt <= MAX_EVENTS_SINCE_REQUEST;
@@ -435,8 +502,9 @@ function explainBallot(
 }
 
 /**
- * The event at which a proposer learned the slot's decision, if this prepare's ballot was its
- * latest then. Always null for a leader, which goes on for other slots.
+ * Returns the event at which this prepare's sender learned the slot's decision, provided that it
+ * had not moved on to another ballot by then. Otherwise returns null. It is always null for a
+ * leader, which keeps using its ballot for other slots.
  */
 function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage): number | null {
   if (getProtocol(source.snapshot.protocol).hasLeader) return null;
@@ -450,7 +518,10 @@ function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage
   return wasLatest ? decision.eventIndex : null;
 }
 
-/** The promise, vote or rejection that a prepare or an accept got, if it has arrived. */
+/**
+ * Returns the promise, vote or rejection that answered a prepare or an accept. Returns undefined if
+ * the request has not arrived or got no reply.
+ */
 export function findReply(source: RunSource, request: TracedMessage): TracedMessage | undefined {
   if (!hasArrived(source, request)) return undefined;
   return listMessagesSentAt(source.trace, request.endEventIndex as number).find(
@@ -460,7 +531,10 @@ export function findReply(source: RunSource, request: TracedMessage): TracedMess
   );
 }
 
-/** The value that a prepare's sender set out to propose, also in a retry. Null for a leader. */
+/**
+ * Returns the value that this prepare's sender originally set out to propose, even if the prepare
+ * is a retry. Returns null for a leader.
+ */
 function findOwnValue(source: RunSource, slot: number, prepare: TracedMessage): Value | null {
   if (getProtocol(source.snapshot.protocol).hasLeader) return null;
   const { slotEvents } = source.trace;
@@ -498,7 +572,10 @@ function explainProposal(
   };
 }
 
-/** The values that were wanted or proposed in the slot, and not chosen. */
+/**
+ * Returns the values that servers proposed or set out to propose in the slot, but that were not
+ * chosen. No-ops are left out.
+ */
 export function listLosers({ ballots, earlier, choices }: Contest): readonly Value[] {
   const values = ballots.flatMap(({ ownValue, proposal }) =>
     [ownValue ?? [], proposal?.value ?? []].flat(),

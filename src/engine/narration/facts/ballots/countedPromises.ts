@@ -10,8 +10,9 @@ export interface Phase1End {
 }
 
 /**
- * The promises that a proposer counted, in order of arrival. It counts only until it has a
- * majority, starts phase 2 or gives up. `received` has at most one for each acceptor.
+ * Returns the promises that a proposer counted, in order of arrival. A proposer stops counting once
+ * it has a majority, starts phase 2 or gives up.
+ * @param received the promises that arrived, at most one for each acceptor
  */
 export function selectCountedPromises<T>(
   received: readonly T[],

@@ -3,7 +3,10 @@ import type { Action } from '../../../history/externalEvents.ts';
 import type { TracedMessage } from '../../../history/runTrace.ts';
 import type { RunSource } from '../recentEvents.ts';
 
-/** Whether a message that has arrived was overdue, was held, or was in flight while the user chose the order of deliveries. */
+/**
+ * Whether a delivered message was delayed: it did not arrive at its scheduled time, it was held
+ * back, or it was in flight while the user chose the order of deliveries.
+ */
 export function wasDelayed(
   { trace: { actions }, records }: RunSource,
   message: TracedMessage,

@@ -19,14 +19,14 @@ import { getBallotFacts } from './ballotFacts.ts';
 import { type Contest, type ContestBallot, findReply, listDecisions } from './contest.ts';
 import { selectCountedPromises } from './countedPromises.ts';
 
-/** One broadcast of a ballot, with what each acceptor did about it. */
+/** One phase of a ballot: its broadcast of prepares or accepts, and how each acceptor responded. */
 export interface BallotPhase {
   readonly kind: 'prepare' | 'accept';
   readonly ballot: ContestBallot;
   readonly startedAt: number;
-  /** What each acceptor did about the broadcast, in the order in which they did it. */
+  /** Each acceptor's response to the broadcast, in chronological order. */
   readonly responses: readonly AcceptorResponse[];
-  /** The slot's acceptors, in the order of their lanes. */
+  /** The slot's acceptors, sorted by address, which is their order in the timeline. */
   readonly acceptors: readonly Address[];
   readonly majority: number;
 }
@@ -34,8 +34,8 @@ export interface BallotPhase {
 export interface AcceptorResponse {
   readonly acceptor: Address;
   /**
-   * What came of the prepare or accept. `unreachable` means that the acceptor was down, and
-   * `ignored` that it did not reply, as for a forgotten slot.
+   * What happened to the prepare or accept. `unreachable` means that the acceptor was down.
+   * `ignored` means that it did not reply, for example because it had forgotten the slot.
    */
   readonly result:
     | 'promised'
@@ -45,24 +45,36 @@ export interface AcceptorResponse {
     | 'inFlight'
     | 'lost'
     | 'unreachable';
-  /** When the request arrived, or else when it was sent. */
+  /**
+   * The event at which the prepare or accept arrived. If it has not arrived, the event at which it
+   * was sent.
+   */
   readonly eventIndex: number;
-  /** The prepare or accept. Null where the proposer asked its own acceptor by a function call. */
+  /**
+   * The prepare or accept message. It is null if the proposer called its own acceptor directly,
+   * without a message.
+   */
   readonly request: TracedMessage | null;
-  /** The first attempt, if that was lost and `request` is a resend. */
+  /** The original prepare or accept, if it was lost and `request` is a resend of it. */
   readonly lostRequest?: TracedMessage | undefined;
   readonly reply?: TracedMessage | undefined;
   /** What became of the reply. A `late` one arrived when the proposer no longer needed it. */
   readonly replyFate?: 'counted' | 'late' | 'inFlight' | 'lost' | undefined;
   /** The vote that a promise reports. */
   readonly vote?: Vote | null | undefined;
-  /** The other value that an acceptor kept although it answered that it had accepted, which takes a bug. */
+  /**
+   * The different value that an acceptor kept even though it replied that it had accepted. This
+   * happens only with a bug.
+   */
   readonly keptValue?: Value | undefined;
   /** The higher ballot that caused a rejection. */
   readonly higherBallot?: Ballot | null | undefined;
 }
 
-/** The phases of all ballots, in the order in which they began. */
+/**
+ * Returns phase 1 and phase 2 of every ballot that competed for a slot, in the order in which the
+ * phases began.
+ */
 export function listPhases(source: RunSource, { slot, ballots }: Contest): readonly BallotPhase[] {
   const phases = ballots.flatMap((ballot) =>
     (['prepare', 'accept'] as const).flatMap((kind) => getPhase(source, slot, ballot, kind) ?? []),
@@ -70,7 +82,9 @@ export function listPhases(source: RunSource, { slot, ballots }: Contest): reado
   return phases.sort((a, b) => a.startedAt - b.startedAt);
 }
 
-/** The response with which a majority had accepted; undefined if none has. */
+/**
+ * Returns the response whose vote completed a majority, or undefined if no majority has accepted.
+ */
 export const findDecidingVote = ({
   responses,
   majority,
@@ -124,8 +138,9 @@ function getPhase(
 }
 
 /**
- * Whether a resent prepare has reached an acceptor that missed the first and has not yet learned the slot's value.
- * With a leader, our acceptors vote only in a ballot that they have promised, so this prepare explains later votes.
+ * Whether a resent prepare reached an acceptor that missed the original prepare and had not yet
+ * learned the slot's value. In the protocols with a leader, our acceptors vote only in a ballot
+ * that they have promised, so such a resend explains the acceptor's later votes.
  */
 function makesUpForLoss(
   source: RunSource,
@@ -140,7 +155,10 @@ function makesUpForLoss(
   return isLost(source, original) && precedesDecision;
 }
 
-/** The response without its reply, which a leader no longer reads once it has proposed. */
+/**
+ * Returns a copy of an acceptor's response without the reply. A leader ignores replies to its
+ * prepares once it has proposed.
+ */
 const omitReply = (response: AcceptorResponse): AcceptorResponse => ({
   ...response,
   reply: undefined,
@@ -148,11 +166,18 @@ const omitReply = (response: AcceptorResponse): AcceptorResponse => ({
   vote: undefined,
 });
 
-/** Whether the network has lost a message. One that found its receiver down does not count. */
+/**
+ * Whether the network has lost a message. A message that reached a crashed server does not count as
+ * lost.
+ */
 const isLost = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
   !['received', 'underWay', 'crashed'].includes(getMessageFateAt(message, eventIndex) ?? '');
 
-/** One acceptor's response to a prepare or accept. Of its resends and duplicates, the first that got furthest counts. */
+/**
+ * Returns one acceptor's response to a prepare or accept, given all resends and duplicates of it.
+ * It uses the first copy that the acceptor agreed to, or else the first that arrived, or else the
+ * original.
+ */
 function getResponse(
   source: RunSource,
   slot: number,
@@ -212,7 +237,7 @@ function getResponse(
   };
 }
 
-/** The copies that the network or the user has made of a message. */
+/** Returns the duplicates that the network or the user has made of a message. */
 const listCopies = (
   { trace, eventIndex }: RunSource,
   { id, from, to, message }: TracedMessage,
@@ -231,13 +256,19 @@ function getReplyFate(
   return fate === 'received' ? 'counted' : 'lost';
 }
 
-/** What a proposer's own acceptor had promised after it sent a broadcast, and what it held before. */
+/**
+ * The state of a proposer's own acceptor around a prepare broadcast: the ballot that it had
+ * promised after the broadcast, and the server's data before it.
+ */
 interface OwnAcceptor {
   readonly promised: Ballot | null;
   readonly before: ReturnType<typeof getServerDataAt>;
 }
 
-/** Cached by the broadcast, because reading an old snapshot may replay events, and a leader's prepare serves every slot. */
+/**
+ * Caches the state of the proposer's own acceptor for each prepare broadcast. Reading an old
+ * snapshot may replay events, and a leader's prepare is looked up again for every slot.
+ */
 const OWN_ACCEPTORS = new WeakMap<TracedMessage, OwnAcceptor>();
 const OWN_VOTES = new WeakMap<TracedMessage, AcceptorResponse>();
 
@@ -290,8 +321,8 @@ export function getPromisedBallot(
 }
 
 /**
- * Corrects a response to an accept by the votes that were really cast. With a bug, an acceptor's
- * reply may differ from what it has stored.
+ * Corrects an acceptor's response to an accept so that it matches the votes that were really cast.
+ * With a bug, an acceptor's reply may differ from what it has stored.
  */
 function checkAgainstVotes(
   { snapshot, records }: RunSource,

@@ -29,31 +29,46 @@ import { type LostProposal, listLostProposals } from './lostProposals.ts';
 interface Period {
   readonly start: number;
   readonly end: number;
-  /** Whether the activity has messages in flight, and so goes on beyond the cursor. */
+  /**
+   * Whether the round or election still has messages in flight, and so continues beyond the current
+   * event.
+   */
   readonly isRunning?: boolean;
 }
 
 export interface AttemptActivity extends Period {
   readonly kind: 'attempt';
   readonly attempt: Attempt;
-  /** The later attempts that also lacked a majority. They are counted, and not drawn. */
+  /**
+   * The later retries that also lacked a majority. The timeline shows how many there were, but does
+   * not draw them.
+   */
   readonly repeats: readonly Attempt[];
-  /** Whether an earlier attempt at this slot lacked a majority, and this one has finished it or still may. */
+  /**
+   * Whether an earlier round in this slot lacked a majority, and this round has succeeded or still
+   * can.
+   */
   readonly isAfterRepair?: boolean;
-  /** Whether it is one of the ballots of a duel, each of which gets a band of its own. */
+  /**
+   * Whether this round is part of a duel between proposers. Each round of a duel gets its own
+   * section of the timeline.
+   */
   readonly isInDuel?: boolean;
 }
 
 export interface CatchUpActivity extends Period {
   readonly kind: 'catchUp';
   readonly lag: Lag;
-  /** The missed slots that the server has learned. Empty if it is back, but has learned none yet. */
+  /**
+   * The missed slots that the server has learned. It is empty if the server has recovered from the
+   * fault, but has learned none of them yet.
+   */
   readonly learned: readonly LearnedSlot[];
-  /** The server's own rounds in slots that it has missed. */
+  /** The rounds that the server itself runs in the slots that it missed. */
   readonly rounds: readonly Attempt[];
 }
 
-/** A request that has not led to an attempt yet. */
+/** A client request that has not led to a round or an election yet. */
 interface RequestActivity extends Period {
   readonly kind: 'request';
   readonly request: TracedRequest;
@@ -67,20 +82,26 @@ interface LostProposalActivity extends Period {
 export type Activity = AttemptActivity | CatchUpActivity | RequestActivity | LostProposalActivity;
 
 /**
- * The most rounds and elections that are laid out in the timeline, which bounds the work in a long
- * run.
+ * The maximum number of rounds and elections that the timeline lays out. This bounds the work in a
+ * long run.
  */
 const MAX_ATTEMPTS = 300;
 /**
- * The least number of overlapping rounds in already decided slots at which the timeline stops
- * giving each round a section (band) of its own.
+ * When at least this many rounds in already decided slots overlap, the timeline stops giving each
+ * of them its own section.
  */
 const MIN_REPEATING_ROUNDS = 3;
-/** The most events after a repair that are searched for an attempt's resend. */
+/**
+ * How many events after a fault is repaired are searched for the message with which a stalled round
+ * or election resumes.
+ */
 const MAX_EVENTS_TO_RESEND = 400;
 const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
 
-/** Whether `a` begins while `b` lasts. Beginning with the event that ends `b` does not count. */
+/**
+ * Whether period `a` begins during period `b`. Beginning at the very event that ends `b` does not
+ * count.
+ */
 const beginsDuring = (a: Period, b: Period): boolean =>
   a.start >= b.start && (a.start < b.end || b.isRunning === true);
 
@@ -89,13 +110,19 @@ export const overlap = (a: Period, b: Period): boolean =>
 
 export const hasSucceeded = ({ succeededAt }: Attempt): boolean => Number.isFinite(succeededAt);
 
-/** Whether this is a prepare or an accept of the attempt, or a reply to one. */
+/**
+ * Whether the message is a prepare or an accept of this round or election, or a reply to such a
+ * message.
+ */
 export const isMessageOf = ({ slot, ballot }: Attempt, message: ClusterMessage): boolean =>
   isSameBallot(getMessageBallot(message), ballot) &&
   getMessageSlot(message) === slot &&
   PHASE_MESSAGES.includes(getMessageCategory(message));
 
-/** The event at which the latest `MAX_ATTEMPTS` attempts begin, or 0 if the run has fewer. */
+/**
+ * Returns the event at which the oldest of the latest `MAX_ATTEMPTS` rounds and elections began, or
+ * 0 if the run has fewer. The timeline lays out nothing before that event.
+ */
 export function findOldestFollowedEvent({ trace, eventIndex }: Position): number {
   const latest = sliceBetween(
     trace.attempts,
@@ -108,8 +135,8 @@ export function findOldestFollowedEvent({ trace, eventIndex }: Position): number
 }
 
 /**
- * The rounds, elections, catch-ups and lost proposals since the event `since` that the timeline's
- * sections (bands) are built from, in the order in which they began.
+ * Returns the rounds, elections, catch-ups and lost proposals since the event `since`, in the order
+ * in which they began. The timeline's sections (bands) are built from them.
  */
 export function listActivities(position: Position, since: number): readonly Activity[] {
   const { trace, eventIndex } = position;
@@ -155,7 +182,10 @@ export function listActivities(position: Position, since: number): readonly Acti
   );
 }
 
-/** Whether the attempt's server is cut off at this event, or too few of the acceptors are up. */
+/**
+ * Whether a round or election cannot reach a majority at the event `at`, because its server is
+ * partitioned from the majority or too few acceptors are up.
+ */
 export function lacksMajority(position: Position, { server, slot }: Attempt, at: number): boolean {
   const { snapshot } = position;
   const { servers } = getStanding(position, at);
@@ -170,8 +200,9 @@ const isInVain = (position: Position, { attempt, end }: AttemptActivity): boolea
   !hasSucceeded(attempt) && lacksMajority(position, attempt, end);
 
 /**
- * Marks the attempts in slots with a duel. In a duel, a server that was preempted tries again while
- * its rival's round still lasts, or after that round was preempted too.
+ * Sets `isInDuel` on the rounds of every slot that has dueling proposers. A slot has a duel if a
+ * preempted server retries while its rival's round is still running, or after the rival was
+ * preempted too.
  */
 function markDuels(activities: readonly AttemptActivity[]): readonly AttemptActivity[] {
   const wasRejected = ({ attempt }: AttemptActivity): boolean =>
@@ -210,8 +241,9 @@ function markIfAfterRepair(
 }
 
 /**
- * Merges consecutive attempts that lack a majority into the first, as its `repeats`. Without a
- * majority, servers retry for ever, and drawing each try would keep the timeline scrolling.
+ * Merges consecutive rounds or elections that lack a majority into the first of them, as its
+ * `repeats`. Without a majority, servers retry forever, and drawing each retry would keep the
+ * timeline scrolling.
  */
 function countRepeats(
   position: Position,
@@ -253,9 +285,10 @@ function splitAtElection(
 }
 
 /**
- * Turns an attempt into one activity, or into two if it lacked a majority until a repair: the
- * second begins at its first resend after the repair. A single activity would overlap everything
- * that happened in between, and the timeline would draw it all as one section.
+ * Converts a round or election into the activities that the timeline draws. Normally there is one.
+ * If it lacked a majority until a fault was repaired, there are two, and the second begins at the
+ * first resend after the repair. A single activity would overlap everything that happened in
+ * between, and the timeline would draw it all as one section.
  */
 function splitAtRepair(
   position: Position,
@@ -299,7 +332,11 @@ function splitAtRepair(
 const getLastLanding = ({ startedAt, proposedAt, landings }: Attempt): number =>
   Math.max(Number.isFinite(proposedAt) ? proposedAt : startedAt, ...landings);
 
-/** The activity of an attempt, which lasts until its proposer has a majority, or else until its first messages arrive. */
+/**
+ * Converts a round or election into an activity, which adds a start and an end event. It ends when
+ * the proposer has a majority. If it has not succeeded, it ends when its first messages have
+ * arrived.
+ */
 function toActivity(position: Position, attempt: Attempt): AttemptActivity {
   const { startedAt: start, succeededAt, slot, ballot } = attempt;
   if (hasSucceeded(attempt))
@@ -312,10 +349,16 @@ function toActivity(position: Position, attempt: Attempt): AttemptActivity {
 const getRoundKey = (slot: number | null, ballot: Ballot | null): string =>
   `${slot} ${formatBallot(ballot)}`;
 
-/** Cached because a catch-up may have hundreds of rounds, and as many messages in flight. */
+/**
+ * Caches the result of `getRunningRounds` for each snapshot, because a server that is catching up
+ * may have hundreds of rounds and messages in flight.
+ */
 const RUNNING_ROUNDS = new WeakMap<Position['snapshot'], ReadonlySet<string>>();
 
-/** The keys of the rounds that have a message in flight which is on time and no resend. */
+/**
+ * Returns the keys of the rounds that are still running. A round is running if it has a message in
+ * flight that is neither overdue nor a resend.
+ */
 function getRunningRounds({ trace, snapshot }: Position): ReadonlySet<string> {
   const { wires, now, delivery } = snapshot.world;
   const isRunning = ({ id, message }: (typeof wires)[number]): boolean =>
@@ -334,7 +377,10 @@ function getRunningRounds({ trace, snapshot }: Position): ReadonlySet<string> {
   return keys;
 }
 
-/** Whether an attempt was needless: its server timed out on a slot just before the decision arrived as usual. */
+/**
+ * Whether a round was unnecessary, because its server timed out on a slot just before the decision
+ * arrived in the normal way.
+ */
 function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
   if (!attempt.isRedundant || !attempt.followsTimeout || hasSucceeded(attempt)) return false;
   return !lags.some(
@@ -343,15 +389,18 @@ function isNeedless(attempt: Attempt, lags: readonly Lag[]): boolean {
   );
 }
 
-/** Whether the attempt began while its server was cut off from a majority, and has not succeeded. */
+/**
+ * Whether the round or election began while its server was partitioned from a majority, and has not
+ * succeeded.
+ */
 export const isFutile = (trace: RunTrace, attempt: Attempt): boolean =>
   !hasSucceeded(attempt) &&
   getStanding({ trace }, attempt.startedAt).servers[attempt.server - 1]?.isCutOff === true;
 
 /**
- * Whether an attempt is a cut-off server's election, retry or round after a timeout, which gets no
- * section of its own in the timeline. Such a server tries for as long as the partition lasts, and
- * one failed round is enough to show that.
+ * Whether this is an election, a retry or a round after a timeout by a server that is partitioned
+ * from the majority. The timeline gives these no section of their own. Such a server keeps trying
+ * for as long as the partition lasts, and one failed round is enough to show that.
  */
 function isFurtherTry(
   trace: RunTrace,
@@ -367,9 +416,10 @@ function isFurtherTry(
 }
 
 /**
- * The periods in which a lagging server learns the slots that it missed, split at each request and
- * repair. For a short lag they leave out rounds that the server runs one at a time, which are drawn
- * as ordinary rounds, and decisions that arrive without a repair before them.
+ * Returns the periods in which a lagging server learns the slots that it missed. A new period
+ * starts at each client request and each repair of a fault. If the server missed only a few slots,
+ * two things are left out: rounds that it runs one at a time, which are drawn as ordinary rounds,
+ * and decisions that arrive with no repair before them.
  */
 function listCatchUpActivities(
   { trace, eventIndex }: Position,

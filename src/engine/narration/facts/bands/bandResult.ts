@@ -46,7 +46,9 @@ export const listChoices = ({ choices }: RunTrace, slot: number | null): readonl
 export const getResultStep = ({ lastStep, subject }: Band): number =>
   Math.max(lastStep, subject.end);
 
-/** The slots in which a value was first chosen during the band. */
+/**
+ * Returns the slots in which a value was first chosen during the band (a section of the timeline).
+ */
 export const listChosenSlots = (
   trace: RunTrace,
   { firstStep, lastStep }: Band,

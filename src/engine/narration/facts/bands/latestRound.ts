@@ -1,6 +1,8 @@
 import { divideIntoBands } from './divideIntoBands.ts';
 
-/** The first event of the run's latest round. It is 0 if no other round came before that one. */
+/**
+ * Returns the first event of the run's latest round or election, or 0 if no other came before it.
+ */
 export function findLatestRoundStart(position: Parameters<typeof divideIntoBands>[0]): number {
   const { bands } = divideIntoBands(position, null, 0);
   const rounds = bands.filter(({ subject }) => subject.kind === 'attempt');

@@ -19,15 +19,18 @@ import { listMessagesSentAt } from '../traceSelections.ts';
 export interface LostProposal {
   readonly request: TracedRequest;
   readonly slot: number;
-  /** The first copies of the client's request and the replicas' proposals to the leader. */
+  /**
+   * The ids of the messages involved: the client's original request to each replica, and the
+   * replicas' proposals to the leader.
+   */
   readonly messageIds: readonly number[];
   /** The event at which the last of the proposal's messages arrived or was lost. */
   readonly endedAt: number;
 }
 
 /**
- * The PMMC proposals that reached no leader, and after which the run went on with something else.
- * One that is simply tried again is not listed.
+ * Returns the PMMC proposals that reached no leader, after which the run moved on to another
+ * request. A proposal that is simply retried is not listed.
  */
 export function listLostProposals(position: Position, since: number): readonly LostProposal[] {
   const { trace, eventIndex, snapshot } = position;

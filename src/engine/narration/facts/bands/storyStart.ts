@@ -25,26 +25,41 @@ import {
 import { getCutOffByPartition } from '../../../snapshot/cutOff.ts';
 import { getRequestedAt } from '../openRound.ts';
 
-/** How many of the latest requests are searched for the one at which the timeline begins. It bounds the work in a long run. */
+/**
+ * How many of the latest requests are searched to find where the timeline should begin. This bounds
+ * the work in a long run.
+ */
 const MAX_REQUESTS = 120;
 const MAX_MESSAGES_PER_REQUEST = 200;
-/** The number of slots that are drawn beside the first election, to show that one phase 1 serves them all. */
+/**
+ * The timeline keeps the first leader election on screen for this many slots, to show that one
+ * phase 1 serves them all.
+ */
 const SLOTS_WITH_ELECTION = 3;
 
-/** The number of requests that Min needs to move after a recovery: one brings the server's Done to the proposer, and the next moves Min. */
+/**
+ * How many requests it takes for Min to move after a server recovers. The first carries the
+ * server's Done to the proposer, and the second moves Min.
+ */
 const REQUESTS_FOR_MIN = 2;
 
 /**
- * The number of overlapping requests without a fault that count as an endless stream, in which the
- * timeline need not reach back to the first of them.
+ * How many overlapping requests without a fault count as an endless stream. In such a stream, the
+ * timeline does not need to go back to the first request.
  */
 const STREAM_LENGTH = 5;
 
 interface StoryStart {
   readonly at: number;
-  /** Whether the start lies even earlier, beyond the requests that were searched. */
+  /**
+   * Whether the timeline should really begin even earlier, before the oldest request that was
+   * searched.
+   */
   readonly isCut: boolean;
-  /** Whether requests overlap without end and without a fault, so that nothing earlier explains the latest round. */
+  /**
+   * Whether requests keep overlapping without any fault, so that no earlier event is needed to
+   * explain the latest round.
+   */
   readonly isStream: boolean;
 }
 
@@ -73,7 +88,12 @@ const isHealthy = (trace: RunTrace, at: number): boolean =>
   getStanding({ trace }, at).servers.every((server) => isPresent(server) && !server.holes) &&
   listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
 
-/** Whether a server has recovered from an outage since the event `since`, and the slots that it missed are still kept. */
+/**
+ * Whether garbage collection has yet to catch up with a recent outage. This is true if a fault made
+ * a server fall behind at some time between the events `since` and `at`, and Min has not yet passed
+ * the slots that it missed. The timeline keeps the outage on screen until then, so that the user
+ * sees Min move.
+ */
 function awaitsMin({ trace, snapshot }: Position, at: number, since: number): boolean {
   const { min } = getStanding({ trace }, at);
   const { hasLeader } = getProtocol(snapshot.protocol);
@@ -86,8 +106,8 @@ function awaitsMin({ trace, snapshot }: Position, at: number, since: number): bo
 }
 
 /**
- * Whether the timeline can begin at this request, because the request before it has left nothing to
- * finish or to show.
+ * Whether the timeline can begin at this request, because the previous request has left nothing
+ * unfinished and nothing more to show.
  */
 function startsAfresh(trace: RunTrace, request: TracedRequest): boolean {
   const before = request.eventIndex - 1;
@@ -121,9 +141,9 @@ function showsFirstElection(trace: RunTrace, { eventIndex }: TracedRequest): boo
 }
 
 /**
- * The event at which a fault began that still lasts and is either a single cut link or a server
- * that receives no requests (`deaf`). Infinity if there is none. The servers' lanes do not show
- * such a fault, so the timeline has to keep that event in view.
+ * Returns the event at which an ongoing link fault began, or Infinity if there is none. A link
+ * fault is a single cut link, or a server that receives no requests (`deaf`). The servers' lanes in
+ * the timeline do not show such a fault, so the timeline has to keep that event on screen.
  */
 function findLastingLinkFault({ trace, eventIndex, snapshot }: Position): number {
   const { cuts, nodes } = snapshot.world;

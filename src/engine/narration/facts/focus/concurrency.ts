@@ -8,17 +8,26 @@ import {
   type Position,
 } from '../../../history/traceQueries.ts';
 
-/** How the latest proposals have got in each other's way. */
+/** Whether the latest proposals have competed for one slot, or overlapped in different slots. */
 export interface Concurrency {
   /** The event of the latest request that began while no proposal was running. */
   readonly since: number;
-  /** The first slot since then for which two servers have competed, or null. */
+  /**
+   * The first slot for which two servers have competed since the event `since`, or null if there is
+   * none.
+   */
   readonly contestedSlot: number | null;
-  /** Whether requests have overlapped in different slots since then, before any contest. */
+  /**
+   * Whether requests have run concurrently in different slots since the event `since`, before any
+   * two servers competed for one slot.
+   */
   readonly hasOverlap: boolean;
 }
 
-/** The result at each snapshot, cached because every change of the session's state reads it. */
+/**
+ * Caches the result of `findConcurrency` for each snapshot, because it is read on every change of
+ * the session's state.
+ */
 const RESULTS = new WeakMap<Position['snapshot'], Concurrency>();
 
 /** Finds out whether the latest proposals have competed for one slot, or have overlapped in several. */
@@ -76,8 +85,8 @@ function scanProposals(position: Position): Concurrency {
 }
 
 /**
- * Whether a proposal competes with an earlier one, by wanting another value for its slot. Filling a
- * hole or replacing a crashed leader is a repair, and no contest.
+ * Whether a proposal competes with an earlier one, by proposing a different value for the same
+ * slot. Filling a hole or replacing a crashed leader is recovery, and does not count.
  */
 function competes(earlier: ProposalEvent, proposal: ProposalEvent, hasLeader: boolean): boolean {
   const { server, slot, value, after } = proposal;

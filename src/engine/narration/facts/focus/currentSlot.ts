@@ -7,8 +7,8 @@ import { findConcurrency } from './concurrency.ts';
 import type { PictureName } from './pictures.ts';
 
 /**
- * The slot that the given timeline view currently shows. *Ballots* stays on a slot with competing
- * ballots until ballots compete in a later one.
+ * Returns the slot that the given timeline view currently shows. The *Ballots* view stays on a slot
+ * with competing ballots until ballots compete in a later slot.
  */
 export function findCurrentSlot(source: RunSource, picture: PictureName): number {
   if (picture === 'ballots') {

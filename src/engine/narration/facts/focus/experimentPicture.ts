@@ -6,15 +6,21 @@ import { findDuel } from '../../../snapshot/duel.ts';
 import { findConcurrency } from './concurrency.ts';
 import type { TimelinePicture } from './pictures.ts';
 
-/** Each experiment's picture, cached because every change of the session's state reads it. */
+/**
+ * Caches the timeline view chosen for each experiment (a captioned script that plays by itself),
+ * because it is read on every change of the session's state.
+ */
 const PICTURES = new WeakMap<Scenario, TimelinePicture>();
-/** The most events that are simulated to choose an experiment's picture. A file may call any script an experiment. */
+/**
+ * The maximum number of events that are simulated to choose the timeline view for an experiment.
+ * The limit is needed because a loaded file can declare any script to be an experiment.
+ */
 const MAX_EVENTS = 2000;
 
 /**
- * The timeline view used throughout an experiment (a captioned script that plays by itself):
- * *Ballots* if the script makes ballots compete for a slot, or else *Messages*, which shows the
- * messages of its rounds.
+ * Returns the timeline view to use throughout an experiment (a captioned script that plays by
+ * itself). This is *Ballots* if the script makes ballots compete for a slot, and otherwise
+ * *Messages*.
  */
 export function getExperimentPicture(scenario: Scenario): TimelinePicture {
   const picture = PICTURES.get(scenario) ?? simulatePicture(scenario);

@@ -12,21 +12,30 @@ export const getAnswerEvidence = ({ answer, choice }: RequestRoute): Evidence =>
   citations: citeMessage(answer),
 });
 
-/** The evidence that a value was chosen: the accept that completed the majority. */
+/**
+ * Returns what a caption refers to when it says that a value was chosen: the proposer, the slot and
+ * the accept that completed the majority.
+ */
 export const getChoiceEvidence = ({ ballot, slot, accepts }: Choice): Evidence => ({
   server: ballot.server,
   slot,
   citations: citeMessage(accepts.at(-1)),
 });
 
-/** The evidence that a value was adopted: the promise that reported it or, for the proposer's own vote, its accept. */
+/**
+ * Returns what a caption refers to when it says that a proposer adopted a value. The message is the
+ * promise that reported the vote or, if the vote was the proposer's own, one of its accepts.
+ */
 export const getAdoptionEvidence = ({ proposer, slot, promise, accepts }: Adoption): Evidence => ({
   server: proposer,
   slot,
   citations: citeMessage(promise ?? accepts.find(({ hadEffect }) => hadEffect)),
 });
 
-/** The evidence that a leader was elected: the promise that completed its majority. */
+/**
+ * Returns what a caption refers to when it says that a leader was elected: the leader and the
+ * promise that completed its majority.
+ */
 export const getTakeoverEvidence = (
   source: RunSource,
   { leader, eventIndex }: Takeover,

@@ -16,8 +16,8 @@ import { type Adoption, findAdoptions } from '../valueRoute.ts';
 import { findConcurrency } from './concurrency.ts';
 
 /**
- * The part of a run that its closing caption is about: the latest requests or, if the user has
- * acted since they ended, what came of that action.
+ * The part of a run that its closing caption summarizes. This is the latest requests or, if the
+ * user has caused a fault or repair since they ended, the consequences of that action.
  */
 export interface OutcomeScope extends ExplainedRun {
   readonly run: Run;
@@ -26,10 +26,13 @@ export interface OutcomeScope extends ExplainedRun {
   readonly events: readonly SlotEvent[];
   /** The first decision of each slot since the event `since`. */
   readonly decisions: readonly DecisionEvent[];
-  /** The catch-ups that were completed since the event `since`. */
+  /** The cases since the event `since` in which a lagging server finished catching up. */
   readonly catchUps: readonly CatchUp[];
   readonly takeover: Takeover | null;
-  /** Whether a bug is enabled, so that no sentence may rely on the protocol's rules. */
+  /**
+   * Whether a bug is enabled. If so, the caption must not assume that servers follow the protocol's
+   * rules.
+   */
   readonly hasBug: boolean;
 }
 
@@ -79,8 +82,8 @@ function findStart(source: ExplainedRun): number {
 }
 
 /**
- * Whether a request had ended before an action. Dropping one of its last messages, which are still
- * in flight when it ends, does not count as afterwards.
+ * Whether a request had ended before a fault or repair. It is false if the action drops one of the
+ * request's last messages, which are still in flight when the request ends.
  */
 export function isOverBefore(request: RequestRoute, action: Action): boolean {
   const losesItsMessage = action.event.type === 'drop' && isHit(request, action);
@@ -88,9 +91,9 @@ export function isOverBefore(request: RequestRoute, action: Action): boolean {
 }
 
 /**
- * The first case since the event `since` in which a proposer adopted an earlier vote's value and
- * got it chosen. Adoptions in slots that were already decided, as by a new leader, count only if a
- * request or the user's proposal was waiting for them.
+ * Returns the first case since the event `since` in which a proposer adopted an earlier vote's
+ * value and got it chosen. An adoption in an already decided slot, which is routine for a new
+ * leader, counts only if a request or the user's proposal was waiting for it.
  */
 function findAdoption(source: ExplainedRun, since: number): Adoption | null {
   const { requests, snapshot } = source;
@@ -114,7 +117,10 @@ function isAwaitedBy(request: RequestRoute, { slot, value, eventIndex }: Adoptio
   return isItsSubject && eventIndex <= request.endedAt;
 }
 
-/** Whether the user has asked the proposer, since the event `since`, to propose in the slot in which it adopts a value. */
+/**
+ * Whether the user has asked the adopting proposer, since the event `since`, to propose in the slot
+ * in which it adopts a value.
+ */
 function answersProposal(
   { trace, records }: ExplainedRun,
   adoption: Adoption,
@@ -128,8 +134,8 @@ function answersProposal(
 }
 
 /**
- * The leader election that followed a fault, for the closing caption to mention. Null if there is
- * none, or if its winner had already served an earlier request.
+ * Returns the leader election that followed a fault, so that the run's closing caption can mention
+ * it. Returns null if there is none, or if its winner had already served an earlier request.
  */
 function findTakeover(
   source: ExplainedRun,

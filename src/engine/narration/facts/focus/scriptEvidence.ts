@@ -11,21 +11,27 @@ import type { RunSource } from '../recentEvents.ts';
 import { prefer } from '../rounds.ts';
 import { resolveSlideHighlight } from './slideHighlight.ts';
 
-/** What a script's caption points at, and the event at which it does. */
+/** The things that a script's caption highlights, and the event at which that caption appears. */
 export interface ScriptPoint {
   readonly point: readonly ScriptHighlightTarget[];
   readonly at: number;
 }
 
 export interface ScriptEvidence {
-  /** The slot of the last pointed-at message that has one, or else the slot that the script names. */
+  /**
+   * The slot of the last highlighted message that has a slot, or else the slot that the script
+   * names.
+   */
   readonly slot: number | null;
-  /** All messages that the caption points at. Only those in `citations` are sure of a label. */
+  /** All messages that the caption highlights. Only those in `citations` are guaranteed a label. */
   readonly messages: readonly TracedMessage[];
   readonly citations: readonly Citation[];
 }
 
-/** The slot and the messages that a script's caption points at. Null before the caption's event. */
+/**
+ * Returns the slot and the messages that a script's caption highlights. Returns null before the
+ * event at which the caption appears.
+ */
 export function getScriptEvidence(
   { trace, records, eventIndex }: RunSource,
   { point, at }: ScriptPoint,
@@ -42,7 +48,10 @@ export function getScriptEvidence(
   return { slot, messages, citations: selectCitations(messages, slot) };
 }
 
-/** Cites rejections, with one citation for all that one ballot gets in one slot. */
+/**
+ * Returns a caption's references to these rejections. Rejections of the same ballot in the same
+ * slot for the same higher ballot share one reference, and so one label.
+ */
 function citeRejections(rejections: readonly TracedMessage[]): readonly Citation[] {
   const getKey = ({ message }: TracedMessage): string => {
     const { ballot, higherBallot } = describeMessage(message);
@@ -55,9 +64,10 @@ function citeRejections(rejections: readonly TracedMessage[]): readonly Citation
 }
 
 /**
- * Chooses which of the messages that a script's caption points at get labels. If there are too
+ * Chooses which of the messages that a script's caption highlights get labels. If there are too
  * many, as in a whole round, it takes the rejections and heartbeats, or else one promise that
- * reports a vote or explains a no-op. The headings of the phases describe the other messages.
+ * reports a vote or explains a no-op. The phase headings in the timeline describe the other
+ * messages.
  */
 function selectCitations(
   messages: readonly TracedMessage[],

@@ -13,8 +13,9 @@ import { findCurrentSlot } from './currentSlot.ts';
 import type { PictureName } from './pictures.ts';
 
 /**
- * The slot that the cluster, the state machines and the log show: the selected one, otherwise the
- * one that the caption cites or the timeline's picture is about.
+ * Returns the slot that the cluster diagram, the state machines and the log show. This is the
+ * selected slot, or else the slot that the caption refers to, or else the slot that the timeline's
+ * current view shows.
  */
 export function getShownSlot(
   selection: SelectionTarget | null,
@@ -65,7 +66,10 @@ function messageInstance(trace: RunTrace, id: number): number | null {
   return traced ? getMessageSlot(traced.message) : null;
 }
 
-/** The newest slot in which a server is proposing, which a lesson's captions expect to be shown. */
+/**
+ * Returns the newest slot in which a server is proposing. A lesson's captions assume that this slot
+ * is shown.
+ */
 function getNewestActiveSlot(snapshot: Snapshot): number | null {
   const highest = getHighestSlot(snapshot);
   for (let seq = highest; seq >= 0 && seq > highest - 50; seq--)

@@ -5,20 +5,27 @@ import type { MessagePattern, ScriptHighlightTarget } from '../../../scenario/fo
 import type { Snapshot } from '../../../scenario/run.ts';
 import { findMatchingMessages, matchesMessage } from '../../../scenario/stepEvents.ts';
 
-/** A slide's highlight targets, resolved against its snapshot. */
+/**
+ * The servers, messages, slot and quorums that a lesson's slide highlights, looked up in the
+ * slide's snapshot.
+ */
 export interface SlideHighlight {
   readonly servers: ReadonlySet<Address>;
   readonly messages: ReadonlySet<number>;
   /** The highlighted instance or slot, if any. */
   readonly seq: number | null;
   readonly quorums: readonly (readonly Address[])[];
-  /** The unresolved targets, from which the log takes its cells and parts. */
+  /**
+   * The highlight targets as the script wrote them. The log reads these to find which of its cells
+   * and parts to highlight.
+   */
   readonly targets: readonly ScriptHighlightTarget[];
 }
 
 /**
- * The servers, messages and slot that a slide points at. Null if `point` is null, so that nothing
- * is dimmed. `sent` targets are looked up in `traced`, the branch's messages.
+ * Returns the servers, messages and slot that a lesson's slide highlights. Returns null if `point`
+ * is null, in which case nothing is dimmed.
+ * @param traced the branch's messages, in which `sent` targets are looked up
  */
 export function resolveSlideHighlight(
   snapshot: Snapshot,
@@ -54,7 +61,10 @@ export function resolveSlideHighlight(
   return { servers, messages, seq, quorums, targets: point };
 }
 
-/** The messages sent so far that match, grouped by the event that sent them, oldest first. */
+/**
+ * Returns the messages sent so far that match the pattern, grouped by the event that sent them,
+ * oldest first.
+ */
 export function groupSent(
   { world }: Snapshot,
   traced: readonly TracedMessage[],
@@ -64,7 +74,10 @@ export function groupSent(
   return groups(sent, ({ sentEventIndex }) => sentEventIndex).map(([, group]) => group);
 }
 
-/** Of several quorums, keeps only the servers that all share or that are highlighted by name. */
+/**
+ * Narrows a highlight of several quorums to their intersection. Servers that the slide highlights
+ * by name are kept too.
+ */
 export function emphasizeOverlap(highlight: SlideHighlight): SlideHighlight {
   const { servers, quorums, targets } = highlight;
   const isKept = (id: Address) =>

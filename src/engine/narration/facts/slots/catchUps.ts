@@ -18,15 +18,24 @@ import { findLostSlot } from '../../../snapshot/missingSlots.ts';
 /** The decided slots that a server has missed, and how far it has come in learning them. */
 export interface CatchUp {
   readonly server: Address;
-  /** Whether the server has come back, or the network has changed, while it was behind. */
+  /**
+   * Whether the server was restarted or resumed, or the network changed, while the server was
+   * behind.
+   */
   readonly followsRepair: boolean;
-  /** The event of the latest repair while the server was behind, or else the one at which it fell behind. */
+  /**
+   * The event of the latest repair while the server was behind. If there was no repair, the event
+   * at which it fell behind.
+   */
   readonly since: number;
   /** The slots that the server has missed, in ascending order. */
   readonly missed: readonly number[];
   /** The missed slots that the server has learned so far. */
   readonly decisions: readonly LearnedSlot[];
-  /** The event at which the server had learned every missed slot. Null while it lacks any. */
+  /**
+   * The event at which the server had learned every missed slot. It is null while the server still
+   * lacks any of them.
+   */
   readonly until: number | null;
   /** A slot that the server can no longer learn, because the others have forgotten it. */
   readonly lostSlot: number | null;
@@ -35,12 +44,15 @@ export interface CatchUp {
 const MAX_SHORT_CATCH_UP = 3;
 
 /**
- * Whether a catch-up on this many slots is long enough to be summarized, with one timeline column,
- * one pause in playback and one caption for all its slots.
+ * Whether a server that catches up on this many slots has missed enough for a summary. All its
+ * slots then share one timeline column, one pause in playback and one caption.
  */
 export const isLongCatchUp = (slotCount: number): boolean => slotCount > MAX_SHORT_CATCH_UP;
 
-/** The period of being behind in which the server had missed this decision's slot. Null if it learned the slot as usual. */
+/**
+ * If a server learned this decision late, returns the period (lag) during which it was behind.
+ * Returns null if it learned the decision in the normal way.
+ */
 export function findLagOf(
   trace: RunTrace,
   { server, slot, eventIndex }: DecisionEvent,
@@ -52,10 +64,16 @@ export function findLagOf(
 export const listOpenLags = ({ trace, eventIndex }: Omit<Position, 'snapshot'>): readonly Lag[] =>
   listLagsBetween(trace, eventIndex, eventIndex).filter(({ closedAt }) => closedAt === null);
 
-/** The catch-ups at each snapshot, cached because playback and the caption ask on every frame. */
+/**
+ * Caches the result of `listCatchUps` for each snapshot, because playback and the caption request
+ * it on every frame.
+ */
 const CATCH_UPS = new WeakMap<Position['snapshot'], readonly CatchUp[]>();
 
-/** The latest catch-up of each replica that can reach a majority, whether it is over or not. */
+/**
+ * For each replica that can reach a majority, returns the latest period in which it had to catch up
+ * on missed slots, whether or not it has finished.
+ */
 export function listCatchUps(position: Position): readonly CatchUp[] {
   const { snapshot } = position;
   const catchUps =
@@ -75,9 +93,15 @@ export const awaitsLongCatchUp = (position: Position): boolean =>
 
 /** How a server got the slots that it had missed. */
 export interface CatchUpSource {
-  /** Whether the server received the decisions, decided in rounds of its own, or did some of each. */
+  /**
+   * Whether the server was sent the missed decisions, learned them by running its own rounds, or
+   * did some of each.
+   */
   readonly kind: 'decisions' | 'rounds' | 'mixed';
-  /** The one other server whose decisions or promises brought all the values, if there is one. */
+  /**
+   * The server whose decisions or promises supplied all the missed values. It is null unless they
+   * all came from one other server.
+   */
   readonly server: Address | null;
 }
 

@@ -1,18 +1,27 @@
 import type { Address } from '#simulator/address';
 
 /**
- * Keeps each server's row (lane) in the *Ballots* and *Instances* views in the order of its events.
- * A server's mark may join an existing column only if none of its earlier marks, and no earlier
- * fault, repair or election, stands further right. Marks must be added in the order of their
- * events. A `position` is the index of a column.
+ * Keeps the markers in each server's row (lane) of the *Ballots* and *Instances* views in
+ * chronological order. A server's marker may join an existing column only if none of its earlier
+ * markers, and no earlier fault, repair or election, is further right. Markers must be added in the
+ * order of their events. A `position` is the index of a column.
  */
 export interface LaneOrder {
   addMark(server: Address, position: number): void;
-  /** Records a fault, a repair or an election at this column. It counts on every server's lane. */
+  /**
+   * Records a fault, a repair or an election in the column at `position`. It affects the order of
+   * every server's row.
+   */
   addTurningPoint(position: number): void;
-  /** Whether a fault, a repair or an election stands to the right of this column. */
+  /**
+   * Whether there is a fault, a repair or an election to the right of this column, so that no
+   * marker may be added to the column.
+   */
   isClosed(position: number): boolean;
-  /** Whether the server's lane still reads in its true order with its next mark at this position. */
+  /**
+   * Whether the server's row of the timeline stays in chronological order if its next marker goes
+   * in the column at `position`.
+   */
   allows(server: Address, position: number): boolean;
 }
 

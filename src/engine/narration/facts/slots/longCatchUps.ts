@@ -10,13 +10,16 @@ import type { CatchUpEntry, HistoryEntry, SlotHistory } from './slotHistory.ts';
 export const isInLongCatchUp = (trace: RunTrace, decision: DecisionEvent): boolean =>
   isLongCatchUp(findLagOf(trace, decision)?.missed.length ?? 0);
 
-/** The server that catches up in this entry. In a long catch-up, an entry has only one. */
+/**
+ * Returns the server that is catching up in this timeline column. A column that belongs to a long
+ * catch-up has only one such server.
+ */
 const getLearner = ({ decisions }: CatchUpEntry): Address => (decisions[0] as DecisionEvent).server;
 
 /**
- * Merges the history entries (timeline columns) of each long catch-up into one, placed where the
- * catch-up ends. The server's decisions of new slots in that period move into the merged entry too,
- * so that its row of the timeline stays in the order of its events.
+ * Merges the history entries (timeline columns) of each long catch-up into one entry, placed where
+ * the catch-up ends. If the server also learns new slots in that period, those decisions move into
+ * the merged entry too, so that its row of the timeline stays in chronological order.
  */
 export function joinLongCatchUps(history: SlotHistory, trace: RunTrace): SlotHistory {
   const { entries } = history;
@@ -47,21 +50,26 @@ export function joinLongCatchUps(history: SlotHistory, trace: RunTrace): SlotHis
 }
 
 /**
- * Converts an index into the history's entries to the index after all but the entries in `kept` are
- * removed. A position that is not in `kept` ends up halfway between its neighbours.
+ * Converts an index into a list of history entries to the new index after entries have been
+ * removed. `kept` lists the old indexes that remain. A position that is not in `kept` ends up
+ * halfway between its neighbors.
  */
 function movePosition(position: number, kept: readonly number[]): number {
   if (position < 0) return position;
   return kept.includes(position) ? kept.indexOf(position) : bisectRight(kept, position) - 0.5;
 }
 
-/** Groups the entries that are pieces of one server's long catch-up. A fault or an election ends a group. */
+/**
+ * Groups the history entries (timeline columns) that are pieces of the same server's catch-up on
+ * many slots. A fault or an election ends a group.
+ */
 function groupPieces(entries: readonly HistoryEntry[], trace: RunTrace): readonly CatchUpEntry[][] {
   const groups: CatchUpEntry[][] = [];
   const open = new Map<Address, CatchUpEntry[]>();
   for (const entry of entries) {
     if (entry.kind === 'status') open.clear();
-    // A slot's first decision is what its entry stands for, so it cannot be taken out.
+    // This entry exists to show the slot's first decision, so that decision cannot be moved out of
+    // it.
     if (entry.kind === 'decided') open.delete((entry.decisions[0] as DecisionEvent).server);
     if (entry.kind !== 'catchUp') continue;
     if (!entry.decisions.some((one) => isInLongCatchUp(trace, one))) continue;

@@ -14,14 +14,14 @@ export interface MinMove {
   readonly server: Address;
   readonly eventIndex: number;
   readonly time: Micros;
-  /** The highest Min of any server just before the move. */
+  /** The highest Min of any server just before this server raised its Min. */
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * The first move with which Min has passed several slots at once. Two messages that arrive at one
- * instant may each move it by a single slot, so the moves of an instant count together.
+ * Returns the first change that takes Min past several slots at once. Two messages that arrive at
+ * the same instant may each raise Min by a single slot, so simultaneous changes count together.
  */
 export function findMinLeap(moves: readonly MinMove[]): MinMove | undefined {
   return moves.find((move) => {
@@ -31,8 +31,8 @@ export function findMinLeap(moves: readonly MinMove[]): MinMove | undefined {
 }
 
 /**
- * Finds, between two events, where Min leaps over several slots after a server was behind. If the
- * same server moves its Min again, the result is its last move.
+ * Looks between the events `first` and `last` for a jump of Min over several slots that follows a
+ * server being behind. If the server whose Min jumped raises it again, returns its last change.
  */
 export function findLeapAfterLag(
   source: RunSource,

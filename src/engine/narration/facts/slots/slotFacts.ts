@@ -9,20 +9,20 @@ import type { Snapshot } from '../../../scenario/run.ts';
 import { getHighestMin, getLogProgress } from '../../../snapshot/logMarkers.ts';
 import type { ExplainedRun } from '../explainRun.ts';
 
-/** The most slots before a decided one that are searched for holes. */
+/** How many slots before a decided slot are searched for holes. */
 const MAX_SLOTS_BACK = 1000;
 const MAX_RECENT_MESSAGES = 300;
 
 export const isUndecided = ({ facts }: Snapshot, slot: number): boolean =>
   getSlotFacts(facts, slot).learned.length === 0;
 
-/** The slots below a decided one that no server has decided. */
+/** Returns the slots below the slot `decided` that no server has decided. */
 export function listHolesBelow(snapshot: Snapshot, decided: number): readonly number[] {
   const start = Math.max(getHighestMin(snapshot), decided - MAX_SLOTS_BACK);
   return range(start, decided).filter((slot) => isUndecided(snapshot, slot));
 }
 
-/** A server's holes up to and including this slot. */
+/** Returns the holes in a server's log, up to and including the slot `last`. */
 export function listOwnHoles(snapshot: Snapshot, server: Address, last: number): readonly number[] {
   const state = getServerState(snapshot.world, server);
   const start = Math.max(getProtocol(snapshot.protocol).first, last - MAX_SLOTS_BACK);
@@ -35,7 +35,10 @@ export const isForgottenByAll = (snapshot: Snapshot, slot: number): boolean =>
 export const getDecidedValue = ({ facts }: Snapshot, slot: number): Value | undefined =>
   getSlotFacts(facts, slot).learned[0]?.value;
 
-/** Whether a server has applied this slot, and no bug could have applied it twice or skipped it. */
+/**
+ * Whether this slot is certain to have been applied exactly once: some server has applied it, and
+ * no bug is enabled that could repeat or skip it.
+ */
 export function isAppliedOnce(snapshot: Snapshot, slot: number): boolean {
   const { broken = [], nodes } = snapshot.world;
   const isPassed = nodes.some(

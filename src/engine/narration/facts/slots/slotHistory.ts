@@ -43,8 +43,8 @@ export type HistoryEntry =
   DecidedEntry | CatchUpEntry | UnfinishedEntry | RefusedEntry | StatusEntry;
 
 /**
- * A timeline column for the first decision of a value in a slot, together with the other servers'
- * decisions that followed without delay.
+ * A timeline column for the first decision of a value in a slot, together with the other servers
+ * that learned the decision without delay.
  */
 export interface DecidedEntry {
   readonly kind: 'decided';
@@ -62,17 +62,23 @@ export interface CatchUpEntry {
   readonly kind: 'catchUp';
   readonly decisions: DecisionEvent[];
   /**
-   * The value that the server proposed in vain in each of the slots that it learned late. Those
-   * rounds are how it learned the decisions.
+   * The value that the server unsuccessfully proposed in each of the slots that it learned late, if
+   * any. Those failed rounds are how it learned the decisions.
    */
   lostValue: Value | undefined;
 }
 
-/** A proposal that was overtaken by a fault or another decision, or that is still running. */
+/**
+ * A timeline column for a proposal that was interrupted by a fault or by another decision, or that
+ * is still running.
+ */
 export interface UnfinishedEntry {
   readonly kind: 'unfinished';
   readonly proposal: ProposalEvent;
-  /** The event of the fault or decision that overtook the proposal. Infinite while it is running. */
+  /**
+   * The event of the fault or decision that interrupted the proposal. It is Infinity while the
+   * proposal is running.
+   */
   readonly overtakenAt: number;
   /** The event up to which the proposal's timeline column shows its progress. */
   lastEvent: number;
@@ -81,18 +87,24 @@ export interface UnfinishedEntry {
    * that decision.
    */
   hasSucceeded?: boolean;
-  /** Set on a proposal's second entry: the event, after the first entry's last, that got its value chosen. */
+  /**
+   * The event at which the proposal's value was chosen. It is set only on the second timeline
+   * column that an interrupted proposal gets if its value is chosen after its first column ends.
+   */
   readonly chosenAt?: number;
 }
 
-/** A PMMC replica's proposal that got no round, because the leader took up another replica's. */
+/**
+ * A timeline column for a PMMC replica's proposal that never got a round, because the leader used
+ * another replica's proposal for the slot.
+ */
 export interface RefusedEntry {
   readonly kind: 'refused';
   readonly server: Address;
   readonly slot: number;
   readonly value: Value;
   readonly eventIndex: number;
-  /** The event from which the refusal is known, which is the slot's decision. */
+  /** The event at which the slot was decided. From then on, it is known that the proposal lost. */
   readonly refusedAt: number;
 }
 
@@ -118,15 +130,15 @@ export interface StandingChange {
 }
 
 export interface HistoryOptions {
-  /** The least number of entries to list, if the run has them. */
+  /** The minimum number of entries (timeline columns) to list, if the run has that many. */
   readonly minEntries: number;
   /** Whether an event is left out of the history, because it is drawn in another way. */
   isLeftOut?(event: SlotEvent): boolean;
 }
 
 /**
- * The most events that are read for each requested timeline column, which bounds the work for a
- * long catch-up.
+ * The maximum number of events that are read for each requested timeline column. This bounds the
+ * work for a long catch-up.
  */
 const MAX_EVENTS_PER_ENTRY = 30;
 
@@ -158,7 +170,8 @@ function findFirstEvent(events: readonly SlotEvent[], end: number, minEntries: n
     const isStatus = !['decision', 'proposal', 'quiet'].includes(event.kind);
     if (isNewValue || isStatus) entries++;
   }
-  // The events of one step share their standing, so the history must not begin among them.
+  // The events of one step share one summary of the cluster (`after`), so the history must not
+  // begin among them.
   while (first > 1 && first < end && events[first - 1]?.after === events[first]?.after) first--;
   return first;
 }
@@ -169,8 +182,8 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
   /** The proposals that have not succeeded, and are not yet listed in the history as unfinished. */
   let running: ProposalEvent[] = [];
   /**
-   * The entries of proposals that a fault or another decision interrupted, and whose `lastEvent` is
-   * not fixed yet, so that their messages in flight still count as their progress.
+   * The entries of interrupted proposals whose `lastEvent` is not fixed yet. Until it is, the
+   * proposal's messages in flight still count as its progress.
    */
   let settling: UnfinishedEntry[] = [];
   const lanes = createLaneOrder();
@@ -211,7 +224,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
     return push({ kind: 'decided', slot, value, proposer, decisions: [decision] });
   }
 
-  /** One entry for each other value that replicas have proposed in the slot, and no leader has. */
+  /**
+   * Returns one entry for each losing value that PMMC replicas proposed for the decided slot, but
+   * that no leader ever proposed.
+   */
   function listLostProposals({
     slot,
     value,
@@ -237,7 +253,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
     });
   }
 
-  /** The server whose ballot led to a decision. It may not be the first to decide, which in PMMC is a replica that a leader has told. */
+  /**
+   * Returns the server whose ballot led to a decision. That may not be the first server to decide:
+   * in PMMC, the first is a replica that a leader has notified.
+   */
   function findProposer({ server, slot, value, causeId }: DecisionEvent): Address {
     const cause = causeId === null ? undefined : trace.messages[causeId - 1];
     const { chosen, asked } = getSlotFacts(snapshot.facts, slot);
@@ -283,8 +302,9 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
   }
 
   /**
-   * The index of the catch-up entry, among those at the end of the list, that a decision can join:
-   * its server's own, or else one that has its slot. Returns -1 if none fits.
+   * Returns the index of the catch-up column that a late decision can join, or -1 if none fits.
+   * Only the catch-up columns at the end of the list are considered. It prefers the column of the
+   * same server, and then a column that has the same slot.
    */
   function findCatchUpToJoin(decision: DecisionEvent, lostValue: Value | undefined): number {
     const first = entries.findLastIndex(({ kind }) => kind !== 'catchUp') + 1;
@@ -300,8 +320,8 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
   }
 
   /**
-   * Whether another server's decision may join the timeline column of a catch-up. The column has
-   * one heading, which must be true of all its decisions.
+   * Whether another server's late decision may join the timeline column of a catch-up. The column
+   * has one heading, which must be true of all its decisions.
    */
   function mayShare(
     entry: CatchUpEntry,
@@ -328,7 +348,10 @@ function createHistoryBuilder({ trace, snapshot, eventIndex }: Position) {
     return position;
   }
 
-  /** A second entry for an overtaken proposal that has got its value chosen since, until a decision takes its place. */
+  /**
+   * If an interrupted proposal has since got its value chosen, returns a second entry (timeline
+   * column) to show that. Once the slot is decided, the decision's entry replaces it.
+   */
   function resume(entry: HistoryEntry): UnfinishedEntry | [] {
     if (entry.kind !== 'unfinished') return [];
     const { proposal, lastEvent } = entry;
