@@ -14,13 +14,19 @@ export const sent = (pattern: MessagePattern): ScriptHighlightTarget => ({
 });
 
 interface RoundOptions {
-  /** Adds phase 1, which is the default only without a leader. */
+  /**
+   * Whether to include the messages of phase 1. By default, they are included only if the protocol
+   * has no leader.
+   */
   readonly withElection?: boolean;
-  /** Leaves out the messages to this server. */
+  /** A server to leave out: the messages sent to it are not highlighted. */
   readonly except?: PeerName;
 }
 
-/** A chosen slot, the broadcasts of the ballot that chose it, and the majority's replies. */
+/**
+ * Returns the highlights that show how a slot's value was chosen: the chosen value, the requests of
+ * the ballot that chose it, and the majority's replies.
+ */
 export function decidingRound(
   script: ScriptBuilder,
   seq: number,

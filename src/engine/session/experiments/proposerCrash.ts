@@ -3,7 +3,10 @@ import { isChosen, PUT_A, PUT_B } from './conditions.ts';
 import { sent } from './points.ts';
 import { beginningWith, type ScriptBuilder } from './scriptBuilder.ts';
 
-/** A value is chosen, its proposer crashes before anyone knows, and the next proposer has to adopt it. */
+/**
+ * Writes the *Crash the proposer* experiment. A value is chosen, its proposer crashes before anyone
+ * knows that, and the next proposer has to adopt the value.
+ */
 export function writeProposerCrash(script: ScriptBuilder): void {
   const next = script.servers.at(-1) as PeerName;
   script.startPut('C1', 'a', 'x', script.servers);

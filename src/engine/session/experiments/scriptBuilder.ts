@@ -22,7 +22,10 @@ import { CHECK_TIMER } from '../../snapshot/timeouts.ts';
 
 /** How long a script waits for a condition, in virtual milliseconds. */
 const WAIT_LIMIT_MS = 2000;
-/** Long enough to notice that a leader is missing, and for rival candidates to give up. */
+/**
+ * How far ahead the script builder simulates to find an election's winner. It is long enough for a
+ * missing leader to be noticed, and for rival candidates to give up.
+ */
 const ELECTION_MS = 500;
 
 /**
@@ -34,28 +37,46 @@ export interface ScriptBuilder {
   readonly servers: readonly PeerName[];
   readonly script: readonly Step[];
   add<V extends ScriptVerb>(verb: V, arg: StepArgs[V]): void;
-  /** A caption, and the conditions that make it true. */
+  /**
+   * Adds a caption. `claims` are conditions that must hold at that point for the caption to be
+   * true.
+   */
   say(text: string, ...claims: readonly Condition[]): void;
-  /** Makes the caption that was just added point at these. */
+  /** Makes the caption that was just added highlight these targets. */
   point(...targets: readonly ScriptHighlightTarget[]): void;
   waitFor(...all: readonly Condition[]): void;
-  /** Runs until the server's next heartbeat or progress report is due, and this many milliseconds more. */
+  /**
+   * Adds a step that waits until `offsetMs` after the server's next heartbeat or progress report is
+   * due.
+   */
   waitForHeartbeat(server: PeerName, offsetMs: number): void;
-  /** C1 puts a value, and the script waits for the reply. */
+  /** Adds a step in which C1 sends a Put and the script waits for the reply. */
   put(key: string, value: string): void;
-  /** A client sends a Put, which reaches the first of these servers at once. The script does not wait. */
+  /**
+   * Adds steps in which a client sends a Put that reaches the first server of `to` at once. The
+   * script does not wait for the reply.
+   */
   startPut(clerk: ClerkName, key: string, value: string, to: readonly PeerName[]): void;
-  /** Waits until no client is waiting for an answer. */
+  /** Adds a step that waits until every client has received its reply. */
   waitForAnswers(): void;
-  /** Runs the first election, and returns the only server that then leads. */
+  /** Adds steps that run the first election, and returns the only server that then leads. */
   electLeader(): PeerName;
-  /** Waits until all running servers, or those among `voters`, have promised the ballot that wins the coming election. */
+  /**
+   * Adds a step that waits until all running servers, or those among `voters`, have promised the
+   * ballot that wins the coming election. Returns the winner.
+   */
   waitForLeader(voters?: readonly PeerName[]): PeerName;
-  /** The ballot that a running server with a leader has promised after the steps so far. */
+  /**
+   * Returns the ballot that a server has promised after the steps so far. The server must be
+   * running, and the protocol must have a leader.
+   */
   getPromisedBallot(server: PeerName): string;
-  /** Keeps the steps that `write` adds only if it returns true. */
+  /**
+   * Calls `write`, and removes the steps that it added unless it returns true. Returns the same
+   * result.
+   */
   attempt(write: () => boolean): boolean;
-  /** The state after the steps so far. */
+  /** Plays the steps added so far and returns the resulting snapshot. */
   simulate(): Snapshot;
 }
 
@@ -154,7 +175,11 @@ export function dropBroadcast(script: ScriptBuilder, kind: MessageKindName, from
   for (const to of script.servers) if (to !== from) script.add('drop', { kind, from, to, nth: 1 });
 }
 
-/** Lets a millisecond pass, and delivers the matching message to each server. Arrivals at one instant would be one stop. */
+/**
+ * Adds steps that wait one millisecond and then deliver the matching message to each receiver. The
+ * wait keeps these arrivals apart from earlier ones, because playback pauses only once for events
+ * at the same instant.
+ */
 export function deliverBroadcast(
   script: ScriptBuilder,
   pattern: MessagePattern,
@@ -164,7 +189,7 @@ export function deliverBroadcast(
   for (const to of receivers) script.add('deliver', { ...pattern, to, nth: 1 });
 }
 
-/** Lets a millisecond pass, and delivers the matching message from each server. */
+/** Adds steps that wait one millisecond and then deliver the matching message from each sender. */
 export function deliverReplies(
   script: ScriptBuilder,
   pattern: MessagePattern,
@@ -174,16 +199,23 @@ export function deliverReplies(
   for (const from of senders) script.add('deliver', { ...pattern, from, nth: 1 });
 }
 
-/** PMMC's leader sends no heartbeats. The waiting leaders ping it instead. */
+/**
+ * Whether the protocol detects a failed leader by pings rather than by heartbeats. In PMMC, the
+ * waiting leaders ping the active one.
+ */
 export const hasPings = ({ cluster }: ScriptBuilder): boolean =>
   getProtocol(cluster.protocol).messageKinds.includes('ping');
 
-/** One check finds the leader's last sign of life, and the next is the first miss. */
+/**
+ * How many of a server's periodic leader checks `timeOutFirst` fires early. The first check still
+ * finds the leader's last sign of life, and the second is the first miss.
+ */
 const EARLY_CHECKS = 2;
 
 /**
- * Gives this server a head start, because two that time out together would both campaign and distract
- * from the experiment's point. Its last wait runs in full, since the timeline draws it.
+ * Adds steps that make this server time out before the others, by firing its first leader checks
+ * early. Two servers that timed out together would both start an election, which would distract.
+ * The last wait runs in full, because the timeline draws it.
  */
 export function timeOutFirst(script: ScriptBuilder, peer: PeerName): void {
   for (let checks = 0; checks < EARLY_CHECKS; checks++) {
@@ -192,11 +224,11 @@ export function timeOutFirst(script: ScriptBuilder, peer: PeerName): void {
   }
 }
 
-/** The value in the log of a client's first request, if that is this Put. */
+/** Returns the log value of this Put, given that it is the client's first request. */
 export const encodeFirstPut = (clerk: ClerkName, key: string, value: string): string =>
   encodeOperation({ clerk: parseAddress(clerk) as Address, id: 1, op: 'put', key, value });
 
-/** All servers, beginning with this one. */
+/** Returns the names of all servers, with `first` moved to the front. */
 export const beginningWith = ({ servers }: ScriptBuilder, first: PeerName): readonly PeerName[] => [
   first,
   ...servers.filter((server) => server !== first),

@@ -12,12 +12,18 @@ import { sent } from './points.ts';
 import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder.ts';
 
 interface Companion {
-  /** The lesson's steps are kept up to this caption, counted from 1, which is the first to tell of the bug. */
+  /**
+   * The number of the lesson's first caption that describes the bug, counting from 1. The run
+   * without the bug reuses the lesson's steps before that caption.
+   */
   readonly firstOwnCaption: number;
   write(script: ScriptBuilder): void;
 }
 
-/** By the id of the bug's lesson. */
+/**
+ * Maps the id of a featured bug's lesson to the script that shows the same situation without the
+ * bug.
+ */
 const COMPANIONS: Readonly<Record<string, Companion>> = {
   'bugs/no-promise-check': { firstOwnCaption: 3, write: rejectOldAccept },
   'bugs/lower-ballot-accepted': { firstOwnCaption: 3, write: rejectOldAccept },
@@ -32,7 +38,10 @@ const COMPANIONS: Readonly<Record<string, Companion>> = {
   'bugs/lease-never-ends': { firstOwnCaption: 3, write: giveUpLease },
 };
 
-/** The id of the featured bug's lesson, if the scenario begins with that bug and no other. */
+/**
+ * Returns the id of the lesson for the scenario's bug, if the scenario starts with exactly one bug
+ * and that lesson has a version without the bug. Returns null otherwise.
+ */
 export function findFeaturedLesson({ cluster: { protocol, broken } }: Scenario): string | null {
   const [id, other] = broken.map((bug) => getBugLessonId(protocol, bug));
   return id !== undefined && other === undefined && id in COMPANIONS ? id : null;
@@ -56,7 +65,7 @@ export function createRunWithoutBug(lesson: Scenario): Scenario {
   };
 }
 
-/** How long a message travels in the bugs' lessons. */
+/** How long a message takes to arrive in the lessons that demonstrate bugs. */
 const DELAY = { ms: 40 };
 
 function deliver(
@@ -70,7 +79,10 @@ function deliver(
   script.add('deliver', { kind, from, to, nth: 1, ...(seq !== undefined && { seq }) });
 }
 
-/** Delivers a phase's request to each of these acceptors, and its reply. */
+/**
+ * Adds steps that deliver the request of phase 1 or 2 to each of these acceptors, and each
+ * acceptor's reply to the proposer.
+ */
 function runPhase(
   script: ScriptBuilder,
   phase: 'promised' | 'voted',

@@ -13,7 +13,10 @@ import type { Snapshot } from '../../scenario/run.ts';
 import { isRoutineHeartbeat } from '../../snapshot/heartbeats.ts';
 import { isHeartbeat } from '../../snapshot/messageTitles.ts';
 
-/** Whether an exercise stops at this event. Retries that reach nobody go on forever, so it stops only at the first of a series. */
+/**
+ * Whether stepping through an exercise should pause at this event, because it has a visible effect.
+ * Retries that reach no server repeat forever, so only the first of such a series counts.
+ */
 export function isExerciseMove(branch: Branch, eventIndex: number): boolean {
   const step = getStep(branch, eventIndex);
   if (!step || !hasEffect(step)) return false;
@@ -41,8 +44,8 @@ function reachesNobody({ event, outcome, after }: BranchStep): boolean {
 }
 
 /**
- * A late message between two servers that have both decided its slot. Lessons leave many of these
- * in flight and undrawn.
+ * Whether the event delivers a late message between two servers that have both decided its slot,
+ * and changes nothing. Lessons leave many such messages in flight without drawing them.
  */
 export function isLeftover(event: ClusterEvent, before: Snapshot, after: Snapshot): boolean {
   const envelope = event.type === 'deliver' ? findEnvelope(before.world, event.wire) : undefined;
@@ -64,7 +67,10 @@ export function isLeftover(event: ClusterEvent, before: Snapshot, after: Snapsho
   );
 }
 
-/** A timer or a ping is visible only if it makes its server send something other than a heartbeat. */
+/**
+ * Whether an event has an effect that the user can see. A timer or a ping counts only if it makes
+ * its server send something other than a heartbeat.
+ */
 function isVisibleEvent(event: ClusterEvent, outcome: ClusterOutcome): boolean {
   if (event.type === 'call') return true;
   if (outcome.explanations.length === 0 || isRoutineHeartbeat(event, outcome)) return false;

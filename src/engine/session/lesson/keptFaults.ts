@@ -12,8 +12,10 @@ const getFaultKey = ({ event, message }: Action): string =>
   message ? `${event.type} ${getMessageKey(message)}` : JSON.stringify({ ...event, at: 0 });
 
 /**
- * @param departure the viewer's first action
- * @param slideEnd the script's last event that the viewer has seen
+ * Returns only the viewer's own actions in a what-if (a change that the viewer tries on a slide).
+ * It removes the script's faults, which the what-if repeats as ordinary actions.
+ * @param departure the event index of the viewer's first action
+ * @param slideEnd the index of the script's last event that the viewer has seen
  */
 export function omitKeptFaults(
   actions: readonly Action[],

@@ -2,33 +2,57 @@ import type { QuizQuestion } from '../../history/questions.ts';
 import type { LessonPosition } from '../../history/slides.ts';
 import type { ExerciseUiState } from './exercisePlayer.ts';
 
-/** Everything that decides what Next, Back and Escape do. */
+/** All the state that determines what *Next*, *Back* and Escape do in a presentation. */
 export interface LessonSituation {
   readonly isInTransition: boolean;
   readonly lesson: LessonPosition;
-  /** The nearest questions to ask between the cursor and the adjacent slides. */
+  /**
+   * The next question to ask between the cursor and the following slide. `questionBehind` is the
+   * nearest one before the cursor.
+   */
   readonly questionAhead: QuizQuestion | undefined;
   readonly questionBehind: QuizQuestion | undefined;
-  /** The user's own run is stepped through by phase, and has no lesson to return to. */
+  /**
+   * Whether the run is the user's own rather than a lesson. *Next* then steps through it phase by
+   * phase, and there is no lesson to return to.
+   */
   readonly isOwnRun: boolean;
-  /** The what-if shows its outcome. */
+  /**
+   * Whether the current what-if (a change that the viewer tried on a slide) has played through to
+   * its outcome.
+   */
   readonly hasWhatIfEnded: boolean;
-  /** A what-if is part of the slide, so Next goes on from its outcome to what follows the slide. */
+  /**
+   * Whether a what-if (a change that the viewer tries on a slide) counts as part of its slide.
+   * *Next* then goes from its outcome straight to what follows the slide.
+   */
   readonly hasShortWhatIfs: boolean;
   readonly playlist: PlaylistSituation | null;
-  /** `ahead`: the script continues after its last slide, up to the start of the exercise. */
+  /**
+   * The state of the exercise, or null if none is active. `ahead` means that the last slide is
+   * showing, but the script has yet to play up to the start of the exercise.
+   */
   readonly exercise: ExerciseSituation | 'ahead' | null;
-  /** Set while a surrounding slide deck steps through the embed. The sandbox has no slides. */
+  /**
+   * Set if the app is embedded in a slide deck that sends it *Next* and *Back*. `hasSlides` is
+   * false if the embed shows the sandbox.
+   */
   readonly hostDeck: { readonly hasSlides: boolean } | null;
 }
 
 export interface PlaylistSituation {
   readonly at: number;
   readonly length: number;
-  /** False on a text slide and while a slide is pending, when the run has no say in what is next. */
+  /**
+   * Whether the current slide shows the simulation. It is false on a text slide and while a slide
+   * is still being simulated, when only the playlist decides what comes next.
+   */
   readonly showsRun: boolean;
   readonly figure: { readonly step: number; readonly steps: number };
-  /** Whether the adjacent slide of the playlist is also the adjacent slide of the run. */
+  /**
+   * Whether the playlist's next and previous slides are also the next and previous slides of the
+   * open scenario.
+   */
   readonly continuesRun: { readonly next: boolean; readonly back: boolean };
 }
 
@@ -36,7 +60,7 @@ export interface ExerciseSituation {
   readonly mode: ExerciseUiState['mode'];
   readonly hasBegun: boolean;
   readonly hasAnswer: boolean;
-  /** Solved, or its solution has been played to the end. */
+  /** Whether the exercise is solved, or its solution has been played to the end. */
   readonly isFinished: boolean;
 }
 
@@ -66,7 +90,10 @@ export type LessonMove =
         | 'stepSolution';
     };
 
-/** The transition function of a presentation. A clicker's two keys reach every slide and solution. */
+/**
+ * Returns what *Next*, *Back* or Escape should do in a presentation. *Next* and *Back* alone can
+ * reach every slide and solution, so that a presenter's clicker is enough.
+ */
 export function getLessonMove(situation: LessonSituation, command: LessonCommand): LessonMove {
   if (situation.isOwnRun) return getOwnRunMove(command);
   if (command === 'next') return getNextMove(situation);
@@ -78,12 +105,18 @@ export function getLessonMove(situation: LessonSituation, command: LessonCommand
     : { type: 'stay' };
 }
 
-/** True after the last slide, its questions and its exercise. */
+/**
+ * Whether the lesson has ended: its last slide, that slide's questions and the exercise are all
+ * done.
+ */
 export function isLessonOver(situation: LessonSituation): boolean {
   return getLessonMove({ ...situation, hostDeck: null }, 'next').type === 'reportEnd';
 }
 
-/** The playlist's slide that a move of Next leads to from the slide `at`. */
+/**
+ * Returns the index of the playlist slide that is shown after `move`, a move caused by *Next* on
+ * the slide at index `at`.
+ */
 export function getSlideAfterNext(move: LessonMove, at: number): number {
   if ('at' in move) return move.at;
   const playsToSlide = move.type === 'playTo' && typeof move.stop === 'number';
@@ -124,7 +157,8 @@ function getNextMove(situation: LessonSituation): LessonMove {
   if (playlist && playlist.figure.step < playlist.figure.steps)
     return { type: 'showFigureStep', step: playlist.figure.step + 1 };
   if (playlist && !playlist.showsRun) return leaveRun;
-  // A stray click starts a what-if, which must not be a dead end for a clicker.
+  // A stray click can start a what-if, so Next must always lead out of one. A presenter's clicker
+  // has no other key for that.
   if (lesson.leftAtSlide !== null) {
     if (!situation.hasWhatIfEnded) return { type: 'stepWhatIf' };
     return { type: situation.hasShortWhatIfs ? 'continueLesson' : 'returnToLesson' };

@@ -7,11 +7,17 @@ import type { SessionCore } from '../playback/core/sessionCore.ts';
 
 /** Moves the cursor between slides. */
 export interface LessonNavigation {
-  /** After the last slide, goes to the end of the script. */
+  /** Goes to the next slide. From the last slide, it goes to the end of the script. */
   nextSlide(): void;
-  /** Goes to the start of the current slide or, from there, to the previous one. */
+  /**
+   * Goes to the start of the current slide or, if the cursor is already there, to the previous
+   * slide.
+   */
   previousSlide(): void;
-  /** Simulates up to the slide if necessary, then calls `onShown`. -1 is the start of the run. */
+  /**
+   * Goes to a slide, simulating up to it if necessary, and then calls `onShown`. Slide -1 is the
+   * start of the run.
+   */
   goToSlide(slide: number, onShown?: () => void): void;
   /** Seeks to the question, simulating if necessary. */
   goToQuestion(question: QuizQuestion, onShown?: () => void): void;
@@ -19,7 +25,10 @@ export interface LessonNavigation {
   setSteppingMode(stepping: SteppingMode): void;
 }
 
-/** Switches to whichever branch continues as the script does where the user first acted. */
+/**
+ * Returns from the user's changes to the lesson's script. It switches to the branch that has the
+ * script's own event where the user first acted, and creates that branch if necessary.
+ */
 export function returnToScript({ branch, branchManager }: SessionCore): void {
   const { run, departures, snapshotAt } = branch();
   if (departures[0] === undefined) return;

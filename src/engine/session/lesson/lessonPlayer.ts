@@ -32,43 +32,78 @@ export interface LessonPlayer
   extends Pick<WhatIfController, 'perform' | 'describeActions' | 'describeStop' | 'findWhatIfEnd'>,
     Pick<PlaylistCursor, 'playlist' | 'followDecks' | 'showFigureStep'>,
     Pick<TransitionPlayer, 'transition'> {
-  /** Moves the messages that follow an event, up to the cursor. */
+  /** Animates the messages of the events between the given event and the cursor. */
   readonly animate: TransitionPlayer['start'];
   next(): void;
   back(): void;
-  /** Moves to the run's next stop as a slide does. Returns false if there is none. */
+  /**
+   * Advances to the next point at which *Next phase* pauses, with the same animation as a slide
+   * change. Returns false if there is no such point.
+   */
   nextPhase(): boolean;
-  /** Ends a what-if and returns to where the lesson was left. */
+  /**
+   * Ends the current what-if (a change that the viewer tried on a slide), and returns to the point
+   * at which the lesson was left.
+   */
   returnToLesson(): void;
-  /** Goes to a slide of the playlist or, without one, of the run. Also ends a what-if. */
+  /**
+   * Goes to a slide of the playlist or, if there is no playlist, of the open scenario. This also
+   * discards any change that the viewer was trying on the current slide.
+   */
   goToSlide(slide: number): void;
   /** Goes to a question that follows a slide of the playlist, and asks it afresh. */
   goToQuestion(slide: number, question: QuizQuestion): void;
-  /** Calls back on each Next in a playlist, before it moves. */
+  /**
+   * Registers a listener that is called on each *Next* in a playlist, before the position changes.
+   */
   onNext(listener: NextListener): void;
-  /** True after the last slide, its questions and its exercise. */
+  /**
+   * Whether the lesson has ended: its last slide, that slide's questions and the exercise are all
+   * done.
+   */
   isOver(): boolean;
-  /** Whether a what-if shows its outcome, so that Next leaves it. */
+  /**
+   * Whether the current what-if (a change that the viewer tried on a slide) has reached its
+   * outcome, so that *Next* leaves it.
+   */
   hasWhatIfEnded(): boolean;
-  /** The slideshow stays on each slide long enough to read it. */
+  /**
+   * Starts or pauses automatic playback. In a lesson this is a slideshow, which stays on each slide
+   * long enough to read it.
+   */
   toggleSlideshow(): void;
-  /** Whether the run is the user's own, which has phases instead of slides. */
+  /**
+   * Whether the presentation shows the user's own run, which is stepped through by phases instead
+   * of by slides.
+   */
   isOwnRun(): boolean;
-  /** Takes a single step in a what-if or in the user's own run. Elsewhere it is Next or Back. */
+  /**
+   * Takes one small step forward or back in the user's own run, or in a what-if (a change that the
+   * viewer tried on a slide). Elsewhere it does the same as *Next* or *Back*.
+   */
   step(direction: 1 | -1): void;
-  /** The selection can be changed until the lesson moves on. */
+  /**
+   * Selects an option of the current question. The selection can be changed until the lesson moves
+   * on.
+   */
   selectAnswer(option: number): void;
   readonly answers: StoreApi<QuizAnswers>;
-  /** From now on, Next and Back hand control to the deck at either end. */
+  /**
+   * Connects the player to the slide deck in which the app is embedded. From then on, *Next* after
+   * the last slide and *Back* before the first hand control to that deck.
+   */
   joinHostDeck(deck: HostDeck): void;
 }
 
-/** @param to the index of the slide that Next leads to, which may be the current one */
+/**
+ * A callback for each press of *Next* in a playlist.
+ * @param to the index of the slide that *Next* leads to, which may be the current one
+ */
 type NextListener = (playlist: ActivePlaylist, to: number) => void;
 
 const NO_ANSWER: QuizAnswer = { option: null, firstOption: null, isSubmitted: false };
 
-/** A slide deck around an embed. */
+/** An external slide deck in which the app is embedded. */
 export interface HostDeck {
   hasSlides(): boolean;
   handOver(edge: 'before-first' | 'after-last'): void;
@@ -201,7 +236,10 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     return hasMoved;
   }
 
-  /** Back arrives at a figure as Next left it. */
+  /**
+   * Returns the last step of the figure on slide `at`. *Back* opens a figure at that step, as it
+   * was when *Next* left it.
+   */
   function getLastFigureStep(at: number): number {
     return countFigureSteps(playlist.getState()?.slides[at]);
   }

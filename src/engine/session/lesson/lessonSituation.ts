@@ -25,7 +25,10 @@ function getQuestionsAfter(
   );
 }
 
-/** Skips those behind the cursor, and those after the last slide that are already answered. */
+/**
+ * Returns the next question to ask before the following slide. It skips the questions behind the
+ * cursor, and those after the last slide that are already answered.
+ */
 export function findQuestionAhead(
   state: SessionState,
   { questions, questionEventIndexes, eventIndex }: Branch,

@@ -12,15 +12,21 @@ export interface LoadedPlaylist {
 }
 
 export interface ActivePlaylist extends LoadedPlaylist, SavedPlaylist {
-  /** The id of the course lesson or of the tour, if the playlist is its own deck. */
+  /**
+   * The id of the course lesson or of the introductory tour, if this playlist is that lesson's or
+   * tour's own slide deck.
+   */
   readonly lesson?: string;
-  /** In an embed: the deck that the slides are from, and the index of the first one there. */
+  /**
+   * Set if an embed shows only part of a playlist. It holds the full playlist, and the index there
+   * of the excerpt's first slide.
+   */
   readonly excerptOf?: { readonly deck: ActivePlaylist | null; readonly offset: number };
 }
 
 export type PlaylistStore = StoreApi<ActivePlaylist | null>;
 
-/** Matches any version of the format. */
+/** Whether the text looks like a playlist file, in any version of the format. */
 export const looksLikePlaylist = (text: string): boolean =>
   /"format"\s*:\s*"paxoscope-order/.test(text);
 
@@ -36,7 +42,7 @@ export function isSlidePending(playlist: ActivePlaylist, { work, lesson }: Sessi
 export const hasFollowingSlide = (playlist: ActivePlaylist | null): boolean =>
   playlist !== null && playlist.at < playlist.slides.length - 1;
 
-/** How far Next has taken the current slide's figure. */
+/** Returns how many steps the current slide's figure has been advanced by *Next*. */
 export const getFigureStep = (playlist: ActivePlaylist | null): number =>
   Math.min(playlist?.figureStep ?? 0, countFigureSteps(playlist?.slides[playlist.at]));
 
@@ -63,12 +69,13 @@ export function getPlaylistSituation(
   };
 }
 
-/** Keeps the playlist's current slide and the session's position in step. */
+/** Keeps the playlist's current slide in sync with the session's position in the run. */
 export interface PlaylistCursor {
   readonly playlist: PlaylistStore;
   /**
-   * From now on, opening anything but a slide of the playlist replaces the playlist.
-   * @param findDeck the playlist that a scenario opens in, if it has one
+   * Makes the playlist follow the open scenario. From then on, opening a scenario by any means
+   * other than going to a slide of the playlist replaces the playlist.
+   * @param findDeck returns the playlist in which a scenario is presented, if it has one
    */
   followDecks(findDeck: (scenario: Scenario, id: string | null) => ActivePlaylist | null): void;
   goTo(at: number, figureStep?: number): void;
@@ -119,8 +126,9 @@ export function createPlaylistCursor(
 }
 
 /**
- * The playlist index for the session's position. Picks the nearest, because a slide may appear
- * twice. A text slide stays until the run behind it moves on.
+ * Returns the index of the playlist slide that matches the session's position. It picks the match
+ * nearest to the current index, because a slide may appear twice. A text slide remains current
+ * until the run that is open behind it moves.
  */
 function findCurrentIndex({ slides, at }: ActivePlaylist, state: SessionState): number {
   const { scenario, lesson } = state;

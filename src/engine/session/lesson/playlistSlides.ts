@@ -6,27 +6,34 @@ import type { Scenario } from '../../scenario/format/index.ts';
 /** A slide of a scenario that has been loaded. */
 export interface RunSlide {
   readonly scenario: Scenario;
-  /** Null unless the scenario is bundled and unmodified. */
+  /**
+   * The id of the bundled scenario, or null if the scenario is not bundled or has been modified.
+   */
   readonly id: string | null;
-  /** 0-based. */
+  /** The slide's index in its scenario, counting from 0. */
   readonly index: number;
   /** Speaker notes that replace the scenario's own. */
   readonly notes?: string;
 }
 
-/** A slide without a run. */
+/** A slide that shows text or a fixed figure instead of a simulation. */
 export interface TextSlide {
   readonly kind: 'title' | 'text';
   readonly heading: string;
-  /** Paragraphs and lists. */
+  /** The slide's body in Markdown, with paragraphs and lists. */
   readonly text: string;
   /** The id of the course lesson whose title or recap this is. */
   readonly lesson?: string;
-  /** Fills the slide. `text` is then its caption. */
+  /** A figure that fills the slide. If it is set, `text` becomes the figure's caption. */
   readonly figure?: FigureName;
-  /** The figure's values that the caption marks, in the order of their colours. */
+  /**
+   * The values in the figure, such as "a=x", that are coloured where the caption mentions them.
+   * Their order determines their colours.
+   */
   readonly values?: readonly string[];
-  /** How often Next changes the figure before it leaves the slide. */
+  /**
+   * How many presses of *Next* advance the figure before *Next* moves on to the following slide.
+   */
   readonly steps?: number;
   readonly notes?: string;
 }
@@ -57,8 +64,9 @@ export const getLessonRecapSlide = ({ id, recap }: NumberedLesson): TextSlide =>
 });
 
 /**
- * The point of a run that is open at this index, for the sandbox and for links. Behind a title it
- * is the next one, and behind a text the previous one. Undefined if no slide has a run.
+ * Returns the simulation slide whose run is open at playlist index `at`, for the sandbox and for
+ * links. For a title slide this is the next simulation slide, and for a text slide it is the
+ * previous one. Returns undefined if the playlist has none.
  */
 export function getRunSlideAt(slides: readonly LoadedSlide[], at: number): RunSlide | undefined {
   const slide = slides[at];
@@ -68,7 +76,10 @@ export function getRunSlideAt(slides: readonly LoadedSlide[], at: number): RunSl
   return slide?.kind === 'title' ? (next ?? previous) : (previous ?? next);
 }
 
-/** Whether the slide shows another run than the last slide with diagrams did. */
+/**
+ * Whether the slide at index `at` shows a different scenario than the previous slide that showed a
+ * simulation.
+ */
 export function startsNewRun(slides: readonly LoadedSlide[], at: number): boolean {
   const slide = slides[at];
   const previous = slides.slice(0, at).findLast(isRunSlide);

@@ -10,27 +10,37 @@ import { getHighestSlot, getLogCell } from '../../snapshot/logCells.ts';
 import { getLogProgress, getProposalWindow } from '../../snapshot/logMarkers.ts';
 import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 
-/** What happens in a run up to its last slide or question, so that its diagrams can keep one shape. */
+/**
+ * A summary of everything that happens in a run up to its last slide or question. The diagrams use
+ * it to keep the same layout on every slide.
+ */
 export interface RunOutline {
-  /** The run has an exercise or no slides, so the user decides what else happens. */
+  /**
+   * Whether the run has an exercise or has no slides, so that the user decides what else happens.
+   */
   readonly isOpenEnded: boolean;
   /** The number of slots in use at the end. */
   readonly slotCount: number;
-  /** How many of them the most advanced server has forgotten by then. */
+  /** The number of slots that the most advanced server has garbage-collected by the end. */
   readonly forgottenCount: number;
-  /** The number of slots up to the last that a replica's window covers, and up to the last membership change. */
+  /**
+   * The number of slots up to the last one that any replica's proposal window covers.
+   * `membershipReach` is the number up to the last membership change.
+   */
   readonly windowReach: number;
   readonly membershipReach: number;
   /** Every state that a server's key/value store has at the end of a step. */
   readonly stores: readonly KvState[];
-  /** At the end of some step, a server's next slot to apply is a hole. */
+  /**
+   * Whether, at the end of any script step, the next slot that some server has to apply is a hole.
+   */
   readonly hasHoles: boolean;
-  /** A server forgets a slot, or the script calls Done. */
+  /** Whether a server forgets a slot, or the script calls Done. */
   readonly collectsGarbage: boolean;
-  /** A client sends a request again. */
+  /** Whether any client resends a request. */
   readonly hasRetries: boolean;
   readonly reconfigures: boolean;
-  /** Through a bug, a slot ends up with two sets of acceptors. */
+  /** Whether a bug causes some slot to end up with two different sets of acceptors. */
   readonly hasSlotWithTwoSets: boolean;
   /** The ids of the messages that arrive. */
   readonly delivered: ReadonlySet<number>;
@@ -38,7 +48,10 @@ export interface RunOutline {
   readonly clients: readonly Address[];
 }
 
-/** Looking further ahead would delay the first slide. */
+/**
+ * The maximum number of events to simulate ahead for an outline. Looking further would delay the
+ * first slide.
+ */
 const MAX_EVENTS = 1000;
 
 const cache = new WeakMap<Scenario, RunOutline>();
@@ -49,7 +62,10 @@ export function getRunOutline(scenario: Scenario): RunOutline {
   return outline;
 }
 
-/** A recording writes a reconfiguration as the proposal of its command. */
+/**
+ * Whether a script step requests a reconfiguration. A recorded run writes that as a `propose` step
+ * rather than as `reconfigure`.
+ */
 const isReconfiguration = ({ verb, arg }: Step): boolean =>
   verb === 'reconfigure' || (verb === 'propose' && decodeReconfiguration(arg.value) !== null);
 

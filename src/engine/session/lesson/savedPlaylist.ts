@@ -2,15 +2,21 @@
 export interface SavedPlaylist {
   readonly file: string;
   readonly at: number;
-  /** Read it with `getFigureStep`. */
+  /**
+   * How many steps the current slide's figure has been advanced. Read it with `getFigureStep`,
+   * which clamps it.
+   */
   readonly figureStep?: number;
-  /** Set for an unchanged ready-made playlist. */
+  /** The name of the bundled playlist, if this is one that the user has not changed. */
   readonly name?: string;
-  /** Set once the user has edited it. */
+  /** The id of the draft in which the playlist is saved, once the user has edited it. */
   readonly draftId?: string;
 }
 
-/** Keeps only the keys that are stored, and only if they are valid. */
+/**
+ * Returns a copy of a playlist's state with only the keys that are stored. Optional keys are
+ * dropped if they are invalid.
+ */
 export const toSavedPlaylist = ({
   file,
   at,
@@ -25,7 +31,9 @@ export const toSavedPlaylist = ({
   ...(typeof draftId === 'string' && { draftId }),
 });
 
-/** Null if the stored text is missing or damaged. */
+/**
+ * Parses a playlist's state from browser storage. Returns null if the text is missing or damaged.
+ */
 export function parseSavedPlaylist(text: string | null): SavedPlaylist | null {
   try {
     const saved = toSavedPlaylist(JSON.parse(text ?? '{}'));

@@ -2,14 +2,14 @@ import { type Branch, createBranch } from '../../history/branch.ts';
 import type { Scenario } from '../../scenario/format/index.ts';
 import { createRun } from '../../scenario/run.ts';
 
-/** Looking further ahead would delay the first slide. */
+/** The maximum number of events to simulate ahead. Looking further would delay the first slide. */
 const MAX_EVENTS = 1000;
 
 const cache = new WeakMap<Scenario, Branch | null>();
 
 /**
- * The script played up to its last slide, apart from any session, so that an earlier slide can see
- * what is to come. Null if it does not get that far.
+ * Returns a branch in which the script has been played up to its last slide, independently of any
+ * session. Earlier slides use it to look ahead. Returns null if the script does not get that far.
  */
 export function getScriptedRun(scenario: Scenario): Branch | null {
   if (!cache.has(scenario)) cache.set(scenario, playToLastSlide(scenario));

@@ -16,68 +16,100 @@ import { getRunOutline, type RunOutline } from './runOutline.ts';
 
 export type SlideDiagram = 'cluster' | 'timeline' | 'log' | 'votes';
 
-/** A field or note of the log. */
+/** An optional field or annotation in a server's row of the log diagram. */
 export type LogPart = LogPartName | 'window';
 
-/** What a slide draws. It follows from the author's keys and from the run, never from any text. */
+/**
+ * The options that control what a slide's diagrams draw. They are derived from the author's drawing
+ * options and from the run, never from the text of a caption.
+ */
 export interface SlideOptions {
-  /** In reading order. */
+  /** The diagrams that the slide shows, in reading order. */
   readonly diagrams: readonly SlideDiagram[];
-  /** The server whose state machines are drawn, and whether any slide of the run names one. */
+  /**
+   * The server whose state machines this slide draws, if any. `hasRoomForMachines` is true if any
+   * slide of the scenario draws some, so that space is reserved for them.
+   */
   readonly machines: PeerName | null;
   readonly hasRoomForMachines: boolean;
   readonly point: readonly ScriptHighlightTarget[] | null;
-  /** Heartbeats, acknowledgements and resends are drawn even if they change nothing. */
+  /** Whether heartbeats, acknowledgements and resends are drawn even if they change nothing. */
   readonly showsHeartbeats: boolean;
-  /** Only those that fired in the slide's step, also earlier and running ones, or none. */
+  /**
+   * Which timers are drawn: those that fired since the previous slide (`fired`), earlier and
+   * running ones as well (`all`), or none.
+   */
   readonly timers: 'fired' | 'all' | 'none';
-  /** The timeline notes more on its lanes than a change of status or a chosen value. */
+  /**
+   * Whether the timeline shows all its notes on the servers' lines. If false, it notes only changes
+   * of status and chosen values.
+   */
   readonly showsNotes: boolean;
   readonly showsDropped: boolean;
-  /** The timeline has earlier steps behind the slide's own. */
+  /** Whether the timeline also shows the events of earlier slides. */
   readonly showsPast: boolean;
-  /** The timeline keeps the whole run in view and labelled, and is laid out from the last slide. */
+  /**
+   * Whether the timeline keeps the whole run visible and labelled. It is then laid out as on the
+   * last slide, so that arrows do not move.
+   */
   readonly isGrowing: boolean;
-  /** A promise is called an answer. */
+  /** Whether the diagrams use the word "answer" instead of "promise". */
   readonly hasAnswers: boolean;
   readonly hiddenMessages: readonly MessagePattern[];
-  /** The timeline draws these like past messages. */
+  /** The messages that the timeline draws pale, like those of earlier slides. */
   readonly paleMessages: readonly MessagePattern[];
-  /** A message's label names its slot. */
+  /** Whether a message's label names its slot. */
   readonly namesSlots: boolean;
-  /** A message's label has what rides along on it: Done, or how far the log is decided or applied. */
+  /**
+   * Whether a message's label includes the data piggybacked on it: Done, or how far the log is
+   * decided or applied.
+   */
   readonly showsPiggyback: boolean;
-  /** How the timeline draws the run. *Ballots* is about the slot that the slide points at. */
+  /**
+   * The view in which the timeline draws the run. The *Ballots* view shows the slot that the slide
+   * highlights.
+   */
   readonly picture: TimelinePicture;
-  /** The arrows of a round with one proposer get a heading and a tally for each phase. */
+  /**
+   * Whether the timeline gives each phase a heading and a count of replies, in a round with a
+   * single proposer.
+   */
   readonly showsPhases: boolean;
-  /** Each round has a title and a result, and the latest also its phases. */
+  /**
+   * Whether the timeline gives each round a title and a result. The latest round also shows its
+   * phases.
+   */
   readonly showsRounds: boolean;
   readonly showsRequestIds: boolean;
   /** The slots whose chosen value is marked. */
   readonly chosenSlots: 'all' | readonly number[];
-  /** The votes diagram marks the votes that the latest ballot's promises report. */
+  /** Whether the votes diagram marks the votes that the latest ballot's promises report. */
   readonly showsReports: boolean;
-  /** The log of a run with a reconfiguration says who the acceptors of each slot are. */
+  /** Whether the log diagram lists the acceptors of each slot, in a run with a reconfiguration. */
   readonly showsAcceptors: boolean;
-  /** The badge names the bugs with which the scenario starts. */
+  /** Whether a badge names the bugs with which the scenario starts. */
   readonly showsBug: boolean;
   readonly showsViolation: boolean;
-  /** The parts that the log has room for throughout the run, and those of them that it draws by now. */
+  /**
+   * The optional parts of the log diagram for which space is reserved on every slide.
+   * `introducedParts` lists those that are actually drawn by this slide.
+   */
   readonly logParts: readonly LogPart[];
   readonly introducedParts: readonly LogPart[];
   readonly outline: RunOutline;
 }
 
 export interface SlideStop {
-  /** -1 before the first slide. */
+  /** The index of the slide, or -1 before the first slide. */
   readonly slide: number;
   readonly question?: QuizQuestion | null;
 }
 
 /**
- * A question has the keys of the slide before it, except for those that it sets itself.
- * @param outline of another run than the script's, while a lesson is being edited
+ * Returns the drawing options for a slide or a question. A question inherits the `point`, `draw`
+ * and `hide` lists of the slide before it, except for those that it sets itself.
+ * @param outline a summary of the run. The lesson editor passes its own, because the edited run
+ *   differs from the script's.
  */
 export function resolveSlideOptions(
   scenario: Scenario,
@@ -138,11 +170,16 @@ export function resolveSlideOptions(
 export const showsChosen = ({ chosenSlots }: SlideOptions, slot: number): boolean =>
   chosenSlots === 'all' || chosenSlots.includes(slot);
 
-/** Such as the store or Min, which no other diagram shows. */
+/**
+ * Whether the slide highlights a part of the log diagram, such as the store or Min, which no other
+ * diagram shows.
+ */
 export const pointsAtLogPart = ({ point }: SlideOptions): boolean =>
   point?.some((target) => 'part' in target) ?? false;
 
-/** A slide that hides all requests and replies leaves its clients out. */
+/**
+ * Whether the slide hides all client requests and replies. Such a slide leaves out its clients too.
+ */
 export const hidesCalls = ({ hiddenMessages }: SlideOptions): boolean =>
   ['request', 'reply'].every((hidden) =>
     hiddenMessages.some(({ kind, from, to }) => kind === hidden && !from && !to),
@@ -152,7 +189,9 @@ const drawsBug = ({ draw }: DrawingKeys): boolean => draw?.includes('bug') ?? fa
 
 export const LOG_PARTS: readonly LogPart[] = [...LOG_PART_NAMES, 'window'];
 
-/** The parts of the log that any of the stops draws or points at. */
+/**
+ * Returns the parts of the log diagram that any of these slides or questions draws or highlights.
+ */
 export const getNamedParts = (stops: readonly DrawingKeys[]): readonly LogPart[] =>
   LOG_PARTS.filter((part) =>
     stops.some(
@@ -161,7 +200,10 @@ export const getNamedParts = (stops: readonly DrawingKeys[]): readonly LogPart[]
     ),
   );
 
-/** For a run whose slides name no part: those that something in the run changes. */
+/**
+ * Returns the parts of the log diagram to show if no slide names any. These are the parts that
+ * change during the run.
+ */
 function getDefaultParts({ cluster }: Scenario, outline: RunOutline): readonly LogPart[] {
   const isUsed: Partial<Record<LogPart, boolean>> = {
     done: outline.collectsGarbage,
@@ -180,7 +222,10 @@ function getDefaultParts({ cluster }: Scenario, outline: RunOutline): readonly L
 
 const DIAGRAMS: readonly SlideDiagram[] = ['cluster', 'timeline', 'log', 'votes'];
 
-/** The key/value stores are part of the log grid. */
+/**
+ * Returns the diagrams that a slide's `show` list names. The name "key/value" selects the log
+ * diagram, which includes the stores.
+ */
 const getListed = (show: Slide['show']): readonly SlideDiagram[] =>
   DIAGRAMS.filter((diagram) =>
     show?.some((name) => (name === 'key/value' ? 'log' : name) === diagram),
@@ -192,8 +237,9 @@ const hasOwnLayout = (listed: readonly SlideDiagram[]): boolean =>
   (listed.length > 0 && !listed.includes('cluster'));
 
 /**
- * All slides of a run that show the cluster without timeline or votes agree on whether the log is beside
- * it, so that the servers do not move.
+ * Returns the diagrams that a slide shows. Slides that show the cluster diagram without the
+ * timeline or the votes either all have the log beside it or all do not, so that the servers do not
+ * move between slides.
  */
 function getDiagrams(
   scenario: Scenario,

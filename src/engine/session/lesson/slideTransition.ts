@@ -5,8 +5,9 @@ import { isHeartbeat } from '../../snapshot/messageTitles.ts';
 import type { SessionCore } from '../playback/core/sessionCore.ts';
 
 /**
- * Half of one hop, which covers the events after `from` up to `to`. While `arriving`, the messages
- * in flight travel to their receivers. While `leaving`, the effects show and new messages set out.
+ * One phase of the animation between two slides. Each hop of messages covers the events after
+ * `from` up to `to`, in up to two phases. During `arriving`, the messages in flight travel to their
+ * receivers. During `leaving`, their effects appear and new messages depart.
  */
 export interface TransitionPhase {
   readonly kind: 'arriving' | 'leaving';
@@ -15,21 +16,24 @@ export interface TransitionPhase {
 }
 
 /**
- * The way to the current slide. The session is already at the destination, so caption, layout and
- * filters are final, and the diagrams only hold back what has not happened yet.
+ * The animation that leads to the current slide. The session is already at the destination, so the
+ * caption, layout and filters are final. The diagrams only hide what the animation has not reached
+ * yet.
  */
 export interface SlideTransition {
-  /** The event index and the slide that were left. */
+  /**
+   * The event index at which the animation starts. `origin` is the lesson position that was left.
+   */
   readonly from: number;
   readonly origin: LessonPosition;
-  /** They share the duration equally. */
+  /** The phases of the animation, which all take equally long. */
   readonly phases: readonly TransitionPhase[];
-  /** From 0 to 1. */
+  /** How far the animation has got, from 0 to 1. */
   readonly progress: number;
 }
 
 export interface TransitionPlayer {
-  /** Null at rest. */
+  /** A store that holds the running animation, or null if there is none. */
   readonly transition: StoreApi<SlideTransition | null>;
   /** Animates the events after `from` up to the cursor. */
   start(from: number, origin: LessonPosition): void;
@@ -38,7 +42,10 @@ export interface TransitionPlayer {
 
 const PHASE_MS = 550;
 const MAX_DURATION_MS = 2000;
-/** More would be too quick to follow. */
+/**
+ * The maximum number of message hops in one slide's animation. Further hops are merged, because
+ * they would be too quick to follow.
+ */
 const MAX_HOPS = 4;
 
 export function createTransitionPlayer(
@@ -72,8 +79,10 @@ export function createTransitionPlayer(
 }
 
 /**
- * Messages that are in flight together travel together, so a broadcast is one hop.
- * @param countsHeartbeats a timeline draws heartbeats, so their effects have to wait for them
+ * Divides the events between `start` and the cursor into animation phases. Messages that are in
+ * flight together travel together, so a broadcast is one hop.
+ * @param countsHeartbeats whether heartbeats count as hops. Set it if the slide shows the timeline,
+ *   which draws heartbeats, so that their effects wait for them.
  */
 function getPhases(
   branch: Branch,
@@ -81,7 +90,9 @@ function getPhases(
   countsHeartbeats = false,
 ): readonly TransitionPhase[] {
   const { eventIndex: end, eventAt, isRoutineAt, trace } = branch;
-  /** The event that sent the message which this one delivers or drops. */
+  /**
+   * Returns the index of the event that sent the message which the given event delivers or drops.
+   */
   function findSendOf(eventIndex: number): number | undefined {
     const event = eventAt(eventIndex);
     const traced = event && 'wire' in event ? trace.messages[event.wire - 1] : undefined;
@@ -111,10 +122,16 @@ function getPhases(
   });
 }
 
-/** The same object throughout a phase. Null at rest. */
+/**
+ * Returns the current phase of a slide's animation, or null if no animation is running. It returns
+ * the same object throughout a phase.
+ */
 export const getCurrentPhase = (transition: SlideTransition | null): TransitionPhase | null =>
   transition?.phases[Math.floor(transition.progress * transition.phases.length)] ?? null;
 
-/** From 0 to 1 within the current phase, and 1 at rest. */
+/**
+ * Returns how far the current phase of a slide's animation has got, from 0 to 1. Returns 1 if no
+ * animation is running.
+ */
 export const getPhaseProgress = (transition: SlideTransition | null): number =>
   transition ? (transition.progress * transition.phases.length) % 1 : 1;

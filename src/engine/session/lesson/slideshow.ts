@@ -8,17 +8,26 @@ interface Presenter extends Pick<TransitionPlayer, 'transition'> {
   next(): void;
 }
 
-/** The reading time, plus time to look at the diagram or think about a question. */
+/**
+ * The slideshow's reading time for each character of text. It adds `LOOK_MS` for looking at the
+ * diagram, or `THINK_MS` for thinking about a question.
+ */
 const READ_MS_PER_CHARACTER = 55;
 const LOOK_MS = 1800;
 const THINK_MS = 7000;
-/** A stop of a what-if has one short sentence. */
+/**
+ * How long the slideshow stays at each step of a what-if (a change that the viewer tries on a
+ * slide). Each step has only one short sentence to read.
+ */
 const WHAT_IF_STOP_MS = 2200;
 
 export interface Slideshow {
-  /** Presses Next whenever a slide has been shown for long enough. */
+  /** Starts the slideshow, which presses *Next* whenever a slide has been shown for long enough. */
   start(): void;
-  /** Presses Next only up to the outcome of the current what-if. */
+  /**
+   * Like `start`, but stops at the outcome of the current what-if (a change that the viewer tried
+   * on a slide).
+   */
   playWhatIf(): void;
 }
 

@@ -29,7 +29,10 @@ export interface SlotDrop {
 
 const ROUND_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'decided'];
 
-/** Null unless such a drop is all that the viewer has done. */
+/**
+ * Returns the dropped message and its slot if the viewer's only action on a slide was to drop one
+ * message of a Paxos round. Returns null otherwise.
+ */
 export function findSlotDrop([action, other]: readonly Action[]): SlotDrop | null {
   if (other || action?.event.type !== 'drop' || !action.message) return null;
   const { category, slots, coversAllSlots } = describeMessage(action.message.message);
@@ -37,7 +40,11 @@ export function findSlotDrop([action, other]: readonly Action[]): SlotDrop | nul
   return { eventIndex: action.eventIndex, lost: action.message, slot: slots[0] };
 }
 
-/** What became of the slot. Null where the run's outcome is about that slot anyway, or matters more. */
+/**
+ * Returns a sentence that describes what happened to a slot after the viewer dropped one of its
+ * messages. Returns null if the run's general outcome should be shown instead, because it covers
+ * that slot anyway or matters more.
+ */
 export function describeSlotDrop(
   branch: Branch,
   drop: SlotDrop,
@@ -109,6 +116,9 @@ function describeLostDecision(
   return phrase`${sender} sent the decision for ${place} again, so ${receiver} has learned it.${min}`;
 }
 
-/** Whether the lost message is on its way again, so that its story is not over. */
+/**
+ * Whether a copy of the dropped message is in flight, so that the consequences of the drop are not
+ * yet complete.
+ */
 export const isResendInFlight = ({ lost }: SlotDrop, { world }: Snapshot): boolean =>
   world.wires.some((one) => getMessageKey(one) === getMessageKey(lost));

@@ -25,24 +25,42 @@ import { hidesCalls, resolveSlideOptions } from './slideOptions.ts';
 import { describeSlotDrop, findSlotDrop } from './slotDrop.ts';
 import { listWhatIfStops } from './whatIfStops.ts';
 
-/** Leaves a lesson to explore an alternative, and returns to it. */
+/**
+ * Controls what-ifs: the user changes something on a lesson's slide, such as dropping a message,
+ * steps through the consequences, and then returns to the lesson.
+ */
 export interface WhatIfController {
-  /** The first action leaves the lesson's branch intact, even at its tip. */
+  /**
+   * Performs a user's action as part of a what-if. The first action starts a new branch, even at
+   * the end of the lesson's branch, so that the lesson stays intact.
+   */
   readonly perform: PerformAction;
-  /** Whether the cursor is at or after the what-if's last stop. */
+  /**
+   * Whether the cursor has reached the outcome of the what-if (the change that the user tried on a
+   * slide).
+   */
   hasEnded(): boolean;
-  /** The event of that stop. */
+  /**
+   * Returns the index of the event at which the what-if (the change that the user tried on a slide)
+   * reaches its outcome.
+   */
   findWhatIfEnd(): number | undefined;
   nextPhase(): void;
-  /** From the user's first action, this returns to the lesson. */
+  /**
+   * Goes back one step in the what-if (the change that the user tried on a slide). From the user's
+   * first action, it returns to the lesson.
+   */
   previousPhase(): void;
-  /** Goes to the next or the previous change. */
+  /** Goes to the next or the previous event that changes something. */
   step(direction: 1 | -1): void;
   /** Returns to the slide or question at which the lesson was left. */
   returnToLesson(): void;
-  /** The user's actions since leaving the lesson, such as "S1 crashes". */
+  /** Describes each of the user's actions since leaving the lesson, such as "S1 crashes". */
   describeActions(): readonly string[];
-  /** What happens at the cursor or, at the end, what came of the what-if. Null between two stops. */
+  /**
+   * Returns the caption for the current step of the what-if (the change that the user tried on a
+   * slide), or its outcome at the end. Returns null if the event at the cursor has no caption.
+   */
   describeStop(): string | null;
 }
 
@@ -52,17 +70,23 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     readonly run: Run;
     readonly departure: number;
     readonly stop: LessonStop;
-    /** The script's last event that the viewer has seen. */
+    /** The index of the script's last event that the viewer had seen before leaving the lesson. */
     readonly slideEnd: number;
   } | null = null;
-  /** The stops are simulated once for each sequence of actions. */
+  /**
+   * Caches the points at which *Next* pauses in the what-if, so that they are simulated only once
+   * for each sequence of user actions.
+   */
   let known: {
     readonly run: Run;
     readonly lastAction: SnapshotId | undefined;
     readonly stops: readonly Stop[];
   } | null = null;
 
-  /** The slide or question at which the lesson was left or, outside a what-if, the current one. */
+  /**
+   * Returns the slide or question at which the user left the lesson, or the current one if the user
+   * has not left it.
+   */
   function getOrigin(): LessonStop {
     const { slide, question, leftAtSlide, leftAtEvent } = store.getState().lesson;
     if (leftAtSlide === null) return { slide, question };
@@ -71,7 +95,10 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
       : { slide: leftAtSlide, question: null };
   }
 
-  /** Suppresses the toast about deviating from the script, since the user left it on purpose. */
+  /**
+   * Publishes the cursor's new position. It suppresses the toast about deviating from the script,
+   * because the user left the script on purpose.
+   */
   function publishMove(origin = getOrigin()): void {
     const isWhatIf = findFirstUserAction(branch()) !== null;
     core.publishMove(isWhatIf ? { slide: origin.slide, isWhatIf } : origin);
@@ -125,7 +152,11 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     return listUserActions(branch(), 0);
   }
 
-  /** A link does not say on which slide its what-if began, so any of the script's faults may have been kept. */
+  /**
+   * Returns the index of the script's last event that the viewer had seen before leaving the
+   * lesson. Returns Infinity if that is unknown, as in a run opened from a link, so that any of the
+   * script's faults may count as repeated.
+   */
   function getSlideEnd(): number {
     const { run, departures } = branch();
     const isKnown = returnPoint?.run === run && returnPoint.departure === departures[0];
@@ -140,7 +171,8 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   function listStops(): readonly Stop[] {
     const { run, idAt, departures, trace } = branch();
     const lastDeparture = getActions().at(-1)?.eventIndex ?? departures[0] ?? 0;
-    // A kept fault is no departure if the script would have made it at the same place.
+    // A fault repeated from the script does not count as a departure if the script would have made
+    // it at the same point.
     const lastActionAt = Math.max(lastDeparture, trace.actions.at(-1) ?? 0);
     const lastAction = idAt(lastActionAt);
     if (known?.run !== run || known.lastAction !== lastAction)

@@ -13,14 +13,20 @@ import { describeProgressObstacle } from '../../snapshot/obstacles.ts';
 import { isLeftover } from './exerciseMoves.ts';
 import { findSlotDrop, isResendInFlight, type SlotDrop } from './slotDrop.ts';
 
-/** Bounds the simulation of a what-if in which something new happens for ever. */
+/**
+ * The maximum number of pauses after the user's last action on a slide. It limits the simulation if
+ * something new keeps happening forever.
+ */
 const MAX_STOPS_AFTER_ACTION = 60;
 const SHORT_WHAT_IF_STOPS = 3;
 
 /**
- * The stops of a what-if on a slide, from the user's first action on. They are the sandbox's, and
- * end where the run rests, where safety is violated, or where the clients that were waiting have their answers.
- * @param lastActionAt may be one of the slide's faults, which the what-if has kept
+ * Returns the points at which *Next* pauses in a what-if (a change that the viewer tries on a
+ * slide), from the viewer's first action on. They are based on the sandbox's *Next phase* points.
+ * They end when the run becomes idle, when safety is violated, or when the waiting clients have
+ * their replies.
+ * @param lastActionAt the index of the last action, which may be one of the slide's own faults that
+ *   the what-if repeats
  * @param own the viewer's actions
  */
 export function listWhatIfStops(
@@ -65,7 +71,11 @@ export function listWhatIfStops(
   return branch.run.scenario.playback?.shortWhatIfs ? skipToOutcome(told, lastOwnAt) : told;
 }
 
-/** Once the slot is decided, the timeout of a client whose request it does not hold begins another story. */
+/**
+ * Returns a client's timeout in this stop (a point at which playback pauses) if it is unrelated to
+ * the dropped message. That is the case once the message's slot has been decided with a value that
+ * is not that client's request.
+ */
 function findUnrelatedTimeout({ milestone }: Stop, { slot }: SlotDrop): BranchStep | undefined {
   return milestone?.parts.find(({ step: { event, before } }) => {
     const [decision] = getSlotFacts(before.facts, slot).learned;
@@ -74,7 +84,10 @@ function findUnrelatedTimeout({ milestone }: Stop, { slot }: SlotDrop): BranchSt
   })?.step;
 }
 
-/** Adds a last stop just before an event, so that no message is left in flight. */
+/**
+ * Appends a final stop (a point at which playback pauses) just before the given event, if messages
+ * are still in flight at the current last stop.
+ */
 function endBefore({ eventIndex }: BranchStep, stops: Stop[], cursor: RunCursor): void {
   if (stops.at(-1)?.step.after.world.wires.length === 0) return;
   for (const step of cursor.stepsAfter(cursor.length, cursor.length)) {
@@ -83,14 +96,20 @@ function endBefore({ eventIndex }: BranchStep, stops: Stop[], cursor: RunCursor)
   }
 }
 
-/** Keeps the first consequences of the last action, and the end. */
+/**
+ * Shortens a list of stops (points at which playback pauses). After the last action, it keeps only
+ * the first few and the final one.
+ */
 function skipToOutcome(stops: readonly Stop[], lastActionAt: number): readonly Stop[] {
   const consequences = stops.filter(({ step }) => step.eventIndex > lastActionAt);
   const skipped = consequences.slice(SHORT_WHAT_IF_STOPS - 1, -1);
   return stops.filter((stop) => !skipped.includes(stop));
 }
 
-/** If the what-if ends blocked, the attempts before its end have achieved nothing. One of them is enough to show that. */
+/**
+ * Removes repeated retries from a list of stops (points at which playback pauses) if the run ends
+ * unable to make progress. One retry is enough to show that they achieve nothing.
+ */
 function skipFutileRetries(stops: readonly Stop[]): readonly Stop[] {
   const end = stops.at(-1);
   if (!end || describeProgressObstacle(end.step.after) === null) return stops;
@@ -98,7 +117,11 @@ function skipFutileRetries(stops: readonly Stop[]): readonly Stop[] {
   return stops.filter((stop, index) => index <= firstRetry || stop === end);
 }
 
-/** Lessons leave messages of finished rounds in flight and undrawn, and their fate is beside the point. */
+/**
+ * Whether a stop (a point at which playback pauses) is only about rejections in a round that has
+ * already finished. Lessons leave such messages in flight without drawing them, so they are not
+ * worth a pause.
+ */
 function isLateRejection({ milestone }: Stop): boolean {
   if (!milestone) return false;
   return milestone.parts.every(
@@ -106,7 +129,10 @@ function isLateRejection({ milestone }: Stop): boolean {
   );
 }
 
-/** Servers that decide alone have no phases, so each decision that is made or heard of is a stop. */
+/**
+ * Returns the points at which playback pauses if servers decide without voting. Such a run has no
+ * phases, so it pauses at each action and whenever a server makes or hears of a decision.
+ */
 function listLoneDecisions(cursor: RunCursor): readonly Stop[] {
   const end = [...getStopsUntilRest(cursor)].at(-1)?.step.eventIndex ?? 0;
   const stops: Stop[] = [];

@@ -5,7 +5,10 @@ import { hasMessageInFlight } from '../../history/visibleChanges.ts';
 import type { Run, Snapshot } from '../../scenario/run.ts';
 import { getLeaders } from '../../snapshot/requestOutlook.ts';
 
-/** Nine PMMC servers need 144. */
+/**
+ * The maximum number of events to simulate for a run's first election. For comparison, nine PMMC
+ * servers need 144.
+ */
 const MAX_EVENTS = 500;
 
 /**
@@ -26,8 +29,9 @@ export function simulateFirstElection(run: Run): readonly ClusterEvent[] {
 }
 
 /**
- * All of PMMC's leaders send a prepare as they start. Of those that arrive at the same instant, the
- * highest goes first. Otherwise several would lead, and find that out only during the first request.
+ * Returns the next event of the first election. All of PMMC's leaders send a prepare at startup,
+ * and of those that arrive at the same instant, this delivers the highest ballot first. Otherwise
+ * several servers would become leader, and find that out only during the first request.
  */
 function getNextEvent(run: Run, snapshot: Snapshot): ClusterEvent | null {
   const event = run.next(snapshot);

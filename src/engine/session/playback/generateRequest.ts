@@ -1,6 +1,9 @@
 import type { KvRequest, OperationKind } from '#protocols/shared/kv/operation';
 
-/** Its length is prime, so every key gets each of these in turn, and a Put soon shortens what Appends have grown. */
+/**
+ * The repeating sequence of operations that *Keep sending* generates. Its length is prime, so every
+ * key gets each operation in turn, and a Put soon resets a value that Appends have lengthened.
+ */
 const MIX: readonly OperationKind[] = ['put', 'put', 'put', 'append', 'put', 'get', 'put'];
 const KEYS = 'abc';
 const VALUES: Readonly<Record<OperationKind, readonly string[]>> = {
@@ -9,13 +12,16 @@ const VALUES: Readonly<Record<OperationKind, readonly string[]>> = {
   get: [''],
 };
 
-/** One character, so that the request fits a cell of the log. */
+/**
+ * Returns the value for a generated request. It is at most one character long, so that the request
+ * fits in a cell of the log diagram.
+ */
 export function generateValue(op: OperationKind, index: number): string {
   const values = VALUES[op];
   return values[index % values.length] as string;
 }
 
-/** The request that Keep sending makes after so many calls. */
+/** Returns the request that *Keep sending* makes after `index` earlier calls. */
 export function generateRequest(index: number): KvRequest {
   const op = MIX[index % MIX.length] as OperationKind;
   return { op, key: KEYS.charAt(index % KEYS.length), value: generateValue(op, index) };

@@ -5,7 +5,10 @@ import type { RunGoal } from './runGoal.ts';
 const MAX_NUMBER = 1_000_000_000;
 const UNIT = /ms\s*$/i;
 
-/** "318" is an event and "1 240 ms" a time. Returns a message for anything else. */
+/**
+ * Parses where the user wants to jump to: "318" is an event number, and "1 240 ms" is a time.
+ * Returns an error message for any other text.
+ */
 export function parseJumpTarget(
   text: string,
 ): Extract<RunGoal, { event: number } | { time: Micros }> | string {

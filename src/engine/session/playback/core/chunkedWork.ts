@@ -2,13 +2,19 @@ import type { WorkProgress } from '../../state/state.ts';
 import type { FrameScheduler } from './clock.ts';
 import type { SessionCore } from './sessionCore.ts';
 
-/** The work budget per frame, after which the page renders and handles input. */
+/**
+ * How long a long-running task may work in each frame before it lets the page render and handle
+ * input.
+ */
 const CHUNK_MS = 12;
 
-/** Smaller during playback, because each frame must also be rendered. */
+/**
+ * How long playback may simulate in each frame. It is less than `CHUNK_MS`, because each frame must
+ * also be rendered.
+ */
 export const PLAYBACK_CHUNK_MS = 4;
 
-/** Returns a function that tells whether time remains. */
+/** Starts a time budget, and returns a function that reports whether any of it remains. */
 export function startTimeBudget(
   { now }: Pick<FrameScheduler, 'now'>,
   milliseconds = CHUNK_MS,
@@ -23,13 +29,13 @@ interface ChunkedTask {
   event(): number;
   /** Does a little more work. Returns true when finished. */
   step(): boolean;
-  /** `completed` is false if the task was cancelled. */
+  /** Called when the task ends. `completed` is false if the task was cancelled. */
   onEnd(completed: boolean): void;
 }
 
 /**
- * Runs the first chunk immediately and then one per frame, until the task finishes, another
- * begins or the player leaves its state.
+ * Runs a long task in chunks: the first immediately, and then one per frame. It continues until the
+ * task finishes, another task begins or the playback state changes.
  */
 export function runInFrameChunks(
   { store, frames, player }: Pick<SessionCore, 'store' | 'frames' | 'player'>,

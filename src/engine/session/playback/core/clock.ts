@@ -1,9 +1,12 @@
 import type { Micros } from '#simulator/time';
 
 export interface FrameScheduler {
-  /** `requestAnimationFrame` in the browser. */
+  /** Schedules a callback for the next frame. In the browser, this is `requestAnimationFrame`. */
   request(callback: (milliseconds: number) => void): void;
-  /** Like `request`, but also calls back where no frames are drawn, as in an embed that is out of view. */
+  /**
+   * Like `request`, but also calls back while the browser draws no frames, as in an embed that is
+   * scrolled out of view.
+   */
   requestWork?(callback: () => void): void;
   /** Real time in milliseconds, which also advances within a frame. */
   now(): number;
@@ -16,7 +19,7 @@ export interface FrameScheduler {
 export interface VirtualClock {
   now(): Micros;
   set(time: Micros): void;
-  /** @returns a function that unsubscribes */
+  /** Calls `listener` whenever the time changes. Returns a function that unsubscribes. */
   subscribe(listener: (now: Micros) => void): () => void;
 }
 

@@ -18,12 +18,18 @@ const EVENTS_PER_TIME_CHECK = 50;
 interface EventSearchOptions {
   readonly frames: FrameScheduler;
   branch(): SearchableBranch;
-  /** The vocabulary in which descriptions are matched. */
+  /**
+   * Returns the vocabulary (the papers' terms or those of DSLabs) in which event descriptions are
+   * matched against the query.
+   */
   vocabulary(): VocabularyName;
   onChange(change: Partial<EventSearchState>): void;
 }
 
-/** Searches the branch one chunk per frame, and continues as it grows. */
+/**
+ * Creates the controller for searching a branch's events. It searches one chunk per frame, and
+ * continues as the branch grows.
+ */
 export function createEventSearchController({
   frames,
   branch,
@@ -42,7 +48,7 @@ export function createEventSearchController({
     goOn();
   }
 
-  /** Call after the branch has grown or changed. */
+  /** Continues the current search. Call it after the branch has grown or changed. */
   function goOn(): void {
     if (!searcher || waiting) return;
     const hasTime = startTimeBudget(frames);

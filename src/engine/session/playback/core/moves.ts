@@ -6,9 +6,9 @@ import { runInFrameChunks } from './chunkedWork.ts';
 import { getRunLimitWarning } from './runLimits.ts';
 import type { SessionCore } from './sessionCore.ts';
 /**
- * Moves the cursor to a stop, and shows its caption.
- * @param stop null for the start of the run
- * @param slide the slide that stays current during a what-if
+ * Moves the cursor to a stop (a point at which *Next phase* pauses), and shows its caption.
+ * @param stop the destination, or null for the start of the run
+ * @param slide the slide that stays current while the viewer tries a change on it
  */
 export function goToStop(core: SessionCore, stop: Stop | null, slide?: RequestedStop): void {
   if (!core.beginMove()) return;
@@ -18,14 +18,16 @@ export function goToStop(core: SessionCore, stop: Stop | null, slide?: Requested
 }
 
 /**
- * The most events that a move reads or simulates at once. An ordinary move takes fewer, so that it
- * shows no progress and can be animated, however slow the machine is.
+ * The maximum number of events that a cursor move reads or simulates synchronously. An ordinary
+ * move needs fewer, so it never shows a progress indicator and can always be animated, however slow
+ * the computer is.
  */
 const MAX_EVENTS_AT_ONCE = 1200;
 
 /**
- * Goes to the stop that a search finds. A long way takes several frames, and shows its progress.
- * @param arrived is called with that stop, or with null if there is none, unless the user cancels
+ * Runs a search for a stop (a point at which *Next phase* pauses), and simulates the branch up to
+ * it. A long search takes several frames and shows its progress.
+ * @param arrived called with the stop, or with null if there is none, unless the user cancels
  */
 export function goToFoundStop(
   core: SessionCore,
@@ -79,14 +81,17 @@ interface PlayTarget {
   /** Progress label, such as "Going to the end". */
   readonly label: string;
   isReached(): boolean;
-  /** Searches a little further for a target that is not known yet. Returns false if there is no need to. */
+  /**
+   * Does a little more searching if the target's position is not known yet. Returns false if no
+   * more searching is needed.
+   */
   searchOn?(): boolean;
   /**
    * Called before the result is shown. `reason` says why the target could not be reached, or is
    * null.
    */
   arrived(reason: string | null): void;
-  /** The requested lesson stop. */
+  /** The slide or question to show on arrival. */
   readonly stop?: RequestedStop | undefined;
   readonly onShown?: (() => void) | undefined;
 }
@@ -123,8 +128,9 @@ export function playUntilReached(
 }
 
 /**
- * A move learns a frame late that it was cancelled. If another move has been shown by then,
- * publishing again would lose that move's slide or caption.
+ * Publishes the cursor's position after a move was cancelled. A move notices its cancellation one
+ * frame late. If another move has been published by then, this does nothing, because publishing
+ * again would lose that move's slide or caption.
  */
 function publishCancelledMove(core: SessionCore): void {
   const isShown = core.store.getState().snapshot === core.branch().snapshot;

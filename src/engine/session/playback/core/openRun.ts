@@ -4,16 +4,22 @@ import type { LessonDraft } from '../../../history/lessonDraft.ts';
 import { createUndoHistory, type UndoHistory } from '../../../history/undoHistory.ts';
 import type { Run } from '../../../scenario/run.ts';
 
-/** A run with all that the user has done in it. Opening, replacing and returning swap this one object. */
+/**
+ * A run together with everything that the user has done in it. Opening a run, replacing it or
+ * returning to an earlier one swaps this single object.
+ */
 export interface OpenRun {
   readonly branch: Branch;
   readonly branchManager: BranchManager;
   readonly history: UndoHistory;
-  /** What the user has written about the run. */
+  /** The slides and questions that the user has written for this run, or null if there are none. */
   lesson: LessonDraft | null;
 }
 
-/** @param onChange called when the user has done, undone or redone something in it */
+/**
+ * Creates the state for a newly opened run, with one branch and an empty undo history.
+ * @param onChange called when the user does, undoes or redoes something in the run
+ */
 export function createOpenRun(run: Run, onChange: () => void): OpenRun {
   const [branch, history] = [createBranch(run), createUndoHistory(onChange)];
   return { branch, history, branchManager: createBranchManager(branch, history), lesson: null };

@@ -10,11 +10,15 @@ import {
 } from '../../state/playerMachine.ts';
 import type { SessionState } from '../../state/state.ts';
 
-/** The running player machine. Nothing else writes `player` or `playing` in the session's store. */
+/**
+ * The running instance of the playback state machine. Nothing else writes `player` or `playing` in
+ * the session's store.
+ */
 export interface Player {
   /**
-   * @param alongside further changes, which views must see together with the new state
-   * @returns the state after the event
+   * Sends an event to the playback state machine, and returns the new state.
+   * @param alongside other changes to the session's store, which views must see together with the
+   *   new state
    */
   send(event: PlayerEvent, alongside?: Partial<SessionState>): PlayerState;
   getPolicy(): PlaybackPolicy;
@@ -26,7 +30,10 @@ const stepper = createRoleStepper<{ policy: PlaybackPolicy }, never, PlayerEvent
 export function createPlayer(store: StoreApi<SessionState>): Player {
   let screenPolicy = DEFAULT_POLICY;
 
-  /** Keep sending plays alike on every screen. */
+  /**
+   * Returns the playback policy in force. While *Keep sending* is on, the default policy replaces
+   * the screen's own, so that it behaves the same on every screen.
+   */
   const getPolicy = (): PlaybackPolicy =>
     store.getState().keepsSending ? DEFAULT_POLICY : screenPolicy;
 

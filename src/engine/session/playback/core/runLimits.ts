@@ -5,10 +5,16 @@ import { MAX_RUN_EVENTS } from '../../../scenario/sharing/replay.ts';
 export type MemoryCheck = () => boolean | undefined;
 
 const WARN_EVERY_EVENTS = 50_000;
-/** Without memory information, warn at this length, which may be too much for a small machine. */
+/**
+ * The number of events at which to warn about memory if the browser does not report its memory use.
+ * A run this long may be too much for a small computer.
+ */
 const FALLBACK_WARNING_EVENTS = 500_000;
 
-/** Warns before a run grows too long to be saved or to fit in memory. Otherwise null. */
+/**
+ * Returns a warning if the run is about to grow too long to be saved or to fit in memory, or null
+ * otherwise.
+ */
 export function getRunLimitWarning(
   { eventIndex, length }: Pick<Branch, 'eventIndex' | 'length'>,
   isMemoryTight: MemoryCheck,

@@ -8,7 +8,10 @@ import type { SessionCore } from './sessionCore.ts';
 
 type StoredRun = Parameters<RunLoader['openRunPath']>;
 
-/** Opens stored runs by replaying them, and keeps hold of the whole run until that is complete. */
+/**
+ * Opens saved runs by replaying them. Until a replay is complete it remembers the whole run, so
+ * that saving in the meantime loses nothing.
+ */
 export interface RunLoader {
   /**
    * Opens a scenario and replays a run in chunks, so that the page stays responsive.
@@ -25,11 +28,17 @@ export interface RunLoader {
     selection: SelectionTarget | null,
     branches?: CopiedBranches,
   ): Promise<string | null>;
-  /** The run is only the beginning of a stored one, so it must not be saved in that one's place. */
+  /**
+   * Whether only the beginning of a saved run has been replayed. The open run must then not be
+   * saved over the stored one.
+   */
   isPartlyLoaded(): boolean;
-  /** @returns a function that reopens the current run, with its branches and undo history */
+  /** Returns a function that reopens the current run later, with its branches and undo history. */
   keepRun(): () => void;
-  /** The current branch. During a replay, that includes the events still to come. */
+  /**
+   * Returns the current branch's length and user actions. During a replay, they include the events
+   * that have not been replayed yet.
+   */
   getPath(): RunPath;
   getCursor(): number;
 }
@@ -44,7 +53,10 @@ export function createRunLoader(core: SessionCore): RunLoader {
   const { store, player } = core;
   const unfinished = new WeakMap<Run, UnfinishedRun>();
 
-  /** A user who acts on the part that was replayed makes it a run of their own. */
+  /**
+   * Whether only the beginning of a saved run has been replayed. This becomes false once the user
+   * acts, because the replayed part is then a new run of their own.
+   */
   const isPartlyLoaded = (): boolean =>
     unfinished.has(core.branch().run) && store.getState().undoable === 0;
 
@@ -71,7 +83,7 @@ export function createRunLoader(core: SessionCore): RunLoader {
     const replay = replayAll();
     let ending: { readonly stopped: string | null } | null = null;
 
-    /** Returns why the replay ended early, or null. */
+    /** Shows the replayed run. Returns why the replay ended early, or null if it completed. */
     function show(): string | null {
       const problem = ending
         ? ending.stopped

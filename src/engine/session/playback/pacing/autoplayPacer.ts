@@ -6,15 +6,27 @@ import { createLegPlayer } from './legPlayer.ts';
 import type { Pacer } from './pacer.ts';
 import { createRunPacer } from './runPacer.ts';
 
-/** Slows down a message under the pointer, so that it can be clicked. */
+/**
+ * The factor by which playback slows while the user hovers over a message, so that the message can
+ * be clicked.
+ */
 const HOVER_SPEED_FACTOR = 0.15;
-/** Slows down all messages while the pointer moves among them, and for this long afterwards. */
+/**
+ * How much playback slows while the pointer moves among the messages, and for how long after it
+ * stops moving.
+ */
 const AIMING = { speedFactor: 0.3, ms: 500 };
 
-/** Owns the pace of autoplay. It chooses whose stops are played, and slows down for the pointer. */
+/**
+ * Controls how fast automatic playback advances. It delegates to either the ordinary pacer or the
+ * one for *Keep sending*, and slows down while the user is aiming at a message.
+ */
 export interface AutoplayPacer extends Omit<BusyPacer, 'getTarget'> {
   noteAiming(): void;
-  /** The virtual time to advance to after `elapsedMs` of real time; null to stand still. */
+  /**
+   * Returns the virtual time to advance to after `elapsedMs` of real time, or null if the clock
+   * should not advance.
+   */
   getTarget(now: Micros, elapsedMs: number): Micros | null;
 }
 

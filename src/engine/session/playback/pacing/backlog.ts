@@ -14,7 +14,10 @@ import type { Milestone } from '../../../narration/stops/milestones.ts';
 import { findClusterObstacle } from '../../../snapshot/obstacles.ts';
 import { countQueuedCalls, getQueueLength } from '../../../snapshot/queuedCalls.ts';
 
-/** Whether Play passes a milestone of the request at the cursor without a caption of its own. */
+/**
+ * Whether *Play* should skip the caption of this milestone (an event that normally gets one). It
+ * skips the routine milestones of a request that has more requests queued behind it.
+ */
 export function isPassedInBacklog(milestone: Milestone, branch: Branch): boolean {
   const { parts } = milestone;
   if (!parts.every(({ step }) => hasBacklog(step))) return false;
@@ -28,14 +31,20 @@ export function isPassedInBacklog(milestone: Milestone, branch: Branch): boolean
   return parts.every((part) => findLateNews(part, catchUps) === null);
 }
 
-/** Whether a client gets its answer or sends a new request there, so that another round begins. */
+/**
+ * Whether a client gets its reply or sends a new request at this milestone (an event that gets a
+ * caption), so that another round begins.
+ */
 export const turnsToNextRequest = ({ parts }: Milestone): boolean =>
   parts.some(({ kind, step }) => kind === 'answered' || kind === 'action' || startsCall(step));
 
 const startsCall = ({ outcome }: BranchStep): boolean =>
   outcome.explanations.some(({ rule }) => rule === 'clerk.call');
 
-/** A client's last request is told in full, even while another client still has a queue. */
+/**
+ * Whether every client that is active at this step has more requests queued. A client's last
+ * request is therefore explained in full, even while another client still has a queue.
+ */
 function hasBacklog({ after: { world }, outcome }: BranchStep): boolean {
   const involved = world.clerks.filter(
     ({ address, state }) => state?.context.operation || address === outcome.node,

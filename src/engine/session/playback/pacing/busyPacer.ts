@@ -21,24 +21,38 @@ import { ROUND_MS } from './leg.ts';
 import type { LegPlayer, Way } from './legPlayer.ts';
 import type { Pacer } from './pacer.ts';
 
-/** Plays the stops of Keep sending (`busyStops.ts`), and says when its next requests may be sent. */
+/**
+ * Paces playback while *Keep sending* is on, and decides when its next requests may be sent.
+ * `busyStops.ts` defines the points at which the caption changes.
+ */
 export interface BusyPacer extends Pacer {
   admitsRequests(): boolean;
-  /** Must be called after they have been sent, in place of `noteEvent`. */
+  /** Call this after *Keep sending* has sent its requests, instead of `noteEvent`. */
   noteRequests(): void;
   /**
-   * Moves the cursor to the stop that playing would reach next, and returns its topic. Null if the run rests.
-   * @param sendRequests sends those that are due
+   * Moves the cursor to the next point at which playback would change its caption, and returns that
+   * caption's topic. Returns null if the run is idle.
+   * @param sendRequests sends the requests that are due
    */
   goToNextStop(sendRequests: () => void): CaptionTopic | null;
-  /** Likewise backwards. Without an earlier stop, it goes to the start of the run. */
+  /**
+   * Moves the cursor back to the previous point at which playback changed its caption, and returns
+   * that caption's topic. If there is none, it goes to the start of the run.
+   */
   goToPreviousStop(): CaptionTopic;
 }
 
-/** With these, the row of a server that has missed many slots is full within five seconds of its restart. */
+/**
+ * The longest real time that playback takes to reach the start of a long catch-up. Together with
+ * `CATCH_UP_MS`, it ensures that a server that has missed many slots has filled its log within five
+ * seconds of its restart.
+ */
 const BEFORE_CATCH_UP_MS = 1500;
 const CATCH_UP_MS = 2400;
-/** The next request clears the picture, so even a familiar outcome stays for a look at it. */
+/**
+ * The minimum time for which an outcome's caption is shown, even if its wording is familiar. The
+ * user needs time to look at the diagram, because the next request clears it.
+ */
 const MIN_OUTCOME_MS = 3000;
 
 export function createBusyPacer(
@@ -47,9 +61,12 @@ export function createBusyPacer(
   legs: LegPlayer,
 ): BusyPacer {
   let state = ROUTINE_STATE;
-  /** It is simulated when first needed. */
+  /**
+   * The next point at which the caption changes. It is null until it is first needed, because
+   * finding it requires simulating ahead.
+   */
   let next: BusyStop | null = null;
-  /** Where playback last was, so that it can go on after a pause. */
+  /** The position that playback last reached, so that it can continue after a pause. */
   let played: Pick<Branch, 'snapshot' | 'trace' | 'eventIndex'> | null = null;
 
   function notePosition(): void {
@@ -105,7 +122,7 @@ export function createBusyPacer(
       : { steps, maxTravelMs: BEFORE_CATCH_UP_MS };
   }
 
-  /** Takes up a run in which the user has acted or moved. */
+  /** Rebuilds the pacer's state after the user has acted or moved the cursor. */
   function resume(): void {
     const branch = getBranch();
     const { eventIndex, trace } = branch;
@@ -133,7 +150,10 @@ export function createBusyPacer(
     notePosition();
   }
 
-  /** A stop that the user has stepped to has been read. */
+  /**
+   * Finishes a manual step, and returns the topic of its caption. The caption counts as read, so
+   * playback does not wait for it again.
+   */
   function endStep(): CaptionTopic {
     legs.markAsRead();
     notePosition();
@@ -154,7 +174,7 @@ export function createBusyPacer(
       const isSameAnswer = stop.kind === 'answer' && branch.eventIndex === from;
       if (isPhaseStop(stop, state) && !isSameAnswer) return endStep();
     }
-    // The switch has reached its limit.
+    // Keep sending has reached its limit and turned itself off.
     return endStep();
   }
 

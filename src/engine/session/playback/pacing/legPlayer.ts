@@ -4,26 +4,44 @@ import type { Run } from '../../../scenario/run.ts';
 import { type Leg, planLeg } from './leg.ts';
 import { createReader } from './readingTime.ts';
 
-/** The way from the cursor to the next stop. */
+/** The events from the cursor to the next stop (a point at which playback changes its caption). */
 export interface Way {
   readonly steps: readonly BranchStep[];
-  /** The caption stays after the stop, so the way need not last until it is read. */
+  /**
+   * Whether the current caption remains after these events. If so, playback need not stretch them
+   * until the caption has been read.
+   */
   readonly keepsCaption?: boolean;
-  /** The longest that its messages may take at the default speed, if not the usual time. */
+  /**
+   * The longest real time that the messages of these events may take at the default speed, if it
+   * differs from the usual limit.
+   */
   readonly maxTravelMs?: number;
 }
 
-/** Counts a caption's reading time, and spreads the way to the next stop over it. */
+/**
+ * Tracks how long the current caption still needs to be read, and spreads the events up to the next
+ * caption over that time.
+ */
 export interface LegPlayer {
-  /** @param minMs how long the caption stays even if its wording is familiar */
+  /**
+   * Starts timing a new caption.
+   * @param minMs the minimum time for which the caption stays, even if its wording is familiar
+   */
   beginCaption(minMs?: number): void;
   markAsRead(): void;
   isRead(): boolean;
-  /** Counts a frame as reading time. */
+  /** Deducts one frame's duration from the caption's remaining reading time. */
   read(elapsedMs: number): void;
-  /** Must be called when the way ahead has changed. */
+  /**
+   * Discards the planned timing. Call this whenever the events ahead of the cursor have changed.
+   */
   forgetWay(): void;
-  /** The virtual time that a frame reaches: null to stand still, and undefined if no stop is ahead. */
+  /**
+   * Returns the virtual time to advance to in this frame. Returns null if the clock should not
+   * advance, and undefined if there is no further stop (a point at which the caption changes) to
+   * travel to.
+   */
   travel(
     now: Micros,
     elapsedMs: number,
@@ -32,22 +50,31 @@ export interface LegPlayer {
   ): Micros | null | undefined;
 }
 
-/** The leg that is being played. */
+/** The stretch of playback between two captions that is currently being played. */
 interface CurrentLeg extends Leg {
   readonly last: BranchStep;
   readonly speed: number;
   elapsedMs: number;
 }
 
-/** A familiar caption stays as long as one hop takes, even if the next stop is at the same instant. */
+/**
+ * The default minimum time for which a caption is shown, which equals one message hop. It applies
+ * even if the wording is familiar and the next caption is due at the same instant.
+ */
 const MIN_STOP_MS = 1000;
 
 export function createLegPlayer(getBranch: () => Branch, getCaption: () => string): LegPlayer {
   let reader: { readonly run: Run; readonly getMs: (caption: string) => number } | null = null;
   let minCaptionMs = MIN_STOP_MS;
-  /** The reading time that is left. Null until the caption has been published, after its frame's events. */
+  /**
+   * The remaining reading time of the current caption. It is null until the caption has been
+   * published, which happens after the events of its frame.
+   */
   let leftMs: number | null = null;
-  /** It is simulated when first needed. Null if no stop is ahead. */
+  /**
+   * The timing of the events up to the next caption. It is undefined until first needed, and null
+   * if no further caption is ahead.
+   */
   let leg: CurrentLeg | null | undefined;
 
   function getLeftMs(): number {
